@@ -57,7 +57,7 @@ struct SessionLifetime {
         Renewed,   ///< The session is connected, so pings keep it alive.
         Expiring,  ///< The client is disconnected or partitioned, or its server is frozen.
         NoLeader,  ///< There is no leader to track the timeout. The next leader restarts the timeout.
-        Expired,   ///< The session has timed out and its closeSession transaction is in flight.
+        Expired,   ///< The session's expiry is committed.
     };
     State state = State::Renewed;
     /// The time until the session expires. It equals the full timeout in the Renewed and NoLeader states, and 0 in the

@@ -30,15 +30,19 @@ void LockTracker::apply(const trace::Record& record) {
     } else if (const auto* watch = trace::as<trace::WatchSet>(record)) {
         onWatchSet(*watch);
     }
-    const auto* applied = trace::as<trace::Applied>(record);
+
+    // An Applied record follows. A checkpoint also retains some commits, which restoreFrom() would apply again.
+    if (trace::as<trace::Committed>(record)) return;
+
+    const trace::TxnRef committed = m_clients->commits().committedTxn();
     const Zxid known = m_tables->zxid(m_applied);
-    if (!applied || applied->zxid <= known) return;
+    if (m_tables->zxid(committed) <= known) return;
     std::vector<trace::TxnRef> newTxns;
-    for (trace::TxnRef txn = applied->txn; m_tables->zxid(txn) > known; txn = m_tables->previous(txn))
+    for (trace::TxnRef txn = committed; m_tables->zxid(txn) > known; txn = m_tables->previous(txn))
         newTxns.push_back(txn);
     for (; !newTxns.empty(); newTxns.pop_back())
         applyTxn(*m_tables->txn(newTxns.back()));
-    m_applied = applied->txn;
+    m_applied = committed;
 }
 
 void LockTracker::restoreFrom(const TraceIndex& index) {

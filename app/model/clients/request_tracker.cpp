@@ -121,6 +121,9 @@ void RequestTracker::apply(const trace::Record& record) {
     m_responses.clear();
     for (const RequestKey& key : m_index->abortedRequests())
         if (auto open = m_inFlight.extract(key)) finishWithConnectionLoss(open.mapped(), record.at);
+    for (const SessionId expired : m_index->commits().committedExpiries())
+        onExpired(expired, record.at);
+
     if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
         onCommand(record, tables.text(issued->text));
     } else if (const auto* connected = trace::as<trace::ClientConnected>(record)) {
@@ -129,8 +132,6 @@ void RequestTracker::apply(const trace::Record& record) {
         m_connectionNames.erase(disconnected->connection);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         onOpened(record, *opened);
-    } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
-        onExpired(expired->session, record.at);
     } else if (const auto* named = trace::as<trace::SessionNamed>(record)) {
         nameBuiltIn(named->session, tables.text(named->client));
         m_guesses.erase(named->session);
@@ -201,13 +202,8 @@ void RequestTracker::onOpened(const trace::Record& record, const trace::SessionO
         nameExternal(opened.session, given.mapped());
     }
     if (const ConnectionSpan* span = m_index->connection(opened.connection); span && span->isExternal) return;
-    if (const auto known = m_clients.find(builtInClientNameOf(opened.session)); known != m_clients.end()) {
-        // The client's session is no longer considered lost, because the leader that expired it failed before closing
-        // it.
-        std::erase_if(known->second.lostSessions,
-                      [&](const LostSession& lost) { return lost.session == opened.session; });
-        return;
-    }
+    if (m_clients.contains(builtInClientNameOf(opened.session))) return;
+
     std::optional<std::pair<bool, std::uint64_t>> first;
     const std::set<std::string_view> connected = connectedClients();
     for (const auto& [name, client] : m_clients) {

@@ -305,6 +305,7 @@ private:
     std::optional<Caption> expired(CaptionKind kind, SessionId session, std::uint64_t cause) const {
         std::optional<Caption> out = forSession(kind, session);
         out->isSessionExpired = true;
+        out->hasQuorum = m_before.membership().isQuorum(reachableVoters(m_r.node, m_before));
         const bool isForced = trace::as<trace::CommandIssued>(m_context.records.at(cause)) != nullptr;
         if (isForced) out->expiryCause = ExpiryCause::Forced;
         const SessionState* sessionState = m_context.clients.session(session);
@@ -586,13 +587,11 @@ private:
         const bool closed = std::holds_alternative<tree::CloseSessionTxn>(txn.body);
         if (!closed && isFromRecipe(e.txn)) return none();
         const SessionState* sessionState = m_context.clients.session(txn.session);
-        // A session has no state if it expired before any node served it.
         const bool hasExpired =
-            sessionState ? sessionState->hasExpired : !m_context.clients.expiredAt(txn.session).isNever();
-        std::optional<Caption> out =
-            closed && hasExpired
-                ? expired(CaptionKind::SessionClosed, txn.session, sessionState ? sessionState->expiryCauseSeq : 0)
-                : make(closed ? CaptionKind::SessionClosed : CaptionKind::Committed);
+            isUnrequestedClose(txn) && m_context.clients.commits().proposedExpiries().contains(txn.session);
+        std::optional<Caption> out = hasExpired ? expired(CaptionKind::SessionClosed, txn.session,
+                                                          sessionState ? sessionState->expiryCauseSeq : 0)
+                                                : make(closed ? CaptionKind::SessionClosed : CaptionKind::Committed);
         out->nodes = NodeSet{e.acks};
         out->hasQuorum = m_before.membership().isQuorum(out->nodes);
         out->isBuiltInWrite = isFromBuiltInClient(e.txn);

@@ -144,7 +144,8 @@ struct Caption {
     trace::MessageKind messageKind{};
     /// Whether `nodes` forms a quorum. For Committed, SessionClosed and EpochEstablished captions, `nodes` holds the
     /// voters that sent an ACK. For LeaderElected, it holds the nodes that voted for the leader. LinksHealed captions
-    /// reuse this field to indicate that all links are healed.
+    /// reuse this field to indicate that all links are healed, and SessionExpired captions that the leader reaches a
+    /// quorum.
     bool hasQuorum = false;
     bool isBuiltInWrite =
         /// Whether a built-in client sent the write, for FirstProposal, ProposalWithoutQuorum and Committed captions.

@@ -82,7 +82,7 @@ bool canMerge(const Caption& a, const Caption& b, const trace::Tables& tables) {
         case CaptionKind::Committed:
             return a.node == b.node && a.hasQuorum == b.hasQuorum && !a.isBuiltInWrite && !b.isBuiltInWrite;
         case CaptionKind::SessionExpired:
-            return a.expiryCause == b.expiryCause;
+            return a.node == b.node && a.expiryCause == b.expiryCause;
         case CaptionKind::SessionClosed:
             return a.isSessionExpired == b.isSessionExpired && a.otherNode == b.otherNode &&
                    a.expiryCause == b.expiryCause;

@@ -11,6 +11,11 @@ void ClientIndex::apply(const trace::Record& record) {
     if (const auto* done = trace::as<trace::Applied>(record)) m_applied[record.node] = done->txn;
     if (const auto* reset = trace::as<trace::TreeReset>(record)) m_applied[record.node] = reset->txn;
     if (const auto* serving = trace::as<trace::ServingStarted>(record)) m_applied[record.node] = serving->txn;
+
+    m_commits.apply(record, *m_tables);
+    for (const SessionId expired : m_commits.committedExpiries())
+        onExpired(expired, record.at);
+
     onSession(record);  // Counts the pending writes of a closing connection before onRequest() aborts them.
     onRequest(record);
     if (m_keepsHistory) onWatch(record);
@@ -60,19 +65,21 @@ void ClientIndex::onSession(const trace::Record& record) {
         for (const ConnectionId id : std::set(m_open))
             if (ConnectionSpan& span = m_connections.at(id); span.node == record.node) close(span, record.at);
     } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
-        if (m_keepsHistory) m_expired.emplace(expired->session, record.at);
-        if (const auto ofSession = m_bySession.find(expired->session); ofSession != m_bySession.end()) {
-            for (const ConnectionId id : ofSession->second)
-                m_connections.at(id).hasSessionExpired = true;
-        }
         const auto state = m_sessions.find(expired->session);
-        if (state == m_sessions.end()) return;
-        state->second.hasExpired = true;
-        state->second.expiryCauseSeq = record.cause;
+        if (state != m_sessions.end()) state->second.expiryCauseSeq = record.cause;
     } else if (const auto* committed = trace::as<trace::Committed>(record)) {
         const tree::Txn& txn = *m_tables->txn(committed->txn);
         if (std::holds_alternative<tree::CloseSessionTxn>(txn.body)) m_sessions.erase(txn.session);
     }
+}
+
+void ClientIndex::onExpired(SessionId session, VirtualTime at) {
+    if (m_keepsHistory) m_expired.emplace(session, at);
+
+    const auto ofSession = m_bySession.find(session);
+    if (ofSession == m_bySession.end()) return;
+    for (const ConnectionId id : ofSession->second)
+        m_connections.at(id).hasSessionExpired = true;
 }
 
 void ClientIndex::onRequest(const trace::Record& record) {

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "app/model/state/commit_tracker.h"
 #include "app/model/store/projection.h"
 #include "engine/trace/record/tables.h"
 
@@ -54,7 +55,6 @@ struct SessionState {
     NodeId node;
     bool isBuiltIn = false;
     int pendingWriteCount = 0;         ///< The number of writes pending when a built-in client lost its connection.
-    bool hasExpired = false;           ///< A leader has expired the session.
     std::uint64_t expiryCauseSeq = 0;  ///< The record that caused the expiry, or 0 if it is unknown.
 };
 
@@ -82,6 +82,7 @@ public:
 
     // The following accessors return the state after the last applied record.
 
+    const CommitTracker& commits() const { return m_commits; }
     const std::set<ConnectionId>& openConnections() const { return m_open; }
     /// Returns the session's state, or nullptr if no node has served the session or its closeSession transaction is
     /// committed.
@@ -109,7 +110,7 @@ public:
     /// transaction at the time each was set, newest first. Only recent connections and watches are examined.
     std::vector<trace::TxnRef> lastAppliedAtReads(SessionId session, const std::string& path, tree::WatchKind kind,
                                                   VirtualTime t) const;
-    /// Returns when a leader first expired the session, or never() if it has not expired.
+    /// Returns when the session's expiry was committed, or never() if it has not expired.
     VirtualTime expiredAt(SessionId session) const;
     /// Returns all expired sessions with their expiry times.
     const std::map<SessionId, VirtualTime>& expiredSessions() const { return m_expired; }
@@ -120,10 +121,12 @@ private:
     void close(ConnectionSpan& span, VirtualTime at);
     void onRequest(const trace::Record& record);
     void onSession(const trace::Record& record);
+    void onExpired(SessionId session, VirtualTime at);
     void onWatch(const trace::Record& record);
 
     const trace::Tables* m_tables;
     bool m_keepsHistory;
+    CommitTracker m_commits;
     std::map<ConnectionId, ConnectionSpan> m_connections;
     std::map<SessionId, std::vector<ConnectionId>> m_bySession;
     std::map<SessionId, VirtualTime> m_expired;

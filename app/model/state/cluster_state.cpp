@@ -233,6 +233,10 @@ void ClusterState::apply(const trace::Record& r) {
     m_faults.advance(m_now);
     if (trace::MembershipTracker::isRelevant(r)) return changeMembership(r);
     trackResponse(r);
+    m_commits.apply(r, tables);
+    for (const SessionId expired : m_commits.committedExpiries())
+        m_recipes.markExpired(expired);
+
     const auto found = m_nodes.find(r.node);
     NodeState& node = found == m_nodes.end() ? m_nullNode : found->second;
     std::visit(overload{
@@ -280,7 +284,7 @@ void ClusterState::apply(const trace::Record& r) {
                        it->second.timeoutMs = e.timeoutMs;
                        it->second.connectedSince = r.at;
                    },
-                   [&](const trace::SessionExpired& e) { m_recipes.markExpired(e.session); },
+                   [](const trace::SessionExpired&) {},
                    [&](const trace::InFamily<trace::PaxosEvents> auto&) {
                        if (!m_slotLog) m_paxos.apply(r);
                    },
@@ -332,6 +336,12 @@ void ClusterState::restore(const trace::Checkpoint& checkpoint) {
     }
     for (; newest && m_lastWrittenPath.empty(); newest = m_tables->previous(newest))
         noteWrite(newest);
+
+    // A checkpoint retains the proposal of an expiry, but not its commit.
+    for (const SessionId session : m_commits.proposedExpiries()) {
+        const tree::Tree committed = m_histories->treeAfter(checkpoint.lastCommittedTxn(*m_tables), *m_tables);
+        if (!committed.sessions().find(session)) m_recipes.markExpired(session);
+    }
 }
 
 }  // namespace qs::app

@@ -8,6 +8,7 @@
 #include <set>
 #include <vector>
 
+#include "app/model/state/commit_tracker.h"
 #include "app/model/state/paxos_state.h"
 #include "app/model/state/raft_state.h"
 #include "app/model/state/recipe_tracker.h"
@@ -189,6 +190,7 @@ private:
     ZabState m_zab;
     std::optional<SlotState> m_slotLog;
     RaftState m_raft;
+    CommitTracker m_commits;
     RecipeTracker m_recipes;
     Protocol m_protocol;
     StoreRules m_store;

@@ -468,14 +468,20 @@ private:
         return tr("The leader, node %1, got no heartbeat within the session timeout.").arg(node());
     }
 
+    /// The expiry is only proposed. Its commit has a caption of its own.
     CaptionText expired() const {
+        const SessionId session = m_c.event<trace::SessionExpired>().session;
+        const QString owner = shortSessionName(session, m_requests);
+        if (!m_c.hasQuorum)
+            return {tr("Node %1 cannot expire a session").arg(node()),
+                    tr("It proposes to close the session of %1, but cannot reach a quorum.").arg(owner),
+                    tr("An expiry has no effect unless it is committed.")};
         if (m_c.expiryCause == ExpiryCause::Forced)
-            return {tr("A command expired %1's session", "a client")
-                        .arg(shortSessionName(m_c.event<trace::SessionExpired>().session, m_requests)),
-                    tr("The leader, node %1, closed the session as if it had timed out.").arg(node()),
+            return {tr("A command is expiring %1's session", "a client").arg(owner),
+                    tr("The leader, node %1, proposes to close it as if it had timed out.").arg(node()),
                     tr("The client may still be running, unaware of the expiry.")};
-        return {tr("%1 timed out", "a client").arg(client(m_c.event<trace::SessionExpired>().session)), expiryReason(),
-                tr("The client may not know its session expired. Pending requests have unknown outcomes.")};
+        return {tr("%1 timed out", "a client").arg(client(session)), expiryReason(),
+                tr("The session ends once its expiry is committed. Pending requests have unknown outcomes.")};
     }
 
     CaptionText moved() const {

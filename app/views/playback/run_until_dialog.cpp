@@ -40,7 +40,7 @@ QList<RunUntilEventType> runUntilEventTypes() {
         goalEvent<trace::ClientCall>(RunUntilDialog::tr("a client sends a request")),
         goalEvent<trace::ClientReturn>(RunUntilDialog::tr("a client receives a response")),
         goalEvent<trace::WatchFired>(RunUntilDialog::tr("a watch fires")),
-        goalEvent<trace::SessionExpired>(RunUntilDialog::tr("a session expires")),
+        goalEvent<trace::SessionExpired>(RunUntilDialog::tr("a session times out")),
     };
 }
 

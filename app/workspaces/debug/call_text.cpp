@@ -203,8 +203,10 @@ void CallFormatter::formatExpiry(const ClientCallEntry& call, const trace::Sessi
     const std::uint64_t cause = records.at(call.beginSeq).cause;
     const bool isByCommand = records.contains(cause) && trace::as<trace::CommandIssued>(records.at(cause));
     const tree::SessionInfo* session = treeAfter(call.lastApplied).sessions().find(expired.session);
-    out.target = CallStrings::tr("leader expires the session");
-    out.status = CardResponseStatus::Failure;
+    const bool isCommitted = m_run->clients.sessions.expiredAt(expired.session) <= m_run->index.now();
+    out.target =
+        isCommitted ? CallStrings::tr("leader expires the session") : CallStrings::tr("leader proposes an expiry");
+    out.status = isCommitted ? CardResponseStatus::Failure : CardResponseStatus::Unknown;
     out.result = isByCommand ? CallStrings::tr("forced by a command")
                  : session
                      ? CallStrings::tr("last ping over %1 ago").arg(elapsedText(VirtualTime::ofMs(session->timeoutMs)))

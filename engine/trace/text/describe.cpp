@@ -470,7 +470,7 @@ public:
         if (e.resumed) return tr("%1 resumed (timeout %2 ms)", session(e.session), e.timeoutMs);
         return tr("%1 opened (timeout %2 ms)", session(e.session), e.timeoutMs);
     }
-    Description operator()(const SessionExpired& e) const { return tr("%1 expired", session(e.session)); }
+    Description operator()(const SessionExpired& e) const { return tr("proposes to expire %1", session(e.session)); }
     Description operator()(const WatchSet& e) const {
         return tr("watch set on %1 for %2", text(e.path), session(e.session));
     }

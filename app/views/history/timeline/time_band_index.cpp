@@ -40,8 +40,10 @@ TimeBandIndex::TimeBandIndex(const RecordStore& records, const IntervalIndex& in
     for (const trace::Record& record : checkpoint.retained)
         m_membership.apply(record);
     m_leaderSpans.push_back(leaderAt(m_read));
-    for (const trace::Record& record : checkpoint.retained)
+    for (const trace::Record& record : checkpoint.retained) {
         trackLockHolder(record);
+        m_commits.apply(record, records.tables());
+    }
 }
 
 bool TimeBandIndex::readNewRecords() {
@@ -74,7 +76,9 @@ void TimeBandIndex::apply(const trace::Record& r) {
     trackLockHolder(r);
     const auto* command = trace::as<trace::CommandIssued>(r);
     if (command && command->source == trace::CommandSource::User) m_command = r.seq;
-    if (trace::as<trace::SessionExpired>(r)) trackSessionExpiry(r);
+    m_commits.apply(r, m_records->tables());
+    for (const SessionId session : m_commits.committedExpiries())
+        trackSessionExpiry(r, session);
     const auto* proposed = trace::as<trace::Proposed>(r);
     const auto* slot = trace::as<trace::SlotProposed>(r);
     const bool isWrite =
@@ -99,7 +103,8 @@ TimeBandEvent& TimeBandIndex::add(TimeBandEvent::Kind kind, const trace::Record&
     const bool isFault = kind == TimeBandEvent::Kind::Fault || kind == TimeBandEvent::Kind::Recovered;
     const bool isFailure = kind == TimeBandEvent::Kind::NoQuorum || kind == TimeBandEvent::Kind::Refused ||
                            kind == TimeBandEvent::Kind::OutcomeUnknown;
-    const bool joins = isFailure || (isFault && r.at - last.endTime < MergeWindow);
+    const bool comesInBursts = isFault || kind == TimeBandEvent::Kind::SessionExpired;
+    const bool joins = isFailure || (comesInBursts && r.at - last.endTime < MergeWindow);
     const bool isOtherFault = isFault && last.kind == kind && last.fault != fault && last.lastSeq < r.cause;
     const bool isStep = last.startTime == r.at && last.lastSeq < m_command;
     const bool keepSeparate =
@@ -222,11 +227,11 @@ void TimeBandIndex::trackCommit(const trace::Record& r, trace::TxnRef txn) {
     m_changed = true;
 }
 
-void TimeBandIndex::trackSessionExpiry(const trace::Record& r) {
-    const TimeBandEvent& last = m_events.back();
-    const int before =
-        last.kind == TimeBandEvent::Kind::SessionExpired && last.startTime == r.at ? last.occurrenceCount : 0;
-    add(TimeBandEvent::Kind::SessionExpired, r).occurrenceCount = before + 1;
+void TimeBandIndex::trackSessionExpiry(const trace::Record& r, SessionId session) {
+    const std::size_t before = m_events.size();
+    TimeBandEvent& event = add(TimeBandEvent::Kind::SessionExpired, r);
+    event.session = session;
+    if (m_events.size() == before) ++event.occurrenceCount;
 }
 
 bool TimeBandIndex::reachesQuorum(NodeId leader) const {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "app/model/state/commit_tracker.h"
 #include "app/model/state/interval_index.h"
 #include "app/model/store/record_store.h"
 #include "engine/trace/record/membership_tracker.h"
@@ -22,7 +23,7 @@ struct TimeBandEvent {
         NoQuorum,        ///< A leader made a proposal but cannot reach a quorum.
         Refused,         ///< Requests were abandoned before any server accepted them.
         OutcomeUnknown,  ///< Requests got no response, so their outcome is unknown.
-        SessionExpired,  ///< The leader expired one or more sessions.
+        SessionExpired,  ///< Session expiries were committed, and `session` is the last of them.
         Fault,           ///< A fault of type `fault` started.
         Recovered,       ///< A fault of type `fault` ended.
         Client,          ///< A fault affecting `client` started or ended. `clientFault` identifies the fault.
@@ -46,6 +47,7 @@ struct TimeBandEvent {
     /// For Kind::Client, the client's name at the time of the event. Empty if the fault command specified a connection
     /// instead of a client.
     std::string client = {};
+    SessionId session = {};
     bool isMark() const { return kind != Kind::LeaderChanged; }
 };
 
@@ -108,7 +110,7 @@ private:
     void endHolderSpan(trace::TextRef client, const trace::Record& r);
     void endBallot(NodeId proposer, const trace::Record& r);
     void trackCommit(const trace::Record& r, trace::TxnRef txn);
-    void trackSessionExpiry(const trace::Record& r);
+    void trackSessionExpiry(const trace::Record& r, SessionId session);
     /// Adds an event for record `r`, or merges the record into the last event. `fault` applies only to Fault and
     /// Recovered events.
     TimeBandEvent& add(TimeBandEvent::Kind kind, const trace::Record& r, FaultKind fault = {});
@@ -119,6 +121,7 @@ private:
     const RecordStore* m_records;
     const IntervalIndex* m_intervals;
     trace::MembershipTracker m_membership;
+    CommitTracker m_commits;
     std::uint64_t m_read = 0;  ///< Sequence number of the record that is being applied or was applied last.
     std::vector<TimeBandEvent> m_events;
     std::vector<TimeBandEvent> m_writes;

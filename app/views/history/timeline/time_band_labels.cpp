@@ -75,7 +75,7 @@ QString TimeBandLabels::clientFaultLabel(const TimeBandEvent& event, bool isBrie
 }
 
 QString TimeBandLabels::expiryLabel(const TimeBandEvent& event, bool isBrief) const {
-    const SessionId session = std::get<trace::SessionExpired>(m_index.records().at(event.lastSeq).event).session;
+    const SessionId session = event.session;
     if (event.occurrenceCount > 1 || !m_clients || m_clients->requests.clientNameOf(session).empty())
         return tr("%n session(s) expired", nullptr, event.occurrenceCount);
     const QString who = clientListName(session, m_clients->requests);

@@ -171,6 +171,7 @@ private slots:
         QCOMPARE(b.tracker.externalName(killed), std::string("python3"));
         QCOMPARE(b.tracker.externalName(fresh), std::string("python3 #2"));
         b.ensemble.record(b.ensemble.Leader, trace::SessionExpired{killed});
+        b.ensemble.apply(tree::CloseSessionTxn{}, killed);
         open(57, SessionId{0x79}, false);  // the same program with its next session
         QCOMPARE(b.tracker.externalName(killed), std::string("python3"));
         QCOMPARE(b.tracker.externalName(SessionId{0x79}), std::string("python3"));

@@ -91,6 +91,13 @@ private slots:
         f.apply(trace::ClientDisconnected{Connection, Session, {}});
         QVERIFY(!f.index.connection(Connection));
         f.apply(trace::SessionExpired{Session});
+        QVERIFY(!f.index.connection(ConnectionId{2})->hasSessionExpired);
+        const auto close = std::make_shared<tree::Txn>();
+        close->session = Session;
+        close->zxid = Zxid::of(Epoch{1}, 1);
+        close->body = tree::CloseSessionTxn{};
+        f.tables.append({}, {{close, {}}});
+        f.apply(trace::Committed{trace::TxnRef{1}, close->zxid, 0});
         QVERIFY(f.index.connection(ConnectionId{2})->hasSessionExpired);
         QVERIFY(f.index.expiredSessions().empty());
         f.apply(trace::NodeKilled{});

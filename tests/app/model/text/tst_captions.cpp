@@ -591,7 +591,7 @@ private slots:
     void expiryIsTimeoutBasedAndClosesInOneTransaction() {
         Fixture f;
         f.add(3, trace::SessionExpired{SessionId{0x77}});
-        QVERIFY(f.last().explanation.contains(u"may not know its session expired"_s));
+        QVERIFY(f.last().explanation.contains(u"once its expiry is committed"_s));
         QVERIFY(f.last().explanation.contains(u"unknown"_s));
         const auto txn = f.txn(tree::CloseSessionTxn{{"/e1", "/e2"}}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
@@ -641,7 +641,7 @@ private slots:
         const trace::TextRef commandRef = f.addText("expire client a");
         const std::uint64_t commandSeq = f.add(0, trace::CommandIssued{trace::CommandSource::User, commandRef});
         const std::uint64_t expired = f.add(3, trace::SessionExpired{session}, commandSeq);
-        QCOMPARE(f.last().title, u"A command expired 0x77's session"_s);
+        QCOMPARE(f.last().title, u"A command is expiring 0x77's session"_s);
         QCOMPARE(causeSeqOf(f.captions().back(), f.index.captions(), f.index.records()), commandSeq);
         const auto txn = f.txn(tree::CloseSessionTxn{{"/lock"}}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({2, 3}).bits()});

@@ -144,7 +144,7 @@ private slots:
         const SessionId session = b.ensemble.sessionOf("ada");
         b.ensemble.record(b.ensemble.Leader, trace::SessionExpired{session});
         b.refresh();
-        QVERIFY(b.stateText(0).contains(u"expired"_s));
+        QVERIFY(!b.stateText(0).contains(u"expired"_s));  // The expiry is not committed yet.
         b.ensemble.apply(tree::CloseSessionTxn{{"/e"}}, session);
         b.refresh();
         QCOMPARE(b.model.rowCount(), 0);

@@ -1,0 +1,42 @@
+#include "app/model/state/commit_tracker.h"
+
+#include <algorithm>
+
+namespace qs::app {
+
+bool isUnrequestedClose(const tree::Txn& txn) {
+    return std::holds_alternative<tree::CloseSessionTxn>(txn.body) && txn.cxid == 0;
+}
+
+trace::TxnRef CommitTracker::txnCommittedBy(const trace::Record& record) const {
+    if (const auto* committed = trace::as<trace::Committed>(record)) return committed->txn;
+    if (const auto* established = trace::as<trace::EpochEstablished>(record)) return established->txn;
+
+    const auto* applied = trace::as<trace::Applied>(record);
+    return applied && !m_recovering.contains(record.node) ? applied->txn : trace::TxnRef();
+}
+
+void CommitTracker::apply(const trace::Record& record, const trace::Tables& tables) {
+    if (trace::as<trace::NodeStarted>(record) || trace::as<trace::ServingStopped>(record))
+        m_recovering.insert(record.node);
+    if (trace::as<trace::ServingStarted>(record)) m_recovering.erase(record.node);
+    if (const auto* expired = trace::as<trace::SessionExpired>(record)) m_proposedExpiries.insert(expired->session);
+
+    m_committedExpiries.clear();
+    m_committed = txnCommittedBy(record);
+    if (!m_committed) return;
+
+    // A new ZAB leader commits the history that it has inherited all at once.
+    for (trace::TxnRef each = m_committed; !m_proposedExpiries.empty();) {
+        const tree::Txn& txn = *tables.txn(each);
+        if (std::holds_alternative<tree::CloseSessionTxn>(txn.body)) {
+            const bool wasProposed = m_proposedExpiries.erase(txn.session) > 0;
+            if (wasProposed && isUnrequestedClose(txn)) m_committedExpiries.push_back(txn.session);
+        }
+        each = tables.previous(each);
+        if (tables.zxid(each) <= m_highestCommitted) break;
+    }
+    m_highestCommitted = std::max(m_highestCommitted, tables.zxid(m_committed));
+}
+
+}  // namespace qs::app
