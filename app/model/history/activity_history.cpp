@@ -8,10 +8,11 @@ namespace qs::app {
 
 namespace {
 
-ServiceState serviceOf(const NodeSpan& node, bool readOnly) {
+ServiceState serviceOf(const NodeSpan& node, bool readOnly, Protocol protocol) {
     if (!node.isAlive) return ServiceState::Down;
     if (node.isFrozen) return ServiceState::Frozen;
-    if (node.isServing) return ServiceState::Serving;
+    // A proposer, acceptor or learner needs no leader to respond.
+    if (node.isServing || traitsOf(protocol).hasRoles) return ServiceState::Serving;
     return readOnly ? ServiceState::ReadOnly : ServiceState::NotServing;
 }
 
@@ -92,8 +93,8 @@ void ActivityHistory::applyToBands(const trace::Record& r) {
     const auto* readOnly = trace::as<trace::ReadOnlyChanged>(r);
     if (node.seq != r.seq && !readOnly) return;
     const bool wasReadOnly = m_before->node(r.node).isReadOnly;
-    const ServiceState was = serviceOf(m_intervals->spanAt(r.node, r.seq - 1), wasReadOnly);
-    const ServiceState now = serviceOf(node, readOnly ? readOnly->on : wasReadOnly);
+    const ServiceState was = serviceOf(m_intervals->spanAt(r.node, r.seq - 1), wasReadOnly, m_before->protocol());
+    const ServiceState now = serviceOf(node, readOnly ? readOnly->on : wasReadOnly, m_before->protocol());
     if (now == was) return;
     m_outages.close({was, r.node, {}}, r.at);
     if (now != ServiceState::Serving) m_outages.open({now, r.node, {}}, r.at);

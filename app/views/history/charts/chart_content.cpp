@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "app/model/text/paxos_text.h"
 #include "app/views/history/charts/axis_scale.h"
 
 namespace qs::app {
@@ -64,13 +65,14 @@ ChartContent latency(const ActivityHistory& activity, const TimeSpan& span, Virt
 }
 
 /// Returns one curve per replica, plotting the given member of NodeActivity.
-QList<Curve> curvesOfNodes(const ActivityHistory& activity, const std::vector<ActivityBucket>& buckets,
+QList<Curve> curvesOfNodes(const TraceIndex& index, const std::vector<ActivityBucket>& buckets,
                            std::int32_t NodeActivity::*value) {
+    const ActivityHistory& activity = index.activity();
     QList<Curve> out;
     for (std::size_t i = 0; i < activity.nodes().size(); ++i) {
         const NodeId node = activity.nodes()[i];
-        out.append({ChartText::nodeName(node),
-                    QString::number(node.value),
+        out.append({nodePhrase(node, index.tables()),
+                    nodeDisplayName(node, index.tables()),
                     {CurveStyle::Kind::Node, node.value},
                     pointsOf(buckets, [&](const ActivityBucket& bucket) { return double(bucket.nodes[i].*value); })});
     }
@@ -81,23 +83,25 @@ bool allZero(const QList<Curve>& curves) {
     return std::all_of(curves.begin(), curves.end(), [](const Curve& curve) { return allZero(curve.points); });
 }
 
-ChartContent lag(const ActivityHistory& activity, const TimeSpan& span, VirtualTime now) {
+ChartContent lag(const TraceIndex& index, const TimeSpan& span, VirtualTime now) {
+    const ActivityHistory& activity = index.activity();
     ChartContent out;
-    out.curves =
-        curvesOfNodes(activity, completedBuckets(activity, span, now, BucketWidth), &NodeActivity::lagTxnCount);
+    out.curves = curvesOfNodes(index, completedBuckets(activity, span, now, BucketWidth), &NodeActivity::lagTxnCount);
     out.isEmpty = allZero(out.curves);
     return out;
 }
 
-ChartContent queues(const ActivityHistory& activity, const TimeSpan& span, VirtualTime now) {
+ChartContent queues(const TraceIndex& index, const TimeSpan& span, VirtualTime now) {
+    const ActivityHistory& activity = index.activity();
     const std::vector<ActivityBucket> buckets = completedBuckets(activity, span, now, BucketWidth);
     ChartContent out;
-    out.curves = curvesOfNodes(activity, buckets, &NodeActivity::inFlightMessageCount);
-    out.curves.append(
-        {ChartText::pendingProposalsLabel(),
-         ChartText::pendingProposalsLabel(),
-         {CurveStyle::Kind::Outstanding, 0},
-         pointsOf(buckets, [](const ActivityBucket& bucket) { return double(bucket.outstandingProposalCount); })});
+    out.curves = curvesOfNodes(index, buckets, &NodeActivity::inFlightMessageCount);
+    if (traitsOf(index.settings().protocol).hasLeader)
+        out.curves.append(
+            {ChartText::pendingProposalsLabel(),
+             ChartText::pendingProposalsLabel(),
+             {CurveStyle::Kind::Outstanding, 0},
+             pointsOf(buckets, [](const ActivityBucket& bucket) { return double(bucket.outstandingProposalCount); })});
     out.isEmpty = allZero(out.curves);
     return out;
 }
@@ -123,13 +127,14 @@ ChartContent elections(const ActivityHistory& activity, const TimeSpan& span, Vi
     return out;
 }
 
-ChartContent availability(const ActivityHistory& activity, const TimeSpan& span, VirtualTime now) {
+ChartContent availability(const TraceIndex& index, const TimeSpan& span, VirtualTime now) {
+    const ActivityHistory& activity = index.activity();
     ChartContent out;
     const VirtualTime to = std::min(span.to, now);
     if (to <= span.from) return out;
     const auto outages = activity.outages().bandsBetween(span.from, to);
     for (const NodeId node : activity.nodes()) {
-        AvailabilityLane lane{node, {}};
+        AvailabilityLane lane{nodePhrase(node, index.tables()), nodeDisplayName(node, index.tables()), {}};
         VirtualTime reached = span.from;
         const auto add = [&](VirtualTime end, ServiceState service) {
             end = std::min(end, to);
@@ -151,30 +156,40 @@ ChartContent availability(const ActivityHistory& activity, const TimeSpan& span,
 
 }  // namespace
 
-ChartContent chartContentOf(ChartKind kind, const ActivityHistory& activity, const TimeSpan& span, VirtualTime now) {
+QList<ChartKind> chartKindsOf(Protocol protocol) {
+    const ProtocolTraits& traits = traitsOf(protocol);
+    if (traits.hasLeader) return {ChartKinds.begin(), ChartKinds.end()};
+    if (traits.hasZnodes) return {ChartKind::Latency, ChartKind::Queues, ChartKind::Availability};
+    return {ChartKind::Queues, ChartKind::Availability};
+}
+
+ChartContent chartContentOf(ChartKind kind, const TraceIndex& index, const TimeSpan& span, VirtualTime now) {
+    const ActivityHistory& activity = index.activity();
     switch (kind) {
         case ChartKind::Throughput:
             return throughput(activity, span, now);
         case ChartKind::Latency:
             return latency(activity, span, now);
         case ChartKind::Lag:
-            return lag(activity, span, now);
+            return lag(index, span, now);
         case ChartKind::Elections:
             return elections(activity, span, now);
         case ChartKind::Queues:
-            return queues(activity, span, now);
+            return queues(index, span, now);
         case ChartKind::Availability:
             break;
     }
-    return availability(activity, span, now);
+    return availability(index, span, now);
 }
 
-QList<FaultBand> faultBandsIn(const ActivityHistory& activity, const TimeSpan& span, VirtualTime now) {
+QList<FaultBand> faultBandsIn(const TraceIndex& index, const TimeSpan& span, VirtualTime now) {
+    const ActivityHistory& activity = index.activity();
     QList<FaultBand> out;
     const VirtualTime to = std::min(span.to, now);
     for (const auto& band : activity.faults().bandsBetween(span.from, to)) {
         out.append({band.key.kind, band.key.from, band.key.to, inSeconds(std::max(band.begin, span.from)),
-                    inSeconds(std::min(band.end, to))});
+                    inSeconds(std::min(band.end, to)), nodeDisplayName(band.key.from, index.tables()),
+                    band.key.to ? nodeDisplayName(band.key.to, index.tables()) : QString()});
     }
     return out;
 }

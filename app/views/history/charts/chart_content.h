@@ -6,7 +6,8 @@
 #include <QPointF>
 #include <QString>
 
-#include "app/model/history/activity_history.h"
+#include "app/model/history/trace_index.h"
+#include "app/model/store/text.h"
 #include "app/views/history/charts/time_window.h"
 
 namespace qs::app {
@@ -14,6 +15,9 @@ namespace qs::app {
 enum class ChartKind { Throughput, Latency, Lag, Elections, Queues, Availability };
 inline constexpr std::array ChartKinds{ChartKind::Throughput, ChartKind::Latency, ChartKind::Lag,
                                        ChartKind::Elections,  ChartKind::Queues,  ChartKind::Availability};
+
+/// Returns the charts that mean something for the protocol. For example, there are no commits without a leader.
+QList<ChartKind> chartKindsOf(Protocol protocol);
 
 /// Determines the color and dash pattern of a curve. A node's curve has the same style in every chart.
 struct CurveStyle {
@@ -33,7 +37,8 @@ struct Curve {
 
 /// A replica's row in the availability chart.
 struct AvailabilityLane {
-    NodeId node;
+    QString name;  ///< Such as "node 2" or "A2".
+    QString shortName;
     struct Interval {
         double from = 0;
         double to = 0;
@@ -57,6 +62,8 @@ struct FaultBand {
     NodeId to;
     double begin = 0;  ///< The start time in virtual seconds, clamped to the visible range.
     double end = 0;    ///< The end time in virtual seconds, clamped to the visible range and the current time.
+    QString fromName = toQString(from);
+    QString toName = toQString(to);
 };
 
 /// The labels and the number format of a chart.
@@ -78,8 +85,6 @@ public:
     static ChartDescriptor descriptor(ChartKind kind);
     static QString serviceLabel(ServiceState serviceLabel);
     static QString faultBandLabel(const FaultBand& band);
-    /// Returns a label such as "node 2".
-    static QString nodeName(NodeId node);
     static QString pendingProposalsLabel();
 };
 
@@ -88,7 +93,7 @@ inline constexpr int MaxCurvePoints = 300;
 
 /// Computes the content of a chart for `span`. `now` is the latest time to show. Curves end with the last time bucket
 /// that is complete at `now`.
-ChartContent chartContentOf(ChartKind kind, const ActivityHistory& activity, const TimeSpan& span, VirtualTime now);
-QList<FaultBand> faultBandsIn(const ActivityHistory& activity, const TimeSpan& span, VirtualTime now);
+ChartContent chartContentOf(ChartKind kind, const TraceIndex& index, const TimeSpan& span, VirtualTime now);
+QList<FaultBand> faultBandsIn(const TraceIndex& index, const TimeSpan& span, VirtualTime now);
 
 }  // namespace qs::app

@@ -51,14 +51,13 @@ ChartDescriptor ChartText::descriptor(ChartKind kind) {
         case ChartKind::Availability:
             break;
     }
-    return {
-        .id = u"availability"_s,
-        .title = tr("Availability"),
-        .unit = tr("by node"),
-        .description = tr("Periods when each node was serving client requests. A node without a leader does not serve "
-                          "requests. Even while a node is serving, a write commits only if a quorum acknowledges it."),
-        .placeholder = tr("The run has not started."),
-        .hasLanes = true};
+    return {.id = u"availability"_s,
+            .title = tr("Availability"),
+            .unit = tr("by node"),
+            .description = tr("Periods when each node was serving requests. Even while a node is serving, a write "
+                              "succeeds only if enough nodes acknowledge it."),
+            .placeholder = tr("The run has not started."),
+            .hasLanes = true};
 }
 
 QString ChartText::serviceLabel(ServiceState serviceLabel) {
@@ -79,11 +78,7 @@ QString ChartText::serviceLabel(ServiceState serviceLabel) {
 }
 
 QString ChartText::faultBandLabel(const FaultBand& band) {
-    return faultTableText(typeOf(band.kind).texts.band, toQString(band.from), toQString(band.to));
-}
-
-QString ChartText::nodeName(NodeId node) {
-    return tr("node %1").arg(node.value);
+    return faultTableText(typeOf(band.kind).texts.band, band.fromName, band.toName);
 }
 
 QString ChartText::pendingProposalsLabel() {

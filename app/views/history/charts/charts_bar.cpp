@@ -12,9 +12,9 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-ChartsBar::ChartsBar(QWidget* parent)
+ChartsBar::ChartsBar(const QList<ChartKind>& kinds, QWidget* parent)
     : QWidget(parent),
-      m_chips(makeChips()),
+      m_chips(makeChips(kinds)),
       m_chooser(makeMenuButton(u"chartsChooser"_s, tr("Charts"))),
       m_mode(named(new QComboBox(this), u"chartsMode"_s)),
       m_pause(named(new QToolButton(this), u"chartsPause"_s)) {
@@ -39,11 +39,11 @@ ChartsBar::ChartsBar(QWidget* parent)
     connect(m_pause, &QToolButton::toggled, this, &ChartsBar::freezeToggled);
 }
 
-QWidget* ChartsBar::makeChips() {
+QWidget* ChartsBar::makeChips(const QList<ChartKind>& kinds) {
     auto* chips = new QWidget(this);
     auto* row = hbox(chips, NoMargins, {});
     row->setSpacing(4);
-    for (const ChartKind kind : ChartKinds) {
+    for (const ChartKind kind : kinds) {
         const ChartDescriptor chart = ChartText::descriptor(kind);
         auto* action = new QAction(chart.title, this);
         action->setCheckable(true);

@@ -16,7 +16,7 @@ namespace qs::app {
 class ChartsBar : public QWidget {
     Q_OBJECT
 public:
-    explicit ChartsBar(QWidget* parent = nullptr);
+    explicit ChartsBar(const QList<ChartKind>& kinds, QWidget* parent = nullptr);
 
     void setSelectedCharts(const QList<ChartKind>& kinds);
     void setMode(TimeWindow::Mode mode);
@@ -36,7 +36,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QWidget* makeChips();
+    QWidget* makeChips(const QList<ChartKind>& kinds);
     QToolButton* makeMenuButton(const QString& name, const QString& title);
     QToolButton* makeMoreButton();
 

@@ -27,10 +27,12 @@ constexpr int ChartWidth = 18;
 const QString SelectedChartsKey = u"charts/chosen"_s;
 const QString WholeRunKey = u"charts/wholeRun"_s;
 
-QList<ChartKind> savedSelection() {
+QList<ChartKind> savedSelection(const QList<ChartKind>& available) {
+    if (available.size() <= ChartsPanel::MaxVisibleCharts) return available;
+
     QList<ChartKind> out;
     for (const QString& id : QSettings().value(SelectedChartsKey).toStringList()) {
-        for (const ChartKind kind : ChartKinds) {
+        for (const ChartKind kind : available) {
             if (ChartText::descriptor(kind).id == id && !out.contains(kind) &&
                 out.size() < ChartsPanel::MaxVisibleCharts)
                 out.append(kind);
@@ -46,10 +48,10 @@ ChartsPanel::ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* par
     : QWidget(parent),
       m_index(index),
       m_state(state),
-      m_bar(new ChartsBar(this)),
+      m_bar(new ChartsBar(chartKindsOf(index.settings().protocol), this)),
       m_area(new QWidget(this)),
       m_row(new QBoxLayout(QBoxLayout::LeftToRight, m_area)),
-      m_selectedCharts(savedSelection()) {
+      m_selectedCharts(savedSelection(chartKindsOf(index.settings().protocol))) {
     vbox(this, {16, 0, 16, 16}, {m_bar, {m_area, 1}})->setSpacing(8);
     m_row->setContentsMargins(0, 0, 0, 0);
     m_row->setSpacing(12);
@@ -180,13 +182,12 @@ void ChartsPanel::scheduleRefresh() {
 
 void ChartsPanel::refreshNow() {
     const TimeSpan shown = visibleSpan();
-    const ActivityHistory& activity = m_index.activity();
-    const QList<FaultBand> faults = faultBandsIn(activity, shown, latestTime());
+    const QList<FaultBand> faults = faultBandsIn(m_index, shown, latestTime());
     std::optional<double> cursorTime;
     if (!m_index.isLive()) cursorTime = inSeconds(m_index.now());
     for (const ChartKind kind : m_selectedCharts) {
         TimeChart* chart = chartOf(kind);
-        chart->setContent(chartContentOf(kind, activity, shown, latestTime()), faults, shown);
+        chart->setContent(chartContentOf(kind, m_index, shown, latestTime()), faults, shown);
         chart->plot().setCursorTime(cursorTime);
     }
     alignHeadings();

@@ -171,7 +171,7 @@ void PlotView::paintLanes(QPainter& p, const QRectF& plot) const {
         if (i % every != 0) continue;
         p.setPen(theme.text);
         p.drawText(QRectF(0, row.top(), plot.left() - 6, height), Qt::AlignRight | Qt::AlignVCenter | Qt::TextDontClip,
-                   QString::number(lane.node.value));
+                   lane.shortName);
     }
 }
 
@@ -283,7 +283,7 @@ QString PlotView::toolTipAtTime(double second) const {
     for (const AvailabilityLane& lane : m_content.lanes) {
         for (const AvailabilityLane::Interval& interval : lane.intervals) {
             if (second < interval.from || second >= interval.to) continue;
-            lines << tr("%1: %2").arg(ChartText::nodeName(lane.node), ChartText::serviceLabel(interval.service));
+            lines << tr("%1: %2").arg(lane.name, ChartText::serviceLabel(interval.service));
         }
     }
     for (const Curve& curve : m_content.curves) {

@@ -15,6 +15,7 @@
 #include "app/views/history/charts/plot_view.h"
 #include "app/views/history/charts/time_chart.h"
 #include "tests/support/batches.h"
+#include "tests/support/simulator_fixture.h"
 #include "tests/support/temporary_settings.h"
 
 namespace tst_charts_panel {
@@ -166,26 +167,25 @@ private slots:
 
     void curvesMatchRecordedActivity() {
         Fixture f;
-        const ActivityHistory& activity = f.index.activity();
         const TimeSpan span{s(0), s(100)};
-        const auto throughput = chartContentOf(ChartKind::Throughput, activity, span, s(100)).curves.first().points;
+        const auto throughput = chartContentOf(ChartKind::Throughput, f.index, span, s(100)).curves.first().points;
         QVERIFY(throughput.contains(QPointF(61, 1.0)));
-        const auto latency = chartContentOf(ChartKind::Latency, activity, span, s(100));
+        const auto latency = chartContentOf(ChartKind::Latency, f.index, span, s(100));
         QCOMPARE(latency.curves.size(), 3);
         QCOMPARE(latency.curves.last().name, u"p99"_s);
         QCOMPARE(latency.curves.last().points.last().y(), 20.0);
-        const auto lag = chartContentOf(ChartKind::Lag, activity, span, s(100));
+        const auto lag = chartContentOf(ChartKind::Lag, f.index, span, s(100));
         QCOMPARE(lag.curves[0].points.last().y(), 0.0);
         QCOMPARE(lag.curves[1].points.last().y(), 98.0);
         for (const ChartKind kind : ChartKinds) {
-            for (const Curve& curve : chartContentOf(kind, activity, span, s(100)).curves)
+            for (const Curve& curve : chartContentOf(kind, f.index, span, s(100)).curves)
                 QVERIFY(curve.points.size() <= MaxCurvePoints);
         }
     }
 
     void availabilityLanesAreContiguousAndShowDowntime() {
         Fixture f;
-        const auto content = chartContentOf(ChartKind::Availability, f.index.activity(), {s(0), s(100)}, s(100));
+        const auto content = chartContentOf(ChartKind::Availability, f.index, {s(0), s(100)}, s(100));
         QCOMPARE(content.lanes.size(), 3);
         for (const AvailabilityLane& lane : content.lanes) {
             double reached = 0;
@@ -202,7 +202,7 @@ private slots:
 
     void mergesOverlappingFaults() {
         Fixture f;
-        const auto faults = faultBandsIn(f.index.activity(), {s(0), s(100)}, s(100));
+        const auto faults = faultBandsIn(f.index, {s(0), s(100)}, s(100));
         QCOMPARE(faults.size(), 2);
         const auto stretches = mergeFaultBands(faults);
         QCOMPARE(stretches.size(), 1);
@@ -293,6 +293,23 @@ private slots:
 
 private:
     test::TemporarySettings m_settings;
+
+    void paxosNodesServeWhileTheyRun() {
+        simulator::SimulatorConfig config;
+        config.protocol = Protocol::Paxos;
+        SimulatorFixture f(config);
+        f.executeCommand("kill A2");
+        f.pass(1000);
+
+        const ChartContent content = chartContentOf(ChartKind::Availability, f.index, {s(0), s(4)}, s(4));
+        QCOMPARE(content.lanes.size(), 6);
+        for (const AvailabilityLane& lane : content.lanes)
+            QCOMPARE(lane.intervals.last().service, lane.name == u"A2" ? ServiceState::Down : ServiceState::Serving);
+
+        const ChartsPanel panel(f.index, f.view);
+        QCOMPARE(panel.selectedCharts(), (QList{ChartKind::Queues, ChartKind::Availability}));
+        QVERIFY(!panel.findChild<QToolButton*>(u"chip_elections"_s));
+    }
 };
 
 QTEST_MAIN(TstChartsPanel)
