@@ -241,7 +241,7 @@ private:
             case trace::SyncMode::Diff:
                 if (missing == 0)
                     return {(single() ? tr("Node %1 is synchronizing") : tr("Nodes %1 are synchronizing")).arg(nodes()),
-                            tr("No commit is missing, so the leader, node %1, sends an empty DIFF.").arg(node()),
+                            tr("No commit is missing, so node %1 sends an empty DIFF, then NEWLEADER.").arg(node()),
                             status()};
                 return {tr("Node %1 catches up").arg(nodes()),
                         tr("The leader, node %1, sends it %n write(s) (DIFF).", nullptr, missing).arg(node()),

@@ -147,12 +147,18 @@ QString messageLabel(const trace::MessageSent& message) {
                                      : QCoreApplication::translate("MessageLabel", "REPLY: %1 leads"))
             .arg(vote->voteFor.value);
     if (message.vote()) return name;
+    // The zxid of a DIFF is the leader's commit point, which would read as a transaction that the DIFF carries.
+    if (message.kind == MessageKind::Diff) return name;
     // The zxid field of these packets holds an epoch.
     const bool holdsEpoch = message.kind == MessageKind::FollowerInfo || message.kind == MessageKind::ObserverInfo ||
                             message.kind == MessageKind::LeaderInfo;
     return holdsEpoch || trace::isHeartbeat(message.kind) || message.zxid() == Zxid{}
                ? name
                : name + u' ' + toQString(message.zxid());
+}
+
+QString moreMessagesSuffix(int count) {
+    return u' ' + QCoreApplication::translate("MessageLabel", "+%n message(s)", nullptr, count);
 }
 
 void paintArrowhead(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& color) {

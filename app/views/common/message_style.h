@@ -27,6 +27,9 @@ QString messageName(MessageKind kind);
 QString messageName(const trace::MessageSent& message);
 /// Returns a short label, such as "PROPOSAL 1:5" or "PREPARE 1.2". A vote names its candidate: "VOTE for 3".
 QString messageLabel(const trace::MessageSent& message);
+/// Returns what follows the label of a message that shares its pill with `count` others, such as " +2 messages". A bare
+/// number would read as a part of the message's content.
+QString moreMessagesSuffix(int count);
 
 /// Paints a small arrowhead. `angle` is in radians, clockwise from the right. `length` is the distance from its base to
 /// its tip.

@@ -331,7 +331,7 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
         PlacedCard card{flight->sentSeq, {}, count, isKnown ? was->text : messageLabel(flight->message), false, 0};
         if (!isKnown && count > 1)
             card.text += hasRoles() || candidateOf(flight->message) ? QStringLiteral(" ×%1").arg(count)
-                                                                    : QStringLiteral(" +%1").arg(count - 1);
+                                                                    : moreMessagesSuffix(count - 1);
         const QSizeF size = hasRoles()                              ? sizeOf(card.text, *flight)
                             : isKnown && m_pillScale == fontScale() ? was->preferredBox.size()
                                                                     : pillSize(card.text);
