@@ -188,6 +188,17 @@ void GridPainter::paintColumn(QPainter& p, std::size_t column) const {
     }
 }
 
+void GridPainter::paintSubject(QPainter& p, std::size_t column) const {
+    const QRect cells = m_grid.cellRect({0, column}) | m_grid.cellRect({m_grid.rowCount - 1, column});
+    const QRectF visible = cells & m_grid.bodyRect();
+    if (visible.isEmpty()) return;
+
+    p.save();
+    p.setClipping(false);
+    drawRoundedRect(p, QPen(m_theme.accent, 2), Qt::NoBrush, visible.adjusted(1, -1, -2, 0), 4);
+    p.restore();
+}
+
 void GridPainter::paintCurrentCell(QPainter& p, GridCell current, bool hasFocus) const {
     drawRoundedRect(p, QPen(m_theme.accent, hasFocus ? 2 : 1), Qt::NoBrush,
                     QRectF(m_grid.cellRect(current)).adjusted(1.5, 0.5, -1.5, -0.5), 4);

@@ -42,6 +42,8 @@ public:
     std::vector<ColumnHeader> headers() const;
     /// Paints the background, the headings and the cells, and leaves the painter clipped to the cells.
     void paintColumns(QPainter& p) const;
+    /// Frames the column that the caption discusses.
+    void paintSubject(QPainter& p, std::size_t column) const;
     void paintCurrentCell(QPainter& p, GridCell current, bool hasFocus) const;
     /// Paints the ID and role of each replica to the left of its row, and its status to the right.
     void paintRowLabels(QPainter& p, NodeId selected) const;

@@ -77,6 +77,8 @@ public:
     virtual std::optional<std::size_t> columnOf(std::uint64_t key) const = 0;
     /// Returns the key of the column that the record concerns, or 0 if there is none.
     virtual std::uint64_t keyOf(const trace::Record& record) const = 0;
+    /// Returns the key of the column that the caption discusses, or 0 if there is none.
+    virtual std::uint64_t subjectOf(const Caption& caption) const { return keyOf(caption.record); }
     /// Returns the columns [first, last). The cells have no text unless `hasText` is true.
     virtual LogFrame frame(std::size_t first, std::size_t last, bool hasText) const = 0;
     virtual LogCellDetails details(GridCell cell) const = 0;

@@ -13,6 +13,7 @@
 #include <cmath>
 
 #include "app/common/plain_text.h"
+#include "app/common/slow_motion.h"
 #include "app/model/text/role_text.h"
 #include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
@@ -48,6 +49,22 @@ std::unique_ptr<LogContent> makeLogContent(const TraceIndex& index) {
             break;
     }
     return std::make_unique<ZabLogContent>(index);
+}
+
+std::uint64_t subjectKeyOf(const LogContent& content, const TraceIndex& index) {
+    const std::uint64_t seq = index.shownState().seq();
+    const Caption* caption = index.captions().unmergedCaptionAt(seq);
+    if (!caption) return 0;
+
+    // At a step between two captions, the caption bar describes the input of that step.
+    const RecordStore& records = index.records();
+    const trace::Record& input = records.at(records.startOfStep(seq));
+    const bool isAtLaterStep = input.seq > caption->lastSeq && input.at == index.now();
+    if (isAtLaterStep && !slow_motion::isHeartbeatOrTimerRecord(input)) {
+        const auto* received = trace::as<trace::MessageReceived>(input);
+        if (const std::uint64_t key = content.keyOf(received ? records.at(received->sent) : input)) return key;
+    }
+    return content.subjectOf(*caption);
 }
 
 }  // namespace
@@ -106,6 +123,7 @@ void LogGrid::paintEvent(QPaintEvent*) {
     if (m_showsPlaceholder) return paintCatchingUp(p, viewport()->rect(), theme);
     const GridPainter painter = gridPainter();
     painter.paintColumns(p);
+    if (const auto subject = subjectColumn()) painter.paintSubject(p, *subject);
     if (const auto current = currentCell()) painter.paintCurrentCell(p, gridCellOf(*current), hasFocus());
     painter.paintRowLabels(p, m_state.selectedNode());
     if (m_content->shownColumnCount() > 0) return;
@@ -222,8 +240,20 @@ void LogGrid::updateScrollBars() {
     updateRows();
 }
 
+std::optional<std::size_t> LogGrid::subjectColumn() const {
+    const auto column = m_content->columnOf(subjectKeyOf(*m_content, m_index));
+    return column < m_content->shownColumnCount() ? column : std::nullopt;
+}
+
+int LogGrid::followedScrollX() const {
+    const GridGeometry grid = gridGeometry();
+    const int latest = grid.scrollToShowUpTo(m_content->shownColumnCount());
+    const auto subject = subjectColumn();
+    return subject ? std::min(latest, grid.offsetOf(*subject)) : latest;
+}
+
 void LogGrid::followLatest() {
-    horizontalScrollBar()->setValue(gridGeometry().scrollToShowUpTo(m_content->shownColumnCount()));
+    horizontalScrollBar()->setValue(followedScrollX());
     m_follow = true;
 }
 
@@ -240,7 +270,7 @@ void LogGrid::zoomBy(int steps, int x) {
 }
 
 void LogGrid::scrollContentsBy(int dx, int) {
-    m_follow = horizontalScrollBar()->value() >= gridGeometry().scrollToShowUpTo(m_content->shownColumnCount());
+    m_follow = horizontalScrollBar()->value() >= followedScrollX();
     if (dx != 0) updateRows();
     viewport()->update();
 }

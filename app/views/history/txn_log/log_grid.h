@@ -35,6 +35,8 @@ public:
     std::vector<ColumnHeader> headers() const { return gridPainter().headers(); }
     /// Returns the cell with keyboard focus, or nullopt if none has been selected.
     std::optional<GridCell> currentCell() const;
+    /// Returns the column that the caption discusses, if any. The grid frames it and keeps it in view.
+    std::optional<std::size_t> subjectColumn() const;
 
     /// The preferred height fits all rows, and the minimum height fits one. Rows that are colored by term are rarely
     /// equal, so up to five of them always fit.
@@ -64,6 +66,8 @@ private:
     /// These functions convert between the rows of the grid and those of the content.
     std::optional<GridCell> contentCellAt(QPoint point) const;
     GridCell gridCellOf(GridCell contentCell) const;
+    /// Returns the scroll position that shows the latest transactions, but does not hide the subject.
+    int followedScrollX() const;
     void followLatest();
     void setCurrent(GridCell cell);
     void moveCurrent(int rows, int columns);

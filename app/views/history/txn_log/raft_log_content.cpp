@@ -36,6 +36,17 @@ const SlotProposal* RaftLogContent::entryOf(NodeId node, std::uint64_t index) co
     return found != info.proposals.end() && stateAt(node, index) == CellState::Committed ? &*found : nullptr;
 }
 
+std::uint64_t RaftLogContent::subjectOf(const Caption& caption) const {
+    const RaftState& raft = m_index.shownState().raft();
+    const auto* changed = trace::as<trace::RoleChanged>(caption.record);
+    if (changed && changed->role == trace::Role::Leading) return raft.node(caption.node).noOpIndex;
+
+    // The caption of a rejection goes on to report how far the leader has repaired the log.
+    const auto* sent = trace::as<trace::MessageSent>(caption.record);
+    if (sent && sent->kind == MessageKind::Rejected) return raft.node(sent->to).progressOf(caption.node).matchIndex;
+    return keyOf(caption.record);
+}
+
 LogFrame RaftLogContent::frame(std::size_t first, std::size_t last, bool hasText) const {
     const RaftState& raft = m_index.shownState().raft();
     const NodeId leader = raft.newestLeader(m_index.membership().voters);

@@ -12,6 +12,7 @@ public:
 
     bool isColoredByTerm() const override { return true; }
     LogLegend legend() const override;
+    std::uint64_t subjectOf(const Caption& caption) const override;
     LogFrame frame(std::size_t first, std::size_t last, bool hasText) const override;
     LogCellDetails details(GridCell cell) const override;
 

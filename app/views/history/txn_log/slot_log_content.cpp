@@ -1,6 +1,7 @@
 #include "app/views/history/txn_log/slot_log_content.h"
 
 #include <algorithm>
+#include <array>
 
 #include "app/common/plain_text.h"
 #include "app/common/slow_motion.h"
@@ -94,7 +95,13 @@ std::uint64_t SlotLogContent::keyOf(const trace::Record& record) const {
     if (const auto* accepted = trace::as<trace::SlotAccepted>(record)) return accepted->slot;
     if (const auto* executed = trace::as<trace::SlotExecuted>(record)) return executed->slot;
     if (const auto* committed = trace::as<trace::Committed>(record)) return committed->zxid.value;
-    return 0;
+    if (const auto* appended = trace::as<trace::EntriesAppended>(record)) return appended->first;
+
+    using enum MessageKind;
+    constexpr std::array KindsWithEntry{Accept, Accepted, Chosen, Entries, Snapshot, AppendEntries, Appended};
+    const auto* sent = trace::as<trace::MessageSent>(record);
+    const bool namesEntry = sent && sent->slot() && std::ranges::count(KindsWithEntry, sent->kind) > 0;
+    return namesEntry ? sent->slot()->slot : 0;
 }
 
 // --- Cells ---------------------------------------------------------------------------------------------------------

@@ -21,6 +21,19 @@ std::optional<std::size_t> ZabLogContent::columnOf(std::uint64_t key) const {
     return m_logIndex.columnOf({static_cast<std::uint32_t>(key)});
 }
 
+std::uint64_t ZabLogContent::subjectOf(const Caption& caption) const {
+    const auto* sync = trace::as<trace::SyncChosen>(caption.record);
+    if (!sync) return keyOf(caption.record);
+    if (sync->mode == trace::SyncMode::Diff && sync->replayed == 0) return 0;
+
+    for (std::size_t end = shownColumnCount(); end > 0; --end) {
+        const Zxid zxid = m_index.tables().zxid(txnAt(end - 1));
+        if (zxid == sync->zxid) return keyOf(end - 1);
+        if (zxid < sync->zxid) break;
+    }
+    return 0;
+}
+
 std::vector<LogFrame::Heading> ZabLogContent::epochHeadings(std::size_t first, std::size_t last) const {
     const auto epochAt = [this](std::size_t column) { return m_index.tables().zxid(txnAt(column)).epoch().value; };
     std::vector<LogFrame::Heading> out;

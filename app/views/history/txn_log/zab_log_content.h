@@ -21,6 +21,7 @@ public:
     bool isSessionColumn(std::size_t column) const override { return opensSession(txnAt(column), m_index.tables()); }
     std::optional<std::size_t> columnOf(std::uint64_t key) const override;
     std::uint64_t keyOf(const trace::Record& record) const override { return m_logIndex.transactionOf(record).index; }
+    std::uint64_t subjectOf(const Caption& caption) const override;
     LogFrame frame(std::size_t first, std::size_t last, bool hasText) const override;
     LogCellDetails details(GridCell cell) const override;
 

@@ -67,6 +67,21 @@ struct Fixture {
 class TestLogGrid : public QObject {
     Q_OBJECT
 private slots:
+    void keepsSubjectOfCaptionInView() {
+        Fixture f;
+        for (int i = 0; i < 20; ++i)
+            f.write();
+        f.batches.add(VirtualTime::ofMs(500), 1, trace::Committed{TxnRef{2}, Zxid::of(f.epoch, 2), 6});
+        f.flush();
+
+        QCOMPARE(f.grid.subjectColumn(), std::optional<std::size_t>(1));
+        const GridGeometry grid = f.grid.gridGeometry();
+        const QRect cell = grid.cellRect({1, 1});
+        QVERIFY(grid.bodyRect().contains(cell));
+        const QImage picture = f.grid.viewport()->grab().toImage();
+        QCOMPARE(picture.pixelColor(cell.topLeft()), themeOf(f.grid.palette()).accent);
+    }
+
     void legendStartsWithVisibleStates() {
         Fixture f;
         QVERIFY(f.grid.legend().front().first == CellState::Committed);
