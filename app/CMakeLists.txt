@@ -108,7 +108,8 @@ qs_module(views/playback USES engine/base engine/trace/* common ui/* model/* vie
 qs_module(views/history/charts USES engine/base common ui/* model/* LINKS Qt6::Charts)
 qs_module(views/history/events USES engine/base engine/trace/command ui/* model/*)
 qs_module(views/history/sequence USES engine/trace/record common ui/* model/* views/common)
-qs_module(views/history/timeline USES engine/base engine/trace/record engine/trace/command ui/* model/* views/common)
+qs_module(views/history/timeline USES engine/base engine/trace/record engine/trace/command ui/* model/* views/common
+          views/history/charts)
 qs_module(views/history/txn_log USES engine/base engine/trace/record common ui/* model/* views/common)
 qs_module(views/invariants USES engine/trace/record ui/* model/*)
 qs_module(views/run/pane USES common ui/* model/* views/topology views/playback views/history/sequence

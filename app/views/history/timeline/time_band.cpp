@@ -11,6 +11,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/painting.h"
 #include "app/ui/widgets/builders.h"
+#include "app/views/history/timeline/time_axis.h"
 #include "app/views/history/timeline/time_band_painter.h"
 
 namespace qs::app {
@@ -89,11 +90,15 @@ void TimeBand::paintEvent(QPaintEvent*) {
 /// Reads new trace records. A hidden band reads them when it is shown.
 void TimeBand::readRecords() {
     if (!isVisible()) return;
-    // Writes and lock bars after the last event shift as time passes. Repainting them once per second is enough.
-    std::size_t stamp = m_clients ? m_clients->requests.renameCount() + m_clients->expiryTracker.noticeCount() : 0;
-    if (m_showsHolders || !m_band.writes().empty()) stamp += static_cast<std::size_t>(end().ms() / 1000);
-    if (std::exchange(m_stamp, stamp) != stamp) update();
     if (m_band.readNewRecords()) update();
+
+    // Everything after the last event shifts as time passes, but ever more slowly. Lock bars also depend on timeouts.
+    constexpr double GrowthPerRepaint = 1.05;
+    const auto tailMs = static_cast<double>((end() - m_band.events().back().startTime).ms());
+    auto stamp = static_cast<std::size_t>(std::log(std::max(tailMs, 1.0)) / std::log(GrowthPerRepaint));
+    if (m_showsHolders) stamp += static_cast<std::size_t>(end().ms() / 1000);
+    if (m_clients) stamp += m_clients->requests.renameCount() + m_clients->expiryTracker.noticeCount();
+    if (std::exchange(m_stamp, stamp) != stamp) update();
 }
 
 void TimeBand::focusInEvent(QFocusEvent* event) {
@@ -138,7 +143,7 @@ void TimeBand::seekToEvent(const TimeBandEvent& bandEvent) {
 void TimeBand::seek(double x) {
     m_cursorBeforeClick = m_state.cursor();
     const TimeBandGeometry geometry = bandGeometry();
-    const VirtualTime time = m_band.timeAt(geometry.toPosition(x), end());
+    const VirtualTime time = geometry.timeAt(x);
     if (const TimeBandEvent* mark = geometry.markAt(x)) {
         seekToEvent(*mark);
     } else if (time >= end() && !m_index.hasLaterHistory()) {
@@ -222,6 +227,11 @@ QString TimeBand::toolTipAt(QPointF point) const {
     for (const BranchFork& fork : forks()) {
         if (std::abs(pixelOf(fork.time) - point.x()) < scaled(30) && point.y() > geometry.barRowRect().center().y())
             return tr("Branch %1 starts at %2.").arg(BranchState::letterOf(fork.branch), toQString(fork.time));
+    }
+    for (const TimeAxis::CompressedSpan& each : timeAxisOf(geometry).compressedSpans) {
+        const bool isOnAxis = point.y() > geometry.barRowRect().bottom();
+        if (isOnAxis && point.x() >= each.left && point.x() < each.right)
+            return tr("The zigzag marks compressed time. This stretch lasts %1.").arg(toQString(each.duration));
     }
     if (!holderBars().empty())
         return tr("Clients that believed they held the lock. Where two bars overlap, one client was wrong.");

@@ -35,6 +35,7 @@ public:
     }
     /// Returns the lock holder bars, sorted by fencing token. Empty if none are shown.
     std::vector<LockHolderBar> holderBars() const;
+    TimeBandGeometry bandGeometry() const;
     /// Returns the x coordinate of `time`, which may be outside the widget.
     double pixelOf(VirtualTime time) const { return bandGeometry().pixelOf(time); }
 
@@ -52,7 +53,6 @@ protected:
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
-    TimeBandGeometry bandGeometry() const;
     TimeBandLabels text() const { return {m_index, m_clients}; }
     VirtualTime end() const { return m_index.liveState().now(); }
     /// Returns the forks that are within the records in memory.

@@ -23,10 +23,12 @@ struct TimeBandGeometry {
     double pixelOf(VirtualTime time, std::uint64_t seq = UINT64_MAX) const {
         return toWidgetX(band.positionOf(time, latestTime, seq));
     }
+    VirtualTime timeAt(double x) const { return band.timeAt(toPosition(x), latestTime); }
+    double axisY() const { return scaled(46) + 0.5; }
     /// Returns the y coordinate of the center of the row of event marks.
-    double markCenterY() const { return scaled(11); }
+    double markCenterY() const { return scaled(10); }
     /// Returns the row of the leader bars. The ticks of the writes are below it.
-    QRectF barRowRect() const { return {QPointF(0, scaled(23)), QSizeF(size.width(), scaled(18))}; }
+    QRectF barRowRect() const { return {QPointF(0, scaled(21)), QSizeF(size.width(), scaled(17))}; }
     /// Returns one of the two thin rows used for ballots and lock holders, whose bars may overlap. `lane` is 0 or 1.
     QRectF laneRect(int lane) const;
     /// Returns the right end of the bar.

@@ -9,6 +9,7 @@
 #include "app/ui/style/painting.h"
 #include "app/ui/style/value_mark.h"
 #include "app/views/common/fault_icon.h"
+#include "app/views/history/timeline/time_axis.h"
 
 namespace qs::app {
 
@@ -73,14 +74,16 @@ void TimeBandPainter::paint(QPainter& p, const std::vector<LockHolderBar>& holde
     std::map<VirtualTime, QStringList> letters;
     for (const BranchFork& fork : forks)
         letters[fork.time] << BranchState::letterOf(fork.branch);
+    std::vector<QRectF> flags;
     for (const auto& [time, branches] : letters)
-        paintFork(p, time, branches.join(u' '));
+        flags.push_back(paintFork(p, time, branches.join(u' ')));
+    paintAxis(p, flags);
     paintMarks(p);
     paintPlayhead(p);
 }
 
 /// Paints a dashed line with a flag, which stays below the labels of the bars.
-void TimeBandPainter::paintFork(QPainter& p, VirtualTime time, const QString& letters) const {
+QRectF TimeBandPainter::paintFork(QPainter& p, VirtualTime time, const QString& letters) const {
     const double x = m_geometry.pixelOf(time);
     const QFont font = uiFont(FontSize::Small, true);
     const double side = scaled(12);
@@ -93,6 +96,33 @@ void TimeBandPainter::paintFork(QPainter& p, VirtualTime time, const QString& le
     paintIcon(p, Icon::Branch, {label.left() + 2, label.top(), side, side}, m_theme.textOnAccent);
     drawText(p, font, m_theme.textOnAccent, label.adjusted(side, 0, 0, 0), Qt::AlignCenter | Qt::TextDontClip, letters);
     p.restore();
+    return label;
+}
+
+/// The line of the axis is a zigzag where time is compressed.
+void TimeBandPainter::paintAxis(QPainter& p, const std::vector<QRectF>& flags) const {
+    const TimeAxis axis = timeAxisOf(m_geometry);
+    const double y = m_geometry.axisY();
+    const double tooth = scaled(4);
+
+    QPolygonF line{QPointF(0, y)};
+    for (const TimeAxis::CompressedSpan& span : axis.compressedSpans) {
+        line << QPointF(span.left, y);
+        const auto corners = static_cast<int>((span.right - span.left) / tooth);
+        for (int i = 1; i < corners; ++i)
+            line << QPointF(span.left + i * tooth, i % 2 == 0 ? y + 1 : y - 2);
+        line << QPointF(span.right, y);
+    }
+    line << QPointF(std::min<double>(m_geometry.toWidgetX(m_band.totalWidth()), m_geometry.size.width()), y);
+    p.setPen(QPen(m_theme.controlBorder, 1));
+    p.drawPolyline(line);
+
+    p.setPen(m_theme.mutedText);
+    for (const TimeAxis::Tick& tick : axis.ticks) {
+        if (std::ranges::any_of(flags, [&tick](const QRectF& flag) { return flag.intersects(tick.box); })) continue;
+        p.fillRect(QRectF(tick.box.left(), y, 1, scaled(6)).toRect(), m_theme.mutedText);
+        drawTextLine(p, tick.box.adjusted(scaled(4), 0, 0, 0), tick.label, Qt::ElideNone);
+    }
 }
 
 /// Paints the bars of the leaders up to the x coordinate `right`.
@@ -132,12 +162,12 @@ void TimeBandPainter::paintFaultDurations(QPainter& p) const {
 }
 
 void TimeBandPainter::paintWrites(QPainter& p) const {
-    const int top = qRound(m_geometry.barRowRect().bottom()) + 2;
+    const int top = qRound(m_geometry.barRowRect().bottom()) + 1;
     int paintedUpTo = 0;
     for (const TimeBandEvent& write : m_band.writes()) {
         const int left = std::max(paintedUpTo, qRound(m_geometry.pixelOf(write.startTime, write.firstSeq)) - 1);
         paintedUpTo = std::max(left, qRound(m_geometry.pixelOf(write.endTime, write.lastSeq)) + 1);
-        if (paintedUpTo > left) p.fillRect(left, top, paintedUpTo - left, scaled(8), m_theme.statusOk);
+        if (paintedUpTo > left) p.fillRect(left, top, paintedUpTo - left, scaled(7), m_theme.statusOk);
     }
 }
 
@@ -214,7 +244,7 @@ void TimeBandPainter::paintSymbol(QPainter& p, const TimeBandEvent& event, doubl
 
 /// Paints the playhead. While an earlier time is displayed, also paints a thin line at the current time.
 void TimeBandPainter::paintPlayhead(QPainter& p) const {
-    const double bottom = m_geometry.barRowRect().bottom() + scaled(7);
+    const double bottom = m_geometry.axisY();
     const double liveX = m_geometry.toWidgetX(m_band.totalWidth());
     if (!m_index.isLive()) {
         p.setPen(QPen(m_theme.controlBorder, 1));

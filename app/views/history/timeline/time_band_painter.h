@@ -29,7 +29,10 @@ private:
     void paintLabeledBar(QPainter& p, QRectF span, const BarStyle& style, const QStringList& labels) const;
     void paintThinBar(QPainter& p, int lane, double left, double right, const QColor& color, const QColor& fill,
                       const QStringList& labels) const;
-    void paintFork(QPainter& p, VirtualTime time, const QString& letters) const;
+    /// Returns the rectangle of the fork's flag.
+    QRectF paintFork(QPainter& p, VirtualTime time, const QString& letters) const;
+    /// Omits the labels that would be under one of the `flags`.
+    void paintAxis(QPainter& p, const std::vector<QRectF>& flags) const;
     void paintMarks(QPainter& p) const;
     void paintSymbol(QPainter& p, const TimeBandEvent& event, double x) const;
     void paintPlayhead(QPainter& p) const;

@@ -1,5 +1,5 @@
 // Tests the time band on a real simulator: the events that it marks, navigation, and that it repaints for new events
-// but not merely because time passes.
+// but rarely while only time passes.
 #include <QHelpEvent>
 #include <QSignalSpy>
 #include <QTest>
@@ -7,6 +7,7 @@
 #include <QToolTip>
 
 #include "app/model/run/manual_delivery.h"
+#include "app/views/history/timeline/time_axis.h"
 #include "app/views/history/timeline/time_band.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "tests/support/sliced_work.h"
@@ -376,17 +377,35 @@ private slots:
         QCOMPARE(lanes.size(), 1);
     }
 
-    void doesNotRepaintWhenOnlyTimePasses() {
+    void axisMarksIdleTimeButNotElections() {
         Fixture b;
+        b.runFor(60'000);
+        b.execute("kill leader");
+        b.runFor(500);
+
+        const TimeAxis axis = timeAxisOf(b.band.bandGeometry());
+        QCOMPARE(axis.compressedSpans.size(), std::size_t{1});
+        QCOMPARE(axis.compressedSpans.front().right, b.band.pixelOf(VirtualTime::ofMs(63'000)));
+        QVERIFY(axis.ticks.size() >= 5);
+        QCOMPARE(axis.ticks.front().label, QStringLiteral("0 s"));
+        for (const TimeAxis::Tick& tick : axis.ticks)
+            QVERIFY(qAbs(b.band.bandGeometry().timeAt(tick.box.left()).us - tick.time.us) <= 1);
+    }
+
+    /// Ten more seconds move the ticks of the axis by less than 5 %.
+    void rarelyRepaintsWhenOnlyTimePasses() {
+        Fixture b;
+        b.runFor(240'000);
         test::finishPainting();
         const int before = b.band.paints;
         for (int i = 0; i < 40; ++i) {
             b.runFor(250);
             QCoreApplication::processEvents();
         }
-        QCOMPARE(b.band.paints, before);
+        const int idle = b.band.paints;
+        QVERIFY(idle <= before + 1);
         b.execute("kill 1");
-        QTRY_VERIFY(b.band.paints > before);
+        QTRY_VERIFY(b.band.paints > idle);
     }
 };
 
