@@ -59,10 +59,13 @@ private:
     const QWidget& m_widget;
 };
 
-/// Describes each text that is clipped, overlaps another one, or is elided inside a word. `vocabulary` contains all
-/// words that may precede an ellipsis. Lists and editors scroll, so their edges may cut their content.
+/// Describes each text that is clipped, overlaps another one, or is elided inside a word or to a fragment. `vocabulary`
+/// contains all words that may precede an ellipsis. Lists and editors scroll, so their edges may cut their content.
 inline QStringList paintedTextFaults(QWidget& window, const QSet<QString>& vocabulary) {
     static const QRegularExpression elided(u"[A-Za-z]+(?=…)|(?<=…)[A-Za-z]+"_s);
+    // Too few letters, the two ends of one identifier, or a bracket without its beginning.
+    static const QRegularExpression fragment(
+        uR"(^[/"]?[A-Za-z]{1,3}…$|[A-Z][a-z]+…[A-Z][a-z]|[a-z]\.\.\.[a-z)]|^[^(]*…\)$)"_s);
     QStringList found;
     for (QWidget* widget : window.findChildren<QWidget*>()) {
         if (!widget->isVisible() || widget->size().isEmpty()) continue;
@@ -84,6 +87,7 @@ inline QStringList paintedTextFaults(QWidget& window, const QSet<QString>& vocab
                 if (!vocabulary.contains(match.captured()) || widget->inherits("QPushButton") ||
                     widget->inherits("QToolButton"))
                     report(u"\"%1\" is cut"_s.arg(each->text));
+            if (each->text.contains(fragment)) report(u"\"%1\" is a fragment"_s.arg(each->text));
             for (auto other = texts.begin(); other != each; ++other)
                 if ((other->ink & other->clip).intersects(each->ink))
                     report(u"\"%1\" overlaps \"%2\""_s.arg(each->text, other->text));

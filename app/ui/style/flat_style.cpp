@@ -377,6 +377,8 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
                 shown.text = elideWords(item->text, item->font,
                                         subElementRect(SE_ItemViewItemText, item, widget).width() - 2 * CellInset - 1,
                                         item->textElideMode);
+                // An empty cell would claim that there is no value.
+                if (shown.text.isEmpty() && !item->text.isEmpty()) shown.text = QChar(u'…');
                 return QProxyStyle::drawControl(element, &shown, painter, widget);
             }
             break;

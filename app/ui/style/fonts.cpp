@@ -27,6 +27,15 @@ void setApplicationFontSize(qreal pixels) {
     QApplication::setFont(font);
 }
 
+/// Returns true if too little of an elided text remains to recognize it.
+bool isFragment(const QString& elided) {
+    constexpr int MinLetters = 4;
+    int letters = 0;
+    for (const QChar each : elided)
+        if (each.isLetterOrNumber()) letters += each.script() == QChar::Script_Han ? 2 : 1;
+    return letters < MinLetters;
+}
+
 }  // namespace
 
 void installFonts() {
@@ -83,8 +92,12 @@ QString elideWords(const QString& text, const QFont& font, qreal width, Qt::Text
         --head;
     while (isLetter(tail - 1) && isLetter(tail))
         ++tail;
-    if (head + whole.size() - tail < 2 && !whole.contains(u' ')) return cut;
-    return QString(whole.left(head) + u'…' + whole.mid(tail)).replace(gap, u"…"_s);
+    QString words = QString(whole.left(head) + u'…' + whole.mid(tail)).replace(gap, u"…"_s);
+    if (!isFragment(words)) return words;
+
+    // No word of the language is this long, so the text is a name such as a hash, which its ends identify.
+    static const QRegularExpression longName(uR"([\p{L}\d]{24})"_s);
+    return whole.contains(longName) && !isFragment(cut) ? cut : QString();
 }
 
 qreal drawTextLine(QPainter& painter, const QRectF& box, const QString& text, Qt::TextElideMode elision) {

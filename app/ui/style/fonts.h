@@ -38,7 +38,7 @@ QFont scaledFont(const QFont& font, qreal factor);
 void onFontChange(QWidget* widget, std::function<void()> handler);
 
 /// Replaces the words that do not fit in `width` pixels with an ellipsis. The leading zeros of a sequence number go
-/// first. A word is cut only if nothing else would remain.
+/// first. Only a very long name is cut inside a word. Returns an empty string if a mere fragment would remain.
 QString elideWords(const QString& text, const QFont& font, qreal width, Qt::TextElideMode mode = Qt::ElideRight);
 
 /// Draws one line of text at the left edge of `box`, centered vertically, and returns its width. This is faster than

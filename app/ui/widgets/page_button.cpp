@@ -128,9 +128,8 @@ void PageButton::paintEvent(QPaintEvent*) {
     if (!m_note.isEmpty()) {
         drawText(painter, uiFont(FontSize::Small), theme.mutedText, inside, Qt::AlignRight | Qt::AlignVCenter, m_note);
     }
-    const QString shown = isElided()
-                              ? QFontMetrics(labelFont()).elidedText(plainText(), Qt::ElideMiddle, availableTextWidth())
-                              : plainText();
+    const QString shown =
+        isElided() ? elideWords(plainText(), labelFont(), availableTextWidth(), Qt::ElideMiddle) : plainText();
     if (m_note.isEmpty()) inside.adjust((width() - nonTextWidth() - widthOf(labelFont(), shown)) / 2, 0, 0, 0);
     if (m_icon) {
         const int side = scaled(ButtonIconSize);

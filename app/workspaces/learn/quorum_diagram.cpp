@@ -115,7 +115,7 @@ void QuorumDiagram::paintEvent(QPaintEvent*) {
     for (int row = 0; row < m_rows.size(); ++row) {
         const QRect line(inside.left(), inside.top() + row * step, inside.width(), step);
         p.drawText(line, Qt::AlignVCenter,
-                   p.fontMetrics().elidedText(m_rows.at(row).label, Qt::ElideMiddle, left - line.left()));
+                   elideWords(m_rows.at(row).label, p.font(), left - line.left(), Qt::ElideMiddle));
         p.drawText(line, Qt::AlignVCenter | Qt::AlignRight,
                    tr("%1 of %2").arg(m_rows.at(row).nodes.size()).arg(m_voters.size()));
     }

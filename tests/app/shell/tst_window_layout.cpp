@@ -1,10 +1,12 @@
 // Renders every tab with every panel, and every captioned moment of a run with faults. Covers the normal window and
-// presenter mode, a projector and a large screen, both languages, and 3, 5 and 9 nodes.
+// presenter mode, a projector and a large screen, both languages, and 3, 5 and 9 nodes. Also renders the lessons, and
+// two runs side by side.
 #include <QDirIterator>
 #include <QMenuBar>
 #include <QTemporaryFile>
 #include <QTest>
 
+#include "app/model/run/branch_comparison.h"
 #include "app/shell/presenter_mode.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/label.h"
@@ -39,11 +41,10 @@ QSet<QString> readVocabulary() {
     return out;
 }
 
-std::unique_ptr<SnapshotWindow> openRun(int nodes, const QString& language = u"en"_s, QSize size = {1280, 720}) {
-    QTemporaryFile file;
-    if (!file.open()) qFatal("no temporary file");
-    file.write(
-        uR"(ensemble zab replicas=%1
+constexpr VirtualTime RunEnd = VirtualTime::ofMs(13'000);
+
+QString runWithFaults(int nodes) {
+    return uR"(ensemble zab replicas=%1
 at 1s client amy at 1
 client amy: create /hello "a"
 at 2s kill leader
@@ -53,12 +54,55 @@ at 5s cut leader<->all
 at 9s heal all
 at 11s recipe lock /lock clients=3
 at 13s
-)"_s.arg(nodes)
-            .toUtf8());
+)"_s.arg(nodes);
+}
+
+std::unique_ptr<SnapshotWindow> openRun(int nodes, const QString& language = u"en"_s, QSize size = {1280, 720}) {
+    QTemporaryFile file;
+    if (!file.open()) qFatal("no temporary file");
+    file.write(runWithFaults(nodes).toUtf8());
     file.flush();
-    auto opened = SnapshotWindow::open({file.fileName(), VirtualTime::ofMs(13'000), {}, language, size});
-    if (!opened) qFatal("%s", opened.error().message().c_str());
-    return std::move(opened).value();
+    return SnapshotWindow::open({file.fileName(), RunEnd, {}, language, size}).value();
+}
+
+void setPresenting(MainWindow& window, bool presents, QSize size = {1280, 720}) {
+    window.presenterMode().setPresenting(presents);
+    window.setWindowState(Qt::WindowNoState);
+    window.resize(size);
+}
+
+/// Shows another protocol beside the run of a window, for the lifetime of this object.
+class RivalRun {
+public:
+    RivalRun(SnapshotWindow& scene, const simulator::SimulatorConfig& own, RivalProtocol rival,
+             const trace::Batch& trace)
+        : m_branches(scene.liveStatus().branches()),
+          m_config(scenario::withProtocol(own, rival)),
+          m_comparison(scene.run(), scene.liveStatus(), rival, simulator::Simulator(m_config).ensembleSettings()) {
+        m_branches.setProtocols({{own.protocol, own.variant}, rival});
+        m_comparison.context().run.append(
+            repeatCommands(trace, scene.run().index.tables(), m_config,
+                           std::bind_front(&BranchComparison::noteRefusal, &m_comparison)));
+        m_branches.setComparison(&m_comparison);
+    }
+    ~RivalRun() { m_branches.setComparison(nullptr); }
+
+private:
+    BranchState& m_branches;
+    const simulator::SimulatorConfig m_config;
+    BranchComparison m_comparison;
+};
+
+/// Describes each log that does not show the entry that its caption discusses.
+QStringList hiddenSubjects(const QWidget& window) {
+    QStringList out;
+    for (const LogGrid* log : window.findChildren<LogGrid*>()) {
+        if (!log->isVisible() || !log->subjectColumn()) continue;
+        const GridGeometry grid = log->gridGeometry();
+        const GridCell cell{0, *log->subjectColumn()};
+        if (!grid.bodyRect().contains(grid.cellRect(cell))) out << log->content().details(cell).title + u" is hidden"_s;
+    }
+    return out;
 }
 
 int countItems(const QList<QAction*>& actions) {
@@ -76,19 +120,45 @@ class TestWindowLayout : public QObject {
 
     const test::TemporarySettings m_settings;
     const QSet<QString> m_vocabulary = readVocabulary();
+    QStringList m_problems;
+
+    /// Collects the problems of what the window shows, and saves a picture if there is a new one.
+    void inspect(SnapshotWindow& scene) {
+        scene.waitForStableLayout();
+        MainWindow& window = scene.window();
+        QWidget& laidOut = scene.run().viewState.isPresenting() ? window.frame().body() : static_cast<QWidget&>(window);
+        const qsizetype known = m_problems.size();
+        m_problems << test::clippedTexts(window) << test::paintedTextFaults(window, m_vocabulary)
+                   << test::misplacedWidgets(laidOut) << hiddenSubjects(window);
+        m_problems.removeDuplicates();
+        if (m_problems.size() > known)
+            window.grab().save(u"clipped-%1-%2.png"_s.arg(QLatin1String(QTest::currentDataTag())).arg(known));
+    }
 
 private slots:
+    void cleanup() {
+        for (const QString& problem : std::exchange(m_problems, {}))
+            qWarning().noquote() << problem;
+    }
+
     void nothingIsClipped_data() {
         QTest::addColumn<QString>("language");
         QTest::addColumn<int>("height");
         QTest::addColumn<int>("nodes");
         QTest::addColumn<bool>("presents");
+        const auto add = [](const char* language, int height, int nodes, bool presents) {
+            QTest::addRow("%s-%d-%d%s", language, height, nodes, presents ? "-presenter" : "")
+                << QString::fromLatin1(language) << height << nodes << presents;
+        };
         for (const char* language : {"en", "zh_CN"})
-            for (const int height : {720, 1080})
-                for (const int nodes : {3, 5, 9})
-                    for (const bool presents : {false, true})
-                        QTest::addRow("%s-%d-%d%s", language, height, nodes, presents ? "-presenter" : "")
-                            << QString::fromLatin1(language) << height << nodes << presents;
+            for (const int nodes : {3, 5, 9})
+                for (const bool presents : {false, true})
+                    add(language, 720, nodes, presents);
+        // A large screen has more room, so it does not need every combination.
+        add("en", 1080, 3, false);
+        add("en", 1080, 9, true);
+        add("zh_CN", 1080, 5, true);
+        add("zh_CN", 1080, 9, false);
     }
 
     void nothingIsClipped() {
@@ -99,22 +169,9 @@ private slots:
         const QSize size(height * 16 / 9, height);
         const auto scene = openRun(nodes, language, size);
         MainWindow& window = scene->window();
-        window.presenterMode().setPresenting(presents);
+        setPresenting(window, presents, size);
         // Presenter mode scales the font for the screen, which is small in a test.
         const ScopedFontScale screenScale(presents && height == 1080 ? 1.17 : 1);
-        window.setWindowState(Qt::WindowNoState);
-        window.resize(size);
-
-        QStringList problems;
-        const auto inspect = [&] {
-            scene->waitForStableLayout();
-            const qsizetype known = problems.size();
-            problems << test::clippedTexts(window) << test::paintedTextFaults(window, m_vocabulary)
-                     << test::misplacedWidgets(presents ? window.frame().body() : static_cast<QWidget&>(window));
-            problems.removeDuplicates();
-            if (problems.size() > known)
-                window.grab().save(u"clipped-%1-%2.png"_s.arg(QLatin1String(QTest::currentDataTag())).arg(known));
-        };
 
         Run& run = scene->run();
         auto* canvas = window.findChild<TopologyCanvas*>(u"picture"_s);
@@ -122,7 +179,7 @@ private slots:
         for (auto stop = run.index.captions().nextCaptionCursor(0); stop;
              stop = run.index.captions().nextCaptionCursor(stop->recordSeq)) {
             run.viewState.setCursor(stop);
-            inspect();
+            inspect(*scene);
             QVERIFY2(canvas->height() >= (presents ? 480 : 350), qPrintable(QString::number(canvas->height())));
             if (presents)
                 for (const test::PaintedText& each : QList(test::TextRecorder(*canvas).texts))
@@ -133,22 +190,104 @@ private slots:
         }
         run.viewState.setCursor({});
         run.viewState.setSequenceDiagramShown(true);
-        inspect();
+        inspect(*scene);
         run.viewState.setSequenceDiagramShown(false);
         for (const Workspace& workspace : window.frame().workspaces()) {
             window.frame().open(workspace.name);
             window.frame().revealBars();
-            inspect();
-            if (workspace.hasRail && !presents) test::eachPage(*scene, inspect);
+            inspect(*scene);
+            if (workspace.hasRail && !presents) test::eachPage(*scene, [&] { inspect(*scene); });
             window.frame().panelColumn().closeAll();
         }
         window.openPage(u"recipes"_s);
         inspect();
         if (!presents) test::eachPage(*scene, inspect);
         QCOMPARE(window.size(), size);
-        for (const QString& problem : problems)
-            qWarning().noquote() << problem;
-        QVERIFY(problems.isEmpty());
+        QVERIFY(m_problems.isEmpty());
+    }
+
+    void sideBySideFitsProjector_data() {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<int>("nodes");
+        QTest::addColumn<Protocol>("rival");
+        QTest::addColumn<bool>("presents");
+        QTest::newRow("raft-presenter") << u"en"_s << 5 << Protocol::Raft << true;
+        QTest::newRow("raft") << u"en"_s << 9 << Protocol::Raft << false;
+        QTest::newRow("multipaxos-presenter") << u"zh_CN"_s << 3 << Protocol::MultiPaxos << true;
+        QTest::newRow("eventual") << u"en"_s << 3 << Protocol::Eventual << false;
+    }
+
+    void sideBySideFitsProjector() {
+        QFETCH(QString, language);
+        QFETCH(int, nodes);
+        QFETCH(Protocol, rival);
+        QFETCH(bool, presents);
+        const auto scene = openRun(nodes, language);
+        const scenario::Scenario file = scenario::parse(runWithFaults(nodes).toStdString(), {}).value();
+        const RivalRun other(*scene, file.config, {rival, ProtocolVariant::None}, playScenario(file, RunEnd)->batch);
+        setPresenting(scene->window(), presents);
+
+        const CaptionLog& captions = scene->run().index.captions();
+        const auto* log = scene->window().findChild<LogGrid*>();
+        for (auto stop = captions.nextCaptionCursor(0); stop; stop = captions.nextCaptionCursor(stop->recordSeq)) {
+            scene->run().viewState.setCursor(stop);
+            inspect(*scene);
+            if (captions.captionAt(stop->recordSeq)->kind == CaptionKind::Committed)
+                QVERIFY(log->isVisible() && log->subjectColumn());
+        }
+        scene->run().viewState.setSequenceDiagramShown(true);
+        inspect(*scene);
+        QCOMPARE(scene->window().size(), QSize(1280, 720));
+        QVERIFY(m_problems.isEmpty());
+    }
+
+    /// The first page of each lesson is in Chinese, and the last one in English.
+    void lessonFitsProjector_data() {
+        QTest::addColumn<QString>("path");
+        QTest::addColumn<std::size_t>("page");
+        QTest::addColumn<QString>("language");
+        for (const BuiltInScenario& each : listBuiltInScenarios()) {
+            if (each.pageCount == 0) continue;
+            const QByteArray name = QFileInfo(each.file).baseName().toUtf8();
+            QTest::addRow("%s-zh_CN", name.data()) << each.file << std::size_t{1} << u"zh_CN"_s;
+            QTest::addRow("%s-en", name.data()) << each.file << each.pageCount << u"en"_s;
+        }
+    }
+
+    void lessonFitsProjector() {
+        QFETCH(QString, path);
+        QFETCH(std::size_t, page);
+        QFETCH(QString, language);
+        const LessonPosition position{page, LessonPosition::Stage::Explanation};
+        const auto scene = SnapshotWindow::open({path, {}, {}, language, {1280, 720}, {}, position}).value();
+        const scenario::Scenario file = readScenario(path).value();
+        std::optional<RivalRun> other;
+        if (file.view && file.view->rival)
+            other.emplace(*scene, file.config, *file.view->rival, playLesson(path, page, position.stage)->batch);
+
+        for (const bool presents : {false, true}) {
+            setPresenting(scene->window(), presents);
+            inspect(*scene);
+            QCOMPARE(scene->window().size(), QSize(1280, 720));
+        }
+        QVERIFY(m_problems.isEmpty());
+    }
+
+    void detectsFragments() {
+        for (const QString& text : {u"Nod…ged"_s, u"Nod...ged"_s, u"Node…Changed"_s, u"ada…)"_s, u"The…"_s}) {
+            QWidget window;
+            new QLabel(text, &window);
+            window.show();
+            QVERIFY2(!test::paintedTextFaults(window, m_vocabulary).isEmpty(), qPrintable(text));
+        }
+    }
+
+    void labelIsDroppedInsteadOfCut() {
+        const QFont font = uiFont(FontSize::Body);
+        QCOMPARE(elideWords(u"NodeDataChanged"_s, font, 70, Qt::ElideMiddle), QString());
+        QCOMPARE(elideWords(u"The transaction"_s, font, 70), QString());
+        QCOMPARE(elideWords(u"Open in Explore"_s, font, 80), u"Open in…"_s);
+        QVERIFY(elideWords(QString(64, u'f'), font, 70).startsWith(u"ffff"));
     }
 
     void detectsFaultsInPaintedText() {
