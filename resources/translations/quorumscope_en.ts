@@ -679,6 +679,16 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>MessageLabel</name>
+    <message numerus="yes">
+        <source>+%n message(s)</source>
+        <translation>
+            <numerusform>+%n message</numerusform>
+            <numerusform>+%n messages</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>MultiPaxosPresenter</name>
     <message numerus="yes">
         <source>Its %n open proposal(s) may still be chosen, or be overruled.</source>

@@ -1001,6 +1001,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>%1: %2 (operation %3 of %4)</source>
         <translation>%1：%2（第 %3 个操作，共 %4 个）</translation>
     </message>
+    <message>
+        <source>leader proposes an expiry</source>
+        <translation>Leader 提议让会话过期</translation>
+    </message>
 </context>
 <context>
     <name>CaptionBar</name>
@@ -1877,15 +1881,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>Leader（节点 %1）在会话超时时间内未收到该客户端的心跳。</translation>
     </message>
     <message>
-        <source>A command expired %1&apos;s session</source>
-        <comment>a client</comment>
-        <translation>已通过命令强制 %1 的会话过期</translation>
-    </message>
-    <message>
-        <source>The leader, node %1, closed the session as if it had timed out.</source>
-        <translation>Leader（节点 %1）按超时处理，关闭了该会话。</translation>
-    </message>
-    <message>
         <source>The client may still be running, unaware of the expiry.</source>
         <translation>客户端可能仍在运行，尚未察觉会话已过期。</translation>
     </message>
@@ -1893,10 +1888,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>%1 timed out</source>
         <comment>a client</comment>
         <translation>%1 的会话已超时</translation>
-    </message>
-    <message>
-        <source>The client may not know its session expired. Pending requests have unknown outcomes.</source>
-        <translation>客户端可能尚未察觉会话已过期，未完成的请求结果未知。</translation>
     </message>
     <message>
         <source>%1 connected to node %2</source>
@@ -2162,12 +2153,37 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>磁盘正常且在运行的节点不足法定人数，因此每个决定都会延迟。</translation>
     </message>
     <message>
-        <source>No commit is missing, so the leader, node %1, sends an empty DIFF.</source>
-        <translation>不缺少已提交的写入，因此 Leader（节点 %1）发送空的 DIFF。</translation>
-    </message>
-    <message>
         <source>Outcome unknown. A blind retry could apply a write twice.</source>
         <translation>结果未知。盲目重试可能让写入生效两次。</translation>
+    </message>
+    <message>
+        <source>No commit is missing, so node %1 sends an empty DIFF, then NEWLEADER.</source>
+        <translation>没有缺失的提交，因此节点 %1 发送空的 DIFF，然后发送 NEWLEADER。</translation>
+    </message>
+    <message>
+        <source>Node %1 cannot expire a session</source>
+        <translation>节点 %1 无法让会话过期</translation>
+    </message>
+    <message>
+        <source>It proposes to close the session of %1, but cannot reach a quorum.</source>
+        <translation>它提议关闭 %1 的会话，但无法连通多数派。</translation>
+    </message>
+    <message>
+        <source>An expiry has no effect unless it is committed.</source>
+        <translation>过期只有在提交后才会生效。</translation>
+    </message>
+    <message>
+        <source>A command is expiring %1&apos;s session</source>
+        <comment>a client</comment>
+        <translation>命令正在让 %1 的会话过期</translation>
+    </message>
+    <message>
+        <source>The leader, node %1, proposes to close it as if it had timed out.</source>
+        <translation>Leader（节点 %1）提议关闭该会话，如同它已超时。</translation>
+    </message>
+    <message>
+        <source>The session ends once its expiry is committed. Pending requests have unknown outcomes.</source>
+        <translation>过期提交后会话才会结束。未完成请求的结果未知。</translation>
     </message>
 </context>
 <context>
@@ -2604,10 +2620,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>发往各节点的在途消息数（不含心跳）和尚未提交的提案数，取每个时间段内的最大值。</translation>
     </message>
     <message>
-        <source>Periods when each node was serving client requests. A node without a leader does not serve requests. Even while a node is serving, a write commits only if a quorum acknowledges it.</source>
-        <translation>各节点处理客户端请求的时段。未连接到 Leader 的节点不处理请求。即使节点正在提供服务，写入也须经多数派确认才能提交。</translation>
-    </message>
-    <message>
         <source>No commits in this time range. Write to a znode to see a commit.</source>
         <translation>该时间段内没有事务提交。写入 znode 后即可看到提交记录。</translation>
     </message>
@@ -2644,10 +2656,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>已冻结</translation>
     </message>
     <message>
-        <source>node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
         <source>pending proposals</source>
         <translation>未提交的提案</translation>
     </message>
@@ -2666,6 +2674,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>not running</source>
         <translation>未运行</translation>
+    </message>
+    <message>
+        <source>Periods when each node was serving requests. Even while a node is serving, a write succeeds only if enough nodes acknowledge it.</source>
+        <translation>各节点处理请求的时段。即使节点正在提供服务，写入也只有在足够多的节点确认后才会成功。</translation>
     </message>
 </context>
 <context>
@@ -9825,6 +9837,12 @@ token (czxid) %4</source>
         <source>%1 reply</source>
         <translation>%1 回复</translation>
     </message>
+    <message numerus="yes">
+        <source>+%n message(s)</source>
+        <translation>
+            <numerusform>+%n 条消息</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>MetricTable</name>
@@ -10013,6 +10031,14 @@ token (czxid) %4</source>
     <message>
         <source>Requires at least three voters.</source>
         <translation>至少需要 3 个投票节点。</translation>
+    </message>
+    <message>
+        <source>Requires at least two running voters.</source>
+        <translation>至少需要 2 个正在运行的投票节点。</translation>
+    </message>
+    <message>
+        <source>Requires at least three running voters.</source>
+        <translation>至少需要 3 个正在运行的投票节点。</translation>
     </message>
 </context>
 <context>
@@ -15748,10 +15774,6 @@ token (czxid) %4</source>
         <translation>Watch 触发</translation>
     </message>
     <message>
-        <source>a session expires</source>
-        <translation>会话过期</translation>
-    </message>
-    <message>
         <source>As &amp;fast as possible</source>
         <translation>全速运行(&amp;F)</translation>
     </message>
@@ -15826,6 +15848,10 @@ token (czxid) %4</source>
     <message>
         <source>a new leader takes over</source>
         <translation>新 Leader 上任</translation>
+    </message>
+    <message>
+        <source>a session times out</source>
+        <translation>会话超时</translation>
     </message>
 </context>
 <context>
@@ -17596,6 +17622,17 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>TimeAxis</name>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+</context>
+<context>
     <name>TimeBand</name>
     <message>
         <source>Timeline</source>
@@ -17632,6 +17669,10 @@ token (czxid) %4</source>
     <message>
         <source>Show the whole run (0)</source>
         <translation>显示整个运行过程（0）</translation>
+    </message>
+    <message>
+        <source>The zigzag marks compressed time. This stretch lasts %1.</source>
+        <translation>锯齿线表示被压缩的时间。这一段持续 %1。</translation>
     </message>
 </context>
 <context>
@@ -18971,10 +19012,6 @@ token (czxid) %4</source>
         <translation>%1 已建立（超时 %2 ms）</translation>
     </message>
     <message>
-        <source>%1 expired</source>
-        <translation>%1 已过期</translation>
-    </message>
-    <message>
         <source>watch set on %1 for %2</source>
         <translation>%2 在 %1 上注册了 Watch</translation>
     </message>
@@ -19796,6 +19833,10 @@ token (czxid) %4</source>
     <message>
         <source>clock fault: %1</source>
         <translation>时钟故障：%1</translation>
+    </message>
+    <message>
+        <source>proposes to expire %1</source>
+        <translation>提议让%1 过期</translation>
     </message>
 </context>
 <context>
