@@ -78,6 +78,9 @@ public:
     NodeId leader() const { return shownState().leader(); }
     /// Returns the data tree after transaction `txn`.
     tree::Tree treeAfter(trace::TxnRef txn) const { return m_histories.treeAfter(txn, tables()); }
+    /// Returns the node's tree without the changes that have not taken effect. A restarted ZAB server replays its whole
+    /// log, including the transactions that no leader has committed.
+    tree::Tree effectiveTreeOf(const NodeState& replica) const;
 
     /// These functions return the latest invariant statuses and violations, even while the cursor points to a past
     /// time.

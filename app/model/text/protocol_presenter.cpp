@@ -33,12 +33,7 @@ const LeaderPresenter& leaderPresenterOf(Protocol protocol) {
 void addZnodeValue(NodeCardData& out, const NodeState& node, const std::string& path, const TraceIndex& index) {
     if (!node.isAlive || path.empty()) return;
     out.path = TxnText::elidedPath(path);
-
-    // A restarted ZAB server replays its whole log, including the transactions that no leader has committed.
-    const bool isAheadOfCommits =
-        node.lastCommittedTxn && node.lastAppliedZxid > index.tables().zxid(node.lastCommittedTxn);
-    const bool isReadable = node.isServing || node.isReadOnly;
-    const tree::Tree data = isAheadOfCommits && !isReadable ? index.treeAfter(node.lastCommittedTxn) : node.tree;
+    const tree::Tree data = index.effectiveTreeOf(node);
     const tree::Znode* znode = data.find(path);
     if (!znode) return;
     out.value = TxnText::describeData(znode->data);
