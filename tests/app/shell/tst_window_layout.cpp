@@ -200,8 +200,8 @@ private slots:
             window.frame().panelColumn().closeAll();
         }
         window.openPage(u"recipes"_s);
-        inspect();
-        if (!presents) test::eachPage(*scene, inspect);
+        inspect(*scene);
+        if (!presents) test::eachPage(*scene, [&] { inspect(*scene); });
         QCOMPARE(window.size(), size);
         QVERIFY(m_problems.isEmpty());
     }
