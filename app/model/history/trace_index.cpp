@@ -147,12 +147,14 @@ void TraceIndex::goLive() {
 
 TraceIndex::~TraceIndex() = default;
 
-tree::Tree TraceIndex::effectiveTreeOf(const NodeState& replica) const {
+bool TraceIndex::hasTentativeChanges(const NodeState& replica) const {
     const bool isReadable = replica.isServing || replica.isReadOnly;
-    if (isReadable || !replica.lastCommittedTxn || traitsOf(m_settings.protocol).hasRequestLog) return replica.tree;
+    if (isReadable || !replica.lastCommittedTxn || traitsOf(m_settings.protocol).hasRequestLog) return false;
+    return replica.lastAppliedZxid > tables().zxid(replica.lastCommittedTxn);
+}
 
-    const bool isAheadOfCommits = replica.lastAppliedZxid > tables().zxid(replica.lastCommittedTxn);
-    return isAheadOfCommits ? treeAfter(replica.lastCommittedTxn) : replica.tree;
+tree::Tree TraceIndex::effectiveTreeOf(const NodeState& replica) const {
+    return hasTentativeChanges(replica) ? treeAfter(replica.lastCommittedTxn) : replica.tree;
 }
 
 }  // namespace qs::app

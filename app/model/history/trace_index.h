@@ -78,8 +78,10 @@ public:
     NodeId leader() const { return shownState().leader(); }
     /// Returns the data tree after transaction `txn`.
     tree::Tree treeAfter(trace::TxnRef txn) const { return m_histories.treeAfter(txn, tables()); }
-    /// Returns the node's tree without the changes that have not taken effect. A restarted ZAB server replays its whole
-    /// log, including the transactions that no leader has committed.
+    /// Returns whether the node's tree has changes that no client can read and that may be uncommitted. A restarted ZAB
+    /// server replays its whole log.
+    bool hasTentativeChanges(const NodeState& replica) const;
+    /// Returns the node's tree without such changes.
     tree::Tree effectiveTreeOf(const NodeState& replica) const;
 
     /// These functions return the latest invariant statuses and violations, even while the cursor points to a past

@@ -91,8 +91,10 @@ QString clientNameOrSessionId(SessionId session, const RequestTracker& requests)
 const NodeState* newestReplica(const TraceIndex& index) {
     if (const NodeId leader = index.leader()) return &index.node(leader);
     const NodeState* best = nullptr;
-    for (const auto& [id, node] : index.nodes())
-        if (node.isAlive && (!best || node.lastAppliedZxid > best->lastAppliedZxid)) best = &node;
+    for (const auto& [id, node] : index.nodes()) {
+        if (!node.isAlive || index.hasTentativeChanges(node)) continue;
+        if (!best || node.lastAppliedZxid > best->lastAppliedZxid) best = &node;
+    }
     return best;
 }
 
