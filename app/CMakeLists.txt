@@ -95,8 +95,7 @@ qs_module(fault_test USES engine/base engine/base/io engine/zookeeper/tree engin
 set(precompiled qt_widgets)
 qs_module(views/common USES engine/base engine/trace/* ui/style ui/widgets model/*)
 qs_module(views/topology USES engine/base engine/trace/command ui/* model/* views/common)
-qs_module(views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common ui/style ui/widgets model/*
-          LINKS PkgConfig::libdeflate)
+qs_module(views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common ui/style ui/widgets model/*)
 qs_module(views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/trace/command common
           ui/widgets model/* views/znodes/editor)
 qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree common ui/* model/* views/znodes/editor

@@ -19,7 +19,6 @@
 #include "app/views/znodes/browser/tree_page.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/views/znodes/editor/diff_view.h"
-#include "app/views/znodes/editor/merge_dialog.h"
 #include "app/views/znodes/editor/znode_editor.h"
 #include "app/workspaces/remote/remote_znodes.h"
 #include "tests/support/allocations.h"
@@ -205,22 +204,6 @@ std::string valueOf(std::string begin, const std::string& item, const std::strin
     return begin + end;
 }
 
-/// Returns `content` in gzip format, built from the qCompress() stream with a gzip header and trailer.
-std::string gzipped(const std::string& content) {
-    std::uint32_t crc = ~0U;
-    for (const char c : content) {
-        crc ^= static_cast<unsigned char>(c);
-        for (int bit = 0; bit < 8; ++bit)
-            crc = crc >> 1U ^ (crc % 2 == 1 ? 0xedb88320 : 0);
-    }
-    QByteArray out = QByteArray::fromHex("1f8b0800000000000003");
-    out += qCompress(QByteArray::fromStdString(content)).sliced(6).chopped(4);
-    for (const std::size_t number : {std::size_t{~crc}, content.size()})
-        for (unsigned shift = 0; shift < 32; shift += 8)
-            out += static_cast<char>(number >> shift);
-    return out.toStdString();
-}
-
 }  // namespace
 
 class BenchZnodes : public QObject {
@@ -403,57 +386,26 @@ private slots:
         typist.press("finding in it", editor->findChild<QLineEdit*>(), {'0', '~', Key_Escape});
         auto* format = b.panel.findChild<QComboBox*>(u"znodeFormat"_s);
         const int first = format->currentIndex();
-        for (const QString& name : {u"Hex"_s, u"Hex dump"_s, u"Decoded (base64)"_s, u"Text"_s, u"JSON"_s})
+        for (const QString& name : {u"Hex"_s, u"Hex dump"_s, u"Text"_s, u"JSON"_s})
             typist.act(qPrintable(u"showing it as "_s + name), [&] { format->setCurrentText(name); });
         format->setCurrentIndex(first);
         if (auto* pretty = b.panel.findChild<QToolButton*>(u"znodePretty"_s); pretty->isVisible()) {
             typist.act("Pretty", [pretty] { pretty->click(); });
             typist.act("Pretty again", [pretty] { pretty->click(); });
         }
-        std::unique_ptr<MergeDialog> merge;
-        const MergeInputs sides{value.toStdString(), value.toStdString() + " ", theirs};
-        const DataDisplayOptions view{detectFormat(theirs), isSingleLineJson(theirs)};
-        typist.act("opening a merge", [&] {
-            merge = std::make_unique<MergeDialog>(u"/值1"_s, sides, view);
-            merge->show();
-        });
-        typist.pauseMs = 600;  // longer than the dialog's highlighting delay
-        typist.press("typing in the merge", merge->findChild<QWidget*>(u"mergeMine"_s), {'1', '2'});
+        typist.pauseMs = 600;  // long enough for the dialog to load both texts
         const auto stepThrough = [&](const char* title, const QWidget& dialog) {
             auto* next = dialog.findChild<QAction*>(u"nextDifference"_s);
             QVERIFY(next->isEnabled());
             for (int i = 0; i < 2; ++i)
                 typist.act(title, [next] { next->trigger(); });
         };
-        stepThrough("to the next difference of the merge", *merge);
-        merge.reset();
         for (std::size_t at = 0; (at = theirs.find("port", at + ValueBytes / 200)) != std::string::npos;)
             theirs.replace(at, 4, "PORT");
         typist.act("comparing with an old value", [&] {
             showDiffDialog(u"/值1"_s, {{}, value.toStdString()}, {{}, theirs}, &b.panel);
         });
         stepThrough("to the next of 200 differences", b.panel);
-        QVERIFY2(typist.takeMaxBlocks() <= 40'000, "action cost must not grow with the number of lines");
-    }
-
-    void viewingCompressedValues() {
-        using enum Qt::Key;
-        Fixture b(1000, "订单-");
-        std::string json = "[0";
-        for (int i = 0; json.size() < 2 * ValueBytes; ++i)
-            json += R"(,{"名称":"订单","id":)" + std::to_string(i * 2'654'435'761LL % 1'000'000'007) + "}";
-        for (const char* path : {"/值0", "/值1", "/值2"})
-            b.ensemble.create(path, gzipped(json + "]"));
-        b.deliver(0);
-        b.panel.refreshNow();
-        Typist typist(b.panel, &b);
-        b.view->setFocus();
-        b.panel.revealZnode("/值0");
-        typist.press("arrows between values", b.view, {Key_Down, Key_Down, Key_Up});
-        auto* text = b.panel.findChild<QPlainTextEdit*>(u"znodePrettyData"_s);
-        typist.act(
-            "entering the value", [text] { text->setFocus(); }, [text] { return text->blockCount() > 1000; });
-        QVERIFY(text->toPlainText().endsWith(u"}\n]"_s));
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "action cost must not grow with the number of lines");
     }
 
@@ -497,8 +449,6 @@ private slots:
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"all.json"_s);
         measure("delete", "deleteCount", trigger("znodeDelete"));
-        measure("duplicate", "targetPath", trigger("znodeDuplicate"));
-        measure("move", "targetPath", trigger("znodeMove"));
         measure("copy", "", trigger("znodeCopyTree"));
         measure("paste", "importTarget", trigger("znodePasteTree"));
         measure("export", "", [&] { actions->exportTo(file); });

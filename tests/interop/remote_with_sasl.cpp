@@ -90,9 +90,9 @@ private slots:
         QCOMPARE(paths, (QStringList{u"/"_s, u"/app/secret"_s}));
     }
 
-    void duplicatesExportsImportsAndMoves() {
+    void exportsAndImports() {
         goTo(u"/app"_s);
-        QVERIFY(!part<QAction>("znodeDuplicate")->isEnabled());
+        QVERIFY(!part<QAction>("znodeImport")->isEnabled());
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"app.json"_s);
         auto* actions = m_window->findChild<SubtreeActions*>();
@@ -100,10 +100,7 @@ private slots:
         QTRY_VERIFY2_WITH_TIMEOUT(statusMessage().startsWith(u"3 znode(s) exported"), qPrintable(statusMessage()),
                                   WaitTimeoutMs);
         allowChanges();
-        completeDialog([&] { part<QAction>("znodeDuplicate")->trigger(); }, "targetPath", u"/copy"_s, "targetConfirm");
         completeDialog([&] { actions->importFrom(file); }, "importTarget", u"/imported"_s, "importConfirm");
-        goTo(u"/app/plain"_s);
-        completeDialog([&] { part<QAction>("znodeMove")->trigger(); }, "targetPath", u"/moved"_s, "targetConfirm");
     }
 
     void setsAclsRecursively() {

@@ -177,22 +177,4 @@ std::vector<ClientRequest> recursiveAclRequests(const tree::Tree& tree, const st
     return out;
 }
 
-WritePlan planMove(const tree::Tree& tree, const std::string& path, const std::string& target) {
-    const std::vector<SubtreeZnode> znodes = subtreeOf(tree, path);
-    const auto movable = [](const SubtreeZnode& z) { return hasOpenAcl(z) && z.kind == tree::ZnodeKind::Persistent; };
-    if (znodes.size() * 2 > MaxMultiOps || !std::all_of(znodes.begin(), znodes.end(), movable)) return {};
-    WritePlan plan;
-    Planner planner;
-    for (const SubtreeZnode& znode : znodes) {
-        planner.add(part(ClientVerb::Create, resolvePath(target, znode.path), std::string(*znode.data), -1));
-        ++plan.createCount;
-    }
-    for (auto znode = znodes.rbegin(); znode != znodes.rend(); ++znode) {
-        planner.add(part(ClientVerb::Delete, resolvePath(path, znode->path), {}, znode->version));
-        ++plan.deleteCount;
-    }
-    plan.requests = planner.take();
-    return plan.isAtomic() ? plan : WritePlan();
-}
-
 }  // namespace qs::app

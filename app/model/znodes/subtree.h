@@ -1,4 +1,4 @@
-// Copies subtrees, and plans the requests that import, duplicate, move or delete them.
+// Copies subtrees, and plans the requests that import or delete them.
 #pragma once
 
 #include <string>
@@ -59,8 +59,5 @@ WritePlan planDeletion(const tree::Tree& tree, const std::vector<std::string>& p
 /// version in `tree`.
 std::vector<command::ClientRequest> recursiveAclRequests(const tree::Tree& tree, const std::string& path,
                                                          const std::string& acl);
-/// Returns a plan that moves the subtree at `path` to `target` in one multi request. The plan is empty if the subtree
-/// is too large for one request. It is also empty unless all znodes are persistent and have the open ACL.
-WritePlan planMove(const tree::Tree& tree, const std::string& path, const std::string& target);
 
 }  // namespace qs::app

@@ -100,7 +100,6 @@ void RemoteZnodePanel::setUpActions() {
     showActionsInContextMenu(*m_view);
     m_view->addActions(QList{m_create} + m_actions->allActions() + QList{m_delete});
     connect(m_actions, &SubtreeActions::statusMessage, this, &RemoteZnodePanel::statusMessageChanged);
-    connect(m_actions, &SubtreeActions::subtreeMoved, m_editor, &ZnodeEditor::moveDrafts);
     connect(m_actions, &SubtreeActions::aboutToCreate, this, [this](const std::string& path) {
         m_batchTarget = path;
         m_input.startMonitoring();

@@ -288,14 +288,7 @@ private slots:
     void f2RenamesClientAndRejectsInvalidCharacters() {
         Fixture b;
         b.start(1, "worker-a");
-        const tree::CreateRequest create{"/a", tree::Data(""), {{tree::AllPermissions, "world", "anyone"}}, 0};
-        b.executeExternal(command::SendClientBytes{ConnectionId{1}, codec::encodeRequest(2, create)});
-        b.advance(200);
         QAbstractItemView& view = b.sessions();
-        auto* znodes = b.window.findChild<ZnodePanel*>();
-        znodes->refreshNow();
-        znodes->revealZnode("/a");
-        QVERIFY(b.window.findChild<QAction*>(u"znodeMove"_s)->isEnabled());
         QVERIFY(QTest::qWaitForWindowActive(&b.window));
         view.setCurrentIndex(view.model()->index(0, 0));
         view.setFocus();

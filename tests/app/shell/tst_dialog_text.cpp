@@ -22,9 +22,7 @@
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/create_znode_dialog.h"
 #include "app/views/znodes/actions/delete_dialog.h"
-#include "app/views/znodes/actions/duplicate_or_move_dialog.h"
 #include "app/views/znodes/actions/import_dialog.h"
-#include "app/views/znodes/editor/merge_dialog.h"
 #include "app/workspaces/clusters/new_cluster_dialog.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "tests/support/clipped_text.h"
@@ -66,20 +64,6 @@ private:
              [this] {
                  return new ImportDialog({"/app", Zxid{}, subtreeOf(m_tree, "/")}, "/app",
                                          localTreeReader([this] { return m_tree; }));
-             }},
-            {"merge",
-             [] {
-                 return new MergeDialog(u"/app"_s, {"a", "b", "c", 1, 2}, {DataFormat::Text});
-             }},
-            {"move",
-             [this] {
-                 return new DuplicateOrMoveDialog(DuplicateOrMoveDialog::Operation::Move, "/zookeeper", m_tree,
-                                                  localTreeReader([this] { return m_tree; }));
-             }},
-            {"duplicate",
-             [this] {
-                 return new DuplicateOrMoveDialog(DuplicateOrMoveDialog::Operation::Duplicate, "/zookeeper", m_tree,
-                                                  localTreeReader([this] { return m_tree; }));
              }},
         };
     }

@@ -224,7 +224,7 @@ wait 1s
                                                           Qt::MatchStartsWith | Qt::MatchRecursive);
         QCOMPARE(rows.size(), 1);
         tree->setCurrentIndex(rows.first());
-        for (const char* action : {"znodeCreate", "znodeDuplicate", "znodeMove", "znodeAcl", "znodeDelete"})
+        for (const char* action : {"znodeCreate", "znodeAcl", "znodeDelete"})
             QVERIFY2(
                 m_inspector->inspectPopups([&] { window.findChild<QAction*>(QLatin1String(action))->trigger(); }) > 0,
                 action);

@@ -39,11 +39,6 @@ SubtreeActions::SubtreeActions(WriteBatch& batch, TreeReader reader, std::functi
       m_window(window),
       m_reader(std::move(reader)),
       m_selectedZnode(std::move(selectedZnode)) {
-    using enum DuplicateOrMoveDialog::Operation;
-    m_duplicate = add(tr("D&uplicate..."), u"znodeDuplicate"_s, {}, [this] { duplicateOrMove(Duplicate); });
-    m_move = add(tr("&Move or rename..."), u"znodeMove"_s, Qt::Key_F2, [this] { duplicateOrMove(Move); });
-    m_move->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-    addSeparator();
     m_copyPath = add(tr("Copy &path"), u"znodeCopyPath"_s, QKeySequence::Copy,
                      [this] { QGuiApplication::clipboard()->setText(selectedPaths().join(u'\n')); });
     m_copyPath->setShortcutContext(Qt::WidgetWithChildrenShortcut);
@@ -93,9 +88,6 @@ void SubtreeActions::updateWriteAction(QAction* action, bool possible, const QSt
 void SubtreeActions::refresh() {
     const bool exists = znode() != nullptr;
     const bool isUserZnode = exists && !isReservedPath(m_path);
-    const bool notRoot = isUserZnode && m_path != "/";
-    updateWriteAction(m_duplicate, notRoot, tr("client you: multi create …"));
-    updateWriteAction(m_move, notRoot, tr("client you: multi create …; delete …"));
     updateWriteAction(m_import, exists, tr("client you: multi create …"));
     updateWriteAction(m_pasteTree, isUserZnode, tr("Paste znodes copied from this or another ensemble"));
     updateWriteAction(m_fromFile, exists, tr("Load the file into the editor for review before saving"));
@@ -124,33 +116,6 @@ void SubtreeActions::serialize(const std::string& path, const std::function<void
         runWithProgress(
             m_window, isLargeSubtree(tree, path), [tree, path] { return exportOf(tree, path); },
             [onDone](const std::pair<QByteArray, int>& file) { onDone(file.first, file.second); });
-    });
-}
-
-void SubtreeActions::duplicateOrMove(DuplicateOrMoveDialog::Operation operation) {
-    readSubtree(m_path, [this, operation, from = m_path](const tree::Tree& source) {
-        auto* dialog = new DuplicateOrMoveDialog(operation, from, source, m_reader, m_window);
-        openDialog(dialog, [this, dialog, operation, from] {
-            if (operation == DuplicateOrMoveDialog::Operation::Move)
-                return moveIfUnchanged(from, dialog->targetPath(), dialog->takePlan());
-            emit aboutToCreate(dialog->targetPath());
-            m_batch.start(tr("Duplicating %1").arg(QString::fromStdString(from)), dialog->takePlan().requests);
-        });
-    });
-}
-
-/// The version checks of the plan cannot detect a znode that was deleted and recreated while the dialog was open.
-void SubtreeActions::moveIfUnchanged(const std::string& from, const std::string& to, const WritePlan& plan) {
-    readSubtree(from, [this, from, to, plan](const tree::Tree& current) {
-        if (isLargeSubtree(current, from) || planMove(current, from, to).requests != plan.requests)
-            return emit statusMessage(
-                tr("%1 was not moved, because another client has changed it.").arg(QString::fromStdString(from)));
-        emit aboutToCreate(to);
-        const auto report = [this, from, to](bool ok) {
-            if (ok) emit subtreeMoved(from, to);
-        };
-        connect(&m_batch, &WriteBatch::finished, this, report, Qt::SingleShotConnection);
-        m_batch.start(tr("Moving %1").arg(QString::fromStdString(from)), plan.requests);
     });
 }
 

@@ -1,4 +1,4 @@
-// The actions that copy, move, import and export the selected znode or its subtree, along with their dialogs. They work
+// The actions that copy, import and export the selected znode or its subtree, along with their dialogs. They work
 // for any ensemble: they read through a TreeReader and write through a WriteBatch.
 #pragma once
 
@@ -11,8 +11,8 @@
 
 #include "app/model/znodes/subtree_file.h"
 #include "app/model/znodes/tree_reader.h"
-#include "app/views/znodes/actions/duplicate_or_move_dialog.h"
 #include "app/views/znodes/actions/write_batch.h"
+#include "app/views/znodes/editor/latest_async_result.h"
 
 namespace qs::app {
 
@@ -40,8 +40,6 @@ public:
 signals:
     /// Emitted before a request that creates `path` is sent, so that the znode can be selected when it appears.
     void aboutToCreate(const std::string& path);
-    /// Emitted after the subtree at `from` has been moved to `to`.
-    void subtreeMoved(const std::string& from, const std::string& to);
     /// Emitted with the contents of a file that the user chose as the selected znode's data.
     void dataImported(const std::string& bytes);
     /// Emitted with a message to show in the status line.
@@ -67,8 +65,6 @@ private:
     void readSubtree(const std::string& path, const std::function<void(const tree::Tree&)>& onRead);
     /// Like readSubtree(), but passes the contents of an export file and the number of znodes in it.
     void serialize(const std::string& path, const std::function<void(const QByteArray&, int count)>& onDone);
-    void duplicateOrMove(DuplicateOrMoveDialog::Operation operation);
-    void moveIfUnchanged(const std::string& from, const std::string& to, const WritePlan& plan);
     void startRecursiveAcl();
     void copyData();
     void writeDataFile();
@@ -87,8 +83,6 @@ private:
     QString m_readOnly;
     QList<QAction*> m_readActions;  ///< The actions that only require the znode to exist.
     QAction* m_copyPath = nullptr;
-    QAction* m_duplicate = nullptr;
-    QAction* m_move = nullptr;
     QAction* m_pasteTree = nullptr;
     QAction* m_fromFile = nullptr;
     QAction* m_import = nullptr;

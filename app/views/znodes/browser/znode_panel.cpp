@@ -249,7 +249,6 @@ void ZnodePanel::connectDetails() {
     connect(&m_actions->pendingDialogs(), &PendingDialogTracker::pathsChanged, this, &ZnodePanel::showUnsaved);
     connect(m_actions, &ZnodeActions::statusMessage, this, &ZnodePanel::statusMessage);
     connect(m_editor, &ZnodeEditor::statusMessage, this, &ZnodePanel::statusMessage);
-    connect(m_actions, &ZnodeActions::subtreeMoved, m_editor, &ZnodeEditor::moveDrafts);
     connect(m_editor, &ZnodeEditor::stateChanged, this, [this] { m_actions->setSaveEnabled(m_editor->canSave()); });
     connect(m_editor, &ZnodeEditor::saveRequested, this,
             [this](const std::string& path, const std::string& bytes, std::int32_t version) {

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "app/common/plain_text.h"
-#include "app/views/znodes/editor/data_envelope.h"
 #include "app/views/znodes/editor/data_format.h"
 
 namespace qs::app {
@@ -74,8 +73,6 @@ void ZnodeSearch::clear() {
 
 bool ZnodeSearch::matches(const QString& path, std::string_view bytes) const {
     const qsizetype nameSize = path.size() - path.lastIndexOf(u'/') - 1;
-    const std::optional<std::string> decompressed = m_inData ? decompress(bytes) : std::nullopt;
-    const std::string_view data = decompressed ? std::string_view(*decompressed) : bytes;
     const QString decodedName = path.contains(u'%') ? percentDecoded(path.right(nameSize)) : QString();
     bool matchesThisZnode = false;  // True if a term matches this znode and not just an ancestor.
     for (const Word& word : m_words) {
@@ -84,7 +81,7 @@ bool ZnodeSearch::matches(const QString& path, std::string_view bytes) const {
         const QStringView end = QStringView(path).right(nameSize + word.text.size());
         const bool matches = end.contains(word.text, Qt::CaseInsensitive) ||
                              decodedName.contains(word.text, Qt::CaseInsensitive) ||
-                             (m_inData && containsIgnoringCase(data, word.bytes));
+                             (m_inData && containsIgnoringCase(bytes, word.bytes));
         matchesThisZnode |= matches;
         if (!matches && !path.contains(word.text, Qt::CaseInsensitive)) return false;
     }

@@ -10,7 +10,7 @@
 #include "app/model/store/znode_text.h"
 #include "app/views/znodes/editor/json_text.h"
 #include "app/views/znodes/editor/read_only_format.h"
-#include "app/views/znodes/editor/text_merge.h"
+#include "app/views/znodes/editor/text_diff.h"
 
 namespace qs::app {
 
@@ -110,11 +110,9 @@ bool isEditableText(const std::string& bytes) {
            isPlainText(withoutCarriageReturns(bytes));
 }
 
-std::optional<std::string> editableContent(const std::string& bytes, const DataEnvelope& envelope) {
-    constexpr std::size_t MaxContentBytes = std::size_t{1} << 20U;
-    std::optional<std::string> content = unwrap(bytes, envelope);
-    const bool isTooLarge = envelope.compression != Compression::None && content && content->size() > MaxContentBytes;
-    return content && !isTooLarge && isEditableText(*content) ? content : std::nullopt;
+std::optional<std::string> editableContent(const std::string& bytes, const QByteArray& encoding) {
+    std::optional<std::string> content = decodeText(bytes, encoding);
+    return content && isEditableText(*content) ? content : std::nullopt;
 }
 
 QString dataPreviewText(const tree::Data& data) {
@@ -143,19 +141,18 @@ DataFormat detectFormat(const std::string& bytes) {
 
 QString toDisplayText(const std::string& bytes, const DataDisplayOptions& view) {
     if (view.format == DataFormat::Hex) return toHexText(bytes);
-    if (view.envelope != DataEnvelope())
-        return toDisplayText(unwrap(bytes, view.envelope).value(), {view.format, view.isPrettyPrinted});
+    if (!view.encoding.isEmpty())
+        return toDisplayText(decodeText(bytes, view.encoding).value(), {view.format, view.isPrettyPrinted});
     return QString::fromStdString(view.isPrettyPrinted ? formattedJson(bytes) : withoutCarriageReturns(bytes));
 }
 
 std::optional<std::string> fromDisplayText(const QString& text, const DataDisplayOptions& view,
                                            const std::string& before) {
     if (view.format == DataFormat::Hex) return fromHexText(text);
-    if (view.envelope != DataEnvelope()) {
-        const std::optional<std::string> old = unwrap(before, view.envelope);
+    if (!view.encoding.isEmpty()) {
+        const std::optional<std::string> old = decodeText(before, view.encoding);
         const auto content = fromDisplayText(text, {view.format, view.isPrettyPrinted}, old.value_or(std::string()));
-        // Compressing unchanged content again would yield different bytes.
-        return content == old ? before : wrap(*content, view.envelope);
+        return encodeText(*content, view.encoding);
     }
     if (text.isEmpty()) return std::string();
     if (view.isPrettyPrinted) return restoreJsonWhitespace(text.toStdString(), before);
@@ -187,7 +184,7 @@ std::optional<SyntaxError> findSyntaxError(const QString& text, DataFormat forma
 std::optional<SyntaxError> findEncodingError(const QString& text, const QByteArray& encoding) {
     const auto canEncode = [&](qsizetype length) {
         if (length > 0 && length < text.size() && text[length].isLowSurrogate()) --length;
-        return wrap(text.first(length).toStdString(), {Compression::None, encoding}).has_value();
+        return encodeText(text.first(length).toStdString(), encoding).has_value();
     };
     if (encoding.isEmpty() || canEncode(text.size())) return std::nullopt;
     qsizetype good = 0;

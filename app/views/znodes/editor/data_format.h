@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "app/views/znodes/editor/data_envelope.h"
+#include "app/views/znodes/editor/text_encoding.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
@@ -18,7 +18,7 @@ struct DataDisplayOptions {
     DataFormat format = DataFormat::Text;
     /// If true, single-line JSON is pretty-printed with one value per line. Whitespace typed by the user is ignored.
     bool isPrettyPrinted = false;
-    DataEnvelope envelope = {};  ///< Always empty for the Hex format.
+    QByteArray encoding = {};  ///< One of textEncodings(). Empty for UTF-8 and for the Hex format.
 };
 
 /// Text that is being edited, with the state needed to resume editing it.
@@ -32,8 +32,8 @@ struct DataDraft {
 /// Returns true if the bytes can be edited as text, meaning that they satisfy isPlainText() (see znode_text.h) apart
 /// from CRLF line endings.
 bool isEditableText(const std::string& bytes);
-/// Returns the content of the envelope if it satisfies isEditableText() and is no larger than a znode can be.
-std::optional<std::string> editableContent(const std::string& bytes, const DataEnvelope& envelope);
+/// Returns the text in UTF-8, or nullopt unless it satisfies isEditableText().
+std::optional<std::string> editableContent(const std::string& bytes, const QByteArray& encoding);
 /// Like contentPreview() (see znode_text.h), but reads only the start of the data, so it is fast for large values.
 /// Accepts CRLF line endings.
 QString dataPreviewText(const tree::Data& data);

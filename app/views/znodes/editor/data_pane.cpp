@@ -12,7 +12,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/common/async.h"
 #include "app/common/plain_text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/znodes/editor/data_highlighter.h"
@@ -39,21 +38,12 @@ QString encodingName(const QByteArray& encoding) {
     return encoding.isEmpty() ? u"UTF-8"_s : QString::fromLatin1(encoding);
 }
 
-/// Names what is unusual about the envelope, as in "gzip" or "Big5".
-QString envelopeLabel(const DataEnvelope& envelope) {
-    if (envelope.compression == Compression::None || !envelope.encoding.isEmpty())
-        return encodingName(envelope.encoding);
-    return envelope.compression == Compression::Gzip ? u"gzip"_s : u"zlib"_s;
-}
-
 }  // namespace
 
 DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
     : QWidget(parent),
       m_formatBox(named(new QComboBox(this), u"znodeFormat"_s)),
-      m_encoding(makeToolButton(
-          u"znodeEncoding"_s, {},
-          tr("Text encoding, remembered for each znode. Compressed text is compressed again when you save it."), this)),
+      m_encoding(makeToolButton(u"znodeEncoding"_s, {}, tr("Text encoding, remembered for each znode"), this)),
       m_pretty(makeToolButton(u"znodePretty"_s, tr("Pretty"),
                               tr("Show one value or element per line. Unedited parts are saved unchanged."), this)),
       m_stack(new QStackedWidget(this)),
@@ -65,7 +55,7 @@ DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
     m_formatBox->setAccessibleName(tr("Data format"));
     m_formatBox->setToolTip(tr("Display format, remembered for each znode"));
     m_formatBox->addItems({tr("Text"), tr("JSON"), tr("XML"), tr("Hex")});
-    m_formatBox->addItems({tr("Hex dump"), tr("Decompressed"), tr("Decoded (base64)"), tr("Numbers")});
+    m_formatBox->addItems({tr("Hex dump"), tr("Numbers")});
     m_encoding->setAccessibleName(tr("Text encoding"));
     connect(m_encoding, &QToolButton::clicked, this, &DataPane::showEncodingMenu);
     // In a narrow panel, the format selector gives up space to the buttons.
@@ -93,7 +83,6 @@ DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
 
     connect(m_formatBox, &QComboBox::currentIndexChanged, this, &DataPane::changeFormat);
     connect(m_pretty, &QToolButton::clicked, this, &DataPane::changePretty);
-    connect(&m_decompression, &QFutureWatcherBase::finished, this, &DataPane::showDecompressed);
     connect(m_problem, &QLabel::linkActivated, this, &DataPane::goToProblem);
 }
 
@@ -118,8 +107,7 @@ void DataPane::load(const std::string& bytes) {
     m_readOnlyFormat.reset();
     if (hasSavedFormat) {
         showReadOnlyFormat(bytes, saved->second);
-    } else if (view.format == DataFormat::Hex &&
-               !showReadOnlyFormat(bytes, FirstReadOnlyFormat + static_cast<int>(ReadOnlyFormat::Decompressed))) {
+    } else if (view.format == DataFormat::Hex) {
         showReadOnlyFormat(bytes, static_cast<int>(DataFormat::Text));
     }
 }
@@ -134,10 +122,6 @@ void DataPane::editBytes(const std::string& bytes) {
     m_readOnlyFormat.reset();
     m_text->editBytes(bytes, viewFor(bytes));
     m_text->setFocus();
-}
-
-void DataPane::replaceBytes(const std::string& bytes) {
-    m_text->showBytes(bytes, viewFor(bytes, m_text->displayOptions().format));
 }
 
 void DataPane::showPreview(const tree::Znode& znode, const DataDraft* draft) {
@@ -155,7 +139,7 @@ void DataPane::refresh(bool canChangeFormat) {
 }
 
 void DataPane::selectSearchTerms() {
-    if (!m_readOnlyFormat || !m_isDecompressing) selectNextMatch(currentEditor(), std::exchange(m_searchTerms, {}), 0);
+    selectNextMatch(currentEditor(), std::exchange(m_searchTerms, {}), 0);
 }
 
 /// Returns the display options for the `wanted` format, or for the most suitable format if none is given. Binary data
@@ -163,15 +147,12 @@ void DataPane::selectSearchTerms() {
 DataDisplayOptions DataPane::viewFor(const std::string& bytes, std::optional<DataFormat> wanted) const {
     if (wanted == DataFormat::Hex) return {DataFormat::Hex};
     const auto chosen = m_encodings.find(m_path);
-    DataEnvelope envelope{compressionOf(bytes), chosen == m_encodings.end() ? QByteArray() : chosen->second};
-    std::optional<std::string> content = editableContent(bytes, envelope);
-    // Ordinary text can begin like a zlib stream.
-    if (!content && std::exchange(envelope.compression, Compression::None) == Compression::Zlib)
-        content = editableContent(bytes, envelope);
+    const QByteArray encoding = chosen == m_encodings.end() ? QByteArray() : chosen->second;
+    const std::optional<std::string> content = editableContent(bytes, encoding);
     if (!content) return {DataFormat::Hex};
     const DataFormat best = detectFormat(*content);
     const DataFormat format = wanted.value_or(best);
-    return {format, format == DataFormat::Json && best == format && m_prettyJson && isSingleLine(*content), envelope};
+    return {format, format == DataFormat::Json && best == format && m_prettyJson && isSingleLine(*content), encoding};
 }
 
 bool DataPane::showReadOnlyFormat(const std::string& bytes, int choice) {
@@ -180,29 +161,11 @@ bool DataPane::showReadOnlyFormat(const std::string& bytes, int choice) {
     const ReadOnlyFormat readOnlyFormat = choice < FirstReadOnlyFormat
                                               ? ReadOnlyFormat::Plain
                                               : static_cast<ReadOnlyFormat>(choice - FirstReadOnlyFormat);
-    const bool isLong =
-        readOnlyFormat == ReadOnlyFormat::Decompressed &&
-        decompress(bytes).value_or(std::string()).size() > std::size_t{LongLineEdit::LargeTextMinLength};
-    const std::optional<QString> text = isLong ? QString() : formatReadOnly(bytes, readOnlyFormat);
+    const std::optional<QString> text = formatReadOnly(bytes, readOnlyFormat);
     if (!text) return false;
-    m_isDecompressing = isLong;
-    if (isLong)
-        m_decompression.setFuture(runAsync([bytes] { return formatReadOnly(bytes, ReadOnlyFormat::Decompressed); }));
     m_readOnlyFormat = readOnlyFormat;
     m_prettyText->setText(*text);
     return true;
-}
-
-void DataPane::showDecompressed() {
-    if (!std::exchange(m_isDecompressing, false) || !m_readOnlyFormat) return;
-    if (const std::optional<QString> text = m_decompression.result()) {
-        m_prettyText->setText(*text);
-    } else {
-        m_readOnlyFormat.reset();
-        emit formatRejected(tr("The data cannot be shown in this format."));
-        emit formatChanged();
-    }
-    selectSearchTerms();
 }
 
 /// Turns pretty-printing on or off for all znodes that are shown in the current format.
@@ -238,7 +201,7 @@ void DataPane::showEncodingMenu() {
     for (const QByteArray& encoding : QList<QByteArray>{QByteArray()} + textEncodings()) {
         QAction* action = menu->addAction(encodingName(encoding), this, [this, encoding] { changeEncoding(encoding); });
         action->setCheckable(true);
-        action->setChecked(encoding == m_text->displayOptions().envelope.encoding);
+        action->setChecked(encoding == m_text->displayOptions().encoding);
     }
     menu->popup(m_encoding->mapToGlobal(m_encoding->rect().bottomLeft()));
 }
@@ -277,7 +240,7 @@ void DataPane::showFormat() {
     m_formatBox->setCurrentIndex(isListed           ? FirstReadOnlyFormat + static_cast<int>(*m_readOnlyFormat)
                                  : m_readOnlyFormat ? static_cast<int>(DataFormat::Text)
                                                     : static_cast<int>(view.format));
-    m_encoding->setText(envelopeLabel(view.envelope));
+    m_encoding->setText(encodingName(view.encoding));
     m_textColors->setDataFormat(view.format);
     m_pretty->setChecked(view.isPrettyPrinted || (view.format == DataFormat::Xml && m_prettyXml));
     m_pretty->setVisible(!m_readOnlyFormat && (view.format == DataFormat::Xml || m_text->canPrettyPrint()));
@@ -311,8 +274,6 @@ void DataPane::showProblem() {
         message =
             tr("Read-only: the data is not UTF-8, or contains whitespace that the text editor cannot preserve. Select "
                "another encoding or Hex to edit the data.");
-    } else if (m_readOnlyFormat == ReadOnlyFormat::Decompressed) {
-        message = tr("Read-only. Compressed text of up to 1 MiB can be edited as Text, and other data as Hex.");
     } else if (m_readOnlyFormat && m_text->displayOptions().format == DataFormat::Hex) {
         message = tr("Read-only. Select Hex to edit the data.");
     } else if (m_readOnlyFormat) {

@@ -37,8 +37,6 @@ public:
     void showDraft(const DataDraft& draft);
     /// Replaces the text as an edit that can be undone.
     void editBytes(const std::string& bytes);
-    /// Replaces the text, keeps the format if possible, and clears the undo history.
-    void replaceBytes(const std::string& bytes);
     /// Shows only the start of the znode's data, or of `draft` if it is not null. Loading a large value takes too long
     /// while the user steps through a list of znodes.
     void showPreview(const tree::Znode& znode, const DataDraft* draft);
@@ -49,7 +47,7 @@ public:
     void refresh(bool canChangeFormat);
 
     void setSearchTerms(const QStringList& terms) { m_searchTerms = terms; }
-    /// Selects the first match of the search terms as soon as the data is available, and then clears the terms.
+    /// Selects the first match of the search terms, and then clears the terms.
     void selectSearchTerms();
     void takeFormatsFrom(DataPane& other) {
         m_formats = std::move(other.m_formats);
@@ -77,7 +75,6 @@ private:
     /// Shows `bytes` read-only if `choice`, an index in the format selector, is a ReadOnlyFormat that applies to them.
     /// Otherwise, returns false and changes nothing.
     bool showReadOnlyFormat(const std::string& bytes, int choice);
-    void showDecompressed();
     void changeFormat();
     void showEncodingMenu();
     void changeEncoding(const QByteArray& encoding);
@@ -95,9 +92,7 @@ private:
     std::string m_path;
     std::optional<tree::Znode> m_previewed;
     std::optional<ReadOnlyFormat>
-        m_readOnlyFormat;  ///< The read-only format that is shown instead of the editable text.
-    QFutureWatcher<std::optional<QString>> m_decompression;
-    bool m_isDecompressing = false;        ///< True if m_decompression is running for the latest showReadOnlyFormat().
+        m_readOnlyFormat;                  ///< The read-only format that is shown instead of the editable text.
     std::map<std::string, int> m_formats;  ///< The user's choice in the format selector for each path.
     std::map<std::string, QByteArray> m_encodings;  ///< The encoding that the user has chosen for each path.
     bool m_prettyJson = true;

@@ -8,12 +8,12 @@
 #include <QSplitter>
 #include <QToolButton>
 #include <algorithm>
-#include <optional>
 
 #include "app/common/plain_text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/long_line_edit.h"
+#include "app/views/znodes/editor/data_format.h"
 
 namespace qs::app {
 
@@ -43,19 +43,18 @@ void centerOn(LongLineEdit& edit, int line, int column) {
     across->setValue(x < width * 3 / 4 ? 0 : x - width / 2);
 }
 
+DataDisplayOptions commonDisplayOptions(const std::string& a, const std::string& b) {
+    if (!isEditableText(a) || !isEditableText(b)) return {.format = DataFormat::Hex};
+    return {.format = DataFormat::Json, .isPrettyPrinted = isSingleLineJson(a) && isSingleLineJson(b)};
+}
+
 }  // namespace
 
-DiffView::DiffView(const std::vector<const std::string*>& values, DataDisplayOptions wanted, QWidget* parent)
+DiffView::DiffView(const TitledZnodeData& before, const TitledZnodeData& now, QWidget* parent)
     : QWidget(parent),
-      m_view(std::move(wanted)),
+      m_isLong(std::max(before.bytes.size(), now.bytes.size()) > LongLineEdit::LargeTextMinLength),
       m_count(named(new Label(this), u"differenceCount"_s)),
       m_splitter(new QSplitter(this)) {
-    for (const std::string* value : values) {
-        const std::optional<std::string> content = editableContent(*value, m_view.envelope);
-        if (!content) m_view = {DataFormat::Hex};
-        m_view.isPrettyPrinted = m_view.isPrettyPrinted && isSingleLineJson(*content);
-        m_isLong = m_isLong || content.value_or(*value).size() > LongLineEdit::LargeTextMinLength;
-    }
     m_splitter->setChildrenCollapsible(false);
     addNavigationAction(tr("\u25b2 Previous"), u"previousDifference"_s, {Qt::SHIFT | Qt::Key_F8, Qt::ALT | Qt::Key_Up},
                         -1);
@@ -71,6 +70,16 @@ DiffView::DiffView(const std::vector<const std::string*>& values, DataDisplayOpt
     row->addWidget(m_count, 1);
     vbox(this, NoMargins, {{m_splitter, 1}, row});
     connect(&m_next, &QTimer::timeout, this, &DiffView::step);
+
+    addPane(before.title, u"comparedBefore"_s);
+    addPane(now.title, u"comparedNow"_s);
+    const DataDisplayOptions view = commonDisplayOptions(before.bytes, now.bytes);
+    enqueueLoadingStep([this, before, view] { load(0, toDisplayText(before.bytes, view)); });
+    enqueueLoadingStep([this, now, view] { load(1, toDisplayText(now.bytes, view)); });
+    enqueueLoadingStep([this] { findDifferences(); });
+    for (std::size_t pane = 0; pane < m_panes.size(); ++pane)
+        enqueueLoadingStep([this, pane] { findMarks(pane); });
+    enqueueLoadingStep([this] { stepDifference(0); });
 }
 
 void DiffView::addNavigationAction(const QString& text, const QString& name, const QList<QKeySequence>& keys,
@@ -82,7 +91,7 @@ void DiffView::addNavigationAction(const QString& text, const QString& name, con
     action->setEnabled(false);
 }
 
-LongLineEdit* DiffView::addPane(const QString& title, const QString& name) {
+void DiffView::addPane(const QString& title, const QString& name) {
     auto* box = new QWidget(m_splitter);
     auto* label = wrappingLabel(title, box);
     auto* edit = named(new LongLineEdit(box), name);
@@ -101,19 +110,12 @@ LongLineEdit* DiffView::addPane(const QString& title, const QString& name) {
     connect(edit, &LongLineEdit::updateRequest, edit, updateVisibleMarks, Qt::QueuedConnection);
     connect(edit->verticalScrollBar(), &QScrollBar::rangeChanged, edit, updateVisibleMarks, Qt::QueuedConnection);
     m_panes.push_back({edit});
-    m_origins.emplace_back();
-    return edit;
 }
 
 void DiffView::enqueueLoadingStep(std::function<void()> step) {
     if (!m_isLong) return step();
     m_steps.push_back(std::move(step));
     m_next.start();
-}
-
-void DiffView::runPendingSteps() {
-    while (!m_steps.empty())
-        step();
 }
 
 void DiffView::step() {
@@ -125,74 +127,31 @@ void DiffView::step() {
 
 // --- Differences ---------------------------------------------------------------------------------------------------
 
-std::size_t DiffView::paneIndexOf(const LongLineEdit* edit) const {
-    return static_cast<std::size_t>(std::ranges::find(m_panes, edit, &Pane::edit) - m_panes.begin());
-}
-
-void DiffView::compareWith(const LongLineEdit* base) {
-    m_base = paneIndexOf(base);
-    for (std::size_t i = 0; i < m_panes.size(); ++i)
-        enqueueLoadingStep([this, i] { read((m_base + i) % m_panes.size()); });
-    enqueueLoadingStep([this] { findDifferences(); });
-    addMarkingSteps();
-    enqueueLoadingStep([this] { stepDifference(0); });
-}
-
 /// Scrolls to the current difference, because short texts are compared before their panes have a size.
 void DiffView::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     if (!event->spontaneous()) stepDifference(0);
 }
 
-void DiffView::recompare(const LongLineEdit* edited) {
-    enqueueLoadingStep([this, edited] {
-        read(paneIndexOf(edited));
-        findDifferences();
-    });
-    addMarkingSteps();
-}
-
-/// Queues the loading steps that highlight the differences. Must not be called from a loading step, because the new
-/// steps would run after already queued steps that need the highlights.
-void DiffView::addMarkingSteps() {
-    for (std::size_t i = 0; i < m_panes.size(); ++i)
-        enqueueLoadingStep([this, i] { findMarks(i); });
-}
-
-/// Reads a pane's text for comparison. The base pane, which the others are compared with, must be read first.
-void DiffView::read(std::size_t pane) {
+void DiffView::load(std::size_t pane, const QString& text) {
     Pane& own = m_panes[pane];
+    own.edit->setText(text);
     own.text = own.edit->text();
     own.lines = splitIntoLines(own.text);
-    m_origins[pane] = originalLineIndices(own.lines, m_panes[m_base].lines);
 }
 
-/// Recomputes the differences. The current difference stays at the same position in the base text.
 void DiffView::findDifferences() {
-    const int line = m_differences.empty() ? 0 : m_differences[m_current][m_base].begin;
-    m_differences = differencesOf(m_origins);
-    m_current = 0;
-    while (m_current + 1 < m_differences.size() && m_differences[m_current][m_base].end < line)
-        ++m_current;
+    m_differences = differencesOf(m_panes[0].lines, m_panes[1].lines);
     showCount();
 }
 
-/// Highlights the pane's lines that are not in the base text. In the base pane itself, highlights all lines of each
-/// difference.
 void DiffView::findMarks(std::size_t pane) {
     Pane& own = m_panes[pane];
     const std::vector<int> starts = own.edit->lineStarts();
-    own.marks.clear();
     for (std::size_t i = 0; i < m_differences.size(); ++i) {
         const LineRange run = m_differences[i][pane];
-        // Clamp the range, because the user may have deleted lines since the pane was last compared.
-        const std::size_t end = std::min(static_cast<std::size_t>(run.end), starts.size() - 1);
-        for (auto line = static_cast<std::size_t>(run.begin); line < end; ++line) {
-            if (pane != m_base && m_origins[pane][line] >= 0) continue;
-            if (own.marks.empty() || own.marks.back().span.end != starts[line])
-                own.marks.push_back({{starts[line]}, i});
-            own.marks.back().span.end = starts[line + 1];
-        }
+        const Span span{starts[static_cast<std::size_t>(run.begin)], starts[static_cast<std::size_t>(run.end)]};
+        if (run.begin < run.end) own.marks.push_back({span, i});
     }
     showMarks(own);
 }
@@ -233,19 +192,14 @@ void DiffView::stepDifference(int offset) {
 /// Returns the 0-based column at which the current difference starts. The column matters because the whole value may be
 /// on one line.
 int DiffView::firstColumn() const {
-    const TextDifference& difference = m_differences[m_current];
-    std::optional<qsizetype> first;
-    for (std::size_t i = 0; i < m_panes.size(); ++i)
-        if (difference[i].begin == difference[i].end) return 0;
-    const QStringView was = m_panes[m_base].lines[difference[m_base].begin];
-    for (std::size_t i = 0; i < m_panes.size(); ++i) {
-        const QStringView is = m_panes[i].lines[difference[i].begin];
-        if (is == was) continue;
-        qsizetype same = std::ranges::mismatch(is, was).in1 - is.begin();
-        if (same > 0 && is[same - 1].isHighSurrogate()) --same;
-        first = std::min(same, first.value_or(same));
-    }
-    return static_cast<int>(first.value_or(0));
+    const auto [before, after] = m_differences[m_current];
+    if (before.begin == before.end || after.begin == after.end) return 0;
+
+    const QStringView was = m_panes[0].lines[before.begin];
+    const QStringView is = m_panes[1].lines[after.begin];
+    qsizetype same = std::ranges::mismatch(is, was).in1 - is.begin();
+    if (same > 0 && is[same - 1].isHighSurrogate()) --same;
+    return static_cast<int>(same);
 }
 
 void DiffView::showCount() {
@@ -259,12 +213,7 @@ void showDiffDialog(const QString& path, const TitledZnodeData& before, const Ti
     auto* dialog = new QDialog(parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(DiffView::tr("Compare %1").arg(abbreviated(path)));
-    auto* panes = new DiffView({&before.bytes, &now.bytes}, {DataFormat::Json, true}, dialog);
-    LongLineEdit* left = panes->addPane(before.title, u"comparedBefore"_s);
-    LongLineEdit* right = panes->addPane(now.title, u"comparedNow"_s);
-    panes->enqueueLoadingStep([=] { left->setText(toDisplayText(before.bytes, panes->displayOptions())); });
-    panes->enqueueLoadingStep([=] { right->setText(toDisplayText(now.bytes, panes->displayOptions())); });
-    panes->compareWith(left);
+    auto* panes = new DiffView(before, now, dialog);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     vbox(dialog, {{panes, 1}, buttons});

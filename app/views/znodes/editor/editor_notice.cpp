@@ -15,15 +15,17 @@ EditorNotice::EditorNotice(QWidget* parent) : QWidget(parent), m_label(named(wra
         connect(button, &QPushButton::clicked, this, onClick);
         return button;
     };
-    m_merge = addButton(tr("Merge..."), u"znodeMerge"_s, &EditorNotice::mergeRequested);
-    m_merge->setToolTip(tr("Show your version, the other client's version and the base version side by side"));
-    m_theirs = addButton(tr("Discard mine..."), u"znodeTheirs"_s,
+    m_compare = addButton(tr("Compare..."), u"znodeCompareConflict"_s, &EditorNotice::comparisonRequested);
+    m_compare->setToolTip(tr("Show the other client's version beside your text"));
+    m_overwrite = addButton(tr("Overwrite"), u"znodeOverwrite"_s, &EditorNotice::overwriteRequested);
+    m_overwrite->setToolTip(tr("Replace the other client's version with your text"));
+    m_theirs = addButton(tr("Discard..."), u"znodeTheirs"_s,
                          [this] { emit discardRequested(tr("The other client's version will be loaded instead.")); });
     m_create = addButton(tr("Recreate"), u"znodeCreateAgain"_s, &EditorNotice::createRequested);
     m_create->setToolTip(tr("Recreate the znode with this text and its previous ACL"));
     m_discard = addButton(tr("Discard..."), u"znodeDiscard"_s,
                           [this] { emit discardRequested(tr("The znode will not be changed.")); });
-    vbox(this, NoMargins, {m_label, hbox({m_merge, m_theirs, m_create, m_discard, Spacer{1}})});
+    vbox(this, NoMargins, {m_label, hbox({m_compare, m_overwrite, m_theirs, m_create, m_discard, Spacer{1}})});
 }
 
 void EditorNotice::showMessage(const QString& text, OfferedAction offer, Kind kind) {
@@ -31,8 +33,8 @@ void EditorNotice::showMessage(const QString& text, OfferedAction offer, Kind ki
     m_age.start();
     m_label->setText(text);
     setVisible(!text.isEmpty());
-    m_merge->setVisible(offer == OfferedAction::Merge);
-    m_theirs->setVisible(offer == OfferedAction::Merge);
+    for (QPushButton* button : {m_compare, m_overwrite, m_theirs})
+        button->setVisible(offer == OfferedAction::Resolve);
     m_create->setVisible(offer == OfferedAction::Create);
     m_discard->setVisible(offer == OfferedAction::Create || offer == OfferedAction::Discard);
 }
@@ -51,9 +53,10 @@ void EditorNotice::setSaveDelayReason(const QString& reason) {
     if (std::exchange(m_delayReason, reason) != reason && m_kind == Kind::Sent) showSaveInProgress();
 }
 
-void EditorNotice::setActionsEnabled(bool canMerge, bool canTakeTheirs) {
+void EditorNotice::setActionsEnabled(bool canOverwrite, bool canTakeTheirs) {
     m_theirs->setEnabled(canTakeTheirs);
-    m_merge->setEnabled(canMerge);
+    m_compare->setEnabled(canOverwrite);
+    m_overwrite->setEnabled(canOverwrite);
 }
 
 QString EditorNotice::text() const {

@@ -12,7 +12,7 @@ namespace qs::app {
 class EditorNotice : public QWidget {
     Q_OBJECT
 public:
-    enum class OfferedAction { None, Merge, Create, Discard };
+    enum class OfferedAction { None, Resolve, Create, Discard };
     enum class Kind { Other, Sent, Saved, SyntaxWarning };
 
     explicit EditorNotice(QWidget* parent = nullptr);
@@ -25,7 +25,7 @@ public:
     void showSyntaxWarning(OfferedAction offer);
     /// Sets the text that showSaveInProgress() uses while saves are delayed. An empty string restores the default.
     void setSaveDelayReason(const QString& reason);
-    void setActionsEnabled(bool canMerge, bool canTakeTheirs);
+    void setActionsEnabled(bool canOverwrite, bool canTakeTheirs);
 
     QString text() const;
     Kind kind() const { return m_kind; }
@@ -33,14 +33,16 @@ public:
     qint64 ageMs() const { return m_age.elapsed(); }
 
 signals:
-    void mergeRequested();
+    void comparisonRequested();
+    void overwriteRequested();
     void createRequested();
     /// Emitted when the user asks to discard the edits. `consequence` is a sentence for the confirmation dialog.
     void discardRequested(const QString& consequence);
 
 private:
     QLabel* m_label;
-    QPushButton* m_merge;
+    QPushButton* m_compare;
+    QPushButton* m_overwrite;
     QPushButton* m_theirs;
     QPushButton* m_create;
     QPushButton* m_discard;

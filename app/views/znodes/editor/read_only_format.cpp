@@ -75,25 +75,6 @@ QString plain(const std::string& bytes) {
     return out.replace(u"\r\n"_s, u"\n"_s).replace(u"\r"_s, u"↵\n"_s);
 }
 
-std::string decodeBase64(const std::string& text) {
-    QByteArray bare = QByteArray::fromStdString(text);
-    bare.removeIf([](char c) { return c == '\n' || c == '\r' || c == ' '; });
-    const auto options =
-        bare.contains('-') || bare.contains('_') ? QByteArray::Base64UrlEncoding : QByteArray::Base64Encoding;
-    const auto out = QByteArray::fromBase64Encoding(bare, options | QByteArray::AbortOnBase64DecodingErrors);
-    return out ? out.decoded.toStdString() : std::string();
-}
-
-/// Formats decompressed or decoded data in the most suitable format.
-QString formatContent(const std::string& bytes) {
-    if (isEditableText(bytes)) {
-        const DataFormat format = detectFormat(bytes);
-        if (format == DataFormat::Xml) return formattedXml(toDisplayText(bytes, {format}));
-        return toDisplayText(bytes, {format, isSingleLineJson(bytes)});
-    }
-    return isPlain(bytes) ? plain(bytes) : hexDump(bytes);
-}
-
 /// Formats the number as a Unix timestamp in milliseconds or seconds if it falls between the years 2000 and 2100.
 QString timeOf(std::int64_t number) {
     constexpr std::int64_t Second = 1000;
@@ -139,12 +120,6 @@ std::optional<QString> formatReadOnly(const std::string& bytes, ReadOnlyFormat f
     switch (format) {
         case ReadOnlyFormat::HexDump:
             return hexDump(bytes);
-        case ReadOnlyFormat::Decompressed:
-            if (const auto content = decompress(bytes)) return formatContent(*content);
-            break;
-        case ReadOnlyFormat::Base64Decoded:
-            if (const std::string content = decodeBase64(bytes); !content.empty()) return formatContent(content);
-            break;
         case ReadOnlyFormat::Numbers:
             if (bytes.size() == 4 || bytes.size() == 8 || decimalOf(bytes)) return numbers(bytes);
             break;
@@ -165,8 +140,7 @@ std::string_view utf8Prefix(std::string_view bytes, std::size_t length) {
 }
 
 QString previewText(std::string_view bytes, std::size_t length) {
-    const std::optional<std::string> decompressed = decompress(bytes);
-    const std::string begin(utf8Prefix(decompressed ? std::string_view(*decompressed) : bytes, length));
+    const std::string begin(utf8Prefix(bytes, length));
     return isPlain(begin) ? plain(begin) : hexDump(begin);
 }
 

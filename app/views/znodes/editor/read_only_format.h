@@ -1,5 +1,4 @@
-// Display formats that cannot be converted back to bytes: compressed or encoded text, numbers, other encodings, and hex
-// dumps.
+// Display formats that cannot be converted back to bytes: numbers, other encodings, and hex dumps.
 #pragma once
 
 #include <QString>
@@ -10,9 +9,7 @@
 namespace qs::app {
 
 enum class ReadOnlyFormat {
-    HexDump,        ///< Offsets, hex bytes and characters.
-    Decompressed,   ///< The contents of gzip or zlib data.
-    Base64Decoded,  ///< Decoded Base64.
+    HexDump,  ///< Offsets, hex bytes and characters.
     /// A decimal number, or a 32-bit or 64-bit integer in both byte orders, with its value as a timestamp if plausible.
     Numbers,
     Plain,  ///< Text that is not UTF-8, or has line endings or spaces that an editor would change.
@@ -23,7 +20,7 @@ enum class ReadOnlyFormat {
 std::optional<QString> formatReadOnly(const std::string& bytes, ReadOnlyFormat format);
 /// Returns the first `length` bytes, or up to three fewer to avoid splitting a UTF-8 character.
 std::string_view utf8Prefix(std::string_view bytes, std::size_t length);
-/// Formats roughly the first `length` bytes of the data, decompressed if possible, as text or as a hex dump.
+/// Formats roughly the first `length` bytes of the data as text or as a hex dump.
 QString previewText(std::string_view bytes, std::size_t length);
 
 }  // namespace qs::app

@@ -15,7 +15,7 @@ std::optional<SyntaxError> syntaxErrorIn(const QString& text, const DataDisplayO
     // Longer text is not validated. No znode's data is this long, even when shown as hex.
     constexpr qsizetype MaxValidatedLength = 4 << 20;
     if (text.size() > MaxValidatedLength) return std::nullopt;
-    const auto encodingError = findEncodingError(text, view.envelope.encoding);
+    const auto encodingError = findEncodingError(text, view.encoding);
     return encodingError ? encodingError : findSyntaxError(text, view.format);
 }
 
@@ -35,7 +35,7 @@ ZnodeDataEdit::ZnodeDataEdit(QWidget* parent) : LongLineEdit(parent) {
 ZnodeDataEdit::Origin ZnodeDataEdit::originOf(const std::string& bytes, const DataDisplayOptions& view) {
     return {view, bytes,
             view.isPrettyPrinted || (view.format == DataFormat::Json &&
-                                     isSingleLineJson(unwrap(bytes, view.envelope).value_or(std::string())))};
+                                     isSingleLineJson(decodeText(bytes, view.encoding).value_or(std::string())))};
 }
 
 /// Replaces the text and clears the undo history. If the text is unchanged, the cursor is preserved.

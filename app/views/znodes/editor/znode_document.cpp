@@ -40,11 +40,6 @@ void ZnodeDocument::rebase(const tree::Znode& theirs) {
     m_inFlight.reset();
 }
 
-void ZnodeDocument::moveTo(std::string path) {
-    m_path = std::move(path);
-    cancelSaves();
-}
-
 void ZnodeDocument::beginQueuedSave() {
     m_inFlight = std::exchange(m_queued, std::nullopt);
 }

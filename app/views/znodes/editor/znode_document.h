@@ -59,10 +59,8 @@ public:
     /// Applies a new version of the znode. Requires a base.
     UpdateResult update(const tree::Znode& znode, const EditedBytes& text);
     void markDeleted();
-    /// Makes `theirs`, the version with which the user's text was merged, the base for the next save.
+    /// Makes `theirs` the base for the next save.
     void rebase(const tree::Znode& theirs);
-    /// Changes the path and cancels all saves, because the servers reject writes to the old path.
-    void moveTo(std::string path);
 
     void beginSave(std::string bytes) { m_inFlight = std::move(bytes); }
     /// Queues a save until the save in flight completes. The next write must wait because its expected version depends

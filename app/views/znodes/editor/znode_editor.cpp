@@ -8,8 +8,8 @@
 #include "app/common/async.h"
 #include "app/model/clients/gui_client.h"
 #include "app/ui/widgets/builders.h"
+#include "app/views/znodes/editor/diff_view.h"
 #include "app/views/znodes/editor/discard_prompt.h"
-#include "app/views/znodes/editor/merge_dialog.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::app {
@@ -34,7 +34,8 @@ ZnodeEditor::ZnodeEditor(QWidget* parent)
     });
     connect(&m_text, &ZnodeDataEdit::validated, this, &ZnodeEditor::onTextChecked);
     connect(&m_isMalformed, &QFutureWatcherBase::finished, this, &ZnodeEditor::releaseHeldSave);
-    connect(m_notice, &EditorNotice::mergeRequested, this, &ZnodeEditor::openMerge);
+    connect(m_notice, &EditorNotice::comparisonRequested, this, &ZnodeEditor::compareWithLatest);
+    connect(m_notice, &EditorNotice::overwriteRequested, this, &ZnodeEditor::overwriteLatest);
     connect(m_notice, &EditorNotice::createRequested, this, &ZnodeEditor::recreate);
     connect(m_notice, &EditorNotice::discardRequested, this,
             [this](const QString& consequence) { confirmDiscard(consequence, [this] { reload(); }); });
@@ -140,15 +141,6 @@ void ZnodeEditor::takeDraftsFrom(ZnodeEditor& other) {
     reload();
 }
 
-void ZnodeEditor::moveDrafts(const std::string& from, const std::string& to) {
-    storeDraft();
-    for (auto& [path, document] : std::exchange(m_drafts, {})) {
-        if (path == from || path.starts_with(from + "/")) document.moveTo(to + path.substr(from.size()));
-        m_drafts[document.path()] = document;
-    }
-    reload();
-}
-
 void ZnodeEditor::load(const tree::Znode& znode) {
     m_document.load(znode);
     m_pane->load(std::string(*znode.data));
@@ -240,7 +232,7 @@ void ZnodeEditor::showConflict() {
             : tr("Another client saved version %1 while you were editing version %2. Your changes have been kept.")
                   .arg(m_document.latestZnode()->version)
                   .arg(m_document.baseZnode()->version);
-    m_notice->showMessage(message, Offer::Merge);
+    m_notice->showMessage(message, Offer::Resolve);
 }
 
 void ZnodeEditor::onTextChecked() {
@@ -378,7 +370,7 @@ void ZnodeEditor::handleResponse(const std::string& path, const std::string& byt
     if (path != m_document.path() || m_document.inFlightData() != bytes || problem.isEmpty()) return;
     m_document.cancelSaves();
     const Offer offer = !m_document.latestZnode()  ? Offer::Create
-                        : m_document.hasConflict() ? Offer::Merge
+                        : m_document.hasConflict() ? Offer::Resolve
                                                    : Offer::None;
     m_notice->showMessage((isOutcomeKnown ? tr("Not saved: %1") : tr("May not have been saved: %1")).arg(problem),
                           offer);
@@ -394,43 +386,26 @@ void ZnodeEditor::recreate() {
     emit createRequested(path(), *bytes, acl == m_acls.end() ? std::string() : tree::formatAcl(*acl->second));
 }
 
-// --- Replacing the text --------------------------------------------------------------------------------------------
-
-void ZnodeEditor::openMerge() {
+void ZnodeEditor::compareWithLatest() {
     const std::optional<std::string> mine = m_text.bytes();
     if (!mine || !m_document.isOpen()) return;
-    const std::string mergedPath = path();
-    const tree::Znode base = *m_document.baseZnode();
-    const tree::Znode theirs = *m_document.latestZnode();
-    auto* dialog =
-        new MergeDialog(QString::fromStdString(mergedPath),
-                        {std::string(*base.data), *mine, std::string(*theirs.data), base.version, theirs.version},
-                        m_text.displayOptions(), this);
-    connect(this, &ZnodeEditor::stateChanged, dialog, [this, dialog, theirs] {
-        if (m_document.isLatest(theirs)) return;
-        const std::optional<tree::Znode>& now = m_document.latestZnode();
-        dialog->showOutdatedWarning(!now ? tr("The znode has since been deleted.")
-                                    : now->czxid != theirs.czxid
-                                        ? tr("The znode has since been deleted and recreated.")
-                                        : tr("Another client has since saved version %1.").arg(now->version));
-    });
-    openDialog(dialog, [this, dialog, mergedPath, theirs] {
-        if (mergedPath == path()) finishMerge(*dialog, theirs);
-    });
+
+    const tree::Znode& theirs = *m_document.latestZnode();
+    showDiffDialog(QString::fromStdString(path()),
+                   {tr("Current: version %1").arg(theirs.version), std::string(*theirs.data)}, {tr("Your text"), *mine},
+                   this);
 }
 
-void ZnodeEditor::finishMerge(const MergeDialog& dialog, const tree::Znode& theirs) {
-    if (dialog.choice() == MergeDialog::Choice::TakeTheirs) return reload();
-    m_document.rebase(theirs);
-    // Clear the undo history. Otherwise, the user could restore the pre-merge text and overwrite the other client's
-    // changes without a warning.
-    m_pane->replaceBytes(dialog.bytes());
-    if (!m_document.latestZnode()) return showDeleted();
-    refreshState();
-    if (!m_document.isLatest(theirs)) return showConflict();
+/// The write is still conditional, so it cannot replace a version that the editor has not reported.
+void ZnodeEditor::overwriteLatest() {
+    if (!canEdit()) return;
+
+    m_document.rebase(*m_document.latestZnode());
     m_notice->clear();
     save();
 }
+
+// --- Replacing the text --------------------------------------------------------------------------------------------
 
 void ZnodeEditor::editBytes(const std::string& bytes) {
     m_pane->editBytes(bytes);

@@ -1,6 +1,6 @@
 // Editor for the data of one znode. It shows a ZnodeDocument in a DataPane and keeps the documents of other znodes that
-// have unsaved text. If the znode changes during editing, the editor keeps the text and offers a merge. If the znode is
-// deleted, the editor offers to recreate it.
+// have unsaved text. If the znode changes during editing, the editor keeps the text and reports a conflict. If the
+// znode is deleted, the editor offers to recreate it.
 #pragma once
 
 #include <QWidget>
@@ -19,8 +19,6 @@ class QPushButton;
 
 namespace qs::app {
 
-class MergeDialog;
-
 class ZnodeEditor : public QWidget {
     Q_OBJECT
 public:
@@ -37,8 +35,6 @@ public:
     void setHistoricalZnode(const std::string& path, const tree::Znode* znode);
     /// Takes over the drafts of an editor that is about to be deleted.
     void takeDraftsFrom(ZnodeEditor& other);
-    /// Moves the drafts of the subtree at `from` to the subtree at `to`.
-    void moveDrafts(const std::string& from, const std::string& to);
     /// Handles the response to saveRequested() or createRequested(). `problem` is an error message, or an empty string
     /// on success. After an error, the text counts as unsaved again. `isOutcomeKnown` is false if the write may have
     /// been applied.
@@ -110,8 +106,8 @@ private:
     void releaseHeldSave();
     void send(const ZnodeDocument::SaveRequest& save);
     void recreate();
-    void openMerge();
-    void finishMerge(const MergeDialog& dialog, const tree::Znode& theirs);
+    void compareWithLatest();
+    void overwriteLatest();
     /// Calls `onConfirmed` if the user confirms and the same znode is still shown.
     void confirmDiscard(const QString& consequence, const std::function<void()>& onConfirmed);
 

@@ -1,4 +1,4 @@
-// Tests subtree operations: the requests that delete, import or move a subtree, and the export file format.
+// Tests subtree operations: the requests that delete or import a subtree, and the export file format.
 #include <QTest>
 
 #include "app/model/znodes/subtree_file.h"
@@ -113,18 +113,6 @@ private slots:
         QCOMPARE(all.updateCount, 1);
         QCOMPARE(all.createCount, 3);
         QCOMPARE(all.requests[0].parts[0].version, 0);
-    }
-
-    void moveIsAtomicOrRejected() {
-        test::SmallEnsemble e;
-        e.create("/a", "x");
-        e.create("/a/b");
-        const WritePlan plan = planMove(e.tree(), "/a", "/z");
-        QVERIFY(plan.isAtomic());
-        QCOMPARE(text(plan.requests[0]),
-                 std::string("client you: multi create /z \"x\"; create /z/b; delete /a/b 0; delete /a 0"));
-        e.create("/a/box", "", tree::ZnodeKind::Container);
-        QVERIFY(planMove(e.tree(), "/a", "/z").requests.empty());
     }
 
     void rejectsInvalidFileWithLocation_data() {

@@ -151,8 +151,9 @@ public:
                 runFor(4000);
                 if (auto* again = find<QPushButton>("znodeCreateAgain"); again->isVisible()) {
                     QTest::mouseClick(again, Qt::LeftButton);
-                } else if (auto* merge = find<QPushButton>("znodeMerge"); merge->isVisible() && merge->isEnabled()) {
-                    this->merge("mergeOverwrite");
+                } else if (auto* overwrite = find<QPushButton>("znodeOverwrite");
+                           overwrite->isVisible() && overwrite->isEnabled()) {
+                    QTest::mouseClick(overwrite, Qt::LeftButton);
                 } else {
                     save();
                     save();  // invalid JSON is saved on the second click
@@ -341,18 +342,12 @@ private:
         if (text()->toPlainText() != before) qWarning("redo produced different text");
     }
 
-    void merge(const char* button) {
-        QTest::mouseClick(find<QPushButton>("znodeMerge"), Qt::LeftButton);
-        QWidget* dialog = QApplication::activeModalWidget();
-        if (dialog) QTest::mouseClick(dialog->findChild<QPushButton*>(QString::fromLatin1(button)), Qt::LeftButton);
-    }
     void answerNotice() {
         auto* again = find<QPushButton>("znodeCreateAgain");
         if (again->isVisible()) return QTest::mouseClick(again, Qt::LeftButton);
-        auto* merge = find<QPushButton>("znodeMerge");
-        if (!merge->isVisible() || !merge->isEnabled()) return;
-        if (m_rng.withProbability(1, 2))
-            return this->merge(m_rng.withProbability(1, 2) ? "mergeSave" : "mergeOverwrite");
+        auto* overwrite = find<QPushButton>("znodeOverwrite");
+        if (!overwrite->isVisible() || !overwrite->isEnabled()) return;
+        if (m_rng.withProbability(1, 2)) return QTest::mouseClick(overwrite, Qt::LeftButton);
         QTest::mouseClick(find<QPushButton>("znodeTheirs"), Qt::LeftButton);
         answerQuestion();
     }

@@ -385,7 +385,7 @@ private slots:
         b.settle();
         QCOMPARE(b.lastNotice(), u"/a was not saved: another client has modified the znode."_s);
         QCOMPARE(text->toPlainText(), u"my old"_s);
-        QVERIFY(b.find<QPushButton>("znodeMerge")->isVisible());
+        QVERIFY(b.find<QPushButton>("znodeOverwrite")->isVisible());
     }
 
     void saveRejectedAfterNavigationKeepsText() {
@@ -402,7 +402,7 @@ private slots:
         b.settle();
         b.select("/a");
         QCOMPARE(text->toPlainText(), u"my old"_s);
-        QVERIFY(b.find<QPushButton>("znodeMerge")->isVisible());
+        QVERIFY(b.find<QPushButton>("znodeOverwrite")->isVisible());
     }
 
     /// A language change recreates the window, including the panel.
@@ -688,30 +688,6 @@ private slots:
         b.inDialog("znodeFromFile", name);
         b.action("znodeSaveAction")->trigger();
         QCOMPARE(*b.e.tree().find("/b")->data, bytes);
-    }
-
-    void duplicatesAndMovesToTypedPath() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.e.create("/a/b", "y");
-        b.settle();
-        b.select("/a");
-        b.inDialog("znodeDuplicate", [](QWidget& d) {
-            QCOMPARE(in<QLineEdit>(d, "targetPath")->text(), u"/a-copy"_s);
-            QTest::keyClick(in<QLineEdit>(d, "targetPath"), Qt::Key_Return);
-        });
-        b.settle();
-        QVERIFY(b.e.tree().find("/a-copy/b"));
-        QCOMPARE(b.state.selectedZnode(), u"/a-copy"_s);
-        b.inDialog("znodeMove", [](QWidget& d) {
-            in<QLineEdit>(d, "targetPath")->setText(u"/a/b/c/d"_s);
-            QVERIFY(!in<QPushButton>(d, "targetConfirm")->isEnabled());
-            in<QLineEdit>(d, "targetPath")->setText(u"/moved"_s);
-            QTest::mouseClick(in<QPushButton>(d, "targetConfirm"), Qt::LeftButton);
-        });
-        b.settle();
-        QVERIFY(!b.e.tree().find("/a-copy"));
-        QVERIFY(b.e.tree().find("/moved/b"));
     }
 
     void editsAclAsTableAndSavesWithVersion() {
@@ -1095,8 +1071,8 @@ private slots:
         b.settle();
         b.select("/a");
         b.panel.setReadOnly(u"You are viewing history."_s);
-        for (const char* name : {"znodeCreate", "znodeSaveAction", "znodeDuplicate", "znodeMove", "znodeImport",
-                                 "znodeWatch", "znodeAcl", "znodeDelete"}) {
+        for (const char* name :
+             {"znodeCreate", "znodeSaveAction", "znodeImport", "znodeWatch", "znodeAcl", "znodeDelete"}) {
             QVERIFY2(!b.action(name)->isEnabled(), name);
             QCOMPARE(b.action(name)->toolTip(), u"You are viewing history."_s);
         }

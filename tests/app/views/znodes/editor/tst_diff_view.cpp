@@ -1,11 +1,11 @@
-// Tests navigation between differences in the merge and compare dialogs.
+// Tests navigation between differences in the compare dialog.
+#include <QDialog>
 #include <QLabel>
 #include <QTest>
 #include <QToolButton>
 
 #include "app/ui/widgets/long_line_edit.h"
 #include "app/views/znodes/editor/diff_view.h"
-#include "app/views/znodes/editor/merge_dialog.h"
 
 namespace tst_diff_view {
 
@@ -43,42 +43,31 @@ class TstDiffView : public QObject {
     Q_OBJECT
 
 private slots:
-    void mergeNavigatesBetweenChanges_data() {
+    void navigatesBetweenChanges_data() {
         QTest::addColumn<int>("lines");
         QTest::newRow("short") << 500;
         QTest::newRow("long") << 26'000;
     }
-    void mergeNavigatesBetweenChanges() {
+    void navigatesBetweenChanges() {
         QFETCH(int, lines);
         const std::string base = numberedLines(lines);
-        MergeDialog dialog(
-            u"/a"_s, {base, replaced(base, "line 200 ", "MINE\nmore\n"), replaced(base, "line 400 ", "THEM")}, {});
-        dialog.show();
-        QVERIFY(QTest::qWaitForWindowActive(&dialog));
-        auto* mine = dialog.findChild<LongLineEdit*>(u"mergeMine"_s);
-        // Runs one step at a time, so that the checks below see the first state in which the text can be edited.
-        while (mine->isReadOnly())
-            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
-        QCOMPARE(countIn(dialog), u"Difference 1 of 2"_s);
-        QCOMPARE(shownIn(dialog, "mergeMine"), u"MINE"_s);
-        QTest::keyClick(mine, Qt::Key_F8);
-        QCOMPARE(countIn(dialog), u"Difference 2 of 2"_s);
-        QCOMPARE(shownIn(dialog, "mergeMine"), u"THEM"_s);
-        QCOMPARE(shownIn(dialog, "mergeTheirText"), u"THEM"_s);
-        QCOMPARE(shownIn(dialog, "mergeBaseText"), u"line"_s);
-        const auto marked = [mine] {
-            const auto marks = mine->extraSelections();
-            return marks.size() == 1 ? marks.front().cursor.selectedText().first(4) : QString();
-        };
-        QCOMPARE(marked(), u"THEM"_s);
-        mine->moveCursorTo(201, 1);
-        QTRY_COMPARE(marked(), u"MINE"_s);
-        mine->moveCursorTo(1, 1);
-        QTest::keyClick(mine, Qt::Key_X);
-        QTRY_COMPARE(countIn(dialog), u"Difference 3 of 3"_s);
-        QCOMPARE(mine->textCursor().position(), 1);
-        QTest::keyClick(mine, Qt::Key_F8, Qt::ShiftModifier);
-        QCOMPARE(shownIn(dialog, "mergeMine"), u"MINE"_s);
+        QWidget parent;
+        const std::string changed = replaced(replaced(base, "line 200 ", "HERE\nmore\n"), "line 400 ", "NEXT");
+        showDiffDialog(u"/a"_s, {{}, base}, {{}, changed}, &parent);
+        QVERIFY(QTest::qWaitForWindowActive(parent.findChild<QDialog*>()));
+        QTRY_COMPARE(shownIn(parent, "comparedNow"), u"HERE"_s);
+        QCOMPARE(countIn(parent), u"Difference 1 of 2"_s);
+
+        auto* now = parent.findChild<LongLineEdit*>(u"comparedNow"_s);
+        QTest::keyClick(now, Qt::Key_F8);
+        QCOMPARE(countIn(parent), u"Difference 2 of 2"_s);
+        QCOMPARE(shownIn(parent, "comparedNow"), u"NEXT"_s);
+        QCOMPARE(shownIn(parent, "comparedBefore"), u"line"_s);
+        QCOMPARE(now->extraSelections().size(), 1);
+        QVERIFY(now->extraSelections().front().cursor.selectedText().startsWith(u"NEXT"));
+
+        QTest::keyClick(now, Qt::Key_F8, Qt::ShiftModifier);
+        QCOMPARE(shownIn(parent, "comparedNow"), u"HERE"_s);
     }
 
     void comparisonOpensAtFirstDifference_data() {

@@ -15,23 +15,6 @@ class TstReadOnlyFormat : public QObject {
     static std::string bytes(const char* hex) { return QByteArray::fromHex(hex).toStdString(); }
 
 private slots:
-    void decompressesAndFormatsGzip() {
-        const std::string compressed = bytes("1f8b0800000000000203ab564a54b28a368cad05005a469cbb09000000");
-        QCOMPARE(formatReadOnly(compressed, ReadOnlyFormat::Decompressed).value(), u"{\n  \"a\": [\n    1\n  ]\n}"_s);
-        QVERIFY(!formatReadOnly(compressed.substr(0, compressed.size() - 1), ReadOnlyFormat::Decompressed));
-        QVERIFY(!formatReadOnly("text", ReadOnlyFormat::Decompressed));
-        std::string huge = compressed;  // claims a decompressed size of 16 MB
-        huge.replace(huge.size() - 4, 4, std::string("\0\0\0\x01", 4));
-        QVERIFY(!formatReadOnly(huge, ReadOnlyFormat::Decompressed));
-    }
-
-    void decodesBase64() {
-        QCOMPARE(formatReadOnly("aGVsbG8gd29ybGQ=\n", ReadOnlyFormat::Base64Decoded).value(), u"hello world"_s);
-        QCOMPARE(formatReadOnly("AP8=", ReadOnlyFormat::Base64Decoded).value(),
-                 u"00000  00 ff                    ··"_s);
-        QVERIFY(!formatReadOnly("not base64!", ReadOnlyFormat::Base64Decoded));
-        QVERIFY(!formatReadOnly("", ReadOnlyFormat::Base64Decoded));
-    }
 
     void readsNumbersInBothByteOrders() {
         QCOMPARE(formatReadOnly(bytes("0000002a"), ReadOnlyFormat::Numbers).value(),

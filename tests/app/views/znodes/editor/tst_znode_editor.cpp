@@ -1,4 +1,4 @@
-// Tests the znode editor with real keystrokes: versioned saves, and merging after another client has modified the
+// Tests the znode editor with real keystrokes: versioned saves, and conflicts after another client has modified the
 // znode.
 #include <QApplication>
 #include <QComboBox>
@@ -14,7 +14,6 @@
 #include <QTimer>
 #include <QToolButton>
 
-#include "app/views/znodes/editor/merge_dialog.h"
 #include "app/views/znodes/editor/znode_editor.h"
 #include "tests/support/timers.h"
 
@@ -42,7 +41,7 @@ struct Fixture {
     QPushButton* save = editor.findChild<QPushButton*>(u"znodeSave"_s);
     QComboBox* format = editor.findChild<QComboBox*>(u"znodeFormat"_s);
     QLabel* notice = editor.findChild<QLabel*>(u"znodeNotice"_s);
-    QPushButton* merge = editor.findChild<QPushButton*>(u"znodeMerge"_s);
+    QPushButton* overwrite = editor.findChild<QPushButton*>(u"znodeOverwrite"_s);
     QLabel* problem = editor.findChild<QLabel*>(u"znodeProblem"_s);
     QToolButton* pretty = editor.findChild<QToolButton*>(u"znodePretty"_s);
     QPushButton* theirs = editor.findChild<QPushButton*>(u"znodeTheirs"_s);
@@ -58,15 +57,6 @@ struct Fixture {
     std::string savedBytes() const { return saved.last().at(1).value<std::string>(); }
     int savedVersion() const { return saved.last().at(2).toInt(); }
 };
-
-/// Clicks Merge, and calls `act` with the dialog that opens.
-void inMerge(Fixture& b, const std::function<void(QDialog&)>& act) {
-    QTest::mouseClick(b.merge, Qt::LeftButton);
-    auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
-    QVERIFY(dialog);
-    act(*dialog);
-    dialog->close();
-}
 
 }  // namespace
 
@@ -111,119 +101,28 @@ private slots:
         b.open("theirs", 1);
         QCOMPARE(b.text->toPlainText(), u"my old"_s);
         QVERIFY(b.notice->isVisible());
-        inMerge(b, [](QDialog& merge) {
-            QTest::mouseClick(merge.findChild<QPushButton*>(u"mergeOverwrite"_s), Qt::LeftButton);
-        });
+        QTest::mouseClick(b.overwrite, Qt::LeftButton);
         QCOMPARE(b.savedBytes(), std::string("my old"));
         QCOMPARE(b.savedVersion(), 1);
+
+        b.open("newer", 2);
+        QCOMPARE(b.text->toPlainText(), u"my old"_s);
+        QVERIFY(b.overwrite->isVisible());
+        QCOMPARE(b.saved.size(), 1);
     }
 
-    void mergeCombinesChangesAndSavesWithTheirVersion() {
-        Fixture b;
-        b.open("one\ntwo\nthree", 0);
-        QTest::keyClicks(b.text, u"my "_s);
-        b.open("one\ntwo\nTHREE", 1);
-        inMerge(b, [](QDialog& merge) {
-            QCOMPARE(merge.findChild<QPlainTextEdit*>(u"mergeMine"_s)->toPlainText(), u"my one\ntwo\nTHREE"_s);
-            QCOMPARE(merge.findChild<QPlainTextEdit*>(u"mergeTheirText"_s)->toPlainText(), u"one\ntwo\nTHREE"_s);
-            QCOMPARE(merge.findChild<QPlainTextEdit*>(u"mergeBaseText"_s)->toPlainText(), u"one\ntwo\nthree"_s);
-            QTest::mouseClick(merge.findChild<QPushButton*>(u"mergeSave"_s), Qt::LeftButton);
-        });
-        QCOMPARE(b.savedBytes(), std::string("my one\ntwo\nTHREE"));
-        QCOMPARE(b.savedVersion(), 1);
-        b.open("my one\ntwo\nTHREE", 2);
-        QVERIFY(!b.editor.isDirty());
-    }
-
-    void mergeReportsNewerVersionAndDoesNotOverwriteIt() {
-        Fixture b;
-        b.open("one\ntwo\nthree\nfour\nfive", 0);
-        QTest::keyClicks(b.text, u"my "_s);
-        b.open("one\ntwo\nTHREE\nfour\nfive", 1);
-        const auto save = [](QDialog& merge) {
-            QTest::mouseClick(merge.findChild<QPushButton*>(u"mergeSave"_s), Qt::LeftButton);
-        };
-        inMerge(b, [&](QDialog& merge) {
-            const auto* newer = merge.findChild<QLabel*>(u"mergeNewer"_s);
-            QVERIFY(!newer->isVisible());
-            b.open("one\ntwo\nTHREE\nfour\nFIVE", 2);
-            QVERIFY(newer->isVisible() && newer->text().contains(u"version 2"_s));
-            save(merge);
-        });
-        QCOMPARE(b.saved.size(), 0);
-        inMerge(b, save);
-        QCOMPARE(b.savedBytes(), std::string("my one\ntwo\nTHREE\nfour\nFIVE"));
-        QCOMPARE(b.savedVersion(), 2);
-    }
-
-    void overwriteConfirmsDiscardingMergeEdits() {
+    void comparingAConflictChangesNothing() {
         Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.open("theirs", 1);
-        inMerge(b, [&b](QDialog& merge) {
-            QTest::keyClicks(merge.findChild<QPlainTextEdit*>(u"mergeMine"_s), u"typed "_s);
-            merge.findChild<QPushButton*>(u"mergeOverwrite"_s)->click();
-            QVERIFY(merge.isVisible() && b.saved.isEmpty());
-            merge.findChild<QMessageBox*>()->button(QMessageBox::Discard)->click();
-        });
-        QCOMPARE(b.savedBytes(), std::string("my old"));
-    }
+        b.editor.findChild<QPushButton*>(u"znodeCompareConflict"_s)->click();
+        QCOMPARE(b.editor.findChild<QPlainTextEdit*>(u"comparedBefore"_s)->toPlainText(), u"theirs"_s);
+        QCOMPARE(b.editor.findChild<QPlainTextEdit*>(u"comparedNow"_s)->toPlainText(), u"my old"_s);
 
-    void mergeSurvivesZnodeDeletion() {
-        Fixture b;
-        b.open("old", 0);
-        QTest::keyClicks(b.text, u"my "_s);
-        b.open("theirs", 1);
-        inMerge(b, [&b](QDialog& merge) {
-            merge.findChild<QPlainTextEdit*>(u"mergeMine"_s)->setPlainText(u"ours"_s);
-            b.editor.setZnode("/a", nullptr);
-            QVERIFY(merge.findChild<QLabel*>(u"mergeNewer"_s)->text().contains(u"deleted"_s));
-            QTest::mouseClick(merge.findChild<QPushButton*>(u"mergeSave"_s), Qt::LeftButton);
-        });
-        QCOMPARE(b.saved.size(), 0);
-        QCOMPARE(b.text->toPlainText(), u"ours"_s);
-    }
-
-    void binaryMergeStaysHex() {
-        Fixture b;
-        b.open("old", 0);
-        QTest::keyClicks(b.text, u"my "_s);
-        b.open(std::string("\x00\xff", 2), 1);
-        inMerge(b, [](QDialog& merge) {
-            merge.findChild<QPlainTextEdit*>(u"mergeMine"_s)->setPlainText(u"00 ff 10"_s);
-            QTest::mouseClick(merge.findChild<QPushButton*>(u"mergeSave"_s), Qt::LeftButton);
-        });
-        QCOMPARE(b.savedBytes(), std::string("\x00\xff\x10", 3));
-        QCOMPARE(b.format->currentText(), u"Hex"_s);
-        QCOMPARE(b.text->toPlainText(), u"00 ff 10"_s);
-    }
-
-    void retriedMergeKeepsLineEndings() {
-        Fixture b;
-        b.open("a\r\nb", 0);
-        b.text->selectAll();
-        QTest::keyClicks(b.text, u"x"_s);
-        b.open("a\r\nc", 1);
-        inMerge(b, [](QDialog& merge) {
-            merge.findChild<QPlainTextEdit*>(u"mergeMine"_s)->setPlainText(u"x\ny"_s);
-            QTest::mouseClick(merge.findChild<QPushButton*>(u"mergeSave"_s), Qt::LeftButton);
-        });
-        const std::string merged = b.savedBytes();
-        b.editor.handleResponse("/a", merged, u"the version changed"_s);
-        b.editor.save();
-        QCOMPARE(b.savedBytes(), merged);
-    }
-
-    void canceledMergeChangesNothing() {
-        Fixture b;
-        b.open("old", 0);
-        QTest::keyClicks(b.text, u"my "_s);
-        b.open("theirs", 1);
-        inMerge(b, [](QDialog& merge) { QTest::keyClick(&merge, Qt::Key_Escape); });
+        b.editor.findChild<QDialog*>()->close();
         QCOMPARE(b.saved.size(), 0);
         QCOMPARE(b.text->toPlainText(), u"my old"_s);
-        QVERIFY(b.merge->isVisible());
     }
 
     void validatesJsonWhileTyping() {
@@ -393,36 +292,6 @@ private slots:
         QCOMPARE(b.savedBytes(), std::string("{\"a\":1,\"b\":23}"));
     }
 
-    void unsavedTextFollowsMovedZnode() {
-        Fixture b;
-        b.open("old", 0);
-        QTest::keyClicks(b.text, u"my "_s);
-        b.editor.moveDrafts("/a", "/new/a");
-        tree::Znode moved = znode("old", 0);
-        moved.czxid = moved.mzxid = Zxid::of(Epoch{1}, 9);
-        b.editor.setZnode("/new/a", &moved);
-        QCOMPARE(b.text->toPlainText(), u"my old"_s);
-        QVERIFY(!b.merge->isVisible());
-        b.editor.save();
-        QCOMPARE(b.savedBytes(), std::string("my old"));
-        QCOMPARE(b.editor.unsavedPaths(), std::vector<std::string>{"/new/a"});
-    }
-
-    /// The save to the old path is rejected, and no response arrives for the new path.
-    void canSaveAgainAfterMoveDuringSave() {
-        Fixture b;
-        b.open("old", 0);
-        QTest::keyClicks(b.text, u"my "_s);
-        b.editor.save();
-        b.editor.moveDrafts("/a", "/b");
-        const tree::Znode moved = znode("old", 0);
-        b.editor.setZnode("/b", &moved);
-        QVERIFY(b.save->isEnabled());
-        b.editor.save();
-        QCOMPARE(b.saved.size(), 2);
-        QCOMPARE(b.saved.last().first().value<std::string>(), std::string("/b"));
-    }
-
     /// The new znode has the same version as the old one, so the server would accept the write.
     void doesNotOverwriteRecreatedZnode() {
         Fixture b;
@@ -434,7 +303,7 @@ private slots:
         b.editor.setZnode("/a", &again);
         QTest::mouseClick(b.save, Qt::LeftButton);
         QCOMPARE(b.saved.size(), 0);
-        QVERIFY(b.merge->isVisible());
+        QVERIFY(b.overwrite->isVisible());
         QCOMPARE(b.text->toPlainText(), u"my old"_s);
     }
 
@@ -497,35 +366,10 @@ private slots:
         b.format->setCurrentIndex(3);
         QVERIFY(b.text->isVisible());
         QVERIFY(b.text->toPlainText().startsWith(u"63 61 66 e9"_s));
-        b.format->setCurrentIndex(5);  // the data is not gzip
+        b.format->setCurrentIndex(5);  // the data is not a number
         QCOMPARE(b.format->currentText(), u"Hex"_s);
         b.format->setCurrentIndex(4);
         QCOMPARE(read->toPlainText().section(u'\n', 0, 0), u"00000  63 61 66 e9 20 61 75 20  caf· au "_s);
-    }
-
-    void editsCompressedText_data() {
-        QTest::addColumn<QByteArray>("compressed");
-        QTest::addColumn<QString>("label");
-        // Python's zlib and gzip modules produced these from "state=active".
-        QTest::newRow("zlib") << QByteArray::fromHex("78012b2e492c49b54d4c2ec92c4b05001fae04db") << u"zlib"_s;
-        QTest::newRow("gzip") << QByteArray::fromHex("1f8b08000500000002ff2b2e492c49b54d4c2ec92c4b0500617ef35e0c000000")
-                              << u"gzip"_s;
-    }
-    void editsCompressedText() {
-        QFETCH(QByteArray, compressed);
-        QFETCH(QString, label);
-        Fixture b;
-        b.open(compressed.toStdString(), 0);
-        QCOMPARE(b.text->toPlainText(), u"state=active"_s);
-        QCOMPARE(b.editor.findChild<QToolButton*>(u"znodeEncoding"_s)->text(), label);
-        QTest::keyClicks(b.text, u"#"_s);
-        QTest::keyClick(b.text, Qt::Key_Backspace);
-        QVERIFY(!b.editor.canSave());
-        QTest::keyClicks(b.text, u"#"_s);
-        b.editor.save();
-        QVERIFY(compressionOf(b.savedBytes()) == compressionOf(compressed.toStdString()));
-        QCOMPARE(decompress(b.savedBytes()).value(), std::string("#state=active"));
-        QVERIFY2(!decompress((compressed + compressed).toStdString()), "editing would drop the second stream");
     }
 
     void editsTextInAnotherEncoding() {
@@ -548,10 +392,9 @@ private slots:
 
     void everyEncodingSurvivesARoundTrip() {
         for (const QByteArray& encoding : textEncodings()) {
-            const DataEnvelope envelope{Compression::Zlib, encoding};
-            QVERIFY2(unwrap(wrap("a\nb", envelope).value(), envelope) == "a\nb", encoding.constData());
+            QVERIFY2(decodeText(encodeText("a\nb", encoding).value(), encoding) == "a\nb", encoding.constData());
         }
-        if (textEncodings().contains("GB18030")) QVERIFY(unwrap("\xd6\xd0", {Compression::None, "GB18030"}) == "中");
+        if (textEncodings().contains("GB18030")) QVERIFY(decodeText("\xd6\xd0", "GB18030") == "中");
     }
 
     void highlightsJsonAndXml() {
@@ -646,27 +489,6 @@ private slots:
         QVERIFY(b.savedBytes() == " " + xml);
     }
 
-    void longMergeIsCompleteWhenSavedImmediately() {
-        const std::string middle(100'000, '\n');
-        MergeDialog dialog(u"/a"_s, {"a" + middle + "b", "A" + middle + "b", "a" + middle + "B"}, {});
-        dialog.findChild<QPushButton*>(u"mergeSave"_s)->click();
-        QVERIFY(dialog.bytes() == "A" + middle + "B");
-    }
-
-    void decompressesLongDataInBackground() {
-        constexpr int TooLongToEdit = 1'100'000;
-        const std::string compressed = wrap(std::string(TooLongToEdit, 'x'), {Compression::Gzip}).value();
-        Fixture b;
-        auto* view = b.editor.findChild<LongLineEdit*>(u"znodePrettyData"_s);
-        b.open(compressed, 0);
-        QTRY_COMPARE(view->text(), QString(TooLongToEdit, u'x'));
-        std::string damaged = compressed;
-        damaged[damaged.size() - 5] ^= 1;
-        b.open(damaged, 1);
-        QTRY_COMPARE(b.format->currentText(), u"Hex"_s);
-        QVERIFY(b.text->isVisible());
-    }
-
     void editPreservesCrlf() {
         Fixture b;
         b.open("a\r\nb\r\n", 0);
@@ -702,24 +524,6 @@ private slots:
         QCOMPARE(b.text->toPlainText(), u"theirs"_s);
         QVERIFY(!b.editor.isDirty());
         QCOMPARE(b.saved.size(), 0);
-    }
-
-    void enterDoesNotSaveMergeAndUndoDoesNotRevertIt() {
-        Fixture b;
-        b.open("one\ntwo", 0);
-        QTest::keyClicks(b.text, u"my "_s);
-        b.open("ONE\nTWO", 1);
-        inMerge(b, [](QDialog& merge) {
-            QVERIFY(merge.findChild<QLabel*>(u"mergeHint"_s)->text().contains(u"line 1"_s));
-            QTest::keyClick(&merge, Qt::Key_Return);
-            QVERIFY(merge.isVisible());
-            auto* save = merge.findChild<QPushButton*>(u"mergeSave"_s);
-            save->setFocus();
-            QTest::keyClick(save, Qt::Key_Return);
-        });
-        QCOMPARE(b.savedBytes(), std::string("my one\nTWO"));
-        b.text->undo();
-        QCOMPARE(b.text->toPlainText(), u"my one\nTWO"_s);
     }
 
     void rejectedSaveKeepsTextAndShowsReason() {
