@@ -19,8 +19,8 @@ QString typeText(const trace::Record& record) {
     return toQString(trace::eventName(record.event));
 }
 
-/// Returns the zxid that the record is about, or an empty string if there is none.
-QString zxidText(const trace::Record& record) {
+/// Returns the identifier of the transaction that the record is about, or an empty string if there is none.
+QString txnIdOf(const trace::Record& record, TxnNotation notation) {
     const Zxid zxid = std::visit(
         [](const auto& event) {
             if constexpr (requires { event.zxid(); })
@@ -31,7 +31,7 @@ QString zxidText(const trace::Record& record) {
                 return Zxid{};
         },
         record.event);
-    return zxid == Zxid{} ? QString() : toQString(zxid);
+    return zxid == Zxid{} ? QString() : txnIdText(zxid, notation);
 }
 
 }  // namespace
@@ -46,7 +46,7 @@ bool EventLogModel::passesFilter(const trace::Record& record) const {
     const bool movesFault = trace::asFault(record, FaultKind::ClientLink) && isCausedByRename(record, m_records);
     if (!m_showAll && (movesFault || !trace::isShownByDefault(record))) return false;
     if (m_filter.isEmpty()) return true;
-    return typeText(record).contains(m_filter, Qt::CaseInsensitive) || zxidText(record) == m_filter ||
+    return typeText(record).contains(m_filter, Qt::CaseInsensitive) || txnIdOf(record, m_notation) == m_filter ||
            RecordText::describeLine(record, m_records.tables(), m_clients).contains(m_filter, Qt::CaseInsensitive);
 }
 
@@ -147,7 +147,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     if (index.column() == Time) return QString::fromStdString(toString(r.at));
     if (index.column() == Node) return r.node ? nodeDisplayName(r.node, m_records.tables()) : QString();
     if (index.column() == Type) return typeText(r);
-    if (index.column() == TxnId) return zxidText(r);
+    if (index.column() == TxnId) return txnIdOf(r, m_notation);
     QString text = RecordText::describe(r, m_records.tables(), m_clients);
     if (isInferred) text = tr("%1 (inferred)").arg(text);
     const auto more = m_collapsedCounts.find(r.seq);
@@ -158,7 +158,7 @@ QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int
     if (orientation != Qt::Horizontal) return {};
     if (role == Qt::TextAlignmentRole && section == Time) return int(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole) return {};
-    return QStringList{tr("Time"), tr("Node"), tr("Type"), tr("Zxid"), tr("Detail")}.value(section);
+    return QStringList{tr("Time"), tr("Node"), tr("Type"), txnIdTitle(m_notation), tr("Detail")}.value(section);
 }
 
 int EventLogModel::rowOf(quint64 seq) const {

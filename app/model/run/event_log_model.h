@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "app/model/store/record_store.h"
+#include "app/model/store/txn_notation.h"
 #include "engine/trace/record/coverage.h"
 
 namespace qs::app {
@@ -29,6 +30,7 @@ public:
     void setClients(const ClientInfo& clients) { m_clients = &clients; }
     /// Sets which records are marked as inferred.
     void setCoverage(const trace::Coverage& coverage) { m_coverage = coverage; }
+    void setTxnNotation(TxnNotation notation) { m_notation = notation; }
     /// Reads the records that were appended to the store. If there are many, a timer continues reading them later so
     /// that the UI stays responsive.
     void readNewRecords();
@@ -60,6 +62,7 @@ private:
     const RecordStore& m_records;
     const ClientInfo* m_clients = nullptr;
     trace::Coverage m_coverage;
+    TxnNotation m_notation = TxnNotation::Zxid;
     std::vector<std::uint64_t> m_rows;  ///< Sequence numbers of the listed records, in ascending order.
     std::uint64_t m_read = 0;           ///< The number of records read, whether listed or not.
     /// The row of the last failed connection attempt, by node and reason.

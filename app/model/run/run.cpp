@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/model/text/protocol_presenter.h"
 #include "engine/base/overload.h"
 
 namespace qs::app {
@@ -10,6 +11,7 @@ namespace qs::app {
 Run::Run(const trace::EnsembleSettings& settings) : index(settings), eventLog(index.records()), clients(index) {
     eventLog.setClients(clients);
     eventLog.setCoverage(settings.coverage);
+    eventLog.setTxnNotation(presenterOf(index).txnNotation());
     QObject::connect(&index, &TraceIndex::restarted, &eventLog, &EventLogModel::rebuild);
 }
 

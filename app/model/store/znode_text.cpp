@@ -19,22 +19,21 @@ namespace {
 constexpr int PreviewLength = 60;
 constexpr qsizetype MaxAclLength = 2000;
 
-/// Returns a rich text link, such as <a href="zxid:1:5">1:5</a>.
-QString htmlLink(const QString& kind, const QString& text) {
-    return u"<a href=\"%1:%2\">%2</a>"_s.arg(kind, text);
+QString htmlLink(const QString& target, const QString& text) {
+    return u"<a href=\"%1\">%2</a>"_s.arg(target, text);
 }
 
 struct ZnodeText {
     Q_DECLARE_TR_FUNCTIONS(ZnodeText)
 };
 
-QString zxidLink(Zxid zxid) {
+QString zxidLink(Zxid zxid, TxnNotation notation) {
     if (zxid == Zxid{}) return ZnodeText::tr("the initial tree");
-    return ZnodeText::tr("zxid %1").arg(htmlLink(u"zxid"_s, toQString(zxid)));
+    return htmlLink(u"zxid:"_s + toQString(zxid), txnIdPhrase(zxid, notation));
 }
 
 QString sessionLink(SessionId session) {
-    return htmlLink(u"session"_s, toQString(session));
+    return htmlLink(u"session:"_s + toQString(session), toQString(session));
 }
 
 }  // namespace
@@ -147,19 +146,21 @@ QString znodeLifetimeText(const tree::Znode& znode, const QString& owner) {
 
 }  // namespace
 
-QList<StatLine> statLines(const tree::Znode& znode, bool epochTimes, const QString& owner) {
+QList<StatLine> statLines(const tree::Znode& znode, bool epochTimes, const QString& owner, TxnNotation notation) {
     const tree::Stat stat = tree::statOf(znode);
     const QLocale locale = QLocale::c();
     const auto number = [&locale](std::int32_t n) { return locale.toString(n); };
     QList<StatLine> lines;
     lines.append({ZnodeText::tr("Data"),
                   ZnodeText::tr("%n byte(s), version %1", nullptr, stat.dataLength).arg(number(stat.version))});
-    lines.append({ZnodeText::tr("Created"),
-                  ZnodeText::tr("%1 by %2").arg(timestampText(stat.ctimeMs, epochTimes), zxidLink(stat.czxid))});
-    lines.append({ZnodeText::tr("Modified"),
-                  ZnodeText::tr("%1 by %2").arg(timestampText(stat.mtimeMs, epochTimes), zxidLink(stat.mzxid))});
+    lines.append(
+        {ZnodeText::tr("Created"),
+         ZnodeText::tr("%1 by %2").arg(timestampText(stat.ctimeMs, epochTimes), zxidLink(stat.czxid, notation))});
+    lines.append(
+        {ZnodeText::tr("Modified"),
+         ZnodeText::tr("%1 by %2").arg(timestampText(stat.mtimeMs, epochTimes), zxidLink(stat.mzxid, notation))});
     const QString children = ZnodeText::tr("%1, changed %n time(s), last by %2", nullptr, stat.cversion)
-                                 .arg(number(stat.numChildren), zxidLink(stat.pzxid));
+                                 .arg(number(stat.numChildren), zxidLink(stat.pzxid, notation));
     // The root starts with one child and a cversion of -1.
     const QString unchanged = stat.numChildren == 0 ? ZnodeText::tr("none", "children") : number(stat.numChildren);
     lines.append({ZnodeText::tr("Children"), stat.cversion > 0 ? children : unchanged});

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "app/model/store/txn_notation.h"
 #include "engine/zookeeper/tree/tree.h"
 #include "engine/zookeeper/tree/watch_table.h"
 
@@ -37,7 +38,8 @@ struct StatLine {
 };
 /// Returns the rows of the znode's stat display. `owner` is the name of the client that owns an ephemeral znode, or
 /// empty if unknown.
-QList<StatLine> statLines(const tree::Znode& znode, bool epochTimes, const QString& owner = {});
+QList<StatLine> statLines(const tree::Znode& znode, bool epochTimes, const QString& owner = {},
+                          TxnNotation notation = TxnNotation::Zxid);
 
 /// Describes an error as a clause, such as "the znode does not exist".
 QString errorReasonText(tree::ErrorCode error);

@@ -47,6 +47,7 @@ public:
     std::optional<Candidacy> candidacyOf(const NodeState&, const TraceIndex&) const override { return std::nullopt; }
     bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
     bool hasOrderedLinks() const override { return true; }
+    TxnNotation txnNotation() const override { return TxnNotation::Version; }
     std::optional<CaptionText> captionOf(const Caption&, const TraceIndex&) const override { return std::nullopt; }
     QString statusText(const TraceIndex& index) const override { return writeAvailabilityText(index.shownState()); }
     QString termLabel(NodeId, std::uint32_t) const override { return tr("leaderless"); }

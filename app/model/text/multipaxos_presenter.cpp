@@ -62,6 +62,7 @@ public:
     /// A slot number does not identify the write.
     bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
     bool hasOrderedLinks() const override { return false; }
+    TxnNotation txnNotation() const override { return TxnNotation::Slot; }
     std::optional<CaptionText> captionOf(const Caption& caption, const TraceIndex& index) const override {
         return slotCaptionText(caption, index);
     }

@@ -6,6 +6,7 @@
 #include <array>
 #include <optional>
 
+#include "app/model/store/txn_notation.h"
 #include "app/model/text/caption_text.h"
 
 namespace qs::app {
@@ -101,6 +102,7 @@ public:
     virtual bool hasLostWrite(Zxid zxid, const TraceIndex& index) const = 0;
     /// Whether the protocol relies on links that keep the order of messages.
     virtual bool hasOrderedLinks() const = 0;
+    virtual TxnNotation txnNotation() const = 0;
 
     /// Returns the text of a caption, or nullopt if the text that all protocols share applies.
     virtual std::optional<CaptionText> captionOf(const Caption& caption, const TraceIndex& index) const = 0;

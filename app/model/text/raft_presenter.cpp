@@ -252,6 +252,7 @@ public:
     /// An index does not identify the write.
     bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
     bool hasOrderedLinks() const override { return false; }
+    TxnNotation txnNotation() const override { return TxnNotation::Entry; }
     std::optional<CaptionText> captionOf(const Caption& caption, const TraceIndex& index) const override {
         return RaftCaption(caption, index).format();
     }

@@ -5,6 +5,7 @@
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/protocol_presenter.h"
 #include "app/views/common/message_style.h"
 
 namespace qs::app {
@@ -158,7 +159,7 @@ QVariant InboxModel::data(const QModelIndex& index, int role) const {
 
 QVariant InboxModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    const QString position = traitsOf(m_index.settings().protocol).hasRequestLog ? tr("Entry") : tr("Zxid");
+    const QString position = txnIdTitle(presenterOf(m_index).txnNotation());
     return QStringList{tr("Type"), tr("From"), position, tr("Time"), tr("Detail")}.value(section);
 }
 

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "app/model/run/manual_delivery.h"
+#include "app/model/text/protocol_presenter.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/playback/auto_replay.h"
@@ -366,7 +367,8 @@ void PlaybackController::cancelGoal() {
 }
 
 void PlaybackController::showRunUntilDialog() {
-    auto* dialog = new RunUntilDialog(m_index.membership().allMembers(), m_index.liveState().now(), &m_window);
+    auto* dialog = new RunUntilDialog(m_index.membership().allMembers(), m_index.liveState().now(),
+                                      presenterOf(m_index).txnNotation(), &m_window);
     openDialog(dialog, [this, dialog] {
         if (dialog->goal()) runUntil(*dialog->goal());
     });

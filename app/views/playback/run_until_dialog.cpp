@@ -22,6 +22,12 @@ RunUntilEventType goalEvent(const QString& label) {
     return {label, trace::Event(E{}).index()};
 }
 
+QString txnIdHint(TxnNotation notation) {
+    if (notation == TxnNotation::Zxid) return RunUntilDialog::tr("epoch:counter, for example 1:5");
+    if (notation == TxnNotation::Version) return RunUntilDialog::tr("node:counter, for example 1:5");
+    return RunUntilDialog::tr("a number, for example 5");
+}
+
 }  // namespace
 
 QList<RunUntilEventType> runUntilEventTypes() {
@@ -44,7 +50,7 @@ QList<RunUntilEventType> runUntilEventTypes() {
     };
 }
 
-RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
+RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, TxnNotation notation, QWidget* parent)
     : QDialog(parent),
       m_goalKind(named(new QComboBox(this), u"untilWhat"_s)),
       m_pages(new QStackedWidget(this)),
@@ -52,6 +58,7 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
       m_event(named(new QComboBox(this), u"untilEvent"_s)),
       m_eventNode(makeNodeComboBox(nodes)),
       m_roleNode(makeNodeComboBox(nodes)),
+      m_notation(notation),
       m_zxid(named(new QLineEdit(this), u"untilZxid"_s)),
       m_fullSpeed(named(new QCheckBox(tr("As &fast as possible"), this), u"untilFlatOut"_s)),
       m_errorLabel(named(wrappingLabel(this), u"untilProblem"_s)),
@@ -62,14 +69,14 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     for (const RunUntilEventType& each : runUntilEventTypes())
         m_event->addItem(each.label, QVariant::fromValue<qulonglong>(each.eventIndex));
     m_timeEdit->setText(QString::fromStdString(formatDuration(VirtualTime{(now.us / 1'000'000 + 10) * 1'000'000})));
-    m_zxid->setPlaceholderText(tr("epoch:counter, for example 1:5"));
+    m_zxid->setPlaceholderText(txnIdHint(notation));
     const auto page = [this](const QString& title, std::initializer_list<std::pair<QString, QWidget*>> rows) {
         m_goalKind->addItem(title);
         m_pages->addWidget(makePage(rows));
     };
     page(tr("an event occurs"), {{tr("&Event"), m_event}, {tr("&Node"), m_eventNode}});
     page(tr("a role changes"), {{tr("&Node"), m_roleNode}});
-    page(tr("a transaction is committed"), {{tr("&Zxid"), m_zxid}});
+    page(tr("a transaction is committed"), {{txnIdTitle(notation), m_zxid}});
     page(tr("a virtual time is reached"), {{tr("&Time"), m_timeEdit}});
     page(tr("an invariant is violated"), {});
     m_fullSpeed->setChecked(true);
@@ -130,7 +137,7 @@ std::optional<StopCondition> RunUntilDialog::goal() const {
             return out;
         case 2: {
             out.kind = StopCondition::Kind::Committed;
-            const auto zxid = parseZxid(m_zxid->text().trimmed().toStdString());
+            const auto zxid = parseTxnId(m_zxid->text().trimmed(), m_notation);
             out.zxid = zxid.value_or(Zxid{});
             return zxid ? std::optional(out) : std::nullopt;
         }
@@ -149,7 +156,7 @@ void RunUntilDialog::refresh() {
     const bool good = goal().has_value();
     m_run->setEnabled(good);
     m_errorLabel->setVisible(!good);
-    if (m_goalKind->currentIndex() == 2) m_errorLabel->setText(tr("Enter a zxid as epoch:counter, such as 1:5."));
+    if (m_goalKind->currentIndex() == 2) m_errorLabel->setText(tr("Enter %1.").arg(m_zxid->placeholderText()));
     if (m_goalKind->currentIndex() == 3)
         m_errorLabel->setText(tr("Enter a time later than the current time (%1), in a format such as 12s or 2500ms.")
                                   .arg(QString::fromStdString(toString(m_now))));

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "app/common/stop_condition.h"
+#include "app/model/store/txn_notation.h"
 #include "engine/base/ids.h"
 
 class QCheckBox;
@@ -26,7 +27,7 @@ QList<RunUntilEventType> runUntilEventTypes();
 class RunUntilDialog : public QDialog {
     Q_OBJECT
 public:
-    RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent = nullptr);
+    RunUntilDialog(NodeSet nodes, VirtualTime now, TxnNotation notation, QWidget* parent = nullptr);
 
     /// Returns the goal, or nullopt if the input is missing or invalid. In that case the dialog shows an error.
     std::optional<StopCondition> goal() const;
@@ -42,6 +43,7 @@ private:
     QComboBox* m_event;
     QComboBox* m_eventNode;
     QComboBox* m_roleNode;
+    const TxnNotation m_notation;
     QLineEdit* m_zxid;
     QCheckBox* m_fullSpeed;
     QLabel* m_errorLabel;

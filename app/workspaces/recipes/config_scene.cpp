@@ -37,7 +37,6 @@ RecipeCard cardOf(const ConfigState& config, std::size_t i, const QRectF& box) {
                 : value.wasRead || !config.areReadsComplete ? RecipeCard::Style::Waiting
                                                             : RecipeCard::Style::Stale;
     out.badge = ConfigScene::tr("version %1").arg(value.version);
-    out.toolTip = ConfigScene::tr("zxid %1").arg(toQString(value.zxid));
     return out;
 }
 

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "app/model/store/text.h"
+#include "app/model/text/protocol_presenter.h"
 #include "app/workspaces/recipes/recipe_scene.h"
 
 namespace qs::app {
@@ -256,7 +257,9 @@ private:
         return client.state == trace::ClientProcessState::Running &&
                m_index.now() - client.lastWriteAt < WriteActivityWindow;
     }
-    QString token(Zxid zxid) const { return zxid == Zxid{} ? tr("none", "a token") : toQString(zxid); }
+    QString token(Zxid zxid) const {
+        return zxid == Zxid{} ? tr("none", "a token") : txnIdText(zxid, presenterOf(m_index).txnNotation());
+    }
 
     bool hasResource() const { return m_isBuiltIn && !isElection(); }
     qreal resourceWidth() const {

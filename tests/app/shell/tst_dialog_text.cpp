@@ -49,7 +49,8 @@ private:
             {"new ensemble with invalid input", [] { return dialogWithInvalidInput(u"newTick"_s, u"never"_s); }},
             {"new ensemble without a quorum", [] { return dialogWithInvalidInput(u"newWeights"_s, u"1:0,2:0,3:0"_s); }},
             {"settings", [this] { return new SettingsDialog(m_preferences, m_theme, *m_language); }},
-            {"run until", [] { return new RunUntilDialog(NodeSet(0b1110), VirtualTime::ofMs(1500)); }},
+            {"run until",
+             [] { return new RunUntilDialog(NodeSet(0b1110), VirtualTime::ofMs(1500), TxnNotation::Zxid); }},
             {"keyboard shortcuts",
              [] {
                  auto* sheet = new ShortcutsDialog(nullptr);

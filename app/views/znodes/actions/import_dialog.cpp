@@ -23,10 +23,9 @@ ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, TreeRead
                          u"importEphemerals"_s)),
       m_summary(named(wrappingLabel(this), u"importSummary"_s)) {
     setWindowTitle(tr("Import znodes"));
-    auto* from = wrappingLabel(
-        tr("%n znode(s) from %1, as of zxid %2", nullptr, static_cast<int>(m_file->znodes.size()))
-            .arg(QString::fromStdString(m_file->rootPath), QString::fromStdString(toString(m_file->zxid))),
-        this);
+    auto* from = wrappingLabel(tr("%n znode(s) from %1", nullptr, static_cast<int>(m_file->znodes.size()))
+                                   .arg(QString::fromStdString(m_file->rootPath)),
+                               this);
     auto* buttons = makeDialogButtons(this);
     m_import = named(buttons->addButton(tr("&Import"), QDialogButtonBox::AcceptRole), u"importConfirm"_s);
     auto* form = new QFormLayout(this);

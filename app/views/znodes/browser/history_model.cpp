@@ -73,8 +73,10 @@ std::vector<ZnodeChange> changesOf(const tree::Txn& txn, const std::string& path
     return changes.take();
 }
 
-HistoryModel::HistoryModel(const trace::Tables& tables, QObject* parent)
-    : TableModel({tr("zxid"), tr("Time"), tr("Change"), tr("Data"), tr("Client")}, parent), m_tables(tables) {
+HistoryModel::HistoryModel(const trace::Tables& tables, QObject* parent, TxnNotation notation)
+    : TableModel({txnIdTitle(notation), tr("Time"), tr("Change"), tr("Data"), tr("Client")}, parent),
+      m_tables(tables),
+      m_notation(notation) {
     m_timer.setInterval(0);
     connect(&m_timer, &QTimer::timeout, this, &HistoryModel::step);
 }
@@ -178,7 +180,7 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const {
     const Row& row = m_rows.at(static_cast<std::size_t>(index.row()));
     switch (static_cast<Column>(index.column())) {
         case ZxidColumn:
-            return toQString(m_tables.zxid(row.txn));
+            return txnIdText(m_tables.zxid(row.txn), m_notation);
         case Time:
             return timestampText(m_tables.txn(row.txn)->timeMs, false);
         case Change:

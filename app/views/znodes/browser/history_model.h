@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "app/model/state/client_index.h"
+#include "app/model/store/txn_notation.h"
 #include "app/ui/widgets/table_model.h"
 
 namespace qs::app {
@@ -29,7 +30,8 @@ class HistoryModel : public TableModel {
 public:
     enum Column { ZxidColumn, Time, Change, Value, Author };
 
-    explicit HistoryModel(const trace::Tables& tables, QObject* parent = nullptr);
+    explicit HistoryModel(const trace::Tables& tables, QObject* parent = nullptr,
+                          TxnNotation notation = TxnNotation::Zxid);
 
     /// Shows the history of `path` up to `head`, the last transaction that the replica has applied. An empty `path`
     /// clears the model.
@@ -41,6 +43,7 @@ public:
     bool isScanning() const { return m_timer.isActive(); }
 
     trace::TxnRef txnAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).txn; }
+    QString txnPhraseAt(int row) const { return txnIdPhrase(m_tables.zxid(txnAt(row)), m_notation); }
     const ZnodeChange& changeAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).change; }
     /// Returns the row of the transaction with this zxid, or -1.
     int rowOf(Zxid zxid) const;
@@ -64,6 +67,7 @@ private:
     QString actor(const Row& row) const;
 
     const trace::Tables& m_tables;
+    const TxnNotation m_notation;
     std::function<QString(SessionId)> m_names;
     std::string m_path;
     trace::TxnRef m_head;  ///< The newest transaction that the rows will cover once the scan completes.

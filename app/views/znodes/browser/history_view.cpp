@@ -6,6 +6,7 @@
 #include <QTreeView>
 
 #include "app/model/clients/gui_client.h"
+#include "app/model/text/protocol_presenter.h"
 #include "app/ui/widgets/builders.h"
 
 namespace qs::app {
@@ -28,7 +29,7 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, Vie
       m_records(index.records()),
       m_clients(clients),
       m_state(state),
-      m_model(new HistoryModel(index.tables(), this)),
+      m_model(new HistoryModel(index.tables(), this, presenterOf(index).txnNotation())),
       m_summary(named(wrappingLabel(this), u"historyWords"_s)),
       m_view(named(new CompactTreeView(this), u"znodeHistory"_s)),
       m_children(named(new QCheckBox(tr("Show &children"), this), u"historyChildren"_s)),
@@ -63,9 +64,9 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, Vie
         const tree::Data* selected = selectedData();
         if (!selected) return;
         const QModelIndex row = m_view->currentIndex();
-        const QString zxid = row.siblingAtColumn(HistoryModel::ZxidColumn).data().toString();
-        emit comparisonRequested(tr("Version %1 (zxid %2)").arg(m_model->changeAt(row.row()).version).arg(zxid),
-                                 std::string(**selected));
+        emit comparisonRequested(
+            tr("Version %1 (%2)").arg(m_model->changeAt(row.row()).version).arg(m_model->txnPhraseAt(row.row())),
+            std::string(**selected));
     });
     connect(m_editButton, &QPushButton::clicked, this, [this] {
         if (const tree::Data* selected = selectedData()) emit editRequested(std::string(**selected));

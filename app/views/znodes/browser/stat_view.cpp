@@ -12,8 +12,9 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-StatView::StatView(QWidget* parent)
+StatView::StatView(QWidget* parent, TxnNotation notation)
     : StableScrollArea(parent),
+      m_notation(notation),
       m_empty(wrappingLabel(tr("Select a znode to see its stat."), this)),
       m_form(new QFormLayout),
       m_epoch(named(new QCheckBox(tr("Show Unix time in &ms"), this), u"statEpoch"_s)) {
@@ -39,7 +40,8 @@ void StatView::setZnode(const std::string& path, const tree::Znode* znode, const
 }
 
 void StatView::updateRows() {
-    const QList<StatLine> lines = m_znode ? statLines(*m_znode, m_epoch->isChecked(), m_owner) : QList<StatLine>();
+    const QList<StatLine> lines =
+        m_znode ? statLines(*m_znode, m_epoch->isChecked(), m_owner, m_notation) : QList<StatLine>();
     while (m_rows.size() < lines.size()) {
         auto* field = new WrappedLabel(this);
         field->setTextFormat(Qt::RichText);

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "app/model/store/txn_notation.h"
 #include "app/ui/widgets/stable_scroll_area.h"
 #include "engine/zookeeper/tree/tree.h"
 
@@ -19,7 +20,7 @@ class WrappedLabel;
 class StatView : public StableScrollArea {
     Q_OBJECT
 public:
-    explicit StatView(QWidget* parent = nullptr);
+    explicit StatView(QWidget* parent = nullptr, TxnNotation notation = TxnNotation::Zxid);
     /// Shows the stat of `znode`, which is the znode at `path`. `znode` is null if nothing is selected or the znode has
     /// been deleted. `owner` describes the owner of an ephemeral znode.
     void setZnode(const std::string& path, const tree::Znode* znode, const QString& owner = {});
@@ -33,6 +34,7 @@ private:
     void updateRows();
     void openLink(const QString& link);
 
+    const TxnNotation m_notation;
     std::string m_path;
     std::optional<tree::Znode> m_znode;
     QString m_owner;

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "app/model/store/text.h"
+#include "app/model/text/protocol_presenter.h"
 #include "app/model/znodes/client_text.h"
 #include "app/ui/style/event_watcher.h"
 #include "app/ui/style/icons.h"
@@ -50,11 +51,11 @@ constexpr int BackoffFactor = 8;
 constexpr int WideInCharacters = 90;
 
 /// Formats the ACL and the stat fields in which replicas can differ, one per line, using ZooKeeper's names.
-std::string metadataText(const tree::Znode& znode) {
+std::string metadataText(const tree::Znode& znode, TxnNotation notation) {
     std::string acl = tree::formatAcl(*znode.acl);
     std::ranges::replace(acl, ',', '\n');
     return acl + u"\nczxid %1\nmzxid %2\nversion %3\naversion %4\nephemeralOwner %5"_s
-                     .arg(toQString(znode.czxid), toQString(znode.mzxid))
+                     .arg(txnIdText(znode.czxid, notation), txnIdText(znode.mzxid, notation))
                      .arg(znode.version)
                      .arg(znode.aversion)
                      .arg(toQString(znode.owner))
@@ -100,7 +101,7 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
       m_path(new PathBar([this]() -> const tree::Tree& { return m_tree->source().tree(); }, this)),
       m_unsaved(new UnsavedPathsLabel(this)),
       m_editor(new ZnodeEditor(this)),
-      m_stat(new StatView(this)),
+      m_stat(new StatView(this, presenterOf(index).txnNotation())),
       m_history(new HistoryView(index, m_clients, state, this)),
       m_watches(new WatchView(index, m_clients, state, m_client, this)),
       m_actions(new ZnodeActions(
@@ -411,8 +412,9 @@ void ZnodePanel::showPosition() {
     } else {
         const Zxid at = m_index.node(wanted).lastAppliedZxid;
         const bool isInferred = m_index.settings().coverage.state == trace::Evidence::Inferred;
-        const QString format = isInferred ? tr("Inferred at zxid %1.") : tr("As of zxid %1.");
-        position = at == Zxid{} ? tr("No writes yet.") : format.arg(toQString(at));
+        const QString format = isInferred ? tr("Inferred at %1.") : tr("As of %1.");
+        position =
+            at == Zxid{} ? tr("No writes yet.") : format.arg(txnIdPhrase(at, presenterOf(m_index).txnNotation()));
     }
     if (!m_readOnly.isEmpty()) position = tr("%1 %2").arg(position, asSentence(m_readOnly));
     // If no tree is shown, the tree's placeholder already explains why, so show only the read-only notice.
@@ -465,7 +467,7 @@ void ZnodePanel::compareData() {
         if (!znode) return {tr("Node %1: znode does not exist").arg(toQString(node)), {}};
         const bool isOfData = kind != DifferenceKind::Acl && kind != DifferenceKind::Stat;
         return {tr("Node %1: version %2").arg(toQString(node)).arg(znode->version),
-                isOfData ? std::string(*znode->data) : metadataText(*znode)};
+                isOfData ? std::string(*znode->data) : metadataText(*znode, presenterOf(m_index).txnNotation())};
     };
     showDiffDialog(QString::fromStdString(path), side(other, m_index.node(other).tree.find(path)),
                    side(m_shown, m_tree->source().tree().find(path)), this);
