@@ -100,7 +100,7 @@ qs_module(views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/
           ui/widgets model/* views/znodes/editor)
 qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree common ui/* model/* views/znodes/editor
           views/znodes/actions)
-qs_module(views/clients USES engine/base/platform common ui/widgets model/* views/common)
+qs_module(views/clients USES common ui/widgets model/* views/common)
 qs_module(views/messages USES engine/trace/command ui/* model/* views/common)
 qs_module(views/faults USES engine/base ui/* model/* views/common views/messages)
 qs_module(views/playback USES engine/base engine/trace/* common ui/* model/* views/common)

@@ -39,6 +39,7 @@
 #include "app/workspaces/recipes/recipe_page.h"
 #include "app/workspaces/recipes/recipes.h"
 #include "app/workspaces/start/start_page.h"
+#include "engine/base/platform/platform.h"
 
 namespace qs::app {
 
@@ -192,7 +193,9 @@ void MainWindow::addWorkspaces() {
     ExploreExtras extras{.recipes = recipesView(m_context, recipeHooks)};
     if (m_info.capabilities.canSaveRuns)
         extras.createSideBySideControl = [this] { return m_branchActions->createSideBySideControl(); };
-    if (!m_info.clusterName.isEmpty())
+    // The Debug tab shows the address of a simulation, but is not available without a leader.
+    const bool hasNoDebugTab = platform::HasLocalClusters && m_run.index.liveState().isLeaderless();
+    if (!m_info.clusterName.isEmpty() || hasNoDebugTab)
         extras.createConnectString = [this] {
             return new ConnectStringField(m_live, m_info.clientHost, u"exploreAddress"_s);
         };

@@ -3,7 +3,6 @@
 #include <QSettings>
 #include <algorithm>
 
-#include "app/views/clients/clients_panel.h"
 #include "app/views/faults/active_fault_list.h"
 #include "app/views/faults/faults_panel.h"
 #include "app/views/history/charts/charts_panel.h"
@@ -16,6 +15,7 @@
 #include "app/views/messages/paxos_inbox_panel.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/explore/challenge_panel.h"
+#include "engine/base/platform/platform.h"
 
 namespace qs::app {
 
@@ -77,18 +77,7 @@ QWidget* WindowPanels::makeZnodes() {
     connect(panel, &ZnodePanel::showRequested, this, [this] { reveal(u"znodes"_s); });
     connect(panel, &ZnodePanel::showSessionRequested, this, [this](SessionId session) {
         m_state.selectClient(m_context.run.clients.requests.clientNameOf(session));
-        if (!hasRail()) return;  // A workspace without a sidebar shows the sessions itself.
-        m_column.open(u"clients"_s);
-        static_cast<ClientsPanel*>(m_column.panel(u"clients"_s))->showSession(session);
-    });
-    return panel;
-}
-
-QWidget* WindowPanels::makeClients() {
-    auto* panel = new ClientsPanel(m_context, m_info.clientHost);
-    connect(panel, &ClientsPanel::znodeSelected, this, [this](const std::string& path) {
-        m_column.open(u"znodes"_s);
-        znodePanel().revealZnode(path);
+        if (platform::HasLocalClusters) m_frame.open(u"debug"_s);
     });
     return panel;
 }
@@ -147,8 +136,6 @@ QList<Panel> WindowPanels::describePanels() {
     };
     QList<Panel> panels{{u"znodes"_s, tr("Znodes"), Icon::Znodes, tr("Browse and edit the ensemble's data"),
                          [this] { return makeZnodes(); }},
-                        {u"clients"_s, tr("Clients"), Icon::Client,
-                         tr("Connected clients, and how to connect your own"), [this] { return makeClients(); }},
                         {u"faults"_s, tr("Faults"), Icon::Fault, tr("Inject faults and see which are active"),
                          [this] { return new FaultsPanel(m_context); }, faults},
                         {u"events"_s, tr("Events"), Icon::Events, tr("The event log, the console and pending messages"),
@@ -160,7 +147,6 @@ QList<Panel> WindowPanels::describePanels() {
     const auto findPanel = [&panels](const QString& name) { return std::ranges::find(panels, name, &Panel::name); };
     if (hasRoles()) {
         findPanel(u"znodes"_s)->isAvailable = false;
-        findPanel(u"clients"_s)->isAvailable = false;
         const auto events = findPanel(u"events"_s);
         panels.insert(events, {u"ballots"_s, tr("Ballots"), Icon::TransactionLog,
                                tr("What each acceptor has promised and accepted"),

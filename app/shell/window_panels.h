@@ -34,7 +34,6 @@ private:
     /// Returns the panels in sidebar order.
     QList<Panel> describePanels();
     QWidget* makeZnodes();
-    QWidget* makeClients();
     QWidget* makeMessages();
     QWidget* makeCharts();
     QWidget* makeInvariants();

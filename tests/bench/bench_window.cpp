@@ -274,7 +274,7 @@ private slots:
         QVERIFY2(full < 250, "one million records must use less than 250 MB");
     }
 
-    void savingLargeValue_data() { addLayoutRows({"clients", "faults", "events", "charts", "promises"}); }
+    void savingLargeValue_data() { addLayoutRows({"faults", "events", "charts", "promises"}); }
     /// A written value appears in many views besides the editor. None of them may process the whole value on every
     /// frame.
     void savingLargeValue() {
@@ -328,7 +328,7 @@ private slots:
         QVERIFY(children() > before);
     }
 
-    void navigatingWithManySessions_data() { addLayoutRows({"clients"}); }
+    void navigatingWithManySessions_data() { addLayoutRows({"faults"}); }
     void navigatingWithManySessions() {
         constexpr int Sessions = 1000;
         std::string steps = "client ada: create /folder \"\"\nwait 1s\n";

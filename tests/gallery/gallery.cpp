@@ -183,18 +183,6 @@ QWidget* learnSearch(SnapshotWindow& scene) {
     return &scene.window();
 }
 
-/// The panel remembers its tab from the previous screenshot.
-void showSessions(SnapshotWindow& scene) {
-    scene.window().findChild<QTabWidget*>(u"clientTabs"_s)->setCurrentIndex(0);
-}
-
-/// Shows the connection instructions for external clients, using the longest snippet.
-void connectClient(SnapshotWindow& scene) {
-    scene.liveStatus().setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
-    scene.window().findChild<QTabWidget*>(u"clientTabs"_s)->setCurrentIndex(1);
-    scene.window().findChild<QComboBox*>(u"clientLibrary"_s)->setCurrentText(u"Curator"_s);
-}
-
 /// Selects the last event of the event list in all views.
 void selectLast(SnapshotWindow& scene) {
     const EventLogModel& log = scene.run().eventLog;
@@ -225,8 +213,7 @@ QList<PanelShot> panelShots() {
     const QString partition = u"minority_partition"_s;
     return {{{}, u"five_nodes_split"_s, 3000},
             {u"znodes"_s, overview, 6000, details(u"/greeting"_s, 1)},
-            {u"clients"_s, u"sessions_and_ephemerals"_s, 900, showSessions},
-            {u"clients"_s, u"sessions_and_ephemerals"_s, 900, connectClient, u"connect"_s},
+            {u"znodes"_s, u"sessions_and_ephemerals"_s, 900, {}, u"badges"_s},
             {u"faults"_s, partition, 3000},
             {u"events"_s, overview, 6000, selectLast},
             {u"charts"_s, overview, 9000},

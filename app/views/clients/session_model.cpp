@@ -4,20 +4,14 @@
 #include <tuple>
 
 #include "app/model/store/program_name.h"
-#include "app/model/store/znode_text.h"
+#include "app/model/store/text.h"
 
 namespace qs::app {
 
-namespace {
-
-SessionId sessionOf(const QModelIndex& detail) {
-    return *static_cast<const SessionId*>(detail.constInternalPointer());
-}
-
-}  // namespace
-
 SessionModel::SessionModel(const TraceIndex& index, const ClientInfo& clientState, QObject* parent)
-    : QAbstractItemModel(parent), m_index(index), m_clientState(clientState) {}
+    : TableModel({tr("Client"), tr("State"), tr("Server", "a node"), tr("Ephemerals"), tr("Watches")}, parent),
+      m_index(index),
+      m_clientState(clientState) {}
 
 SessionModel::Session SessionModel::makeSession(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree,
                                                 const Connections& connections) const {
@@ -30,18 +24,17 @@ SessionModel::Session SessionModel::makeSession(SessionId id, std::int32_t timeo
         m_clientState.requests.nameAt(m_clientState.requests.clientNameOf(id), m_index.shownState().seq());
     const VirtualTime now = m_index.now();
     for (auto [each, end] = connections.equal_range(id); each != end; ++each) {
-        out.details.push_back(each->second);
-        out.linkState = linkStateOf(m_index.shownState(), client, each->second.node);
+        const ClientConnectionState& connection = m_index.clients().at(each->second);
+        out.node = connection.node;
+        out.linkState = linkStateOf(m_index.shownState(), client, connection.node);
+        if (connection.isExternal && !out.externalConnection) out.externalConnection = each->second;
     }
-    for (const std::string& path : tree.ephemeralsOf(id)) {
-        out.details.push_back({SessionDetailRow::Kind::Ephemeral, {}, {}, path, {}});
-    }
+    out.ephemerals = toStringList(tree.ephemeralsOf(id));
+
     const ConnectionSpan* span = m_clientState.sessions.connectionOf(id, now);
     if (!span || !span->isOpenAt(now)) return out;
     for (const WatchSpan& watch : span->watches) {
-        if (!watch.isSetAt(now)) continue;
-        const std::string& path = m_index.tables().text(watch.path);
-        out.details.push_back({SessionDetailRow::Kind::Watch, {}, {}, path, watch.kind});
+        if (watch.isSetAt(now)) out.watches << toQString(m_index.tables().text(watch.path));
     }
     return out;
 }
@@ -58,7 +51,7 @@ void SessionModel::addIsolatedClients(std::vector<Session>& sessions) const {
             if (at <= m_index.now() && belongsToClient(session)) last = std::max(last, {at, session});
         if (!last.second) continue;
         const SessionLifetime life{SessionLifetime::State::Expired, {}, true};
-        sessions.push_back({last.second, clientListName(client), 0, life, ClientLinkState::Cut, {}});
+        sessions.push_back({last.second, clientListName(client), 0, life, ClientLinkState::Cut});
     }
 }
 
@@ -92,65 +85,37 @@ void SessionModel::refresh(NodeId replica) {
         const tree::Tree& tree = node->second.tree;
         Connections connections;
         for (const auto& [connection, view] : m_index.clients())
-            connections.emplace(view.session,
-                                SessionDetailRow{SessionDetailRow::Kind::Connection, view.node, connection, {}, {}});
+            connections.emplace(view.session, connection);
         tree.sessions().forEach([&](SessionId id, const tree::SessionInfo& info) {
             fresh.push_back(makeSession(id, info.timeoutMs, tree, connections));
         });
     }
-    m_openSessionCount = static_cast<int>(fresh.size());
     addIsolatedClients(fresh);
     sortSessions(fresh);
     if (!std::ranges::equal(m_sessions, fresh, {}, &Session::sortKey, &Session::sortKey)) {
-        // Remove and insert rows one by one, so that the remaining rows stay expanded.
+        // Remove and insert rows one by one, so that the selection stays on its session.
         for (std::size_t i = m_sessions.size(); i-- > 0;) {
             if (std::ranges::binary_search(fresh, m_sessions[i].sortKey(), {}, &Session::sortKey)) continue;
             beginRemoveRows({}, static_cast<int>(i), static_cast<int>(i));
-            m_firstSessions.erase(m_sessions[i].id);
-            const SessionId removed = m_sessions[i].id;
             m_sessions.erase(m_sessions.begin() + static_cast<std::ptrdiff_t>(i));
             endRemoveRows();
-            m_parentIds.erase(removed);
         }
         for (std::size_t i = 0; i < fresh.size(); ++i) {
             if (i < m_sessions.size() && m_sessions[i].id == fresh[i].id) continue;
             beginInsertRows({}, static_cast<int>(i), static_cast<int>(i));
-            m_firstSessions[fresh[i].id] = fresh[i].firstSessionId;
             m_sessions.insert(m_sessions.begin() + static_cast<std::ptrdiff_t>(i), fresh[i]);
             endInsertRows();
         }
     }
-    for (std::size_t i = 0; i < fresh.size(); ++i) {
-        setDetails(i, std::move(fresh[i].details));
-        m_sessions[i].name = fresh[i].name;
-        m_sessions[i].timeoutMs = fresh[i].timeoutMs;
-        m_sessions[i].lifetime = fresh[i].lifetime;
-        m_sessions[i].linkState = fresh[i].linkState;
-    }
+    m_sessions = std::move(fresh);
     if (!m_sessions.empty()) {
         emit dataChanged(index(0, 0), index(static_cast<int>(m_sessions.size()) - 1, ColumnCount - 1));
     }
 }
 
-void SessionModel::setDetails(std::size_t row, std::vector<SessionDetailRow> details) {
-    std::vector<SessionDetailRow>& old = m_sessions[row].details;
-    if (old == details) return;
-    const QModelIndex parent = index(static_cast<int>(row), 0);
-    if (!old.empty()) {
-        beginRemoveRows(parent, 0, static_cast<int>(old.size()) - 1);
-        old.clear();
-        endRemoveRows();
-    }
-    if (details.empty()) return;
-    beginInsertRows(parent, 0, static_cast<int>(details.size()) - 1);
-    old = std::move(details);
-    endInsertRows();
-}
-
 SessionId SessionModel::sessionAt(const QModelIndex& index) const {
     if (!index.isValid()) return {};
-    const QModelIndex session = index.parent().isValid() ? index.parent() : index;
-    return m_sessions.at(static_cast<std::size_t>(session.row())).id;
+    return m_sessions.at(static_cast<std::size_t>(index.row())).id;
 }
 
 bool SessionModel::hasExpired(const QModelIndex& index) const {
@@ -159,23 +124,11 @@ bool SessionModel::hasExpired(const QModelIndex& index) const {
 
 ConnectionId SessionModel::externalConnectionOf(SessionId session) const {
     const std::size_t row = rowOf(session);
-    if (row == m_sessions.size()) return {};
-    for (const SessionDetailRow& detail : m_sessions[row].details) {
-        const ConnectionSpan* span = m_clientState.sessions.connection(detail.connection);
-        if (detail.kind == SessionDetailRow::Kind::Connection && span && span->isExternal) return detail.connection;
-    }
-    return {};
-}
-
-const SessionDetailRow* SessionModel::detailAt(const QModelIndex& index) const {
-    if (!index.constInternalPointer()) return nullptr;
-    return &m_sessions.at(rowOf(sessionOf(index))).details.at(static_cast<std::size_t>(index.row()));
+    return row == m_sessions.size() ? ConnectionId() : m_sessions[row].externalConnection;
 }
 
 std::size_t SessionModel::rowOf(SessionId session) const {
-    const auto first = m_firstSessions.find(session);
-    if (first == m_firstSessions.end()) return m_sessions.size();
-    const auto row = std::ranges::lower_bound(m_sessions, std::pair(first->second, session), {}, &Session::sortKey);
+    const auto row = std::ranges::find(m_sessions, session, &Session::id);
     return static_cast<std::size_t>(row - m_sessions.begin());
 }
 
@@ -190,56 +143,15 @@ QModelIndex SessionModel::indexOf(const std::string& client) const {
     return {};
 }
 
-QModelIndex SessionModel::index(int row, int column, const QModelIndex& parent) const {
-    if (!hasIndex(row, column, parent)) return {};
-    const auto at = static_cast<std::size_t>(parent.row());
-    return createIndex(row, column, parent.isValid() ? &*m_parentIds.insert(m_sessions[at].id).first : nullptr);
-}
-
-QModelIndex SessionModel::parent(const QModelIndex& child) const {
-    if (!child.constInternalPointer()) return {};
-    return indexOf(sessionOf(child));
-}
-
-int SessionModel::rowCount(const QModelIndex& parent) const {
-    if (!parent.isValid()) return static_cast<int>(m_sessions.size());
-    if (parent.column() > 0 || parent.constInternalPointer()) return 0;
-    return static_cast<int>(m_sessions.at(static_cast<std::size_t>(parent.row())).details.size());
-}
-
-QString SessionModel::detailText(const SessionDetailRow& detail, int column) const {
-    const QString path = QString::fromStdString(detail.path);
-    switch (detail.kind) {
-        case SessionDetailRow::Kind::Connection:
-            return column == NameColumn ? tr("connection %1").arg(detail.connection.value)
-                                        : tr("on node %1").arg(detail.node.value);
-        case SessionDetailRow::Kind::Ephemeral:
-            return column == NameColumn ? path : tr("ephemeral");
-        case SessionDetailRow::Kind::Watch:
-            return column == NameColumn ? path : tr("watch: %1").arg(watchTypeText(detail.watchKind));
-    }
-    return {};
-}
-
 /// Returns the distinct paths that the session owns or watches, shortest first. A short path often identifies the
 /// client, whereas a lock's path ends in a long sequence number.
 QStringList SessionModel::pathsOf(const Session& session, int column) {
-    const auto wanted = column == EphemeralsColumn ? SessionDetailRow::Kind::Ephemeral : SessionDetailRow::Kind::Watch;
-    QStringList out;
-    if (column != EphemeralsColumn && column != WatchesColumn) return out;
-    for (const SessionDetailRow& detail : session.details)
-        if (detail.kind == wanted) out << QString::fromStdString(detail.path);
+    if (column != EphemeralsColumn && column != WatchesColumn) return {};
+
+    QStringList out = column == EphemeralsColumn ? session.ephemerals : session.watches;
     out.removeDuplicates();
     std::ranges::stable_sort(out, {}, &QString::size);
     return out;
-}
-
-/// Returns the name of the node that has the session's newest connection.
-QString SessionModel::serverText(const Session& session) {
-    NodeId node;
-    for (const SessionDetailRow& detail : session.details)
-        if (detail.kind == SessionDetailRow::Kind::Connection) node = detail.node;
-    return node ? tr("node %1").arg(node.value) : tr("none", "a session without a connection");
 }
 
 QVariant SessionModel::sessionData(const Session& session, int column, int role) const {
@@ -250,7 +162,8 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
     if (role == Qt::EditRole) return QString::fromStdString(m_clientState.requests.externalName(session.id));
     if (role == PathsRole) return pathsOf(session, column);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
-    if (column == ServerColumn) return serverText(session);
+    if (column == ServerColumn)
+        return session.node ? tr("node %1").arg(session.node.value) : tr("none", "a session without a connection");
     if (column == EphemeralsColumn || column == WatchesColumn) {
         const QStringList paths = pathsOf(session, column);
         if (role == Qt::ToolTipRole) return paths.join(u'\n');
@@ -271,37 +184,21 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
 
 QVariant SessionModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
-    const SessionDetailRow* detail = detailAt(index);
-    if (!detail) return sessionData(m_sessions.at(static_cast<std::size_t>(index.row())), index.column(), role);
-    const bool hasText = index.column() <= StateColumn && (role == Qt::DisplayRole || role == Qt::ToolTipRole);
-    return hasText ? detailText(*detail, index.column()) : QVariant();
-}
-
-ConnectionId SessionModel::activeExternalConnection(SessionId session) const {
-    for (const auto& [connection, client] : m_index.clients())
-        if (client.session == session && client.isExternal) return connection;
-    return {};
+    return sessionData(m_sessions.at(static_cast<std::size_t>(index.row())), index.column(), role);
 }
 
 Qt::ItemFlags SessionModel::flags(const QModelIndex& index) const {
-    const Qt::ItemFlags usual = QAbstractItemModel::flags(index);
-    const bool named = index.isValid() && !detailAt(index) && index.column() == NameColumn;
-    return named && activeExternalConnection(sessionAt(index)) ? usual | Qt::ItemIsEditable : usual;
+    const Qt::ItemFlags usual = TableModel::flags(index);
+    const bool named = index.isValid() && index.column() == NameColumn;
+    return named && externalConnectionOf(sessionAt(index)) ? usual | Qt::ItemIsEditable : usual;
 }
 
 bool SessionModel::setData(const QModelIndex& index, const QVariant& value, int role) {
     const std::string name = value.toString().trimmed().toStdString();
     if (role != Qt::EditRole || !command::isValidClientName(name)) return false;
     const SessionId session = sessionAt(index);
-    if (name != m_clientState.requests.externalName(session))
-        emit renameRequested(activeExternalConnection(session), name);
+    if (name != m_clientState.requests.externalName(session)) emit renameRequested(externalConnectionOf(session), name);
     return true;
-}
-
-QVariant SessionModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return QStringList{tr("Client"), tr("State"), tr("Server", "a node"), tr("Ephemerals"), tr("Watches")}.value(
-        section);
 }
 
 }  // namespace qs::app

@@ -2,7 +2,6 @@
 
 #include <QAction>
 #include <QHeaderView>
-#include <QKeyEvent>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPainter>
@@ -84,7 +83,7 @@ SessionView::SessionView(const TraceIndex& index, const ClientInfo& clientState,
       m_state(state),
       m_client(client),
       m_model(new SessionModel(index, clientState, this)),
-      m_count(named(wrappingLabel(this), u"sessionCount"_s)),
+      m_placeholder(named(wrappingLabel(this), u"sessionCount"_s)),
       m_view(named(new QTreeView(this), u"sessionTree"_s)),
       m_rename(named(new QAction(tr("&Rename"), this), u"sessionRename"_s)),
       m_reset(named(new QAction(tr("&Break connection"), this), u"sessionReset"_s)),
@@ -92,24 +91,19 @@ SessionView::SessionView(const TraceIndex& index, const ClientInfo& clientState,
       m_expire(named(new QAction(tr("&Expire session"), this), u"sessionExpire"_s)) {
     m_view->setAccessibleName(tr("Sessions"));
     m_view->setModel(m_model);
-    for (const int column : {SessionModel::ServerColumn, SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
-        m_view->hideColumn(column);
     m_view->setUniformRowHeights(true);
     m_view->setEditTriggers(QAbstractItemView::DoubleClicked);
-    m_view->setExpandsOnDoubleClick(false);
     m_view->setItemDelegateForColumn(SessionModel::StateColumn, new SessionTimeoutDelegate(m_view));
     m_view->setItemDelegateForColumn(SessionModel::NameColumn, new NameDelegate(m_view));
     m_view->setTextElideMode(Qt::ElideMiddle);
     m_view->setContextMenuPolicy(Qt::CustomContextMenu);
     m_view->header()->setStretchLastSection(false);
-    m_view->header()->setSectionResizeMode(SessionModel::NameColumn, QHeaderView::Stretch);
-    fitColumns();
+    setUpColumns();
     createActions();
-    vbox(this, {16, 8, 16, 16}, {m_count, {m_view, 1}});
-    connect(m_model, &SessionModel::rowsInserted, this, [this](const QModelIndex& above, int first, int last) {
-        for (int row = first; m_placeholder.isEmpty() && !above.isValid() && row <= last; ++row)
-            m_view->expand(m_model->index(row, 0));
-    });
+    m_placeholder->setContentsMargins(6, 0, 16, 0);
+    m_placeholder->setAlignment(Qt::AlignTop | Qt::AlignLeft);
+    vbox(this, {10, 0, 0, 0},
+         {muted(m_placeholder), {m_view, 1}});  // The margin aligns the first column with the title.
     connect(m_model, &SessionModel::renameRequested, this, [this](ConnectionId connection, const std::string& name) {
         m_client.submit(command::NameClient{connection, name});
     });
@@ -134,7 +128,6 @@ void SessionView::fitColumns() {
         widest = std::max(widest, metrics.horizontalAdvance(lifetimeText(life)));
     QHeaderView& header = *m_view->header();
     header.resizeSection(SessionModel::StateColumn, widest + 16);
-    if (m_placeholder.isEmpty()) return;
     header.resizeSection(SessionModel::NameColumn, 14 * metrics.averageCharWidth());
     header.resizeSection(SessionModel::ServerColumn, 10 * metrics.averageCharWidth());
 }
@@ -142,16 +135,6 @@ void SessionView::fitColumns() {
 void SessionView::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::FontChange) fitColumns();
-}
-
-/// Handles F2 to rename a client. Otherwise the main menu's F2 shortcut would rename a znode.
-bool SessionView::event(QEvent* event) {
-    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
-    if (!isKey || static_cast<QKeyEvent*>(event)->keyCombination() != m_rename->shortcut()[0])
-        return QWidget::event(event);
-    if (event->type() == QEvent::KeyPress && m_view->hasFocus()) m_rename->trigger();
-    event->accept();
-    return true;
 }
 
 void SessionView::createActions() {
@@ -163,27 +146,20 @@ void SessionView::createActions() {
     });
     connect(m_close, &QAction::triggered, this, [this] { m_client.submit(closeRequest(currentClient())); });
     connect(m_expire, &QAction::triggered, this, [this] { m_client.submit(expireCommand()); });
-    auto* go = new QAction(tr("&Go to znode or server"), this);
-    connect(go, &QAction::triggered, this, [this] { activate(m_view->currentIndex()); });
-    m_view->addActions({go, m_rename, m_reset, m_close, m_expire});
+    m_view->addActions({m_rename, m_reset, m_close, m_expire});
 }
 
-void SessionView::setWideMode(const QString& placeholder) {
-    m_placeholder = placeholder;
-    layout()->setContentsMargins(10, 0, 0, 0);  // aligns the first column's text with the title
-    m_count->setContentsMargins(6, 0, 16, 0);
-    m_count->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    m_count->setForegroundRole(QPalette::PlaceholderText);
+void SessionView::setPlaceholderText(const QString& text) {
+    m_placeholder->setText(text);
+}
+
+void SessionView::setUpColumns() {
     m_view->setRootIsDecorated(false);
-    m_view->setItemsExpandable(false);
     m_view->setFrameShape(QFrame::NoFrame);
     m_view->setAllColumnsShowFocus(true);
     QHeaderView& header = *m_view->header();
     header.moveSection(header.visualIndex(SessionModel::StateColumn), SessionModel::ColumnCount - 1);
-    header.setSectionResizeMode(SessionModel::NameColumn, QHeaderView::Interactive);
     fitColumns();
-    for (const int column : {SessionModel::ServerColumn, SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
-        m_view->showColumn(column);
     for (const int column : {SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
     connect(&header, &QHeaderView::geometriesChanged, this, [this] {
@@ -205,26 +181,11 @@ void SessionView::refresh(NodeId replica) {
     m_refreshing = false;
     syncWithViewState();
     const int sessions = m_model->rowCount();
-    if (!m_placeholder.isEmpty()) {
-        m_count->setText(m_placeholder);
-        m_count->setVisible(sessions == 0);
-        // Without this, Qt would move the focus to a text field when the list becomes empty.
-        if (sessions == 0 && m_view->hasFocus()) m_view->clearFocus();
-        m_view->setVisible(sessions > 0);
-        return refreshActions();
-    }
-    m_count->setText(sessions == 0 ? tr("No sessions. Clients appear here when they connect.")
-                                   : tr("%n session(s). Ephemeral znodes belong to the session, not the connection.",
-                                        nullptr, m_model->openSessionCount()));
+    m_placeholder->setVisible(sessions == 0);
+    // Without this, Qt would move the focus to a text field when the list becomes empty.
+    if (sessions == 0 && m_view->hasFocus()) m_view->clearFocus();
+    m_view->setVisible(sessions > 0);
     refreshActions();
-}
-
-void SessionView::select(SessionId session) {
-    const QModelIndex row = m_model->indexOf(session);
-    if (!row.isValid()) return;
-    m_view->setCurrentIndex(row);
-    m_view->expand(row);
-    m_view->setFocus();
 }
 
 /// Selects the row of the selected client. If the client has no session, clears the selection so that no action targets
@@ -262,11 +223,11 @@ void SessionView::openMenu(QPoint pos) {
     menu.popup(m_view->viewport()->mapToGlobal(pos));
 }
 
-/// In wide mode, adds a "Go to" action for each znode of the selected session.
+/// Adds a "Go to" action for each znode of the selected session.
 void SessionView::addPathActions(QMenu& menu) {
     constexpr qsizetype MaxPaths = 12;
     const QModelIndex row = m_view->currentIndex();
-    if (m_placeholder.isEmpty() || !row.isValid()) return;
+    if (!row.isValid()) return;
     menu.addSeparator();
     for (const int column : {SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
         for (const QString& path :
@@ -317,18 +278,9 @@ void SessionView::refreshActions() {
 }
 
 void SessionView::activate(const QModelIndex& index) {
-    const SessionDetailRow* detail = m_model->detailAt(index);
-    if (!detail && !m_placeholder.isEmpty()) {
-        const QStringList owned =
-            index.siblingAtColumn(SessionModel::EphemeralsColumn).data(SessionModel::PathsRole).toStringList();
-        if (!owned.isEmpty()) emit znodeSelected(owned.first().toStdString());
-    } else if (!detail) {
-        m_view->setExpanded(index.siblingAtColumn(0), !m_view->isExpanded(index.siblingAtColumn(0)));
-    } else if (detail->kind == SessionDetailRow::Kind::Connection) {
-        m_state.selectNode(detail->node);
-    } else {
-        emit znodeSelected(detail->path);
-    }
+    const QStringList owned =
+        index.siblingAtColumn(SessionModel::EphemeralsColumn).data(SessionModel::PathsRole).toStringList();
+    if (!owned.isEmpty()) emit znodeSelected(owned.first().toStdString());
 }
 
 }  // namespace qs::app

@@ -1,6 +1,5 @@
-// Shows the sessions with their remaining time, connections, ephemerals and watches. Activating a child row selects its
-// znode or server. In wide mode each session is a single row, and clicking a path selects the znode. Selecting a
-// session selects its client in all views.
+// Shows the sessions with their remaining time, connections, ephemerals and watches. Clicking a path selects the znode.
+// Selecting a session selects its client in all views.
 #pragma once
 
 #include <QWidget>
@@ -22,11 +21,9 @@ public:
     SessionView(const TraceIndex& index, const ClientInfo& clientState, ViewState& state, GuiClient& client,
                 QWidget* parent = nullptr);
 
-    /// Switches to wide mode, which shows session details in columns instead of child rows. `placeholder` is shown
-    /// while there are no sessions.
-    void setWideMode(const QString& placeholder);
+    /// Sets the text that is shown while there are no sessions.
+    void setPlaceholderText(const QString& text);
     void refresh(NodeId replica);
-    void select(SessionId session);
     /// Disables the editing actions and shows `reason` as their tooltip. An empty reason enables them.
     void setReadOnly(const QString& reason);
 
@@ -34,10 +31,10 @@ signals:
     void znodeSelected(const std::string& path);
 
 protected:
-    bool event(QEvent* event) override;
     void changeEvent(QEvent* event) override;
 
 private:
+    void setUpColumns();
     void fitColumns();
     void createActions();
     void activate(const QModelIndex& index);
@@ -58,14 +55,13 @@ private:
     ViewState& m_state;
     GuiClient& m_client;
     SessionModel* m_model;
-    QLabel* m_count;
+    QLabel* m_placeholder;
     QTreeView* m_view;
     QAction* m_rename;
     QAction* m_reset;
     QAction* m_close;
     QAction* m_expire;
     QString m_readOnlyReason;
-    QString m_placeholder;      ///< The text shown while there are no sessions. Empty unless setWideMode() was called.
     bool m_refreshing = false;  ///< True while the current row changes programmatically.
 };
 

@@ -25,7 +25,7 @@ ConnectStringField::ConnectStringField(const LiveStatus& live, QString host, con
 
 void ConnectStringField::refresh() {
     m_endpoints = withLastKnownPorts(m_live.endpoints(), m_endpoints);
-    const QString address = connectString(m_endpoints, m_host);
+    const QString address = text();
     if (m_address->toPlainText() != address) m_address->setPlainText(address);
 
     constexpr int Padding = 24;  // The margins of the box, and the gap before the button.

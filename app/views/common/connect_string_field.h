@@ -16,6 +16,9 @@ public:
     /// `host` is the ensemble's listen address. `name` becomes the object name of the text box.
     ConnectStringField(const LiveStatus& live, QString host, const QString& name);
 
+    /// Returns the connect string, which is empty if no node has listened yet.
+    QString text() const { return connectString(m_endpoints, m_host); }
+
 private:
     void refresh();
 

@@ -1,4 +1,5 @@
-// The bar at the top of the Debug tab. It shows the connect string and the number of connected programs.
+// The bar at the top of the Debug tab. It shows the connect string and the number of connected programs, and copies the
+// code that connects with each client library.
 #pragma once
 
 #include <QWidget>
@@ -6,6 +7,7 @@
 #include "app/model/run/view_context.h"
 
 class QLabel;
+class QToolButton;
 
 namespace qs::app {
 
@@ -20,7 +22,10 @@ public:
     void refresh();
 
 private:
+    void fillCodeMenu(const QString& address);
+
     const ViewContext m_context;
+    QToolButton* m_code;
     QLabel* m_count;
 };
 

@@ -103,10 +103,11 @@ QWidget* DebugPage::createSessionPane() {
         m_title->setText(tr("Sessions (ephemeral znodes and watches inferred)"));
     m_title->setContentsMargins(16, 0, 16, 0);
     applyStyle();
-    m_sessions->setWideMode(m_context.live.capabilities().isReadOnly
-                                ? tr("No session is open at this point in the recording.")
-                                : tr("No sessions yet. Connect your program to the address above. Each session appears "
-                                     "here with its ephemeral znodes and watches."));
+    m_sessions->setPlaceholderText(
+        m_context.live.capabilities().isReadOnly
+            ? tr("No session is open at this point in the recording.")
+            : tr("No sessions yet. Connect your program to the address above. Each session appears "
+                 "here with its ephemeral znodes and watches."));
     return makeSurface({m_title, {m_sessions, 1}, m_lock});
 }
 

@@ -92,7 +92,7 @@ TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& liv
         out[u"bars"_s] << bar.label;
     window.frame().open(u"explore"_s);
     PanelColumn& panels = window.frame().panelColumn();
-    for (const QString& name : {u"clients"_s, u"faults"_s, u"events"_s}) {
+    for (const QString& name : {u"faults"_s, u"events"_s}) {
         panels.open(name);
         settle();
         out[name] = textsIn(*panels.panel(name));

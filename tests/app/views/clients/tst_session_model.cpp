@@ -28,14 +28,13 @@ struct Fixture {
         ensemble.flush();
         model.refresh(ensemble.Leader);
     }
-    QStringList details(int session) const {
-        const QModelIndex row = model.index(session, 0);
+    /// Returns the server, the ephemerals and the watches of a session.
+    QString details(int session) const {
         QStringList out;
-        for (int i = 0; i < model.rowCount(row); ++i) {
-            const QModelIndex first = model.index(i, 0, row);
-            out.append(first.data().toString() + u" | "_s + first.siblingAtColumn(1).data().toString());
-        }
-        return out;
+        for (const int column :
+             {SessionModel::ServerColumn, SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
+            out << model.index(session, column).data().toString();
+        return out.join(u'|');
     }
     QString stateText(int session) const { return model.index(session, SessionModel::StateColumn).data().toString(); }
 };
@@ -53,8 +52,7 @@ private slots:
         b.refresh();
         QCOMPARE(b.model.rowCount(), 1);
         QVERIFY(b.model.index(0, 0).data().toString().contains(u"ada"_s));
-        QCOMPARE(b.details(0),
-                 (QStringList{u"connection 2 | on node 1"_s, u"/e | ephemeral"_s, u"/e | watch: one-time data"_s}));
+        QCOMPARE(b.details(0), u"node 1|/e|/e"_s);
         QCOMPARE(b.stateText(0), u"connected"_s);
         QVERIFY(!b.model.index(0, SessionModel::StateColumn).data(SessionModel::TimeoutFractionRole).isValid());
     }
@@ -76,7 +74,7 @@ private slots:
         b.refresh();
         holders.refresh("/a");
         fired.refresh({});
-        QCOMPARE(b.details(0), QStringList{u"connection 2 | on node 1"_s});
+        QCOMPARE(b.details(0), u"node 1||"_s);
         QCOMPARE(holders.rowCount(), 0);
         QCOMPARE(fired.rowCount(), 1);
         QCOMPARE(fired.index(0, FiredWatchModel::Event).data().toString(), u"NodeDataChanged"_s);
@@ -91,11 +89,15 @@ private slots:
         b.ensemble.run("client ada: addwatch /a");
         b.ensemble.run("client ada: get -w /a");
         b.refresh();
-        QCOMPARE(b.details(0).mid(1), (QStringList{u"/a | watch: persistent"_s, u"/a | watch: one-time data"_s}));
+        ActiveWatchModel holders(b.ensemble.index, b.clients);
+        holders.refresh("/a");
+        QCOMPARE(holders.rowCount(), 2);
         b.ensemble.pass(10);
         b.ensemble.run("client bob: set /a y");
         b.refresh();
-        QCOMPARE(b.details(0).mid(1), QStringList{u"/a | watch: persistent"_s});
+        holders.refresh("/a");
+        QCOMPARE(holders.rowCount(), 1);
+        QCOMPARE(holders.index(0, ActiveWatchModel::Kind).data().toString(), u"persistent"_s);
     }
 
     void recursiveWatchCoversDescendants() {
@@ -127,7 +129,7 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::TimerFired{});
         b.refresh();
         QCOMPARE(b.stateText(0), u"connected"_s);
-        QCOMPARE(b.details(0), (QStringList{u"connection 2 | on node 1"_s, u"/a | watch: one-time data"_s}));
+        QCOMPARE(b.details(0), u"node 1||/a"_s);
     }
 
     void disconnectedSessionCountsDownToExpiry() {
@@ -177,24 +179,6 @@ private slots:
         QCOMPARE(b.model.rowCount(), 2);
         QCOMPARE(last.row(), 1);
         QVERIFY(b.model.sessionAt(last) == b.ensemble.sessionOf("c"));
-    }
-
-    /// While rows are being removed, a view with a selected detail row (a child of a session) queries that row's
-    /// session.
-    void detailRowKeepsSessionWhileOtherRowsAreRemoved() {
-        Fixture b;
-        for (const char* line : {"client a: create /a x", "client b: create -e /b x"})
-            b.ensemble.run(line);
-        b.refresh();
-        const QPersistentModelIndex detail(b.model.index(0, 0, b.model.index(1, 0)));
-        QVERIFY(detail.isValid());
-        SessionId owner;
-        connect(&b.model, &QAbstractItemModel::rowsRemoved, this, [&](const QModelIndex& above) {
-            if (!above.isValid()) owner = b.model.sessionAt(detail);
-        });
-        b.ensemble.apply(tree::CloseSessionTxn{{}}, b.ensemble.sessionOf("a"));
-        b.refresh();
-        QVERIFY(owner == b.ensemble.sessionOf("b"));
     }
 };
 
