@@ -47,6 +47,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// A protocol without a tree has its own setting, so that a visit to it does not close the tree for the others.
+QString openPanelsKey(WindowFrame& frame) {
+    return frame.panelColumn().isAvailable(u"znodes"_s) ? u"window/panels"_s : u"window/panelsWithoutTree"_s;
+}
+
 constexpr QSize DefaultSize{1440, 900};
 constexpr QSize MinSize{1024, 640};
 
@@ -317,7 +322,7 @@ void MainWindow::restoreLayout() {
     const QSettings settings;
     m_frame->body().setPanelWidth(settings.value(u"window/panelWidth"_s, FrameBody::DefaultPanelWidth).toInt());
     m_run.viewState.setLogCollapsed(settings.value(u"window/logCollapsed"_s).toBool());
-    QStringList open = settings.value(u"window/panels"_s).toStringList();
+    QStringList open = settings.value(openPanelsKey(*m_frame), QStringList{u"znodes"_s}).toStringList();
     open.removeIf([this](const QString& name) { return !m_frame->panelColumn().isAvailable(name); });
     if (!open.isEmpty()) m_frame->panelColumn().setOpenPanels(open);
 }
@@ -327,7 +332,7 @@ void MainWindow::saveLayout() {
     QSettings settings;
     settings.setValue(u"window/panelWidth"_s, m_frame->body().panelWidth());
     settings.setValue(u"window/logCollapsed"_s, m_run.viewState.isLogCollapsed());
-    settings.setValue(u"window/panels"_s, m_frame->body().saveOpenPanels());
+    settings.setValue(openPanelsKey(*m_frame), m_frame->body().saveOpenPanels());
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {

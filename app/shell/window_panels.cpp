@@ -70,7 +70,7 @@ QWidget* WindowPanels::makeZnodes() {
     connect(&m_live, &LiveStatus::refreshRequested, panel, &ZnodePanel::refreshNow);
     connect(&m_live, &LiveStatus::commandFinished, panel, &ZnodePanel::handleCommandResult);
     const auto updatePaused = [this, panel] {
-        panel->setPaused(m_live.speedSetting().paused && m_live.capabilities().hasTimeControl);
+        panel->setTimeControl(m_live.capabilities().hasTimeControl, m_live.speedSetting().paused);
     };
     connect(&m_live, &LiveStatus::playbackChanged, panel, updatePaused);
     updatePaused();

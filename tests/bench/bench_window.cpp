@@ -3,6 +3,7 @@
 // number of records processed per iteration have a limit. Times are only printed.
 #include <time.h>
 
+#include <QAbstractButton>
 #include <QElapsedTimer>
 #include <QFile>
 #include <QTest>
@@ -147,6 +148,7 @@ ZnodePanel& showZnode(LiveSession& session, const std::string& path) {
     frame.open(workspace);
     if (!panel.isEmpty()) frame.panelColumn().setOpenPanels({u"znodes"_s, panel});
     auto& out = *session.window().findChild<ZnodePanel*>();
+    out.findChild<QAbstractButton*>(u"znodeEdit"_s)->click();
     out.refreshNow();
     out.revealZnode(path);
     return out;

@@ -51,6 +51,7 @@ struct Fixture {
             if (i % 1000 == 0) deliver(2000);
         }
         deliver(2000);
+        panel.findChild<QToolButton*>(u"znodeEdit"_s)->click();
         panel.resize(300, 900);
         panel.show();
         if (!QTest::qWaitForWindowExposed(&panel)) qFatal("the window never appeared");

@@ -62,20 +62,6 @@ bool isPlainText(std::string_view bytes) {
     return !bytes.starts_with("\ufeff") && QByteArrayView(bytes).isValidUtf8();
 }
 
-QString nameWithKind(const QString& name, tree::ZnodeKind kind) {
-    switch (kind) {
-        case tree::ZnodeKind::Persistent:
-            return name;
-        case tree::ZnodeKind::Ephemeral:
-            return ZnodeText::tr("%1  (ephemeral)").arg(name);
-        case tree::ZnodeKind::Container:
-            return ZnodeText::tr("%1  (container)").arg(name);
-        case tree::ZnodeKind::Ttl:
-            return ZnodeText::tr("%1  (TTL)").arg(name);
-    }
-    return name;
-}
-
 QString contentPreview(const tree::Data& data) {
     if (data.size() == 0) return {};
     if (!isPlainText(*data)) return ZnodeText::tr("%n byte(s)", nullptr, int(data.size()));

@@ -16,8 +16,6 @@ namespace qs::app {
 /// Returns whether the bytes can be edited as text without loss. They must be valid UTF-8 with no control characters
 /// other than tab and newline.
 bool isPlainText(std::string_view bytes);
-/// Returns the name followed by the znode type unless it is persistent, such as "lock (ephemeral)".
-QString nameWithKind(const QString& name, tree::ZnodeKind kind);
 /// Returns the first 60 characters of the data, with an ellipsis if more than whitespace follows. Returns a size such
 /// as "3 bytes" for binary data, and an empty string for null or empty data.
 QString contentPreview(const tree::Data& data);

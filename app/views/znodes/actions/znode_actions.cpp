@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/common/plain_text.h"
 #include "app/model/store/znode_text.h"
 #include "app/model/znodes/client_text.h"
 #include "app/ui/widgets/builders.h"
@@ -32,6 +33,7 @@ void ZnodeActions::makeActions() {
     const QList<QAction*> subtreeActions = std::exchange(m_all, {});
     m_create = add(tr("&New child..."), u"znodeCreate"_s, Qt::CTRL | Qt::Key_I, [this] { createChild(); });
     m_create->setIconText(tr("New"));  // The tool button label.
+    add(tr("Edit data"), u"znodeEditAction"_s, {}, [this] { emit editorRequested(); });
     m_save = add(tr("&Save data"), u"znodeSaveAction"_s, QKeySequence::Save, [this] { emit saveRequested(); });
     m_all += subtreeActions;
     addSeparator();
@@ -55,14 +57,17 @@ void ZnodeActions::makeWatchMenu() {
     m_watchMenu.setTitle(tr("&Watch"));
     m_watchMenu.setToolTipsVisible(true);
     m_watchMenu.menuAction()->setObjectName(u"znodeWatch"_s);
+    m_watchTitle = m_watchMenu.addAction(QString());
+    m_watchTitle->setEnabled(false);
     int number = 0;
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
         QAction* one = m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(watchTypeText(kind)), this,
-                                             [this, kind] { emit watchRequested(kind); });
+                                             [this, kind] { m_client.send(watchRequest(m_path, kind)); });
         one->setToolTip(GuiClient::requestPreviewText(watchRequest("PATH", kind)));
     }
     m_watchMenu.addSeparator();
-    QAction* stop = m_watchMenu.addAction(tr("&Stop watching"), this, [this] { emit unwatchRequested(); });
+    QAction* stop =
+        m_watchMenu.addAction(tr("&Stop watching"), this, [this] { m_client.send(unwatchRequest(m_path)); });
     stop->setToolTip(GuiClient::requestPreviewText(unwatchRequest("PATH")));
     m_all.append(m_watchMenu.menuAction());
 }
@@ -107,6 +112,7 @@ void ZnodeActions::refresh() {
     updateWriteAction(m_watchMenu.menuAction(), exists, tr("Set a watch to be notified of changes"));
     updateWriteAction(m_delete, canDelete(),
                       tr("Delete (Del): %1").arg(GuiClient::requestPreviewText(deleteRequest(path, version))));
+    m_watchTitle->setText(tr("Watch %1").arg(toButtonText(QString::fromStdString(m_path))));
     m_history->setEnabled(!m_path.empty());
     m_recipeMenu.menuAction()->setEnabled(exists);
 }

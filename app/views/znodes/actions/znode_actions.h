@@ -30,11 +30,11 @@ public:
     /// Takes over the dialogs and signed-in identities of an instance that is about to be deleted.
     void takeStateFrom(ZnodeActions& other);
     QAction* createAction() const { return m_create; }
+    QMenu& watchMenu() { return m_watchMenu; }
 
 signals:
     void saveRequested();
-    void watchRequested(tree::WatchKind kind);
-    void unwatchRequested();
+    void editorRequested();
     void historyRequested();
     void goToPathRequested();
     void searchRequested();
@@ -70,6 +70,7 @@ private:
     QMenu m_watchMenu;
     QMenu m_recipeMenu;
     QAction* m_create = nullptr;
+    QAction* m_watchTitle = nullptr;
     QAction* m_save = nullptr;
     QAction* m_acl = nullptr;
     QAction* m_history = nullptr;

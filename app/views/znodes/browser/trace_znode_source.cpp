@@ -6,9 +6,9 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/store/time_slice.h"
-#include "app/model/store/znode_text.h"
 #include "app/model/znodes/subtree.h"
 #include "app/ui/style/icons.h"
+#include "app/views/znodes/browser/znode_annotations.h"
 #include "app/views/znodes/editor/data_format.h"
 #include "engine/zookeeper/tree/acl.h"
 
@@ -20,6 +20,10 @@ namespace {
 ZnodeSource::Entry combinedEntry(std::string_view name, const tree::Znode* a, const tree::Znode* b) {
     return {std::string(name), std::max(a ? a->mzxid : Zxid{}, b ? b->mzxid : Zxid{}),
             std::max(a ? a->childCount : 0, b ? b->childCount : 0)};
+}
+
+bool isProtected(const tree::Znode& znode) {
+    return !tree::permits(znode.acl, tree::AclPermission::Read, {});
 }
 
 struct Child {
@@ -119,11 +123,6 @@ void TraceZnodeSource::setReplicaNames(const QString& here, const QString& there
     m_there = there;
 }
 
-void TraceZnodeSource::setTheme(const Theme& theme) {
-    m_theme = theme;
-    emit appearanceChanged();
-}
-
 const tree::Znode* TraceZnodeSource::find(std::string_view path) const {
     const tree::Znode* here = m_tree.find(path);
     return here || !m_other ? here : m_other->find(path);
@@ -158,28 +157,61 @@ ZnodeWalk* TraceZnodeSource::startWalk(const std::string& root, bool, QObject* p
 }
 
 QStringList TraceZnodeSource::columnTitles() const {
-    return {tr("Znode"), tr("Difference"), tr("Data")};
+    return {tr("Znode")};
 }
 
-QVariant TraceZnodeSource::data(const std::string& path, int column, int role) const {
-    if (column == NameColumn) return nameData(path, role);
-    const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole;
-    if (column == DataColumn) return isText ? preview(path) : QVariant();
-    if (m_other && isText) return markText(path);
-    return m_other && role == Qt::ForegroundRole ? markColor(path) : QVariant();
-}
+QVariant TraceZnodeSource::data(const std::string& path, int, int role) const {
+    constexpr qsizetype MaxShownLength = 2000;  // A name can have a million characters.
+    if (role == Qt::DisplayRole) return abbreviated(percentDecoded(QString::fromUtf8(znodeName(path))), MaxShownLength);
 
-QVariant TraceZnodeSource::nameData(const std::string& path, int role) const {
-    const bool isHandled = role == Qt::DisplayRole || role == Qt::DecorationRole || role == Qt::ToolTipRole ||
-                           role == Qt::AccessibleDescriptionRole;
-    if (!isHandled) return {};
+    const bool isDescription = role == Qt::ToolTipRole || role == Qt::AccessibleDescriptionRole;
+    if (!isDescription && role != Qt::DecorationRole && role != ZnodeRow::Role) return {};
+
     const tree::Znode* znode = find(path);
-    const bool isProtected = znode && !tree::permits(znode->acl, tree::AclPermission::Read, {});
-    if (role == Qt::DecorationRole) return isProtected ? QVariant(lineIcon(Icon::Lock)) : QVariant();
-    const QString name =
-        role == Qt::DisplayRole ? percentDecoded(QString::fromUtf8(znodeName(path))) : pathToolTip(path);
-    if (role == Qt::DisplayRole) return znode ? nameWithKind(name, znode->kind) : name;
-    return isProtected ? tr("%1  (protected)").arg(name) : name;
+    if (!znode) return {};
+    if (isDescription) return describe(path, *znode);
+    if (role == ZnodeRow::Role) return QVariant::fromValue(rowOf(path, *znode));
+    return isProtected(*znode) ? QVariant(lineIcon(Icon::Lock)) : QVariant();
+}
+
+ZnodeRow TraceZnodeSource::rowOf(const std::string& path, const tree::Znode& znode) const {
+    ZnodeRow row{.value = preview(path, znode), .badges = lifetimeBadges(znode)};
+    if (const QString mark = markText(path); !mark.isEmpty())
+        row.badges.append({.kind = ZnodeBadge::Kind::Difference, .text = mark, .shortText = mark.first(1)});
+    if (!m_annotations) return row;
+
+    if (!m_other) row.badges += m_annotations->replicaBadges(path, znode);
+    row.badges += m_annotations->watchBadges(path);
+    row.isChanged = m_annotations->isChanged(path, znode);
+    return row;
+}
+
+QList<ZnodeBadge> TraceZnodeSource::lifetimeBadges(const tree::Znode& znode) const {
+    const auto badge = [](const QString& text, const QString& shortText) {
+        return QList<ZnodeBadge>{{.kind = ZnodeBadge::Kind::Lifetime, .text = text, .shortText = shortText}};
+    };
+    switch (znode.kind) {
+        case tree::ZnodeKind::Persistent:
+            break;
+        case tree::ZnodeKind::Container:
+            return badge(tr("container"), tr("container"));
+        case tree::ZnodeKind::Ttl:
+            return badge(tr("TTL"), tr("TTL"));
+        case tree::ZnodeKind::Ephemeral:
+            if (!m_annotations) return badge(tr("ephemeral"), tr("ephemeral"));
+            return badge(tr("ephemeral: %1").arg(m_annotations->ownerOf(znode)), m_annotations->ownerOf(znode));
+    }
+    return {};
+}
+
+/// Says in words everything that the row shows, or has no room for.
+QString TraceZnodeSource::describe(const std::string& path, const tree::Znode& znode) const {
+    const ZnodeRow row = rowOf(path, znode);
+    QStringList lines{isProtected(znode) ? tr("%1  (protected)").arg(pathToolTip(path)) : pathToolTip(path)};
+    if (!row.value.isEmpty()) lines << row.value;
+    for (const ZnodeBadge& badge : row.badges)
+        lines << (badge.kind == ZnodeBadge::Kind::Watch ? tr("watched by %1").arg(badge.text) : badge.text);
+    return lines.join(u'\n');
 }
 
 QString TraceZnodeSource::markText(const std::string& path) const {
@@ -198,31 +230,13 @@ QString TraceZnodeSource::markText(const std::string& path) const {
             break;
     }
     const int below = m_comparison.diff().differenceCountBelow(path);
-    // Counts this large are shown without a label, because the column is too narrow for both.
-    constexpr int Many = 1000;
-    if (below >= Many) return QStringLiteral("\u2193 %1").arg(below);
     return below > 0 ? tr("\u2193 %n below", nullptr, below) : QString();
 }
 
-QColor TraceZnodeSource::markColor(const std::string& path) const {
-    switch (m_comparison.diff().kindOf(path)) {
-        case DifferenceKind::OnlyLeft:
-            return m_theme.statusOk;
-        case DifferenceKind::OnlyRight:
-            return m_theme.statusError;
-        case DifferenceKind::None:
-            return m_theme.mutedText;
-        default:
-            return m_theme.statusWarning;
-    }
-}
-
-QVariant TraceZnodeSource::preview(const std::string& path) const {
-    const tree::Znode* znode = find(path);
-    if (!znode) return {};
+QString TraceZnodeSource::preview(const std::string& path, const tree::Znode& znode) const {
     const tree::Znode* there = m_other ? m_other->find(path) : nullptr;
-    if (!there || m_comparison.diff().kindOf(path) != DifferenceKind::Data) return dataPreviewText(znode->data);
-    return tr("%1 | %2").arg(dataPreviewText(znode->data), dataPreviewText(there->data));
+    if (!there || m_comparison.diff().kindOf(path) != DifferenceKind::Data) return dataPreviewText(znode.data);
+    return tr("%1 | %2").arg(dataPreviewText(znode.data), dataPreviewText(there->data));
 }
 
 }  // namespace qs::app

@@ -2,18 +2,17 @@
 // the znodes of both trees and marks the differences.
 #pragma once
 
-#include "app/ui/style/theme.h"
 #include "app/views/znodes/browser/tree_comparison.h"
+#include "app/views/znodes/browser/znode_row.h"
 #include "app/views/znodes/browser/znode_source.h"
 
 namespace qs::app {
 
+class ZnodeAnnotations;
+
 class TraceZnodeSource : public ZnodeSource {
     Q_OBJECT
 public:
-    /// DifferenceColumn is empty unless two trees are compared.
-    enum Column { NameColumn, DifferenceColumn, DataColumn };
-
     explicit TraceZnodeSource(QObject* parent = nullptr);
 
     /// Shows `tree`, compared with `other` if it is given. Large trees are compared in the background. If each tree is
@@ -21,10 +20,11 @@ public:
     void setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other = std::nullopt);
     /// Removes all znodes, including the root.
     void clear();
-    /// Sets the replica names used in the Difference column. Changing a name clears that column until the next
+    /// Sets the replica names used in the badges of a comparison. Changing a name clears those badges until the next
     /// setTrees().
     void setReplicaNames(const QString& here, const QString& there);
-    void setTheme(const Theme& theme);
+    /// `annotations` must exist whenever data() is called.
+    void setAnnotations(const ZnodeAnnotations& annotations) { m_annotations = &annotations; }
 
     const tree::Tree& tree() const { return m_tree; }
     bool isComparing() const { return m_other.has_value(); }
@@ -42,10 +42,11 @@ public:
 private:
     /// Emits entriesChanged() for one of the two trees. Returns false if there were too many changes to list.
     bool reportChanges(const tree::Tree& before, const tree::Tree& now);
-    QVariant nameData(const std::string& path, int role) const;
     QString markText(const std::string& path) const;
-    QColor markColor(const std::string& path) const;
-    QVariant preview(const std::string& path) const;
+    QString preview(const std::string& path, const tree::Znode& znode) const;
+    QList<ZnodeBadge> lifetimeBadges(const tree::Znode& znode) const;
+    ZnodeRow rowOf(const std::string& path, const tree::Znode& znode) const;
+    QString describe(const std::string& path, const tree::Znode& znode) const;
 
     bool m_hasTree = false;
     tree::Tree m_tree;
@@ -53,7 +54,7 @@ private:
     TreeComparison m_comparison;
     QString m_here;
     QString m_there;
-    Theme m_theme = lightTheme();
+    const ZnodeAnnotations* m_annotations = nullptr;  ///< Null if the tree belongs to no ensemble.
 };
 
 }  // namespace qs::app

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "app/model/znodes/subtree.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/znodes/editor/find_bar.h"
@@ -19,20 +20,29 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int NameWidth = 175;        ///< Width of the name column in pixels while the data column is visible.
-constexpr int MarkWidth = 96;         ///< Width of the Difference column in pixels.
-constexpr int MinWidthForData = 320;  ///< Minimum unscaled page width for showing the data column.
-constexpr int MinWidth = 220;         ///< Minimum page width in pixels, which fits names nested four levels deep.
-constexpr int MinRows = 3;            ///< Minimum number of visible rows, including the header.
+constexpr int MinWidth = 220;  ///< Minimum page width in pixels, which fits names nested four levels deep.
+constexpr int MinRows = 3;     ///< Minimum number of visible rows.
 
 /// Maximum number of rows selected by one action. Qt iterates over all selected cells on every layout change.
 constexpr int MaxSelectedRows = 1000;
 
-/// A tree view that limits how many rows can be selected at once. All rows must have the same height.
-class LimitedSelectionView : public QTreeView {
+/// A tree view that scrolls sideways instead of eliding a name, and limits how many rows can be selected at once. All
+/// rows must have the same height.
+class ZnodeTreeView : public QTreeView {
 public:
-    explicit LimitedSelectionView(std::function<void()> onLimitExceeded)
-        : m_onLimitExceeded(std::move(onLimitExceeded)) {}
+    explicit ZnodeTreeView(std::function<void()> onLimitExceeded) : m_onLimitExceeded(std::move(onLimitExceeded)) {
+        constexpr int Indentation = 16;
+        setItemDelegate(new ZnodeRowDelegate(this));
+        setIndentation(scaled(Indentation));
+        setExpandsOnDoubleClick(false);
+        setHeaderHidden(true);
+        header()->setStretchLastSection(false);
+        header()->setResizeContentsPrecision(0);  // Measures only the visible rows.
+        connect(this, &QTreeView::collapsed, this, [this] {
+            m_widestRow = 0;
+            fitColumn();
+        });
+    }
 
     void selectAll() override {
         const int pixelsPerStep = verticalScrollMode() == ScrollPerItem ? rowPixels() : 1;
@@ -41,6 +51,22 @@ public:
     }
 
 protected:
+    void updateGeometries() override {
+        fitColumn();
+        QTreeView::updateGeometries();
+    }
+
+    void scrollContentsBy(int dx, int dy) override {
+        QTreeView::scrollContentsBy(dx, dy);
+        fitColumn();
+        if (dx != 0) viewport()->update();  // The badges stay at the edge of the view.
+    }
+
+    void rowsAboutToBeRemoved(const QModelIndex& parent, int first, int last) override {
+        m_widestRow = 0;
+        QTreeView::rowsAboutToBeRemoved(parent, first, last);
+    }
+
     void setSelection(const QRect& rect, QItemSelectionModel::SelectionFlags command) override {
         if (!exceedsLimit(rect.normalized().height())) return QTreeView::setSelection(rect, command);
         selectionModel()->select(currentIndex(), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
@@ -48,23 +74,24 @@ protected:
     }
 
 private:
+    void fitColumn() {
+        m_widestRow = std::max(m_widestRow, sizeHintForColumn(0));
+        setColumnWidth(0, std::max(m_widestRow, viewport()->width()));
+    }
     int rowPixels() const { return std::max(1, rowHeight(model()->index(0, 0))); }
     bool exceedsLimit(int pixels) const { return pixels / rowPixels() > MaxSelectedRows; }
 
     std::function<void()> m_onLimitExceeded;
+    int m_widestRow = 0;  ///< Scrolling never reduces it, so that the scroll bar does not flicker.
 };
 
 }  // namespace
 
 TreePage::TreePage(QWidget* parent)
-    : ZnodeBrowser(new TraceZnodeSource, new LimitedSelectionView([this] { reportSelectionLimit(); }), parent),
+    : ZnodeBrowser(new TraceZnodeSource, new ZnodeTreeView([this] { reportSelectionLimit(); }), parent),
       m_empty(muted(wrappingLabel(m_stack))) {
     m_view->setObjectName(u"znodeTree"_s);
-    m_view->setTextElideMode(Qt::ElideMiddle);
     m_view->setMinimumHeight(fontMetrics().height() * MinRows);
-    m_view->header()->setStretchLastSection(true);
-    m_view->header()->resizeSection(TraceZnodeSource::NameColumn, NameWidth);
-    m_view->setColumnHidden(TraceZnodeSource::DifferenceColumn, true);
     for (QTreeView* view : {m_view, m_results}) {
         showActionsInContextMenu(*view);
         view->setSelectionMode(QAbstractItemView::ExtendedSelection);
@@ -101,28 +128,25 @@ void TreePage::reportSelectionLimit() {
 
 void TreePage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    fitColumns();
     const int lost = event->oldSize().height() - height();
     const QRect row = lost > 0 ? m_view->visualRect(m_view->currentIndex()) : QRect();
     const bool wasVisible = row.isValid() && row.top() >= 0 && row.top() < m_view->viewport()->height() + lost;
     if (wasVisible) m_view->scrollTo(m_view->currentIndex());
 }
 
-/// Sizes the columns. The name column takes priority when space is tight, because the selected znode's data is also
-/// shown below the tree.
-void TreePage::fitColumns() {
-    const bool comparing = source().isComparing();
-    const bool hasData = width() >= scaled(MinWidthForData) * (comparing ? 2 : 1);
-    QHeaderView& header = *m_view->header();
-    if (hasData && header.isSectionHidden(TraceZnodeSource::DataColumn))
-        header.resizeSection(TraceZnodeSource::NameColumn, NameWidth);
-    m_view->setColumnHidden(TraceZnodeSource::DifferenceColumn, !comparing);
-    m_view->setColumnHidden(TraceZnodeSource::DataColumn, !hasData);
-    if (!comparing) return;
-    header.resizeSection(TraceZnodeSource::DifferenceColumn, scaled(MarkWidth));
-    const int available = width() - m_view->verticalScrollBar()->sizeHint().width() - 2 * m_view->frameWidth();
-    header.resizeSection(TraceZnodeSource::NameColumn,
-                         (hasData ? available / 2 : available) - contentsMargins().right() - scaled(MarkWidth));
+/// Expands each znode of a small tree when it gets children. A znode that the user has collapsed stays collapsed.
+void TreePage::expandSmallTree() {
+    constexpr std::size_t MaxZnodes = 30;  // About one screen of rows.
+    if (source().tree().size() > MaxZnodes) return;
+
+    std::set<std::string> parents;
+    source().tree().forEachFrom("/", [&parents](std::string_view path, const tree::Znode& znode) {
+        if (znode.childCount > 0 && !isReservedPath(std::string(path))) parents.emplace(path);
+        return true;
+    });
+    for (const std::string& path : parents)
+        if (!m_parents.contains(path)) m_view->expand(m_model->loadPath(path));
+    m_parents = std::move(parents);
 }
 
 void TreePage::addContextActions(const QList<QAction*>& actions) {
@@ -133,14 +157,15 @@ void TreePage::addContextActions(const QList<QAction*>& actions) {
 void TreePage::setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other) {
     const bool first = m_model->rowCount() == 0;
     source().setTrees(tree, other);
-    if (other.has_value() == m_view->isColumnHidden(TraceZnodeSource::DifferenceColumn)) fitColumns();
     if (first) m_view->expand(m_model->index(0, 0));
+    expandSmallTree();
     if (m_stack->currentWidget() == m_empty) m_stack->setCurrentWidget(m_view);
     showFilterCount();
 }
 
 void TreePage::clear(const QString& message) {
     source().clear();
+    m_parents.clear();
     m_empty->setText(message);
     m_stack->setCurrentWidget(m_empty);
 }

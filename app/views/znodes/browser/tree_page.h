@@ -2,6 +2,7 @@
 // navigation between the differences of two replicas.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -36,6 +37,7 @@ public:
     void selectIfVisible(const std::string& path);
     void openFilter();
     void goToDifference(bool forward);
+    void repaintRows() { m_view->viewport()->update(); }
     void focusTree();
     void clearSelection();
 
@@ -51,7 +53,7 @@ protected:
 
 private:
     void reportSelectionLimit();
-    void fitColumns();
+    void expandSmallTree();
     void applyFilter();
     void showFilterCount();
     void scrollToCurrent();
@@ -60,6 +62,7 @@ private:
     std::string folder() const;
 
     QLabel* m_empty;
+    std::set<std::string> m_parents;    ///< The znodes that expandSmallTree() has expanded.
     std::string m_folder;               ///< The znode whose children are filtered.
     bool m_keepCurrentVisible = false;  ///< Keep the current row in view while the model loads rows above it.
 };

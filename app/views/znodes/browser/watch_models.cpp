@@ -1,5 +1,8 @@
 #include "app/views/znodes/browser/watch_models.h"
 
+#include <algorithm>
+#include <functional>
+
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 
@@ -7,99 +10,131 @@ namespace qs::app {
 
 namespace {
 
-QString clientText(SessionId session, const RequestTracker& requests, int role) {
-    return role == Qt::ToolTipRole ? sessionName(session, requests) : shortSessionName(session, requests);
+QString watchEventText(tree::WatchEventType type) {
+    switch (type) {
+        case tree::WatchEventType::NodeCreated:
+            return FiredWatchModel::tr("created");
+        case tree::WatchEventType::NodeDeleted:
+            return FiredWatchModel::tr("deleted");
+        case tree::WatchEventType::NodeDataChanged:
+            return FiredWatchModel::tr("data changed");
+        case tree::WatchEventType::NodeChildrenChanged:
+            return FiredWatchModel::tr("children changed");
+    }
+    return {};
+}
+
+QString clientOnNodeText(const QString& client, NodeId node) {
+    return ActiveWatchModel::tr("%1, on node %2").arg(client, toQString(node));
 }
 
 }  // namespace
 
 ActiveWatchModel::ActiveWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent)
-    : TableModel({tr("Client"), tr("Server"), tr("Type")}, parent), m_index(index), m_clients(clients) {}
-
-void ActiveWatchModel::refresh(const std::string& path) {
-    std::vector<Row> rows;
-    const VirtualTime now = m_index.now();
-    for (const auto& [id, client] : m_index.clients()) {
-        const ConnectionSpan* span = path.empty() ? nullptr : m_clients.sessions.connection(id);
-        if (!span) continue;
-        for (const WatchSpan& watch : span->watches) {
-            if (!watch.isSetAt(now)) continue;
-            const std::string& on = m_index.tables().text(watch.path);
-            const bool recursive = watch.kind == tree::WatchKind::PersistentRecursive;
-            const bool covers = recursive && (on == "/" || path.starts_with(on + "/"));
-            if (on != path && !covers) continue;
-            rows.push_back({client.session, client.node, watch.kind, on == path ? std::string() : on, watch.setSeq});
-        }
-    }
-    if (rows == m_rows) return;
-    beginResetModel();
-    m_rows = std::move(rows);
-    endResetModel();
-}
-
-QVariant ActiveWatchModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
-    const Row& row = m_rows.at(static_cast<std::size_t>(index.row()));
-    if (index.column() == Client) return clientText(row.session, m_clients.requests, role);
-    if (index.column() == Server) return tr("node %1").arg(row.node.value);
-    return row.ancestor.empty() ? watchTypeText(row.kind)
-                                : tr("recursive on %1").arg(QString::fromStdString(row.ancestor));
-}
-
-FiredWatchModel::FiredWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent)
-    : TableModel({tr("Time"), tr("Event"), tr("Znode"), tr("Client")}, parent), m_index(index), m_clients(clients) {
-    connect(&index, &TraceIndex::restarted, this, [this] {
+    : TableModel({tr("Znode"), tr("Type"), tr("Client")}, parent), m_index(index), m_clients(clients) {
+    connect(&index, &TraceIndex::aboutToRestart, this, [this] {
         beginResetModel();
         m_rows.clear();
-        m_seen = 0;
+        m_unsortedRows.clear();
         endResetModel();
     });
 }
 
-bool FiredWatchModel::isShown(const WatchEvent& event) const {
-    return event.at <= m_upTo && (m_onlyPath.empty() || m_index.tables().text(event.path) == m_onlyPath);
+bool ActiveWatchModel::refresh() {
+    const ClusterState& state = m_index.shownState();
+    std::vector<Row> rows;
+    for (const auto& [id, client] : state.clients()) {
+        const ConnectionSpan* span = m_clients.sessions.connection(id);
+        if (!span) continue;
+
+        for (const WatchSpan& watch : span->watches)
+            if (watch.isSetAt(state.now()))
+                rows.push_back({client.session, client.node, watch.kind, watch.path, watch.setSeq});
+    }
+    if (rows == m_unsortedRows) return false;
+
+    m_unsortedRows = rows;
+    std::ranges::stable_sort(rows, {}, std::bind_front(&ActiveWatchModel::pathOf, this));
+    setRows(std::move(rows));
+    return true;
 }
 
-void FiredWatchModel::refresh(const std::string& onlyPath) {
-    const std::vector<WatchEvent>& events = m_clients.sessions.watchEvents();
-    const VirtualTime now = m_index.now();
-    const bool needsReset = onlyPath != m_onlyPath || now < m_upTo;
-    m_upTo = now;
-    if (needsReset) {
+/// Avoids a model reset, which would lose the scroll position and the current row.
+void ActiveWatchModel::setRows(std::vector<Row> rows) {
+    const int before = rowCount();
+    const auto after = static_cast<int>(rows.size());
+    if (after > before) beginInsertRows({}, before, after - 1);
+    if (after < before) beginRemoveRows({}, after, before - 1);
+    m_rows = std::move(rows);
+    if (after > before) endInsertRows();
+    if (after < before) endRemoveRows();
+
+    if (after > 0) emit dataChanged(index(0, Path), index(after - 1, Client));
+}
+
+std::set<SessionId> ActiveWatchModel::watchersOf(std::string_view path) const {
+    std::set<SessionId> out;
+    for (std::string_view watched = path;; watched = tree::parentPath(watched)) {
+        const auto byPath = std::bind_front(&ActiveWatchModel::pathOf, this);
+        for (auto row = std::ranges::lower_bound(m_rows, watched, {}, byPath);
+             row != m_rows.end() && pathOf(*row) == watched; ++row)
+            if (watched == path || row->kind == tree::WatchKind::PersistentRecursive) out.insert(row->session);
+        if (watched == "/") return out;
+    }
+}
+
+QVariant ActiveWatchModel::data(const QModelIndex& index, int role) const {
+    if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
+
+    const Row& row = m_rows.at(static_cast<std::size_t>(index.row()));
+    if (index.column() == Path) return toQString(pathOf(row));
+    if (index.column() == Kind) return watchTypeText(row.kind);
+    return clientOnNodeText(clientListName(row.session, m_clients.requests), row.node);
+}
+
+FiredWatchModel::FiredWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent)
+    : TableModel({tr("Znode"), tr("Event"), tr("Client"), tr("Time")}, parent), m_index(index), m_clients(clients) {
+    connect(&index, &TraceIndex::aboutToRestart, this, [this] {
         beginResetModel();
-        m_onlyPath = onlyPath;
-        m_rows.clear();
-        m_seen = 0;
-    }
-    std::vector<std::uint32_t> fresh;
-    for (; m_seen < events.size() && events[m_seen].at <= m_upTo; ++m_seen) {
-        if (isShown(events[m_seen])) fresh.push_back(static_cast<std::uint32_t>(m_seen));
-    }
-    if (!needsReset && !fresh.empty()) beginInsertRows({}, 0, static_cast<int>(fresh.size()) - 1);
-    m_rows.insert(m_rows.end(), fresh.begin(), fresh.end());
-    if (needsReset) {
+        m_count = 0;
         endResetModel();
-    } else if (!fresh.empty()) {
+    });
+}
+
+void FiredWatchModel::refresh() {
+    const std::vector<WatchEvent>& events = m_clients.sessions.watchEvents();
+    const auto end = std::ranges::upper_bound(events, m_index.shownState().seq(), {}, &WatchEvent::seq);
+    const auto count = static_cast<std::size_t>(end - events.begin());
+    if (count > m_count) {
+        beginInsertRows({}, 0, static_cast<int>(count - m_count) - 1);
+        m_count = count;
         endInsertRows();
+    } else if (count < m_count) {
+        beginRemoveRows({}, 0, static_cast<int>(m_count - count) - 1);
+        m_count = count;
+        endRemoveRows();
     }
 }
 
 const WatchEvent& FiredWatchModel::eventAt(int row) const {
-    return m_clients.sessions.watchEvents().at(m_rows.at(m_rows.size() - 1 - static_cast<std::size_t>(row)));
+    return m_clients.sessions.watchEvents().at(m_count - 1 - static_cast<std::size_t>(row));
 }
 
 QVariant FiredWatchModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
+    const bool isToolTip = role == Qt::ToolTipRole;
+    if (!index.isValid() || (role != Qt::DisplayRole && !isToolTip)) return {};
+
     const WatchEvent& event = eventAt(index.row());
     switch (static_cast<Column>(index.column())) {
-        case Time:
-            return tr("%1 s").arg(static_cast<double>(event.at.us) / 1e6, 0, 'f', 3);
-        case Event:
-            return toQString(tree::toString(event.type));
         case Path:
-            return QString::fromStdString(m_index.tables().text(event.path));
+            return toQString(m_index.tables().text(event.path));
+        case Event:
+            return isToolTip ? toQString(tree::toString(event.type)) : watchEventText(event.type);
         case Client:
-            return clientText(event.session, m_clients.requests, role);
+            if (isToolTip) return clientOnNodeText(sessionName(event.session, m_clients.requests), event.node);
+            return clientListName(event.session, m_clients.requests);
+        case Time:
+            return timeText(event.at, m_index.extent().startUnixMs);
     }
     return {};
 }

@@ -1,6 +1,7 @@
-// Two table models over ClientIndex: the watches that clients have set on a znode, and the watches that have fired.
+// Two table models over ClientIndex: the watches that clients have set, and the watches that have fired.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -12,11 +13,13 @@ namespace qs::app {
 class ActiveWatchModel : public TableModel {
     Q_OBJECT
 public:
-    enum Column { Client, Server, Kind };
+    enum Column { Path, Kind, Client };
 
     ActiveWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent = nullptr);
-    /// Shows the watches on `path` and the recursive watches on its ancestors, as of the cursor.
-    void refresh(const std::string& path);
+    /// Lists the watches that are set at the cursor. Returns true if they have changed.
+    bool refresh();
+    /// Returns the sessions that watch `path`, directly or with a recursive watch on an ancestor.
+    std::set<SessionId> watchersOf(std::string_view path) const;
     /// Returns the sequence number of the row's WatchSet record.
     std::uint64_t recordSeqAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).set; }
 
@@ -28,38 +31,38 @@ private:
         SessionId session;
         NodeId node;
         tree::WatchKind kind{};
-        std::string ancestor;  ///< The ancestor's path, if this is a recursive watch on an ancestor.
+        trace::TextRef path;
         std::uint64_t set = 0;
         bool operator==(const Row&) const = default;
     };
+
+    std::string_view pathOf(const Row& row) const { return m_index.tables().text(row.path); }
+    void setRows(std::vector<Row> rows);
+
     const TraceIndex& m_index;
     const ClientInfo& m_clients;
-    std::vector<Row> m_rows;
+    std::vector<Row> m_rows;          ///< Sorted by path.
+    std::vector<Row> m_unsortedRows;  ///< Detects a change without comparing paths.
 };
 
 /// Table of the watches that have fired, newest first.
 class FiredWatchModel : public TableModel {
     Q_OBJECT
 public:
-    enum Column { Time, Event, Path, Client };
+    enum Column { Path, Event, Client, Time };
 
     FiredWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent = nullptr);
-    /// Shows the watches that have fired up to the cursor. If `onlyPath` is not empty, shows only those on that path.
-    void refresh(const std::string& onlyPath);
+    /// Shows the watches that have fired up to the cursor.
+    void refresh();
     const WatchEvent& eventAt(int row) const;
 
-    std::size_t size() const override { return m_rows.size(); }
+    std::size_t size() const override { return m_count; }
     QVariant data(const QModelIndex& index, int role) const override;
 
 private:
-    bool isShown(const WatchEvent& event) const;
-
     const TraceIndex& m_index;
     const ClientInfo& m_clients;
-    std::string m_onlyPath;
-    VirtualTime m_upTo;
-    std::size_t m_seen = 0;             ///< Number of fired watch events that refresh() has processed.
-    std::vector<std::uint32_t> m_rows;  ///< Indices into the fired watch events, oldest first.
+    std::size_t m_count = 0;  ///< The number of watch events up to the cursor.
 };
 
 }  // namespace qs::app

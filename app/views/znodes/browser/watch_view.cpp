@@ -1,107 +1,134 @@
 #include "app/views/znodes/browser/watch_view.h"
 
-#include <QCheckBox>
-#include <QComboBox>
 #include <QHeaderView>
-#include <QPushButton>
-#include <QTreeView>
+#include <QMenu>
+#include <QScrollBar>
+#include <QTableView>
+#include <QToolButton>
+#include <algorithm>
 
-#include "app/model/store/znode_text.h"
+#include "app/common/plain_text.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-WatchView::WatchView(const TraceIndex& index, const ClientInfo& clients, ViewState& state, GuiClient& client,
-                     QWidget* parent)
-    : QWidget(parent),
-      m_state(state),
-      m_client(client),
-      m_holders(new ActiveWatchModel(index, clients, this)),
-      m_fired(new FiredWatchModel(index, clients, this)),
-      m_placeholder(named(wrappingLabel(this), u"watchNobody"_s)),
-      m_holdersView(makeTable(u"watchHolders"_s, tr("Watches on this znode"), m_holders)),
-      m_kind(named(new QComboBox(this), u"watchKind"_s)),
-      m_addButton(named(new QPushButton(tr("&Watch"), this), u"watchArm"_s)),
-      m_removeButton(named(new QPushButton(tr("S&top"), this), u"watchDisarm"_s)),
-      m_onlyThis(named(new QCheckBox(tr("Fired on this znode on&ly"), this), u"watchOnlyThis"_s)),
-      m_firedView(makeTable(u"watchFired"_s, tr("Fired watches, newest first"), m_fired)) {
-    vbox(this, {0, 4, 0, 0}, {makeWatchControls(), m_placeholder, {m_holdersView, 1}, m_onlyThis, {m_firedView, 1}});
-    connect(m_onlyThis, &QCheckBox::toggled, this, [this] { refresh(m_path); });
-    connect(m_holdersView, &QTreeView::activated, this,
-            [this](const QModelIndex& row) { m_state.selectRecord(m_holders->recordSeqAt(row.row())); });
-    connect(m_firedView, &QTreeView::activated, this,
-            [this](const QModelIndex& row) { m_state.selectRecord(m_fired->eventAt(row.row()).seq); });
-    refresh({});
-}
+namespace {
 
-QWidget* WatchView::makeWatchControls() {
-    using enum tree::WatchKind;
-    m_kind->setAccessibleName(tr("Watch type"));
-    for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
-        m_kind->addItem(watchTypeText(kind), static_cast<int>(kind));
+/// A table without headers that shows a note while it is empty. Its first column is a path.
+class WatchTable : public QTableView {
+public:
+    WatchTable(QAbstractItemModel& watches, const QString& title, const QString& emptyText)
+        : m_title(new Label(title)) {
+        setAccessibleName(title);
+        setModel(&watches);
+        setUpPlainTable(*this, SingleSelection);
+        setTextElideMode(Qt::ElideLeft);  // Paths differ mostly at the end.
+        setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+        setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+        horizontalHeader()->hide();
+        applyFont();
+        onFontChange(this, [this] { applyFont(); });
+
+        Label* note = muted(wrappingLabel(emptyText, viewport()));
+        note->setAlignment(Qt::AlignCenter);
+        vbox(viewport(), {8, 0, 8, 0}, {note});
+        const auto refresh = [this, note] {
+            note->setVisible(model()->rowCount() == 0);
+            fitColumns();
+        };
+        connect(&watches, &QAbstractItemModel::rowsInserted, this, refresh);
+        connect(&watches, &QAbstractItemModel::rowsRemoved, this, refresh);
+        connect(&watches, &QAbstractItemModel::dataChanged, this, refresh);
+        connect(&watches, &QAbstractItemModel::modelReset, this, refresh);
+        connect(verticalScrollBar(), &QScrollBar::valueChanged, this, refresh);
     }
-    m_kind->setMinimumContentsLength(5);
-    m_kind->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    auto* bar = new QWidget(this);
-    auto* buttons = new QWidget(bar);
-    hbox(buttons, NoMargins, {m_addButton, m_removeButton})->setSpacing(4);
-    vbox(bar, NoMargins, {m_kind, buttons})->setSpacing(4);
-    connect(m_kind, &QComboBox::currentIndexChanged, this, &WatchView::refreshButtons);
-    connect(m_addButton, &QPushButton::clicked, this,
-            [this] { addWatch(static_cast<tree::WatchKind>(m_kind->currentData().toInt())); });
-    connect(m_removeButton, &QPushButton::clicked, this, &WatchView::removeWatches);
-    return bar;
-}
 
-QTreeView* WatchView::makeTable(const QString& name, const QString& description, QAbstractItemModel* model) {
-    auto* view = named(new QTreeView(this), name);
-    view->setAccessibleName(description);
-    view->setToolTip(description);
-    view->setModel(model);
-    view->setRootIsDecorated(false);
-    view->setUniformRowHeights(true);
-    view->setTextElideMode(Qt::ElideMiddle);
-    view->header()->setSectionResizeMode(QHeaderView::Stretch);
-    view->setMinimumHeight(fontMetrics().height() * 3);
-    return view;
-}
+    /// Returns the heading, which the caller must add to a layout.
+    Label* title() const { return m_title; }
 
-void WatchView::addWatch(tree::WatchKind kind) {
-    if (!m_path.empty() && m_readOnly.isEmpty()) m_client.send(watchRequest(m_path, kind));
-}
+protected:
+    void resizeEvent(QResizeEvent* event) override {
+        QTableView::resizeEvent(event);
+        fitColumns();
+    }
 
-void WatchView::removeWatches() {
-    if (!m_path.empty() && m_readOnly.isEmpty()) m_client.send(unwatchRequest(m_path));
-}
+private:
+    void applyFont() {
+        constexpr int RowHeight = 22;
+        constexpr int MinVisibleRows = 2;
+        m_title->setFont(uiFont(FontSize::Table, true));
+        verticalHeader()->setMinimumSectionSize(scaled(RowHeight));
+        verticalHeader()->setDefaultSectionSize(scaled(RowHeight));
+        setMinimumHeight(MinVisibleRows * scaled(RowHeight) + 2 * frameWidth());
+    }
 
-void WatchView::refresh(const std::string& path) {
-    m_path = path;
-    m_holders->refresh(path);
-    m_fired->refresh(m_onlyThis->isChecked() ? path : std::string());
-    const bool isEmpty = m_holders->rowCount() == 0;
-    m_placeholder->setVisible(isEmpty);
-    m_holdersView->setVisible(!isEmpty);
-    m_placeholder->setText(path.empty() ? tr("Select a znode to see its watches.")
-                                        : tr("No watches on %1.").arg(QString::fromStdString(path)));
-    refreshButtons();
-}
+    /// Returns the width that the visible cells of a column need.
+    int textWidth(int column) const {
+        constexpr int CellMargins = 14;
+        const int first = std::max(rowAt(0), 0);
+        const int end = std::min(model()->rowCount(), first + height() / verticalHeader()->defaultSectionSize() + 1);
+        int widest = 0;
+        for (int row = first; row < end; ++row)
+            widest = std::max(
+                widest, fontMetrics().horizontalAdvance(abbreviated(model()->index(row, column).data().toString())));
+        return widest + CellMargins;
+    }
 
-void WatchView::setReadOnly(const QString& reason) {
-    m_readOnly = reason;
-    refreshButtons();
-}
+    /// Gives the paths up to a third of the width, and whatever remains. Drops a column that does not fit whole.
+    void fitColumns() {
+        const int pathWidth = std::min(textWidth(0), viewport()->width() / 3);
+        int remaining = viewport()->width() - pathWidth;
+        for (int column = 1; column < model()->columnCount(); ++column) {
+            const int needed = textWidth(column);
+            setColumnHidden(column, needed > remaining);
+            if (needed > remaining) continue;
 
-void WatchView::refreshButtons() {
-    const bool possible = !m_path.empty() && m_readOnly.isEmpty();
-    const std::string path = m_path.empty() ? "PATH" : m_path;
-    const auto kind = static_cast<tree::WatchKind>(m_kind->currentData().toInt());
-    m_addButton->setEnabled(possible);
-    m_removeButton->setEnabled(possible);
-    m_addButton->setToolTip(m_readOnly.isEmpty() ? GuiClient::requestPreviewText(watchRequest(path, kind))
-                                                 : m_readOnly);
-    m_removeButton->setToolTip(m_readOnly.isEmpty() ? GuiClient::requestPreviewText(unwatchRequest(path)) : m_readOnly);
+            setColumnWidth(column, needed);
+            remaining -= needed;
+        }
+        setColumnWidth(0, pathWidth + remaining);
+    }
+
+    Label* m_title;
+};
+
+}  // namespace
+
+WatchView::WatchView(ActiveWatchModel& active, FiredWatchModel& fired, ViewState& state, QMenu& addMenu,
+                     QWidget* parent)
+    : QWidget(parent) {
+    auto* add = makeToolButton(u"addWatch"_s, tr("Add watch"), {}, this);
+    add->setIcon(lineIcon(Icon::Watch));
+    add->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    add->setMenu(&addMenu);
+    openMenuOnPress(*add);
+    const auto updateButton = [add, action = addMenu.menuAction()] {
+        add->setEnabled(action->isEnabled());
+        add->setToolTip(action->toolTip());
+    };
+    connect(addMenu.menuAction(), &QAction::changed, add, updateButton);
+    updateButton();
+
+    auto* activeTable = named(new WatchTable(active, tr("Active watches"), tr("Select a znode and click Add watch.")),
+                              u"activeWatches"_s);
+    auto* firedTable = named(new WatchTable(fired, tr("Fired watches"), tr("A watch fires when its znode changes.")),
+                             u"firedWatches"_s);
+    vbox(this, NoMargins,
+         {hbox({{activeTable->title(), 1}, add}), {activeTable, 1}, firedTable->title(), {firedTable, 1}})
+        ->setSpacing(4);
+
+    connect(activeTable, &QTableView::activated, this,
+            [&state, &active](const QModelIndex& row) { state.selectRecord(active.recordSeqAt(row.row())); });
+    connect(firedTable, &QTableView::activated, this,
+            [&state, &fired](const QModelIndex& row) { state.selectRecord(fired.eventAt(row.row()).seq); });
+    for (const WatchTable* table : {activeTable, firedTable})
+        connect(table, &QTableView::clicked, this, [this](const QModelIndex& row) {
+            emit znodeClicked(row.siblingAtColumn(0).data().toString().toStdString());
+        });
 }
 
 }  // namespace qs::app

@@ -14,8 +14,8 @@
 #include "app/model/text/protocol_presenter.h"
 #include "app/model/znodes/client_text.h"
 #include "app/ui/style/event_watcher.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
-#include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/stable_scroll_area.h"
 #include "app/views/znodes/actions/batch_progress_bar.h"
@@ -39,9 +39,10 @@ namespace {
 
 constexpr int ScrollBarWidth = 10;  ///< The part of the panel's right margin used by the details' scroll bar.
 constexpr int DataTab = 0;
+constexpr int StatTab = 1;
 constexpr int HistoryTab = 2;
 constexpr int MinDetailsLines = 4;  ///< Minimum height of the details, in lines of text.
-constexpr int RefreshMs = 120;
+constexpr int RefreshMs = 80;
 /// The refresh interval while the panel is hidden. Its menu actions still need an up-to-date tree.
 constexpr int HiddenRefreshMs = 1000;
 /// After each refresh, the panel waits this many times as long as the refresh took. The delay keeps a znode with many
@@ -103,20 +104,24 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
       m_editor(new ZnodeEditor(this)),
       m_stat(new StatView(this, presenterOf(index).txnNotation())),
       m_history(new HistoryView(index, m_clients, state, this)),
-      m_watches(new WatchView(index, m_clients, state, m_client, this)),
       m_actions(new ZnodeActions(
           m_client, m_clients.requests, m_batch, [this]() -> const tree::Tree& { return m_tree->source().tree(); },
-          this)) {
+          this)),
+      m_watches(new WatchView(m_annotations.watches(), m_firedWatches, state, m_actions->watchMenu(), this)),
+      m_editButton(makeToolButton(u"znodeEdit"_s, tr("Edit"),
+                                  tr("Show or hide the data, stat and history of the selected znode (Enter)"), this)) {
+    m_tree->source().setAnnotations(m_annotations);
     m_replicas->addTrailingWidget(m_position);
-    auto* column = vbox(this, {16, 0, 16 - ScrollBarWidth, 12}, {m_replicas, makeTools(), {makeTree(), 1}, m_unsaved});
-    column->setSpacing(8);
+    auto* column = vbox(this, {16, 0, 16 - ScrollBarWidth, 8},
+                        {m_replicas, makeTools(), {makeTree(), 1}, m_unsaved, {m_watches, 1}});
+    column->setSpacing(6);
     auto* strip = new BatchProgressBar(m_batch, this);
     column->addWidget(strip);
     // Repeat status messages in a floating panel, because the panel may cover the main window's status line.
     connect(this, &ZnodePanel::statusMessage, strip, [this, strip](const QString& message) {
         if (window()->parentWidget()) strip->showResult(message);
     });
-    for (QWidget* part : std::initializer_list<QWidget*>{m_replicas, m_tree, m_editor})
+    for (QWidget* part : std::initializer_list<QWidget*>{m_replicas, m_tree, m_editor, m_watches})
         part->setContentsMargins(0, 0, ScrollBarWidth, 0);
     connectTree();
     connectDetails();
@@ -125,11 +130,14 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
         if (isGuiClient(response.client)) onResponse(response);
     });
     connect(&clients, &ClientInfo::watchesFired, this, &ZnodePanel::reportFiredWatches);
-    const auto refreshReadOnly = [this, &sink] { setReadOnly(sink.disabledReason(command::ClientRequest{})); };
-    connect(&index, &TraceIndex::cursorChanged, this, refreshReadOnly);
-    refreshReadOnly();
-    m_tree->source().setTheme(themeOf(palette()));
-    onEvent(this, QEvent::PaletteChange, [this] { m_tree->source().setTheme(themeOf(palette())); });
+    connect(&index, &TraceIndex::cursorChanged, this, [this, &sink] {
+        const QString reason = sink.disabledReason(command::ClientRequest{});
+        if (reason != m_readOnly) return setReadOnly(reason);
+        followCursor();
+    });
+    setReadOnly(sink.disabledReason(command::ClientRequest{}));
+    updateLayout();
+    onEvent(this, QEvent::Resize, [this] { updateLayout(); });
     onEvent(this, QEvent::Show, [this] { refreshNow(); });
 }
 
@@ -140,7 +148,6 @@ QWidget* ZnodePanel::makeTree() {
     m_splitter->setSizes({2000, 2000});
     // The panel's scroll area would otherwise insist on the preferred height, and push the editor out of sight.
     m_splitter->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-    m_splitter->setMinimumHeight(m_splitter->minimumSizeHint().height());
     return m_splitter;
 }
 
@@ -151,29 +158,20 @@ QTabWidget* ZnodePanel::makeDetails() {
     m_details->setUsesScrollButtons(false);
     m_details->addTab(m_editor, tr("&Data"));
     m_details->addTab(m_stat, tr("St&at"));
-    addDetailsPage(m_history, tr("Histor&y"));
-    addDetailsPage(m_watches, tr("&Watches"));
+
+    // The history scrolls if the panel is short, so that the tree keeps its space.
+    auto* area = new StableScrollArea;
+    area->setMinimumHeight(MinDetailsLines * fontMetrics().height());
+    area->setMinimumWidth(m_history->minimumSizeHint().width() + ScrollBarWidth);
+    area->setWidget(m_history);
+    m_details->addTab(area, tr("Histor&y"));
     m_stat->setMinimumHeight(MinDetailsLines * fontMetrics().height());
     return m_details;
 }
 
-/// Adds a page that scrolls if the panel is short, so that the tree keeps its space.
-void ZnodePanel::addDetailsPage(QWidget* page, const QString& title) {
-    auto* area = new StableScrollArea;
-    area->setMinimumHeight(MinDetailsLines * fontMetrics().height());
-    area->setMinimumWidth(page->minimumSizeHint().width() + ScrollBarWidth);
-    area->setWidget(page);
-    m_details->addTab(area, title);
-}
-
-QWidget* ZnodePanel::currentDetailsPage() const {
-    QWidget* page = m_details->currentWidget();
-    const auto* area = qobject_cast<QScrollArea*>(page);
-    return area && area != m_stat ? area->widget() : page;
-}
-
-void ZnodePanel::showHistory() {
-    m_details->setCurrentIndex(HistoryTab);
+void ZnodePanel::openDetails(int tab) {
+    m_details->setCurrentIndex(tab);
+    m_editButton->setChecked(true);
 }
 
 /// Creates the toolbar with the selected znode's path and its actions.
@@ -195,8 +193,13 @@ QHBoxLayout* ZnodePanel::makeTools() {
     menu->setToolTipsVisible(true);
     menu->addActions(m_actions->allActions());
     more->setMenu(menu);
-    auto* line = hbox({{m_path, 1}, search, create, more});
-    line->setSpacing(8);
+    m_editButton->setCheckable(true);
+    setTabOrder(m_path, search);
+    setTabOrder(search, create);
+    setTabOrder(create, m_editButton);
+    setTabOrder(m_editButton, more);
+    auto* line = hbox({{m_path, 1}, search, create, m_editButton, more});
+    line->setSpacing(4);
     line->setContentsMargins(0, 0, ScrollBarWidth, 0);
     // A combo box uses typed keys to search its list, so the event filter handles the panel's own keys first.
     for (QComboBox* box : findChildren<QComboBox*>())
@@ -205,9 +208,15 @@ QHBoxLayout* ZnodePanel::makeTools() {
 }
 
 void ZnodePanel::connectTree() {
-    connect(&m_index, &TraceIndex::updated, this, &ZnodePanel::scheduleRefresh);
-    connect(&m_index, &TraceIndex::cursorChanged, this, &ZnodePanel::scheduleRefresh);
-    connect(&m_state, &ViewState::selectionChanged, this, &ZnodePanel::syncSelection);
+    connect(&m_index, &TraceIndex::updated, this,
+            [this] { m_timer.startIfIdle(isVisible() ? RefreshMs : HiddenRefreshMs); });
+    connect(&m_index, &TraceIndex::restarted, this, [this] {
+        m_shownSeq.reset();
+        m_tree->repaintRows();
+    });
+    connect(&m_state, &ViewState::selectionChanged, this,
+            [this] { m_tree->selectIfVisible(m_state.selectedZnode().toStdString()); });
+    connect(m_watches, &WatchView::znodeClicked, this, &ZnodePanel::revealZnode);
     connect(m_replicas, &ReplicaBar::selectionChanged, this, [this] {
         m_shown = {};
         refreshNow();
@@ -216,20 +225,26 @@ void ZnodePanel::connectTree() {
     connect(m_replicas, &ReplicaBar::previousDifferenceRequested, this, [this] { m_tree->goToDifference(false); });
     connect(&m_tree->source().comparison(), &TreeComparison::changed, this, &ZnodePanel::showDifferences);
     connect(m_tree, &TreePage::currentPathChanged, this, &ZnodePanel::showSelectedZnode);
-    connect(m_tree, &TreePage::activated, this, &ZnodePanel::compareData);
+    connect(m_tree, &TreePage::activated, this, &ZnodePanel::activateZnode);
     connect(m_tree, &TreePage::statusMessage, this, &ZnodePanel::statusMessage);
     connect(m_path, &PathBar::pathEntered, this, &ZnodePanel::goTo);
     connect(m_unsaved, &UnsavedPathsLabel::pathClicked, this, [this](const std::string& path) {
-        if (!m_actions->pendingDialogs().reopen(path)) goTo(path);
+        if (m_actions->pendingDialogs().reopen(path)) return;
+        goTo(path);
+        openDetails(DataTab);
     });
     connect(m_path, &PathBar::escapePressed, m_tree, &TreePage::focusTree);
 }
 
 void ZnodePanel::connectDetails() {
+    connect(m_editButton, &QToolButton::toggled, this, [this] {
+        updateLayout();
+        showSelectedZnode();
+    });
     connect(m_details, &QTabWidget::currentChanged, this, &ZnodePanel::showDetails);
     connect(m_actions, &ZnodeActions::saveRequested, m_editor, &ZnodeEditor::save);
     const auto editBytes = [this](const std::string& bytes) {
-        m_details->setCurrentIndex(DataTab);
+        openDetails(DataTab);
         m_editor->editBytesWithConfirmation(bytes);
     };
     connect(m_actions, &ZnodeActions::dataImported, this, editBytes);
@@ -240,9 +255,7 @@ void ZnodePanel::connectDetails() {
         showDiffDialog(QString::fromStdString(m_tree->currentPath()), {title, bytes},
                        {tr("Current: version %1").arg(now->version), std::string(*now->data)}, this);
     });
-    connect(m_actions, &ZnodeActions::watchRequested, m_watches, &WatchView::addWatch);
     connect(m_actions, &ZnodeActions::recipeRequested, &m_state, &ViewState::recipeRequested);
-    connect(m_actions, &ZnodeActions::unwatchRequested, m_watches, &WatchView::removeWatches);
     connect(m_actions, &ZnodeActions::aboutToCreate, this, [this](const std::string& path) {
         m_pendingPath = path;
         m_input.startMonitoring();
@@ -261,7 +274,7 @@ void ZnodePanel::connectDetails() {
             });
     connect(m_stat, &StatView::sessionClicked, this, &ZnodePanel::showSessionRequested);
     connect(m_stat, &StatView::zxidClicked, this, [this](Zxid zxid, bool isChildChange) {
-        showHistory();
+        openDetails(HistoryTab);
         m_history->selectChange(zxid, isChildChange);
     });
     connect(&m_batch, &WriteBatch::finished, this, [this](bool ok, const QString& message) {
@@ -273,11 +286,13 @@ void ZnodePanel::connectDetails() {
 /// Connects the menu actions that bring the user to this panel. These actions work regardless of which widget has
 /// focus.
 void ZnodePanel::connectNavigationActions() {
-    for (const auto signal : {&ZnodeActions::historyRequested, &ZnodeActions::goToPathRequested,
-                              &ZnodeActions::searchRequested, &ZnodeActions::comparisonRequested}) {
+    for (const auto signal :
+         {&ZnodeActions::editorRequested, &ZnodeActions::historyRequested, &ZnodeActions::goToPathRequested,
+          &ZnodeActions::searchRequested, &ZnodeActions::comparisonRequested}) {
         connect(m_actions, signal, this, [this] { isVisible() ? activateWindow() : emit showRequested(); });
     }
-    connect(m_actions, &ZnodeActions::historyRequested, this, &ZnodePanel::showHistory);
+    connect(m_actions, &ZnodeActions::historyRequested, this, [this] { openDetails(HistoryTab); });
+    connect(m_actions, &ZnodeActions::editorRequested, this, [this] { openDetails(DataTab); });
     connect(m_actions, &ZnodeActions::goToPathRequested, this, &ZnodePanel::focusPathBar);
     connect(m_actions, &ZnodeActions::searchRequested, m_tree, &TreePage::openSearch);
     connect(m_actions, &ZnodeActions::comparisonRequested, m_replicas, &ReplicaBar::openComparison);
@@ -290,6 +305,8 @@ QAction* ZnodePanel::createAction() const {
 void ZnodePanel::takeUnsavedEditsFrom(ZnodePanel& other) {
     m_editor->takeDraftsFrom(*other.m_editor);
     m_actions->takeStateFrom(*other.m_actions);
+    m_editButton->setChecked(other.m_editButton->isChecked());
+    showUnsaved();
 }
 
 QString ZnodePanel::unsavedChangesText() const {
@@ -301,7 +318,6 @@ void ZnodePanel::setReadOnly(const QString& reason) {
     m_readOnly = reason;
     m_actions->setReadOnly(reason);
     m_editor->setReadOnly(reason);
-    m_watches->setReadOnly(reason);
     refreshNow();
 }
 
@@ -347,25 +363,47 @@ bool ZnodePanel::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
-void ZnodePanel::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
+/// In a short panel, the details take the place of the watches.
+void ZnodePanel::updateLayout() {
+    constexpr int MinHeightForBoth = 720;
+    constexpr int MaxWatchesHeight = 280;
+    const bool isEditing = m_editButton->isChecked();
+    m_details->setVisible(isEditing);
+    m_watches->setVisible(!isEditing || height() >= scaled(MinHeightForBoth));
+    m_watches->setMaximumHeight(scaled(MaxWatchesHeight));
+
     const bool wide = width() > fontMetrics().averageCharWidth() * WideInCharacters;
     m_splitter->setOrientation(wide ? Qt::Horizontal : Qt::Vertical);
+    m_splitter->setMinimumHeight(m_splitter->minimumSizeHint().height());
 }
 
 // --- Display -------------------------------------------------------------------------------------------------------
 
-void ZnodePanel::scheduleRefresh() {
-    m_timer.startIfIdle(isVisible() ? RefreshMs : HiddenRefreshMs);
+/// Playback moves the cursor on every frame, so only the first move of each interval is shown at once.
+void ZnodePanel::followCursor() {
+    if (m_index.isLive() != m_wasLive) return refreshNow();
+    if (m_timer.isActive()) return;
+
+    m_timer.start(isVisible() ? RefreshMs : HiddenRefreshMs);
+    refreshIfStale();
+}
+
+void ZnodePanel::refreshIfStale() {
+    if (m_shownSeq != m_index.shownState().seq() || m_annotations.isHighlightStale()) refreshNow();
 }
 
 void ZnodePanel::refreshNow() {
     QElapsedTimer cost;
     cost.start();
+    m_shownSeq = m_index.shownState().seq();
+    m_wasLive = m_index.isLive();
+
     m_replicas->refresh();
     refreshTrees();
+    if (m_annotations.refresh(m_shown, m_tree->source().tree())) m_tree->repaintRows();
+    m_firedWatches.refresh();
     showPosition();
-    syncSelection();
+    m_tree->selectIfVisible(m_state.selectedZnode().toStdString());
     showSelectedZnode();
     if (!m_input.isUserIdle()) m_pendingPath.clear();
     if (!m_pendingPath.empty() && m_tree->source().tree().find(m_pendingPath))
@@ -433,10 +471,6 @@ void ZnodePanel::showDifferences() {
     m_replicas->setDifferenceCounter(comparison.hasResult() ? std::optional(count) : std::nullopt, current);
 }
 
-void ZnodePanel::syncSelection() {
-    m_tree->selectIfVisible(m_state.selectedZnode().toStdString());
-}
-
 void ZnodePanel::revealZnode(const std::string& path) {
     m_tree->goToPath(path);
 }
@@ -449,20 +483,21 @@ void ZnodePanel::showDraftOfDeletedZnode(const std::string& path) {
     showSelectedZnode();
 }
 
-/// Updates the links to other znodes with unsaved edits.
+/// Updates the links to the unsaved edits that are not on screen.
 void ZnodePanel::showUnsaved() {
     std::vector<std::string> elsewhere = m_editor->unsavedPaths();
-    std::erase(elsewhere, m_editor->path());
+    if (m_editButton->isChecked()) std::erase(elsewhere, m_editor->path());
     m_unsaved->setPaths(unionOfPaths(std::move(elsewhere), m_actions->pendingDialogs().paths()));
 }
 
 /// If the selected znode differs between the two replicas, shows both side by side: the data if it differs, or else the
-/// ACL and versions.
-void ZnodePanel::compareData() {
+/// ACL and versions. Otherwise opens the editor.
+void ZnodePanel::activateZnode() {
     const std::string path = m_tree->currentPath();
     const NodeId other = m_replicas->comparedReplica();
     const DifferenceKind kind = m_tree->source().comparison().diff().kindOf(path);
-    if (!other || kind == DifferenceKind::None) return;
+    if (!other || kind == DifferenceKind::None) return openDetails(DataTab);
+
     const auto side = [&](NodeId node, const tree::Znode* znode) -> TitledZnodeData {
         if (!znode) return {tr("Node %1: znode does not exist").arg(toQString(node)), {}};
         const bool isOfData = kind != DifferenceKind::Acl && kind != DifferenceKind::Stat;
@@ -479,6 +514,7 @@ void ZnodePanel::goTo(const std::string& path) {
         m_tree->focusTree();
     } else if (std::ranges::find(unsaved, path) != unsaved.end()) {
         showDraftOfDeletedZnode(path);
+        openDetails(DataTab);
     } else {
         m_path->showError(tr("Znode %1 does not exist.").arg(QString::fromStdString(path)));
     }
@@ -488,10 +524,19 @@ void ZnodePanel::showSelectedZnode() {
     const std::string path = m_tree->currentPath();
     const std::string edited = path.empty() ? m_editor->path() : path;
     if (!path.empty()) m_state.selectZnode(QString::fromStdString(path));
-    if (!edited.empty()) {
-        const tree::Znode* znode = m_tree->source().tree().find(edited);
+    // A closed editor follows the znode only to complete a save.
+    if (!edited.empty() && (m_editButton->isChecked() || m_editor->isDirty())) {
+        // While a real cluster is replayed, a save goes to the live cluster, so the editor stays in the present.
+        const bool isReplay = !m_index.isLive() && !m_isSimulated && m_readOnly.isEmpty();
+        const ClusterState& live = m_index.liveState();
+        const tree::Tree& tree = isReplay && live.leader() ? live.node(live.leader()).tree : m_tree->source().tree();
+        const tree::Znode* znode = tree.find(edited);
         if (edited != m_editor->path()) m_editor->setSearchTerms(m_tree->dataSearchTerms());
-        m_index.isLive() ? m_editor->setZnode(edited, znode) : m_editor->setHistoricalZnode(edited, znode);
+        if (m_index.isLive() || isReplay) {
+            m_editor->setZnode(edited, znode);
+        } else {
+            m_editor->setHistoricalZnode(edited, znode);
+        }
     }
     m_path->showPath(QString::fromStdString(edited));
     showUnsaved();
@@ -502,21 +547,23 @@ void ZnodePanel::showSelectedZnode() {
 
 /// Updates only the visible details tab.
 void ZnodePanel::showDetails() {
+    if (!m_editButton->isChecked()) return;
+
     const std::string path = m_tree->currentPath();
-    const QWidget* shown = currentDetailsPage();
-    if (shown == m_stat) {
+    if (m_details->currentIndex() == StatTab) {
         const tree::Znode* znode = path.empty() ? nullptr : m_tree->source().find(path);
         m_stat->setZnode(path, znode, znode ? clientName(znode->owner, m_clients.requests) : QString());
     }
-    if (shown == m_watches) m_watches->refresh(path);
-    if (shown == m_history) m_history->refresh(path, m_shown ? m_index.node(m_shown).lastAppliedTxn : trace::TxnRef{});
+    if (m_details->currentIndex() == HistoryTab)
+        m_history->refresh(path, m_shown ? m_index.node(m_shown).lastAppliedTxn : trace::TxnRef{});
 }
 
 // --- Responses and events ---
 
-void ZnodePanel::setPaused(bool paused) {
-    m_editor->setSaveDelayReason(paused ? tr("The run is paused. Your changes will be saved when you resume.")
-                                        : QString());
+void ZnodePanel::setTimeControl(bool isSimulated, bool isPaused) {
+    m_isSimulated = isSimulated;
+    m_editor->setSaveDelayReason(
+        isSimulated && isPaused ? tr("The run is paused. Your changes will be saved when you resume.") : QString());
 }
 
 void ZnodePanel::handleCommandResult(const QString& command, bool ok, const QString& text) {

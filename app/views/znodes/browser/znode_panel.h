@@ -1,5 +1,6 @@
-// The Znodes panel shows one replica's znode tree or compares two, with data, stat, history and watches. It reads from
-// the trace, and writes by sending ordinary requests from the GUI's client.
+// The Znodes panel shows one replica's znode tree or compares two, with the watches below it. The data, stat and
+// history of a znode open on demand. It reads from the trace, and writes by sending ordinary requests from the GUI's
+// client.
 #pragma once
 
 #include <QWidget>
@@ -11,12 +12,14 @@
 #include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/znodes/actions/input_monitor.h"
 #include "app/views/znodes/actions/write_batch.h"
+#include "app/views/znodes/browser/znode_annotations.h"
 
 class QAction;
 class QHBoxLayout;
 class QLabel;
 class QSplitter;
 class QTabWidget;
+class QToolButton;
 
 namespace qs::app {
 
@@ -38,7 +41,7 @@ public:
 
     /// Returns the action that creates a znode.
     QAction* createAction() const;
-    /// Refreshes immediately. Otherwise, the panel refreshes a few times per second.
+    /// Refreshes immediately. Otherwise, the panel refreshes shortly after a change.
     void refreshNow();
     void revealZnode(const std::string& path);
     /// Takes over the unsaved edits of a panel that is about to be deleted.
@@ -47,8 +50,8 @@ public:
     QString unsavedChangesText() const;
     /// Disables writes and uses `reason` as the explanation. An empty string enables writes.
     void setReadOnly(const QString& reason);
-    /// Sets whether virtual time is paused.
-    void setPaused(bool paused);
+    /// Sets whether the ensemble runs in virtual time, and whether that time is paused.
+    void setTimeControl(bool isSimulated, bool isPaused);
     /// Handles the ensemble's response to a command. If `ok` is false, the command was not executed and `text` is the
     /// reason.
     void handleCommandResult(const QString& command, bool ok, const QString& text);
@@ -64,30 +67,28 @@ signals:
 protected:
     bool event(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     QWidget* makeTree();
     QTabWidget* makeDetails();
-    void addDetailsPage(QWidget* page, const QString& title);
-    QWidget* currentDetailsPage() const;
-    void showHistory();
+    void openDetails(int tab);
+    void updateLayout();
     QHBoxLayout* makeTools();
     void connectTree();
     void connectDetails();
     void connectNavigationActions();
     void focusPathBar();
-    void compareData();
+    void activateZnode();
 
     /// Handles the panel's shortcuts. Returns false for any other key.
     bool handleKey(const QKeyEvent& event);
 
-    void scheduleRefresh();
+    void followCursor();
+    void refreshIfStale();
     void refreshTrees();
     void showPosition();
     void showDifferences();
-    void syncSelection();
     void showSelectedZnode();
     void showDetails();
     void goTo(const std::string& path);
@@ -101,6 +102,8 @@ private:
     const ClientInfo& m_clients;
     GuiClient m_client;
     WriteBatch m_batch;
+    ZnodeAnnotations m_annotations{m_index, m_clients};
+    FiredWatchModel m_firedWatches{m_index, m_clients};
     ReplicaBar* m_replicas;
     QLabel* m_position;
     TreePage* m_tree;
@@ -111,9 +114,14 @@ private:
     ZnodeEditor* m_editor;
     StatView* m_stat;
     HistoryView* m_history;
-    WatchView* m_watches;
     ZnodeActions* m_actions;
-    SingleShotTimer m_timer{this, &ZnodePanel::refreshNow};
+    WatchView* m_watches;
+    QToolButton* m_editButton;  ///< Checked while the details are open.
+    SingleShotTimer m_timer{this, &ZnodePanel::refreshIfStale};
+    /// The last record that the panel reflects, or nullopt if the panel must refresh regardless.
+    std::optional<std::uint64_t> m_shownSeq;
+    bool m_wasLive = true;
+    bool m_isSimulated = true;
     QString m_readOnly;
     NodeId m_shown;               ///< The replica whose tree is displayed.
     std::string m_pendingPath;    ///< A znode to select as soon as it appears.

@@ -65,21 +65,22 @@ private slots:
         b.ensemble.run("client ada: create /a x");
         b.ensemble.run("client ada: get -w /a");
         b.refresh();
-        holders.refresh("/a");
-        fired.refresh({});
+        holders.refresh();
+        fired.refresh();
         QCOMPARE(holders.rowCount(), 1);
         QCOMPARE(fired.rowCount(), 0);
         b.ensemble.pass(10);
         b.ensemble.run("client bob: set /a y");
         b.refresh();
-        holders.refresh("/a");
-        fired.refresh({});
+        holders.refresh();
+        fired.refresh();
         QCOMPARE(b.details(0), u"node 1||"_s);
         QCOMPARE(holders.rowCount(), 0);
         QCOMPARE(fired.rowCount(), 1);
-        QCOMPARE(fired.index(0, FiredWatchModel::Event).data().toString(), u"NodeDataChanged"_s);
+        QCOMPARE(fired.index(0, FiredWatchModel::Event).data(Qt::ToolTipRole).toString(), u"NodeDataChanged"_s);
         QVERIFY(fired.index(0, FiredWatchModel::Client).data().toString().contains(u"ada"_s));
-        fired.refresh("/other");
+        b.ensemble.index.seekToRecord(fired.eventAt(0).seq - 1);
+        fired.refresh();
         QCOMPARE(fired.rowCount(), 0);
     }
 
@@ -90,12 +91,12 @@ private slots:
         b.ensemble.run("client ada: get -w /a");
         b.refresh();
         ActiveWatchModel holders(b.ensemble.index, b.clients);
-        holders.refresh("/a");
+        holders.refresh();
         QCOMPARE(holders.rowCount(), 2);
         b.ensemble.pass(10);
         b.ensemble.run("client bob: set /a y");
         b.refresh();
-        holders.refresh("/a");
+        holders.refresh();
         QCOMPARE(holders.rowCount(), 1);
         QCOMPARE(holders.index(0, ActiveWatchModel::Kind).data().toString(), u"persistent"_s);
     }
@@ -106,11 +107,9 @@ private slots:
         b.ensemble.run("client ada: create /a x");
         b.ensemble.run("client ada: addwatch -r /a");
         b.refresh();
-        holders.refresh("/a/b/c");
-        QCOMPARE(holders.rowCount(), 1);
-        QVERIFY(holders.index(0, ActiveWatchModel::Kind).data().toString().contains(u"/a"_s));
-        holders.refresh("/ab");
-        QCOMPARE(holders.rowCount(), 0);
+        holders.refresh();
+        QCOMPARE(holders.watchersOf("/a/b/c").size(), 1U);
+        QVERIFY(holders.watchersOf("/ab").empty());
     }
 
     /// A cut link delays a connection attempt until the client abandons it. After the link heals, the server sees that

@@ -197,6 +197,7 @@ private:
         QObject::connect(&m_ensemble.live, &LiveStatus::commandFinished, next.get(), &ZnodePanel::handleCommandResult);
         if (m_panel) next->takeUnsavedEditsFrom(*m_panel);
         m_panel = std::move(next);
+        find<QToolButton>("znodeEdit")->setChecked(true);
         m_panel->show();
         m_panel->refreshNow();
     }

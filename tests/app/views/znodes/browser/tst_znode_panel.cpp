@@ -46,6 +46,7 @@ struct Fixture {
 
     Fixture() {
         e.observer = [this](const trace::Batch&) { clients.finishBatch(); };
+        find<QToolButton>("znodeEdit")->click();
         panel.resize(300, 760);
         panel.show();
         panel.activateWindow();
@@ -103,9 +104,12 @@ private slots:
         b.settle();
         const auto holders = [](ZnodePanel& panel) {
             panel.revealZnode("/a");
-            panel.findChild<QTabWidget*>(u"znodeDetails"_s)->setCurrentIndex(3);
             panel.refreshNow();
-            return panel.findChild<QTreeView*>(u"watchHolders"_s)->model()->index(0, 0).data().toString();
+            return panel.findChild<QTableView*>(u"activeWatches"_s)
+                ->model()
+                ->index(0, ActiveWatchModel::Client)
+                .data()
+                .toString();
         };
         ZnodePanel late(b.e.index, b.state, b.clients, b.e);
         QVERIFY(holders(late).contains(u"ada"_s));
@@ -416,6 +420,7 @@ private slots:
             QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"my "_s);
         }
         ZnodePanel next(b.e.index, b.state, b.clients, b.e);
+        in<QToolButton>(next, "znodeEdit")->click();
         next.revealZnode("/a");
         const auto* text = next.findChild<QPlainTextEdit*>(u"znodeData"_s);
         QCOMPARE(text->toPlainText(), u"old"_s);
@@ -431,7 +436,7 @@ private slots:
         simulator.submit(*command::parse("client ada: create /a \"old\""));
         simulator.pass(3000);
         ZnodePanel before(simulator.run.index, simulator.run.viewState, simulator.run.clients, simulator);
-        before.refreshNow();
+        in<QToolButton>(before, "znodeEdit")->click();
         before.revealZnode("/a");
         QTest::keyClicks(before.findChild<QWidget*>(u"znodeData"_s), u"my "_s);
         simulator.submit(*command::parse("kill all"));
@@ -459,8 +464,7 @@ private slots:
         b.e.run("client you at all");
         b.settle();
         b.select("/a");
-        b.details->setCurrentIndex(3);
-        QTest::mouseClick(b.find<QPushButton>("watchArm"), Qt::LeftButton);
+        b.find<QToolButton>("addWatch")->menu()->actions().at(1)->trigger();
         QCOMPARE(b.last(), u"client you: get -w /a"_s);
         QCOMPARE(b.e.commands.count(u"client you at all"_s), 1);
     }
@@ -783,7 +787,7 @@ private slots:
         b.e.apply(tree::SetAclTxn{"/a", tree::makeAcl({{tree::AllPermissions, "digest", "bob:x"}}), 2});
         b.settle();
         QVERIFY(b.tree->currentIndex().data(Qt::DecorationRole).isValid());
-        QCOMPARE(b.tree->currentIndex().data(Qt::ToolTipRole).toString(), u"/a  (protected)"_s);
+        QCOMPARE(b.tree->currentIndex().data(Qt::ToolTipRole).toString(), u"/a  (protected)\nx"_s);
     }
 
     void undoShortcutsDoNotReachWindow() {
@@ -938,18 +942,16 @@ private slots:
         b.e.create("/a", "x");
         b.settle();
         b.select("/a");
-        b.details->setCurrentIndex(3);
-        QVERIFY(b.find<QLabel>("watchNobody")->isVisible());
-        QTest::mouseClick(b.find<QPushButton>("watchArm"), Qt::LeftButton);
+        b.find<QToolButton>("addWatch")->menu()->actions().at(1)->trigger();
         QCOMPARE(b.last(), u"client you: get -w /a"_s);
         b.settle();
-        auto* holders = b.find<QTreeView>("watchHolders");
+        auto* holders = b.find<QTableView>("activeWatches");
         QVERIFY(holders->isVisible());
-        QVERIFY(holders->model()->index(0, 0).data().toString().contains(u"you"_s));
+        QVERIFY(holders->model()->index(0, ActiveWatchModel::Client).data().toString().contains(u"you"_s));
         b.e.run("client other: set /a y");
         b.settle();
         QVERIFY2(b.lastNotice().contains(u"NodeDataChanged"_s), qPrintable(b.lastNotice()));
-        auto* fired = b.find<QTreeView>("watchFired");
+        auto* fired = b.find<QTableView>("firedWatches");
         QCOMPARE(fired->model()->rowCount(), 1);
         fired->setCurrentIndex(fired->model()->index(0, 0));
         fired->setFocus();
@@ -1078,8 +1080,7 @@ private slots:
         }
         for (const char* name : {"znodeCopyPath", "znodeCopyData", "znodeExport", "znodeHistoryAction"})
             QVERIFY2(b.action(name)->isEnabled(), name);
-        b.details->setCurrentIndex(3);
-        QVERIFY(!b.find<QPushButton>("watchArm")->isEnabled());
+        QVERIFY(!b.find<QToolButton>("addWatch")->isEnabled());
         b.panel.setReadOnly({});
         QVERIFY(b.action("znodeCreate")->isEnabled());
     }

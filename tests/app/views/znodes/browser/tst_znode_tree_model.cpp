@@ -108,7 +108,7 @@ void changeAtRandom(TreeBuilder& builder, Rng& rng) {
 QStringList names(const ZnodeTreeModel& model, const QModelIndex& parent) {
     QStringList out;
     for (int row = 0; row < model.rowCount(parent); ++row) {
-        out.append(model.index(row, TraceZnodeSource::NameColumn, parent).data().toString());
+        out.append(model.index(row, 0, parent).data().toString());
     }
     return out;
 }
@@ -126,8 +126,8 @@ class TstZnodeTreeModel : public QObject {
             const QModelIndex here = model.index(row, 0, parent);
             const QModelIndex there = wanted.index(row, 0, wantedParent);
             QCOMPARE(model.hasChildren(here), wanted.hasChildren(there));
-            QCOMPARE(here.siblingAtColumn(TraceZnodeSource::DataColumn).data(),
-                     there.siblingAtColumn(TraceZnodeSource::DataColumn).data());
+            QCOMPARE(here.data(ZnodeRow::Role).value<ZnodeRow>().value,
+                     there.data(ZnodeRow::Role).value<ZnodeRow>().value);
             if (model.canFetchMore(here)) continue;
             wanted.fetchMore(there);
             sameRows(model, here, wanted, there);
@@ -234,7 +234,7 @@ private slots:
         source.setTrees(builder.tree());
         QCOMPARE(changed.size(), 1);
         QCOMPARE(changed.first().first().toModelIndex(), a);
-        QCOMPARE(a.siblingAtColumn(TraceZnodeSource::DataColumn).data().toString(), u"new"_s);
+        QCOMPARE(a.data(ZnodeRow::Role).value<ZnodeRow>().value, u"new"_s);
     }
 
     void unchangedTreeEmitsNothing() {
@@ -356,13 +356,13 @@ private slots:
         model.fetchMore(root);
         QCOMPARE(names(model, root), (QStringList{u"both"_s, u"here"_s, u"there"_s, u"zookeeper"_s}));
         const auto mark = [&](const std::string& path) {
-            return model.loadPath(path).siblingAtColumn(TraceZnodeSource::DifferenceColumn).data().toString();
+            return model.loadPath(path).data(ZnodeRow::Role).value<ZnodeRow>().badges.value(0).text;
         };
         QVERIFY(mark("/both").contains(u"data"_s));
         QVERIFY(mark("/here").contains(u"only on 1"_s));
         QVERIFY(mark("/there").contains(u"only on 2"_s));
         QVERIFY(mark("/").contains(u'4'));
-        QCOMPARE(model.loadPath("/both").siblingAtColumn(TraceZnodeSource::DataColumn).data().toString(), u"x | y"_s);
+        QCOMPARE(model.loadPath("/both").data(ZnodeRow::Role).value<ZnodeRow>().value, u"x | y"_s);
         QVERIFY(model.loadPath("/there/below").isValid());
         source.setTrees(here.tree());
         QVERIFY(!model.loadPath("/there").isValid());
@@ -389,9 +389,9 @@ private slots:
 
         there.remove(path(0));  // while the first pair is being compared
         source.setTrees(here.tree(), there.tree());
-        const QPersistentModelIndex data = model.loadPath(path(0)).siblingAtColumn(TraceZnodeSource::DataColumn);
+        const QPersistentModelIndex data = model.loadPath(path(0));
         connect(&source.comparison(), &TreeComparison::changed, &model,
-                [data] { QCOMPARE(data.data().toString(), u"x"_s); });
+                [data] { QCOMPARE(data.data(ZnodeRow::Role).value<ZnodeRow>().value, u"x"_s); });
         QTRY_COMPARE_WITH_TIMEOUT(source.comparison().diff().kindOf(path(0)), DifferenceKind::OnlyLeft, 60'000);
         QCOMPARE(source.comparison().diff().differenceCountBelow("/"), Count / 2 + 1);
         QTRY_VERIFY(!model.isLoadingPages());
