@@ -45,6 +45,7 @@ int runGuiApplication(const CommandLineOptions& options) {
     }
     SimulatorBackendOptions simulator =
         simulatorOptions(options, options.clientPort.value_or(Preferences().clientPort()));
+    simulator.hasExampleTree = true;
     std::optional<FileBackendOptions> recording;
     if (isRecordedTrace(options.scenarioPath)) {
         const auto read = readFileBackendOptions(options.scenarioPath);

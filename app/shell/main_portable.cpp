@@ -14,7 +14,9 @@ int main(int argc, char** argv) {
     useJsonSettings();
     UiSettings ui;
     SessionSwitcher sessions(ui);
-    sessions.start(SimulatorBackendOptions(), LiveSession::StartMode::OnDemand);
+    SimulatorBackendOptions simulator;
+    simulator.hasExampleTree = true;
+    sessions.start(simulator, LiveSession::StartMode::OnDemand);
     if (const QString file = QApplication::arguments().value(1); !file.isEmpty())
         sessions.session().window().runFiles().openScenarioFile(file, false);
     return QApplication::exec();

@@ -40,6 +40,7 @@ AnyBackendOptions resolveOptions(const OpenRequest& what, SimulatorBackendOption
     before.view.reset();
     before.isReplay = false;
     before.lessonPage = 0;
+    before.hasExampleTree = true;
     before.clientPort = wanted.clientPort;
     before.speed.paused = wanted.startsPaused;
     return before;

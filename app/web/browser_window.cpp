@@ -85,6 +85,7 @@ void BrowserWindow::navigate(const QString& address, const QString& resume) {
 
 void BrowserWindow::open(const QString& address, const std::optional<OpenRequest>& request) {
     SimulatorBackendOptions simulator;
+    simulator.hasExampleTree = true;
     if (request) {
         m_sessions.start(backendOptionsFor(*request, simulator), LiveSession::StartMode::Immediately);
     } else {

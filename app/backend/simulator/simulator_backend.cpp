@@ -8,6 +8,7 @@
 #include "engine/base/phrases.h"
 
 #if QS_LOCAL_CLUSTERS
+#include "app/backend/simulator/example_tree.h"
 #include "app/backend/simulator/gateway_bridge_linux.h"
 #endif
 
@@ -81,6 +82,10 @@ void SimulatorBackend::start() {
         createRun();
         if (replaying()) m_run->limitReplayTraceSize();
         if (!openPorts()) return;
+        if (m_options.hasExampleTree && !m_options.scenario && !m_options.speed.paused) {
+            createExampleTree(*m_run);
+            propagate();
+        }
         const bool isDemo = m_options.scenario && !m_options.isReplay && m_options.lessonPage == 0;
         if (isDemo && m_clock.speed() == SpeedSettings{}) {
             m_run->skipFirstElection();

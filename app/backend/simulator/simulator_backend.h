@@ -41,6 +41,9 @@ struct SimulatorBackendOptions {
     Challenge challenge = {};       ///< the challenge that the user is playing; the simulator ignores it
     bool prefersFreePorts = false;  ///< The kernel chooses the ports. `clientPort` applies only if that fails.
     ProgramUnderTest program = {};
+    /// Starts with createExampleTree(), unless there is a scenario. A run that starts paused begins at time 0 instead,
+    /// so that the user can step through the first election.
+    bool hasExampleTree = false;
 };
 
 const simulator::SimulatorConfig& configOf(const SimulatorBackendOptions& options);

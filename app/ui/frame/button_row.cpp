@@ -27,6 +27,15 @@ LargeButton* ButtonRow::addLargeButton(Icon icon, const QString& name, const QSt
     return button;
 }
 
+void ButtonRow::addOption(QWidget* control) {
+    QWidget* firstButton = m_row->itemAt(1)->widget();
+    m_row->insertWidget(1, control);
+
+    // setTabOrder() can only move a widget behind another one.
+    setTabOrder(firstButton, control);
+    setTabOrder(control, firstButton);
+}
+
 int ButtonRow::availableWidth() const {
     for (const QWidget* ancestor = this; ancestor; ancestor = ancestor->parentWidget())
         if (dynamic_cast<const ControlBar*>(ancestor)) return ancestor->width();

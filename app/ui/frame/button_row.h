@@ -21,6 +21,8 @@ public:
 
     /// Appends a large button and returns it. `name` becomes the button's object name.
     LargeButton* addLargeButton(Icon icon, const QString& name, const QString& text);
+    /// Inserts a control before the buttons. Requires: the row has a button.
+    void addOption(QWidget* control);
     void setStatusText(const QString& text);
 
 protected:

@@ -5,6 +5,7 @@
 
 #include "app/model/text/protocol_presenter.h"
 #include "app/ui/widgets/large_button.h"
+#include "app/workspaces/explore/keep_writing_box.h"
 
 namespace qs::app {
 
@@ -23,6 +24,7 @@ ZabButtonRow::ZabButtonRow(const ViewContext& context, QuickWriteController& wri
       m_write(addLargeButton(Icon::Write, u"largeWrite"_s, tr("Write"))),
       m_crash(addLargeButton(Icon::Fault, u"largeCrash"_s,
                              context.run.index.liveState().isLeaderless() ? tr("Crash a node") : tr("Crash leader"))) {
+    addOption(new KeepWritingBox(context, writer, this));
     m_write->setPrimary(true);
     m_write->setMenu(makeWriteMenu());
     addDivergingWriteTo(addPartitionButton());

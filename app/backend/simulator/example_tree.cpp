@@ -1,0 +1,48 @@
+#include "app/backend/simulator/example_tree.h"
+
+#include <array>
+
+namespace qs::app {
+
+namespace {
+
+/// No request depends on the other client, because another protocol repeats them at the same times, and may still be
+/// electing its leader.
+constexpr std::array ExampleRequests{
+    "client max: create /workers",   "client max: create -e -s /workers/w-", "client zoe: create /hello a",
+    "client zoe: addwatch /workers", "client max: addwatch /hello",          "client zoe: get -w /hello",
+};
+
+/// Gives up if the configuration keeps the ensemble from making progress.
+template <class Condition>
+void runExampleUntil(SimulatorRun& run, Condition isDone) {
+    constexpr VirtualTime MaxDuration = VirtualTime::ofMs(30'000);
+    constexpr std::uint64_t MaxEvents = 50'000;
+    while (!isDone() && run.nextEventTime().value_or(VirtualTime::never()) <= MaxDuration &&
+           run.simulator().handledEventCount() < MaxEvents)
+        run.runUntil(*run.nextEventTime());
+}
+
+}  // namespace
+
+void createExampleTree(SimulatorRun& run) {
+    const simulator::Simulator& simulator = run.simulator();
+    if (!traitsOf(simulator.config().protocol).hasLeader) return;
+
+    runExampleUntil(run, [&] { return simulator.leader() && !simulator.activity().isActive(); });
+
+    const auto execute = [&run](const char* text) {
+        (void)run.execute(command::parse(text).value(), trace::CommandSource::Scenario, false);
+    };
+    // The clients start on different nodes, and can fail over.
+    const bool hasOneNode = simulator.config().membership().allMembers().size() == 1;
+    execute("client zoe at all");
+    execute(hasOneNode ? "client max at all" : "client max at all except 1");
+    for (const char* request : ExampleRequests) {
+        execute(request);
+        runExampleUntil(run, [&run] { return !run.takeResponses().empty(); });
+        runExampleUntil(run, [&] { return !simulator.activity().isActive(); });
+    }
+}
+
+}  // namespace qs::app

@@ -1,0 +1,56 @@
+#include "app/workspaces/explore/keep_writing_box.h"
+
+#include <QTimer>
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int KeepWritingIntervalMs = 500;
+
+}  // namespace
+
+KeepWritingBox::KeepWritingBox(const ViewContext& context, QuickWriteController& writer, QWidget* parent)
+    : QCheckBox(tr("Keep writing"), parent), m_context(context), m_writer(writer) {
+    setObjectName(u"keepWriting"_s);
+    setToolTip(tr("Write to %1 about twice per second").arg(QLatin1String(QuickWriteController::DefaultPath)));
+    setFocusPolicy(Qt::TabFocus);  // After a click, Space still pauses the run.
+    setEnabled(!context.live.capabilities().isReadOnly);
+
+    auto* timer = new QTimer(this);
+    const auto writeIfDue = [this] {
+        if (isWriteDue()) m_writer.writeNextValue();
+    };
+    connect(timer, &QTimer::timeout, this, writeIfDue);
+    connect(this, &QCheckBox::toggled, this, [timer, writeIfDue](bool isOn) {
+        if (!isOn) return timer->stop();
+        timer->start(KeepWritingIntervalMs);
+        writeIfDue();
+    });
+    connect(&context.live, &LiveStatus::ensembleFailed, this, [this] { setChecked(false); });
+}
+
+bool KeepWritingBox::isWriteDue() const {
+    // In history, a write would start a branch or end a replay.
+    const TraceIndex& index = m_context.run.index;
+    if (!index.isLive() || m_context.live.branches().mode() == BranchState::Mode::Replaying) return false;
+
+    const bool isSimulated = m_context.live.capabilities().hasTimeControl;
+    if (isSimulated && m_context.live.speedSetting().paused) return false;
+    if (!m_writer.disabledReason().isEmpty()) return false;
+
+    const RequestTracker& requests = m_context.run.clients.requests;
+    const auto last = requests.history().lastRequest(guiClientName(requests), index.now());
+    if (!last) return true;
+    if (last->respondedAt.isNever()) return false;
+
+    // In slow motion, the last messages of the previous write are still on their way.
+    constexpr VirtualTime MinGap = VirtualTime::ofMs(100);
+    return !isSimulated || index.now() - last->respondedAt >= MinGap;
+}
+
+}  // namespace qs::app
+
+#include "moc_keep_writing_box.cpp"
