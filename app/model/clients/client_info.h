@@ -23,6 +23,8 @@ public:
     /// While a branch is being replayed, its responses and watch events are not reported.
     void setReplaying(bool on);
 
+    Protocol protocol() const { return m_index.settings().protocol; }
+
     const ClientIndex& sessions;
     RequestTracker requests;
     ExpiryTracker expiryTracker;

@@ -3,6 +3,7 @@
 #include "app/model/clients/client_info.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/text.h"
+#include "app/model/text/protocol_presenter.h"
 #include "engine/trace/text/describe.h"
 
 namespace qs::app {
@@ -35,8 +36,14 @@ public:
         return brief.toStdString();
     }
     bool explainsDiskFaultKeywords() const override { return true; }
+    std::string txnPhrase(Zxid id) const override { return txnIdPhrase(id, notation()).toStdString(); }
+    std::string txnId(Zxid id) const override { return txnIdText(id, notation()).toStdString(); }
 
 private:
+    TxnNotation notation() const {
+        return m_clients ? presenterOf(m_clients->protocol()).txnNotation() : TxnNotation::Zxid;
+    }
+
     const ClientInfo* m_clients;  ///< Null if the clients are unknown.
     std::uint64_t m_seq;          ///< Sequence number of the record being described.
 };

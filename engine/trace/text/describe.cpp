@@ -110,7 +110,7 @@ public:
         const FaultParameter::Type type = fault.type().parameter.type;
         if (type == Messages) {
             Description out = fault.messageKind() ? concat(*fault.messageKind()) : tr("messages");
-            if (fault.zxid()) out = concat(out, " ", *fault.zxid());
+            if (fault.zxid()) out = concat(out, " ", m_presentation.txnId(*fault.zxid()));
             //: %1 is a message type, and %2 is a znode path.
             return fault.text.empty() ? out : tr("%1 for %2", out, fault.text);
         }
@@ -218,9 +218,9 @@ public:
             case PersistedKind::Txn:
                 return tr("persisted %1", txn(e.txn));
             case PersistedKind::Truncation:
-                return tr("truncated its log to zxid %1", e.zxid);
+                return tr("truncated its log to %1", m_presentation.txnPhrase(e.zxid));
             case PersistedKind::Snapshot:
-                return tr("persisted a snapshot at zxid %1", e.zxid);
+                return tr("persisted a snapshot at %1", m_presentation.txnPhrase(e.zxid));
             case PersistedKind::AcceptedEpoch:
                 return tr("persisted acceptedEpoch %1", e.epoch);
             case PersistedKind::CurrentEpoch:
@@ -228,15 +228,17 @@ public:
         }
         return {};
     }
-    Description operator()(const SnapshotStarted& e) const { return tr("started a snapshot at zxid %1", e.zxid); }
+    Description operator()(const SnapshotStarted& e) const {
+        return tr("started a snapshot at %1", m_presentation.txnPhrase(e.zxid));
+    }
     Description operator()(const DiskRead& e) const {
         if (e.last == Zxid{} && !e.torn && !e.unfinished) return tr("found an empty disk");
-        Description out = tr("recovered its log up to %1", e.last);
+        Description out = tr("recovered its log up to %1", m_presentation.txnId(e.last));
         // The zxids of Multi-Paxos have no epoch. Its recovery also executes votes, so the state may be in no snapshot.
         if (e.snapshot.epoch() != Epoch{}) {
-            out = tr("%1, starting from the snapshot at %2", out, e.snapshot);
+            out = tr("%1, starting from the snapshot at %2", out, m_presentation.txnId(e.snapshot));
         } else if (e.snapshot != Zxid{}) {
-            out = tr("%1, starting from its state at %2", out, e.snapshot);
+            out = tr("%1, starting from its state at %2", out, m_presentation.txnId(e.snapshot));
         }
         if (e.torn) out = tr("%1, discarded a torn record", out);
         return e.unfinished ? tr("%1, completed an operation interrupted by a crash", out) : out;
@@ -257,7 +259,7 @@ public:
             case Role::Down:
                 return tr("is down");
             case Role::Looking:
-                return tr("is LOOKING (epoch %1, zxid %2)", e.epoch, e.lastZxid);
+                return tr("is LOOKING (epoch %1, %2)", e.epoch, m_presentation.txnPhrase(e.lastZxid));
             case Role::Leading:
                 if (e.phase == Phase::Broadcast) return tr("is leading epoch %1", e.epoch);
                 if (e.phase == Phase::Synchronization) return tr("is synchronizing followers for epoch %1", e.epoch);
@@ -300,8 +302,12 @@ public:
         return tr("committed %1 with acks from %2", txnWithClient(e.txn), names(e.acks, ","));
     }
     Description operator()(const Applied& e) const { return tr("applied %1", txn(e.txn)); }
-    Description operator()(const TreeReset& e) const { return tr("reset its tree to zxid %1", e.zxid); }
-    Description operator()(const ServingStarted& e) const { return tr("started serving clients at zxid %1", e.zxid); }
+    Description operator()(const TreeReset& e) const {
+        return tr("reset its tree to %1", m_presentation.txnPhrase(e.zxid));
+    }
+    Description operator()(const ServingStarted& e) const {
+        return tr("started serving clients at %1", m_presentation.txnPhrase(e.zxid));
+    }
     Description operator()(const ServingStopped&) const { return tr("stopped serving clients"); }
     Description operator()(const ConfigurationChanged& e) const {
         const auto members = [this](std::uint64_t voters, std::uint64_t observers) {
@@ -333,7 +339,7 @@ public:
                          : tr("persisted term %1", e.term);
     }
     Description operator()(const EntriesAppended& e) const {
-        if (e.removed == 0) return tr("appended the leader's entries up to index %1", e.last);
+        if (e.removed == 0) return tr("appended the leader's entries up to index %1", m_presentation.txnId(e.last));
         return tr("removed its conflicting entries from index %1 on", e.first);
     }
     Description operator()(const FollowerProgressed& e) const {
@@ -437,7 +443,8 @@ public:
                   hasOperations(e.opcode) ? summarizeOperations(text(e.path)) : text(e.path));
     }
     Description operator()(const ClientReturn& e) const {
-        return tr("%1 completed %2: %3 (zxid %4)", client(e.connection), opcodeName(e.opcode), e.error, e.zxid);
+        return tr("%1 completed %2: %3 (%4)", client(e.connection), opcodeName(e.opcode), e.error,
+                  m_presentation.txnPhrase(e.zxid));
     }
     Description operator()(const UnsupportedOpcode& e) const {
         return tr("%1 requested %2, which is not implemented (error -6)", client(e.connection), opcodeName(e.opcode));
@@ -447,7 +454,7 @@ public:
         return tr("%1 authenticated", client(e.connection));
     }
     Description operator()(const ResponseReceived& e) const {
-        return tr("%1 received a response: %2 (zxid %3)", session(e.session), e.error, e.zxid);
+        return tr("%1 received a response: %2 (%3)", session(e.session), e.error, m_presentation.txnPhrase(e.zxid));
     }
     Description operator()(const RequestAbandoned& e) const {
         const std::string& clientName = text(e.client);
@@ -481,7 +488,8 @@ public:
         return tr("watches on %1 removed for %2", text(e.path), session(e.session));
     }
     Description operator()(const WatchRestored& e) const {
-        return tr("%1 restored its watch on %2 (last seen zxid %3)", session(e.session), text(e.path), e.zxid);
+        return tr("%1 restored its watch on %2 (last seen %3)", session(e.session), text(e.path),
+                  m_presentation.txnPhrase(e.zxid));
     }
 
     // --- Recipes ---------------------------------------------------------------------------------------------------
@@ -516,9 +524,9 @@ public:
         const bool lost = e.token == Zxid{};
         if (e.recipe == command::Recipe::Election)
             return lost ? tr("client %1 is no longer the leader", clientName)
-                        : tr("client %1 became the leader with token %2", clientName, e.token);
+                        : tr("client %1 became the leader with token %2", clientName, m_presentation.txnId(e.token));
         if (lost) return tr("client %1 no longer holds the lock", clientName);
-        return tr("client %1 acquired the lock with token %2", clientName, e.token);
+        return tr("client %1 acquired the lock with token %2", clientName, m_presentation.txnId(e.token));
     }
     Description operator()(const ClientLearned& e) const {
         const std::string& clientName = text(e.client);
@@ -533,11 +541,14 @@ public:
     }
     Description operator()(const ResourceWritten& e) const {
         const std::string& clientName = text(e.client);
-        if (e.refused) return tr("client %1 was fenced off: token %2 is older than %3", clientName, e.token, e.highest);
+        if (e.refused)
+            return tr("client %1 was fenced off: token %2 is older than %3", clientName, m_presentation.txnId(e.token),
+                      e.highest);
         if (e.token >= e.highest)
-            return tr("client %1 wrote to the shared resource with token %2", clientName, e.token);
+            return tr("client %1 wrote to the shared resource with token %2", clientName,
+                      m_presentation.txnId(e.token));
         return tr("client %1 wrote to the shared resource with stale token %2, overwriting data written with token %3",
-                  clientName, e.token, e.highest);
+                  clientName, m_presentation.txnId(e.token), e.highest);
     }
     Description operator()(const ClientChanged& e) const {
         switch (e.state) {
@@ -567,7 +578,8 @@ private:
     Description txn(TxnRef ref) const {
         if (!ref) return tr("the empty history");
         const tree::TxnPtr& content = m_tables.txn(ref);
-        return content ? concat(m_tables.zxid(ref), " ", describeTxn(content->body)) : concat(m_tables.zxid(ref));
+        return content ? concat(m_presentation.txnId(m_tables.zxid(ref)), " ", describeTxn(content->body))
+                       : concat(m_presentation.txnId(m_tables.zxid(ref)));
     }
     Description txnWithClient(TxnRef ref) const {
         const tree::TxnPtr& content = m_tables.txn(ref);

@@ -19,6 +19,10 @@ public:
     virtual SessionId sessionOf(ConnectionId) const { return {}; }
     /// Returns the current name of a client that may have been renamed since the record.
     virtual std::string currentClientName(const std::string& client) const { return client; }
+    /// Names a transaction in a sentence. Transcripts use the notation of commands, which is a zxid in every protocol.
+    virtual std::string txnPhrase(Zxid id) const { return "zxid " + toString(id); }
+    /// Like txnPhrase(), but returns only the identifier.
+    virtual std::string txnId(Zxid id) const { return toString(id); }
     /// Returns the text to show for a command.
     virtual std::string commandDisplayText(const std::string& text) const { return text; }
     /// Returns true if the disk faults "nofiles" and "short" should be described in plain language instead of by their
