@@ -219,12 +219,19 @@ private slots:
         LiveSession session(simulator, m_screen, m_theme, m_language, {});
         session.window().window()->resize(size);
         QTRY_VERIFY_WITH_TIMEOUT(atLeader(session, "/counter"), 120'000);
-        runEventLoop(1000);
-        const FrameCounter counter(*session.window().window());
-        const double before = test::cpuMs();
-        runEventLoop(5000);
-        QVERIFY(counter.frames > 0);
-        qInfo("%.2f ms CPU per frame, %d frames in 5 s", (test::cpuMs() - before) / counter.frames, counter.frames);
+        const auto measureFrameMs = [&session](const QStringList& panels) {
+            session.window().frame().panelColumn().setOpenPanels(panels);
+            runEventLoop(1000);
+            const FrameCounter counter(*session.window().window());
+            const double before = test::cpuMs();
+            runEventLoop(5000);
+            return std::pair((test::cpuMs() - before) / counter.frames, counter.frames);
+        };
+        const auto [closedMs, closedFrames] = measureFrameMs({});
+        const auto [openMs, openFrames] = measureFrameMs({u"znodes"_s});
+        QVERIFY(closedFrames > 0 && openFrames > 0);
+        qInfo("%.2f ms CPU per frame, %d frames in 5 s; with the tree open %.2f ms (%.2f times), %d frames", closedMs,
+              closedFrames, openMs, openMs / closedMs, openFrames);
     }
 
     void millionRecordsAtFullSpeed() {

@@ -195,6 +195,7 @@ std::function<void(SnapshotWindow&)> details(const QString& path, int tab) {
     return [=](SnapshotWindow& scene) {
         scene.window().findChild<QTreeView*>(u"znodeTree"_s)->expandToDepth(2);
         scene.run().viewState.selectZnode(path);
+        scene.window().findChild<QAbstractButton*>(u"znodeEdit"_s)->click();
         scene.window().findChild<QTabWidget*>(u"znodeDetails"_s)->setCurrentIndex(tab);
     };
 }
@@ -476,7 +477,8 @@ QList<Shot> shots() {
                {u"new-ensemble"_s, overview, 172, dialog<NewEnsembleDialog>(EnsembleOptions{})},
                {u"new-ensemble-chinese-dark"_s, overview, 172, dialog<NewEnsembleDialog>(EnsembleOptions{}), u"dark"_s,
                 u"zh_CN"_s},
-               {u"run-until"_s, overview, 172, dialog<RunUntilDialog>(NodeSet(0b1110), VirtualTime::ofMs(1500))},
+               {u"run-until"_s, overview, 172,
+                dialog<RunUntilDialog>(NodeSet(0b1110), VirtualTime::ofMs(1500), TxnNotation::Zxid)},
                {u"new-servers"_s, overview, 172, dialog<NewClusterDialog>(quint16{2181}, std::set<quint16>{})},
                {u"new-servers-chinese-dark"_s, overview, 172,
                 dialog<NewClusterDialog>(quint16{2181}, std::set<quint16>{}), u"dark"_s, u"zh_CN"_s},

@@ -100,7 +100,8 @@ private slots:
         QTRY_VERIFY2_WITH_TIMEOUT(statusMessage().startsWith(u"3 znode(s) exported"), qPrintable(statusMessage()),
                                   WaitTimeoutMs);
         allowChanges();
-        completeDialog([&] { actions->importFrom(file); }, "importTarget", u"/imported"_s, "importConfirm");
+        for (const QString& target : {u"/copy"_s, u"/imported"_s})
+            completeDialog([&] { actions->importFrom(file); }, "importTarget", target, "importConfirm");
     }
 
     void setsAclsRecursively() {

@@ -16,10 +16,13 @@ struct RunFixture : CommandSink {
     ViewContext context{run, *this, live};
     QStringList lines;  ///< Commands submitted so far, as text.
 
-    explicit RunFixture(int voters = 3) : simulator(configOf(voters)) { pass(3000); }
-    static simulator::SimulatorConfig configOf(int voters) {
+    explicit RunFixture(int voters = 3, Protocol protocol = DefaultProtocol) : simulator(configOf(voters, protocol)) {
+        pass(3000);
+    }
+    static simulator::SimulatorConfig configOf(int voters, Protocol protocol = DefaultProtocol) {
         simulator::SimulatorConfig out;
         out.voterCount = voters;
+        out.protocol = protocol;
         return out;
     }
     void executeCommand(const std::string& text) {

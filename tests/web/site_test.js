@@ -210,7 +210,7 @@ test("menus, lists and detached panels work", async () => {
     await tab.page.keyboard.press("Escape");
     return (await tab.findAll("QMenu")).length === 0;
   });
-  await tab.click("rail_znodes");
+  await tab.click("znodeEdit");
   const [tree, editor, caption] = [await tab.find("znodeTree"), await tab.find("znodeData"), await tab.find("sentenceBar")];
   assert.ok(editor.y + 20 < caption.y);
   await tab.page.mouse.click(tree.x + 60, tree.y + 35, {button: "right"});

@@ -37,7 +37,7 @@ void createExampleTree(SimulatorRun& run) {
     // The clients start on different nodes, and can fail over.
     const bool hasOneNode = simulator.config().membership().allMembers().size() == 1;
     execute("client zoe at all");
-    execute(hasOneNode ? "client max at all" : "client max at all except 1");
+    execute(hasOneNode ? "client max at all" : "client max at all not 1");
     for (const char* request : ExampleRequests) {
         execute(request);
         runExampleUntil(run, [&run] { return !run.takeResponses().empty(); });

@@ -20,6 +20,7 @@ KeepWritingBox::KeepWritingBox(const ViewContext& context, QuickWriteController&
     setEnabled(!context.live.capabilities().isReadOnly);
 
     auto* timer = new QTimer(this);
+    timer->setObjectName(u"keepWritingTimer"_s);
     const auto writeIfDue = [this] {
         if (isWriteDue()) m_writer.writeNextValue();
     };

@@ -105,7 +105,7 @@ public:
         out.pattern = fault.on ? fault.type().texts.record : fault.type().texts.clearedRecord;
         return out;
     }
-    static Description faultArgument(const Fault& fault) {
+    Description faultArgument(const Fault& fault) const {
         using enum FaultParameter::Type;
         const FaultParameter::Type type = fault.type().parameter.type;
         if (type == Messages) {
@@ -339,7 +339,7 @@ public:
                          : tr("persisted term %1", e.term);
     }
     Description operator()(const EntriesAppended& e) const {
-        if (e.removed == 0) return tr("appended the leader's entries up to index %1", m_presentation.txnId(e.last));
+        if (e.removed == 0) return tr("appended the leader's entries up to index %1", e.last);
         return tr("removed its conflicting entries from index %1 on", e.first);
     }
     Description operator()(const FollowerProgressed& e) const {
@@ -543,12 +543,12 @@ public:
         const std::string& clientName = text(e.client);
         if (e.refused)
             return tr("client %1 was fenced off: token %2 is older than %3", clientName, m_presentation.txnId(e.token),
-                      e.highest);
+                      m_presentation.txnId(e.highest));
         if (e.token >= e.highest)
             return tr("client %1 wrote to the shared resource with token %2", clientName,
                       m_presentation.txnId(e.token));
         return tr("client %1 wrote to the shared resource with stale token %2, overwriting data written with token %3",
-                  clientName, m_presentation.txnId(e.token), e.highest);
+                  clientName, m_presentation.txnId(e.token), m_presentation.txnId(e.highest));
     }
     Description operator()(const ClientChanged& e) const {
         switch (e.state) {

@@ -180,6 +180,7 @@ private:
     QPlainTextEdit* text() const { return m_window->findChild<QPlainTextEdit*>(u"znodeData"_s); }
     QMessageBox* question() const { return m_window->findChild<QMessageBox*>(u"discardText"_s); }
     void choose(const QString& path) {
+        m_window->findChild<QAbstractButton*>(u"znodeEdit"_s)->setChecked(true);
         m_run->viewState.selectZnode(path);
         emit m_live.refreshRequested();
         QTRY_COMPARE(text()->toPlainText(), u"x"_s);

@@ -26,6 +26,7 @@ public:
         setAccessibleName(title);
         setModel(&watches);
         setUpPlainTable(*this, SingleSelection);
+        setSelectionBehavior(SelectRows);
         setTextElideMode(Qt::ElideLeft);  // Paths differ mostly at the end.
         setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
         setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

@@ -1,0 +1,75 @@
+// Tests the state in which a new simulation starts.
+#include <QTableView>
+#include <QTest>
+
+#include "app/backend/simulator/example_tree.h"
+#include "app/common/language_manager.h"
+#include "app/shell/host_window.h"
+#include "app/shell/live_session.h"
+#include "app/shell/main_window.h"
+#include "app/shell/theme_manager.h"
+#include "tests/support/temporary_settings.h"
+
+namespace tst_example_tree {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TstExampleTree : public QObject {
+    Q_OBJECT
+
+private slots:
+    void opensWithWatchesAndNoUnsavedWork_data() {
+        QTest::addColumn<Protocol>("protocol");
+        QTest::addColumn<int>("voters");
+        QTest::newRow("zab") << Protocol::Zab << 3;
+        QTest::newRow("one node") << Protocol::Zab << 1;
+        QTest::newRow("multipaxos") << Protocol::MultiPaxos << 5;
+        QTest::newRow("raft") << Protocol::Raft << 9;
+    }
+    void opensWithWatchesAndNoUnsavedWork() {
+        QFETCH(Protocol, protocol);
+        QFETCH(int, voters);
+        EnsembleOptions wanted;
+        wanted.simulatorConfig.protocol = protocol;
+        wanted.simulatorConfig.voterCount = voters;
+        wanted.clientPort = 0;
+        SimulatorBackendOptions last;
+        LiveSession session(backendOptionsFor(wanted, last), m_host, m_theme, m_language, {});
+
+        const auto* active = session.window().findChild<QTableView*>(u"activeWatches"_s);
+        QTRY_COMPARE(active->model()->rowCount(), 3);
+        QVERIFY(active->isVisible());
+        QCOMPARE(session.window().findChild<QTableView*>(u"firedWatches"_s)->model()->rowCount(), 0);
+        QCOMPARE(session.run().index.clients().size(), 2U);
+        QVERIFY(!session.run().hasUnsavedChanges());
+    }
+
+    void everyProtocolRepeatsTheSavedCommands() {
+        SimulatorRun original{simulator::SimulatorConfig()};
+        createExampleTree(original);
+        for (const Protocol protocol : {Protocol::Zab, Protocol::MultiPaxos, Protocol::Raft}) {
+            scenario::Scenario saved = original.toScenario().value();
+            saved.config.protocol = protocol;
+            SimulatorRun copy(saved);
+            copy.runUntil(VirtualTime::ofMs(20'000));
+            TraceIndex index(copy.simulator().ensembleSettings());
+            index.append(copy.takeBatch());
+            const tree::Tree& tree = index.node(index.leader()).tree;
+            QVERIFY(tree.find("/hello") && tree.find("/workers/w-0000000000"));
+        }
+    }
+
+private:
+    test::TemporarySettings m_settings;
+    ThemeManager m_theme;
+    LanguageManager m_language{u"en"_s};
+    HostWindow m_host;
+};
+
+QTEST_MAIN(TstExampleTree)
+
+}  // namespace tst_example_tree
+
+#include "tst_example_tree.moc"
