@@ -384,23 +384,6 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>DuplicateOrMoveDialog</name>
-    <message numerus="yes">
-        <source>%n znode(s) will be moved atomically in one transaction, with new zxids and versions.</source>
-        <translation>
-            <numerusform>%n znode will be moved atomically in one transaction, with new zxids and versions.</numerusform>
-            <numerusform>%n znodes will be moved atomically in one transaction, with new zxids and versions.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n znode(s) will be created. Ephemeral znodes become persistent.</source>
-        <translation>
-            <numerusform>%n znode will be created. Ephemeral znodes become persistent.</numerusform>
-            <numerusform>%n znodes will be created. Ephemeral znodes become persistent.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>EnsembleButtonRow</name>
     <message numerus="yes">
         <source>%n active fault(s)</source>
@@ -587,17 +570,17 @@ The current branch is kept, with everything that the clients have done.</numerus
 <context>
     <name>ImportDialog</name>
     <message numerus="yes">
-        <source>%n znode(s) from %1, as of zxid %2</source>
-        <translation>
-            <numerusform>%n znode from %1, as of zxid %2</numerusform>
-            <numerusform>%n znodes from %1, as of zxid %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n request(s) and stops at the first error.</source>
         <translation>
             <numerusform>Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n request and stops at the first error.</numerusform>
             <numerusform>Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n requests and stops at the first error.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n znode(s) from %1</source>
+        <translation>
+            <numerusform>%n znode from %1</numerusform>
+            <numerusform>%n znodes from %1</numerusform>
         </translation>
     </message>
 </context>
@@ -655,16 +638,6 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n client shares lock %1.</numerusform>
             <numerusform>%n clients share lock %1.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>MergeDialog</name>
-    <message numerus="yes">
-        <source>⚠ %n conflict(s), starting at line %1. Where both sides changed the same lines, the merge result uses your changes. Saving will overwrite theirs.</source>
-        <translation>
-            <numerusform>⚠ %n conflict, starting at line %1. Where both sides changed the same lines, the merge result uses your changes. Saving will overwrite theirs.</numerusform>
-            <numerusform>⚠ %n conflicts, starting at line %1. Where both sides changed the same lines, the merge result uses your changes. Saving will overwrite theirs.</numerusform>
         </translation>
     </message>
 </context>
@@ -915,16 +888,6 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%1 and %n more</numerusform>
             <numerusform>%1 and %n more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>SessionView</name>
-    <message numerus="yes">
-        <source>%n session(s). Ephemeral znodes belong to the session, not the connection.</source>
-        <translation>
-            <numerusform>%n session. Ephemeral znodes belong to the session, not the connection.</numerusform>
-            <numerusform>%n sessions. Ephemeral znodes belong to the session, not the connection.</numerusform>
         </translation>
     </message>
 </context>

@@ -316,20 +316,16 @@
         <translation>客户端</translation>
     </message>
     <message>
-        <source>Server</source>
-        <translation>服务器</translation>
-    </message>
-    <message>
         <source>Type</source>
         <translation>类型</translation>
     </message>
     <message>
-        <source>node %1</source>
-        <translation>节点 %1</translation>
+        <source>%1, on node %2</source>
+        <translation>%1，在节点 %2</translation>
     </message>
     <message>
-        <source>recursive on %1</source>
-        <translation>递归监听 %1</translation>
+        <source>Znode</source>
+        <translation>znode</translation>
     </message>
 </context>
 <context>
@@ -3486,21 +3482,6 @@ The current branch is kept, with everything that the clients have done.</source>
     </message>
 </context>
 <context>
-    <name>ClientsPanel</name>
-    <message>
-        <source>&amp;Sessions</source>
-        <translation>会话(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Connect a &amp;client</source>
-        <translation>连接客户端(&amp;C)</translation>
-    </message>
-    <message>
-        <source>In the desktop application, any ZooKeeper client can connect to this ensemble.</source>
-        <translation>在桌面版中，任意 ZooKeeper 客户端都可以连接到此集群。</translation>
-    </message>
-</context>
-<context>
     <name>Cluster</name>
     <message>
         <source>&apos;%1&apos; is not a valid cluster name; use up to 63 letters, digits, dots, hyphens and underscores, starting with a letter or digit</source>
@@ -5456,10 +5437,6 @@ is running</source>
         <translation>版本 %1</translation>
     </message>
     <message>
-        <source>zxid %1</source>
-        <translation>zxid %1</translation>
-    </message>
-    <message>
         <source>frozen</source>
         <comment>a client</comment>
         <translation>已冻结</translation>
@@ -5650,6 +5627,18 @@ is running</source>
     <message>
         <source>not listening</source>
         <translation>未监听</translation>
+    </message>
+    <message>
+        <source>Copy code</source>
+        <translation>复制代码</translation>
+    </message>
+    <message>
+        <source>Copy a command or code that connects to this ensemble</source>
+        <translation>复制用于连接此集群的命令或代码</translation>
+    </message>
+    <message>
+        <source>Copied the code for %1.</source>
+        <translation>已复制 %1 的代码。</translation>
     </message>
 </context>
 <context>
@@ -5939,14 +5928,6 @@ is running</source>
         <translation>十六进制转储</translation>
     </message>
     <message>
-        <source>Decompressed</source>
-        <translation>解压（gzip）</translation>
-    </message>
-    <message>
-        <source>Decoded (base64)</source>
-        <translation>解码（base64）</translation>
-    </message>
-    <message>
         <source>Numbers</source>
         <translation>数字</translation>
     </message>
@@ -5995,10 +5976,6 @@ is running</source>
         <translation>未找到匹配项。</translation>
     </message>
     <message>
-        <source>Text encoding, remembered for each znode. Compressed text is compressed again when you save it.</source>
-        <translation>文本编码，按 znode 分别记住。压缩的文本在保存时会重新压缩。</translation>
-    </message>
-    <message>
         <source>Text encoding</source>
         <translation>文本编码</translation>
     </message>
@@ -6011,12 +5988,12 @@ is running</source>
         <translation>只读：数据不是 UTF-8，或含有文本编辑器无法保留的空白字符。请选择其他编码或十六进制来编辑数据。</translation>
     </message>
     <message>
-        <source>Read-only. Compressed text of up to 1 MiB can be edited as Text, and other data as Hex.</source>
-        <translation>只读。不超过 1 MiB 的压缩文本可按文本编辑，其他数据可按十六进制编辑。</translation>
-    </message>
-    <message>
         <source>The selected encoding cannot represent all of the text.</source>
         <translation>文本中含有其编码不支持的字符。</translation>
+    </message>
+    <message>
+        <source>Text encoding, remembered for each znode</source>
+        <translation>文本编码，按 znode 分别记住</translation>
     </message>
 </context>
 <context>
@@ -6242,78 +6219,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
-    <name>DuplicateOrMoveDialog</name>
-    <message>
-        <source>Move %1</source>
-        <translation>移动 %1</translation>
-    </message>
-    <message>
-        <source>Duplicate %1</source>
-        <translation>复制 %1</translation>
-    </message>
-    <message>
-        <source>&amp;Move</source>
-        <translation>移动(&amp;M)</translation>
-    </message>
-    <message>
-        <source>&amp;Duplicate</source>
-        <translation>复制(&amp;D)</translation>
-    </message>
-    <message>
-        <source>New &amp;path</source>
-        <translation>新路径(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Invalid path: %1.</source>
-        <translation>路径无效：%1。</translation>
-    </message>
-    <message>
-        <source>This znode already exists.</source>
-        <translation>该 znode 已存在。</translation>
-    </message>
-    <message>
-        <source>The new path cannot be inside the source subtree.</source>
-        <translation>新路径不能位于源子树内。</translation>
-    </message>
-    <message>
-        <source>The parent znode does not exist.</source>
-        <translation>父节点不存在。</translation>
-    </message>
-    <message>
-        <source>Scanning znodes...</source>
-        <translation>正在扫描 znode...</translation>
-    </message>
-    <message>
-        <source>An atomic move supports at most 250 persistent znodes with the open ACL. Duplicate this subtree and delete the original instead.</source>
-        <translation>原子移动最多支持 250 个使用开放 ACL 的持久节点。请改为复制该子树，再删除原来的子树。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n znode(s) will be moved atomically in one transaction, with new zxids and versions.</source>
-        <translation>
-            <numerusform>将在同一个事务中以原子方式移动 %n 个 znode，并重新生成 zxid 和版本号。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n znode(s) will be created. Ephemeral znodes become persistent.</source>
-        <translation>
-            <numerusform>将创建 %n 个 znode，其中的临时节点会变为持久节点。</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>EditorNotice</name>
-    <message>
-        <source>Merge...</source>
-        <translation>合并...</translation>
-    </message>
-    <message>
-        <source>Show your version, the other client&apos;s version and the base version side by side</source>
-        <translation>并排显示你的版本、其他客户端的版本和共同的基础版本</translation>
-    </message>
-    <message>
-        <source>Discard mine...</source>
-        <translation>放弃我的更改...</translation>
-    </message>
     <message>
         <source>The other client&apos;s version will be loaded instead.</source>
         <translation>将改为加载其他客户端保存的版本。</translation>
@@ -6341,6 +6247,22 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>The text has a syntax error (see below). Click Save again to save it anyway.</source>
         <translation>文本有语法错误（见下方）。再次单击“保存”可强制保存。</translation>
+    </message>
+    <message>
+        <source>Compare...</source>
+        <translation>比较...</translation>
+    </message>
+    <message>
+        <source>Show the other client&apos;s version beside your text</source>
+        <translation>并排显示其他客户端的版本和你的文本</translation>
+    </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>覆盖</translation>
+    </message>
+    <message>
+        <source>Replace the other client&apos;s version with your text</source>
+        <translation>用你的文本替换其他客户端的版本</translation>
     </message>
 </context>
 <context>
@@ -6865,10 +6787,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>类型</translation>
     </message>
     <message>
-        <source>Zxid</source>
-        <translation>zxid</translation>
-    </message>
-    <message>
         <source>Detail</source>
         <translation>详情</translation>
     </message>
@@ -7108,61 +7026,6 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Use the arrow keys to step through the run.</source>
         <translation>使用方向键逐步查看运行过程。</translation>
-    </message>
-</context>
-<context>
-    <name>ExternalClientPanel</name>
-    <message>
-        <source>no session yet</source>
-        <translation>尚无会话</translation>
-    </message>
-    <message>
-        <source>Connect string</source>
-        <translation>连接串</translation>
-    </message>
-    <message>
-        <source>Copy the connect string</source>
-        <translation>复制连接串</translation>
-    </message>
-    <message>
-        <source>Client library</source>
-        <translation>客户端库</translation>
-    </message>
-    <message>
-        <source>Connection snippet</source>
-        <translation>连接示例代码</translation>
-    </message>
-    <message>
-        <source>Copy the snippet</source>
-        <translation>复制示例代码</translation>
-    </message>
-    <message>
-        <source>No external clients are connected. Run the zkCli.sh or C client command in a terminal, or paste a library snippet into your code.</source>
-        <translation>尚无外部客户端连接。可在终端中运行 zkCli.sh 或 C 客户端命令，也可将客户端库的示例代码粘贴到程序中。</translation>
-    </message>
-    <message>
-        <source>Connected clients</source>
-        <translation>已连接的客户端</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Session</source>
-        <translation>会话</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>not listening</source>
-        <translation>未监听</translation>
     </message>
 </context>
 <context>
@@ -7889,8 +7752,20 @@ Select one of the last two items in the Partition menu.</source>
         <translation>客户端</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
+        <source>created</source>
+        <translation>已创建</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>data changed</source>
+        <translation>数据已更改</translation>
+    </message>
+    <message>
+        <source>children changed</source>
+        <translation>子节点已更改</translation>
     </message>
 </context>
 <context>
@@ -8159,10 +8034,6 @@ Select one of the last two items in the Partition menu.</source>
 <context>
     <name>HistoryModel</name>
     <message>
-        <source>zxid</source>
-        <translation>zxid</translation>
-    </message>
-    <message>
         <source>Time</source>
         <translation>时间</translation>
     </message>
@@ -8257,10 +8128,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>跳转到此次写入对应的提案（Enter）</translation>
     </message>
     <message>
-        <source>Version %1 (zxid %2)</source>
-        <translation>版本 %1（zxid %2）</translation>
-    </message>
-    <message>
         <source>Select a znode to see its history.</source>
         <translation>选择一个 znode 以查看其历史。</translation>
     </message>
@@ -8290,6 +8157,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>Edi&amp;t</source>
         <translation>编辑(&amp;T)</translation>
     </message>
+    <message>
+        <source>Version %1 (%2)</source>
+        <translation>版本 %1（%2）</translation>
+    </message>
 </context>
 <context>
     <name>HolderBars</name>
@@ -8317,12 +8188,6 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Import znodes</source>
         <translation>导入 znode</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n znode(s) from %1, as of zxid %2</source>
-        <translation>
-            <numerusform>来自 %1 的 %n 个 znode，截至 zxid %2</numerusform>
-        </translation>
     </message>
     <message>
         <source>&amp;Import</source>
@@ -8356,6 +8221,12 @@ Select one of the last two items in the Partition menu.</source>
         <source>Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n request(s) and stops at the first error.</source>
         <translation>
             <numerusform>将创建 %1 个 znode，覆盖 %2 个，跳过 %3 个，共发送 %n 个请求。遇到错误即停止导入。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n znode(s) from %1</source>
+        <translation>
+            <numerusform>来自 %1 的 %n 个 znode</numerusform>
         </translation>
     </message>
 </context>
@@ -8534,20 +8405,12 @@ Select one of the last two items in the Partition menu.</source>
         <translation>类型</translation>
     </message>
     <message>
-        <source>Zxid</source>
-        <translation>zxid</translation>
-    </message>
-    <message>
         <source>Time</source>
         <translation>时间</translation>
     </message>
     <message>
         <source>Detail</source>
         <translation>详情</translation>
-    </message>
-    <message>
-        <source>Entry</source>
-        <translation>日志项</translation>
     </message>
 </context>
 <context>
@@ -8898,6 +8761,17 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>The client reconnected so late that its session expired too. A longer --session-timeout prevents that.</source>
         <translation>客户端重连太晚，会话也已过期。增大 --session-timeout 可以避免这种情况。</translation>
+    </message>
+</context>
+<context>
+    <name>KeepWritingBox</name>
+    <message>
+        <source>Keep writing</source>
+        <translation>持续写入</translation>
+    </message>
+    <message>
+        <source>Write to %1 about twice per second</source>
+        <translation>每秒向 %1 写入约两次</translation>
     </message>
 </context>
 <context>
@@ -9731,83 +9605,6 @@ token (czxid) %4</source>
     <message>
         <source>The run is paused where it was saved. Press Space to continue. From now on, clients send only the requests that you issue.</source>
         <translation>运行已暂停在保存时的位置。按空格键继续。此后，客户端只发送你发出的请求。</translation>
-    </message>
-</context>
-<context>
-    <name>MergeDialog</name>
-    <message>
-        <source>Merge %1</source>
-        <translation>合并 %1</translation>
-    </message>
-    <message>
-        <source>&amp;Save this text</source>
-        <translation>保存此文本(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Discard mine...</source>
-        <translation>放弃我的更改(&amp;D)...</translation>
-    </message>
-    <message>
-        <source>&amp;Overwrite theirs with mine</source>
-        <translation>用我的版本覆盖(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Save your text as it was before the merge, and discard all of the other client&apos;s changes</source>
-        <translation>保存你在合并前的文本，并放弃其他客户端的全部更改</translation>
-    </message>
-    <message>
-        <source>Discard your changes?</source>
-        <translation>放弃你的更改？</translation>
-    </message>
-    <message>
-        <source>The other client&apos;s version will be loaded instead.</source>
-        <translation>将改为加载其他客户端保存的版本。</translation>
-    </message>
-    <message>
-        <source>Discard the other client&apos;s changes and your merge edits?</source>
-        <translation>是否放弃其他客户端的更改，以及你对合并结果的修改？</translation>
-    </message>
-    <message>
-        <source>The other client&apos;s version will be overwritten with your pre-merge text.</source>
-        <translation>将用你在合并前的文本覆盖其他客户端保存的版本。</translation>
-    </message>
-    <message>
-        <source>Merge result</source>
-        <translation>合并结果</translation>
-    </message>
-    <message>
-        <source>Theirs (version %1)</source>
-        <translation>其他客户端的版本（版本 %1）</translation>
-    </message>
-    <message>
-        <source>Base (version %1)</source>
-        <translation>基础版本（版本 %1）</translation>
-    </message>
-    <message>
-        <source>The changes do not conflict. The merge result includes both sets of changes and will be saved only if the znode is still at version %1.</source>
-        <translation>双方的更改没有冲突，均已纳入合并结果。仅当该 znode 的版本仍为 %1 时，才会保存合并结果。</translation>
-    </message>
-    <message numerus="yes">
-        <source>⚠ %n conflict(s), starting at line %1. Where both sides changed the same lines, the merge result uses your changes. Saving will overwrite theirs.</source>
-        <translation>
-            <numerusform>⚠ 有 %n 处冲突，始于第 %1 行。对于双方都修改过的行，合并结果采用你的更改，保存将覆盖对方对这些行的更改。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>⚠ %1 Your text will be returned to the editor without being saved.</source>
-        <translation>⚠ %1你的文本将保留在编辑器中，暂不保存。</translation>
-    </message>
-    <message>
-        <source>&amp;Keep this text</source>
-        <translation>保留此文本(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Discard the merge?</source>
-        <translation>放弃合并？</translation>
-    </message>
-    <message>
-        <source>Your edits to the merge result will be lost.</source>
-        <translation>你对合并结果的修改将会丢失。</translation>
     </message>
 </context>
 <context>
@@ -15806,10 +15603,6 @@ token (czxid) %4</source>
         <translation>指定事务被提交</translation>
     </message>
     <message>
-        <source>&amp;Zxid</source>
-        <translation>Zxid(&amp;Z)</translation>
-    </message>
-    <message>
         <source>a virtual time is reached</source>
         <translation>到达指定的虚拟时间</translation>
     </message>
@@ -15838,10 +15631,6 @@ token (czxid) %4</source>
         <translation>任意</translation>
     </message>
     <message>
-        <source>Enter a zxid as epoch:counter, such as 1:5.</source>
-        <translation>请按 epoch:计数器 的格式输入 zxid，例如 1:5。</translation>
-    </message>
-    <message>
         <source>Enter a time later than the current time (%1), in a format such as 12s or 2500ms.</source>
         <translation>输入的时间必须晚于当前时间（%1），格式如 12s 或 2500ms。</translation>
     </message>
@@ -15852,6 +15641,18 @@ token (czxid) %4</source>
     <message>
         <source>a session times out</source>
         <translation>会话超时</translation>
+    </message>
+    <message>
+        <source>node:counter, for example 1:5</source>
+        <translation>节点:计数器，例如 1:5</translation>
+    </message>
+    <message>
+        <source>a number, for example 5</source>
+        <translation>一个数字，例如 5</translation>
+    </message>
+    <message>
+        <source>Enter %1.</source>
+        <translation>请输入：%1。</translation>
     </message>
 </context>
 <context>
@@ -16218,22 +16019,6 @@ token (czxid) %4</source>
 <context>
     <name>SessionModel</name>
     <message>
-        <source>connection %1</source>
-        <translation>连接 %1</translation>
-    </message>
-    <message>
-        <source>on node %1</source>
-        <translation>位于节点 %1</translation>
-    </message>
-    <message>
-        <source>ephemeral</source>
-        <translation>临时节点</translation>
-    </message>
-    <message>
-        <source>watch: %1</source>
-        <translation>Watch：%1</translation>
-    </message>
-    <message>
         <source>node %1</source>
         <translation>节点 %1</translation>
     </message>
@@ -16355,20 +16140,6 @@ token (czxid) %4</source>
     <message>
         <source>Sessions</source>
         <translation>会话</translation>
-    </message>
-    <message>
-        <source>&amp;Go to znode or server</source>
-        <translation>转到 znode 或服务器(&amp;G)</translation>
-    </message>
-    <message>
-        <source>No sessions. Clients appear here when they connect.</source>
-        <translation>暂无会话。客户端连接后将显示在此处。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n session(s). Ephemeral znodes belong to the session, not the connection.</source>
-        <translation>
-            <numerusform>%n 个会话。临时节点的生命周期取决于会话，而非连接。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Go to %1</source>
@@ -17338,14 +17109,6 @@ token (czxid) %4</source>
 <context>
     <name>SubtreeActions</name>
     <message>
-        <source>D&amp;uplicate...</source>
-        <translation>复制为(&amp;U)...</translation>
-    </message>
-    <message>
-        <source>&amp;Move or rename...</source>
-        <translation>移动或重命名(&amp;M)...</translation>
-    </message>
-    <message>
         <source>Copy &amp;path</source>
         <translation>复制路径(&amp;P)</translation>
     </message>
@@ -17386,10 +17149,6 @@ token (czxid) %4</source>
         <translation>client you: multi create …</translation>
     </message>
     <message>
-        <source>client you: multi create …; delete …</source>
-        <translation>client you: multi create …; delete …</translation>
-    </message>
-    <message>
         <source>Paste znodes copied from this or another ensemble</source>
         <translation>粘贴从本集群或其他集群复制的 znode</translation>
     </message>
@@ -17404,14 +17163,6 @@ token (czxid) %4</source>
     <message>
         <source>%1 no longer exists.</source>
         <translation>%1 已不存在。</translation>
-    </message>
-    <message>
-        <source>Moving %1</source>
-        <translation>正在移动 %1</translation>
-    </message>
-    <message>
-        <source>Duplicating %1</source>
-        <translation>正在复制 %1</translation>
     </message>
     <message>
         <source>The ACLs under %1 were not changed. %2</source>
@@ -17514,10 +17265,6 @@ token (czxid) %4</source>
     <message>
         <source>Importing into %1</source>
         <translation>正在导入到 %1</translation>
-    </message>
-    <message>
-        <source>%1 was not moved, because another client has changed it.</source>
-        <translation>未移动 %1，因为另一个客户端已修改了它。</translation>
     </message>
 </context>
 <context>
@@ -18684,12 +18431,12 @@ token (czxid) %4</source>
         <translation>已落盘：%1</translation>
     </message>
     <message>
-        <source>truncated its log to zxid %1</source>
-        <translation>日志已截断至 zxid %1</translation>
+        <source>truncated its log to %1</source>
+        <translation>日志已截断至 %1</translation>
     </message>
     <message>
-        <source>persisted a snapshot at zxid %1</source>
-        <translation>快照已落盘（zxid %1）</translation>
+        <source>persisted a snapshot at %1</source>
+        <translation>快照已落盘（%1）</translation>
     </message>
     <message>
         <source>persisted acceptedEpoch %1</source>
@@ -18700,8 +18447,8 @@ token (czxid) %4</source>
         <translation>已落盘：currentEpoch %1</translation>
     </message>
     <message>
-        <source>started a snapshot at zxid %1</source>
-        <translation>开始保存快照（zxid %1）</translation>
+        <source>started a snapshot at %1</source>
+        <translation>开始保存快照（%1）</translation>
     </message>
     <message>
         <source>found an empty disk</source>
@@ -18768,8 +18515,8 @@ token (czxid) %4</source>
         <translation>已崩溃</translation>
     </message>
     <message>
-        <source>is LOOKING (epoch %1, zxid %2)</source>
-        <translation>进入 LOOKING 状态（epoch %1，zxid %2）</translation>
+        <source>is LOOKING (epoch %1, %2)</source>
+        <translation>进入 LOOKING 状态（epoch %1，%2）</translation>
     </message>
     <message>
         <source>is leading epoch %1</source>
@@ -18846,12 +18593,12 @@ token (czxid) %4</source>
         <translation>应用 %1</translation>
     </message>
     <message>
-        <source>reset its tree to zxid %1</source>
-        <translation>数据树已重置到 zxid %1</translation>
+        <source>reset its tree to %1</source>
+        <translation>数据树已重置到 %1</translation>
     </message>
     <message>
-        <source>started serving clients at zxid %1</source>
-        <translation>开始对外服务（zxid %1）</translation>
+        <source>started serving clients at %1</source>
+        <translation>开始对外服务（%1）</translation>
     </message>
     <message>
         <source>stopped serving clients</source>
@@ -18980,8 +18727,8 @@ token (czxid) %4</source>
         <translation>%1 已通过认证</translation>
     </message>
     <message>
-        <source>%1 received a response: %2 (zxid %3)</source>
-        <translation>%1 收到响应：%2（zxid %3）</translation>
+        <source>%1 received a response: %2 (%3)</source>
+        <translation>%1 收到响应：%2（%3）</translation>
     </message>
     <message>
         <source>client %1 canceled unsent request %2: %3</source>
@@ -19024,8 +18771,8 @@ token (czxid) %4</source>
         <translation>%2 在 %1 上的 Watch 已移除</translation>
     </message>
     <message>
-        <source>%1 restored its watch on %2 (last seen zxid %3)</source>
-        <translation>%1 恢复了 %2 上的 Watch（最后见到的 zxid 为 %3）</translation>
+        <source>%1 restored its watch on %2 (last seen %3)</source>
+        <translation>%1 恢复了 %2 上的 Watch（最后见到 %3）</translation>
     </message>
     <message>
         <source>client %1 is no longer cut off or delayed</source>
@@ -19299,8 +19046,8 @@ token (czxid) %4</source>
         <translation>在提案编号 %2 中成为节点 %1 的 Follower</translation>
     </message>
     <message>
-        <source>%1 completed %2: %3 (zxid %4)</source>
-        <translation>%1 的 %2 请求返回 %3（zxid %4）</translation>
+        <source>%1 completed %2: %3 (%4)</source>
+        <translation>%1 的 %2 请求返回 %3（%4）</translation>
     </message>
     <message>
         <source>node %1 down</source>
@@ -19846,14 +19593,6 @@ token (czxid) %4</source>
         <translation>znode</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <translation>差异</translation>
-    </message>
-    <message>
-        <source>Data</source>
-        <translation>数据</translation>
-    </message>
-    <message>
         <source>%1  (protected)</source>
         <translation>%1（受保护）</translation>
     </message>
@@ -19887,6 +19626,26 @@ token (czxid) %4</source>
         <source>%1 | %2</source>
         <translation>%1 | %2</translation>
     </message>
+    <message>
+        <source>container</source>
+        <translation>容器</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>ephemeral</source>
+        <translation>临时节点</translation>
+    </message>
+    <message>
+        <source>ephemeral: %1</source>
+        <translation>临时：%1</translation>
+    </message>
+    <message>
+        <source>watched by %1</source>
+        <translation>监听者：%1</translation>
+    </message>
 </context>
 <context>
     <name>TreeCollector</name>
@@ -19914,6 +19673,41 @@ token (czxid) %4</source>
         <translation>
             <numerusform>共 %n 个子节点，显示 %1 个</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>TxnIdText</name>
+    <message>
+        <source>Zxid</source>
+        <translation>zxid</translation>
+    </message>
+    <message>
+        <source>Slot</source>
+        <translation>槽位</translation>
+    </message>
+    <message>
+        <source>Entry</source>
+        <translation>日志项</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>zxid %1</source>
+        <translation>zxid %1</translation>
+    </message>
+    <message>
+        <source>slot %1</source>
+        <translation>槽位 %1</translation>
+    </message>
+    <message>
+        <source>entry %1</source>
+        <translation>日志项 %1</translation>
+    </message>
+    <message>
+        <source>version %1</source>
+        <translation>版本 %1</translation>
     </message>
 </context>
 <context>
@@ -20059,36 +19853,24 @@ token (czxid) %4</source>
 <context>
     <name>WatchView</name>
     <message>
-        <source>Watches on this znode</source>
-        <translation>该 znode 上的 Watch</translation>
+        <source>Add watch</source>
+        <translation>添加 Watch</translation>
     </message>
     <message>
-        <source>&amp;Watch</source>
-        <translation>设置 Watch(&amp;W)</translation>
+        <source>Active watches</source>
+        <translation>生效中的 Watch</translation>
     </message>
     <message>
-        <source>S&amp;top</source>
-        <translation>停止(&amp;T)</translation>
+        <source>Select a znode and click Add watch.</source>
+        <translation>选择一个 znode，然后单击“添加 Watch”。</translation>
     </message>
     <message>
-        <source>Fired watches, newest first</source>
-        <translation>已触发的 Watch，最新的在前</translation>
+        <source>Fired watches</source>
+        <translation>已触发的 Watch</translation>
     </message>
     <message>
-        <source>Watch type</source>
-        <translation>Watch 类型</translation>
-    </message>
-    <message>
-        <source>Select a znode to see its watches.</source>
-        <translation>选择一个 znode 以查看其 Watch。</translation>
-    </message>
-    <message>
-        <source>No watches on %1.</source>
-        <translation>%1 上没有 Watch。</translation>
-    </message>
-    <message>
-        <source>Fired on this znode on&amp;ly</source>
-        <translation>仅显示该 znode 上触发的 Watch(&amp;L)</translation>
+        <source>A watch fires when its znode changes.</source>
+        <translation>znode 发生变更时会触发 Watch。</translation>
     </message>
 </context>
 <context>
@@ -20258,14 +20040,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Browse and edit the ensemble&apos;s data</source>
         <translation>浏览和编辑集群中的数据</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Connected clients, and how to connect your own</source>
-        <translation>查看已连接的客户端，了解如何接入自己的客户端</translation>
     </message>
     <message>
         <source>Faults</source>
@@ -20704,6 +20478,49 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <source>&amp;Configuration</source>
         <translation>配置(&amp;C)</translation>
     </message>
+    <message>
+        <source>Edit data</source>
+        <translation>编辑数据</translation>
+    </message>
+    <message>
+        <source>Watch %1</source>
+        <translation>监听 %1</translation>
+    </message>
+</context>
+<context>
+    <name>ZnodeAnnotations</name>
+    <message>
+        <source>nodes %1 differ</source>
+        <translation>节点 %1 的值不同</translation>
+    </message>
+    <message>
+        <source>not on node %1</source>
+        <translation>节点 %1 上没有</translation>
+    </message>
+    <message>
+        <source>not on nodes %1</source>
+        <translation>节点 %1 上没有</translation>
+    </message>
+    <message>
+        <source>node %1 has %2</source>
+        <translation>节点 %1 上为 %2</translation>
+    </message>
+    <message>
+        <source>nodes %1 have %2</source>
+        <translation>节点 %1 上为 %2</translation>
+    </message>
+    <message>
+        <source>≠ node %1</source>
+        <translation>≠ 节点 %1</translation>
+    </message>
+    <message>
+        <source>≠ %1 nodes</source>
+        <translation>≠ %1 个节点</translation>
+    </message>
+    <message>
+        <source>%1 clients</source>
+        <translation>%1 个客户端</translation>
+    </message>
 </context>
 <context>
     <name>ZnodeBrowser</name>
@@ -20799,18 +20616,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>可能未保存：%1</translation>
     </message>
     <message>
-        <source>The znode has since been deleted.</source>
-        <translation>该 znode 已被删除。</translation>
-    </message>
-    <message>
-        <source>The znode has since been deleted and recreated.</source>
-        <translation>该 znode 已被删除并重新创建。</translation>
-    </message>
-    <message>
-        <source>Another client has since saved version %1.</source>
-        <translation>其他客户端已在此期间保存了版本 %1。</translation>
-    </message>
-    <message>
         <source>Not saved yet. You can undo with Ctrl+Z until you leave this znode.</source>
         <translation>尚未保存。离开该 znode 之前可按 Ctrl+Z 撤销。</translation>
     </message>
@@ -20830,6 +20635,14 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <source>This znode does not exist at this point in the history.</source>
         <translation>在历史中的这一时刻，此 znode 不存在。</translation>
     </message>
+    <message>
+        <source>Current: version %1</source>
+        <translation>当前：版本 %1</translation>
+    </message>
+    <message>
+        <source>Your text</source>
+        <translation>你的文本</translation>
+    </message>
 </context>
 <context>
     <name>ZnodePanel</name>
@@ -20844,10 +20657,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Histor&amp;y</source>
         <translation>历史(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>&amp;Watches</source>
-        <translation>Watch(&amp;W)</translation>
     </message>
     <message>
         <source>Search all znodes (Ctrl+Shift+F) or filter one znode&apos;s children (Ctrl+F)</source>
@@ -20888,10 +20697,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>No writes yet.</source>
         <translation>暂无写入。</translation>
-    </message>
-    <message>
-        <source>As of zxid %1.</source>
-        <translation>截至 zxid %1。</translation>
     </message>
     <message>
         <source>%1 %2</source>
@@ -20938,12 +20743,24 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>Watch 已触发：%2 上发生 %1 事件。</translation>
     </message>
     <message>
-        <source>Inferred at zxid %1.</source>
-        <translation>推断至 zxid %1。</translation>
-    </message>
-    <message>
         <source>%1 (right-click the znode and select ACL to sign in)</source>
         <translation>%1（右键单击该 znode 并选择 ACL 即可登录）</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
+    </message>
+    <message>
+        <source>Show or hide the data, stat and history of the selected znode (Enter)</source>
+        <translation>显示或隐藏所选 znode 的数据、Stat 和历史（Enter）</translation>
+    </message>
+    <message>
+        <source>Inferred at %1.</source>
+        <translation>推断的状态，截至 %1。</translation>
+    </message>
+    <message>
+        <source>As of %1.</source>
+        <translation>截至 %1。</translation>
     </message>
 </context>
 <context>
@@ -20984,28 +20801,12 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>初始数据树</translation>
     </message>
     <message>
-        <source>zxid %1</source>
-        <translation>zxid %1</translation>
-    </message>
-    <message>
         <source>before the first transaction</source>
         <translation>第一个事务之前</translation>
     </message>
     <message>
         <source>%1 ms since 1970</source>
         <translation>自 1970 年起 %1 毫秒</translation>
-    </message>
-    <message>
-        <source>%1  (ephemeral)</source>
-        <translation>%1（临时节点）</translation>
-    </message>
-    <message>
-        <source>%1  (container)</source>
-        <translation>%1（容器）</translation>
-    </message>
-    <message>
-        <source>%1  (TTL)</source>
-        <translation>%1（TTL）</translation>
     </message>
     <message numerus="yes">
         <source>%n byte(s)</source>
