@@ -5613,6 +5613,18 @@ is running</source>
             <numerusform>已连接 %n 个程序</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Copy code</source>
+        <translation type="unfinished">复制代码</translation>
+    </message>
+    <message>
+        <source>Copy a command or code that connects to this ensemble</source>
+        <translation type="unfinished">复制用于连接此集群的命令或代码</translation>
+    </message>
+    <message>
+        <source>Copied the code for %1.</source>
+        <translation type="unfinished">已复制 %1 的代码。</translation>
+    </message>
 </context>
 <context>
     <name>ConnectStringField</name>
@@ -5627,18 +5639,6 @@ is running</source>
     <message>
         <source>not listening</source>
         <translation>未监听</translation>
-    </message>
-    <message>
-        <source>Copy code</source>
-        <translation>复制代码</translation>
-    </message>
-    <message>
-        <source>Copy a command or code that connects to this ensemble</source>
-        <translation>复制用于连接此集群的命令或代码</translation>
-    </message>
-    <message>
-        <source>Copied the code for %1.</source>
-        <translation>已复制 %1 的代码。</translation>
     </message>
 </context>
 <context>
@@ -6423,6 +6423,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Partition</source>
         <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>%1 s behind</source>
+        <translation>落后 %1 秒</translation>
     </message>
 </context>
 <context>

@@ -147,14 +147,14 @@ void TraceIndex::goLive() {
 
 TraceIndex::~TraceIndex() = default;
 
-bool TraceIndex::hasTentativeChanges(const NodeState& replica) const {
+bool hasTentativeChanges(const TraceIndex& index, const NodeState& replica) {
     const bool isReadable = replica.isServing || replica.isReadOnly;
-    if (isReadable || !replica.lastCommittedTxn || traitsOf(m_settings.protocol).hasRequestLog) return false;
-    return replica.lastAppliedZxid > tables().zxid(replica.lastCommittedTxn);
+    if (isReadable || !replica.lastCommittedTxn || traitsOf(index.settings().protocol).hasRequestLog) return false;
+    return replica.lastAppliedZxid > index.tables().zxid(replica.lastCommittedTxn);
 }
 
-tree::Tree TraceIndex::effectiveTreeOf(const NodeState& replica) const {
-    return hasTentativeChanges(replica) ? treeAfter(replica.lastCommittedTxn) : replica.tree;
+tree::Tree effectiveTreeOf(const TraceIndex& index, const NodeState& replica) {
+    return hasTentativeChanges(index, replica) ? index.treeAfter(replica.lastCommittedTxn) : replica.tree;
 }
 
 }  // namespace qs::app

@@ -78,11 +78,6 @@ public:
     NodeId leader() const { return shownState().leader(); }
     /// Returns the data tree after transaction `txn`.
     tree::Tree treeAfter(trace::TxnRef txn) const { return m_histories.treeAfter(txn, tables()); }
-    /// Returns whether the node's tree has changes that no client can read and that may be uncommitted. A restarted ZAB
-    /// server replays its whole log.
-    bool hasTentativeChanges(const NodeState& replica) const;
-    /// Returns the node's tree without such changes.
-    tree::Tree effectiveTreeOf(const NodeState& replica) const;
 
     /// These functions return the latest invariant statuses and violations, even while the cursor points to a past
     /// time.
@@ -141,5 +136,11 @@ private:
     std::vector<trace::CheckerStatus> m_checks;
     std::vector<trace::Violation> m_violations;
 };
+
+/// Returns whether the node's tree has changes that no client can read and that may be uncommitted. A restarted ZAB
+/// server replays its whole log.
+bool hasTentativeChanges(const TraceIndex& index, const NodeState& replica);
+/// Returns the node's tree without such changes.
+tree::Tree effectiveTreeOf(const TraceIndex& index, const NodeState& replica);
 
 }  // namespace qs::app

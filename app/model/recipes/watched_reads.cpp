@@ -92,7 +92,7 @@ const NodeState* newestReplica(const TraceIndex& index) {
     if (const NodeId leader = index.leader()) return &index.node(leader);
     const NodeState* best = nullptr;
     for (const auto& [id, node] : index.nodes()) {
-        if (!node.isAlive || index.hasTentativeChanges(node)) continue;
+        if (!node.isAlive || hasTentativeChanges(index, node)) continue;
         if (!best || node.lastAppliedZxid > best->lastAppliedZxid) best = &node;
     }
     return best;

@@ -61,9 +61,10 @@ struct Replay {
     bool isComplete = false;    ///< False if later records may extend the replay.
 
     // These are set only for a request.
-    std::uint64_t callSeq = 0;  ///< Its ClientCall record.
-    std::string path;           ///< Its znode. Empty for a multi.
-    Zxid zxid;                  ///< Its transaction or slot, or 0 if it has none.
+    std::uint64_t callSeq = 0;      ///< Its ClientCall record.
+    std::uint64_t proposalSeq = 0;  ///< The record in which the leader proposes it, or 0.
+    std::string path;               ///< Its znode. Empty for a multi.
+    Zxid zxid;                      ///< Its transaction or slot, or 0 if it has none.
 };
 
 }  // namespace qs::app

@@ -43,7 +43,7 @@ public:
         return out;
     }
 
-    std::optional<ProposalItem> tallyOf(NodeSet, bool, const TraceIndex&) const override { return std::nullopt; }
+    std::optional<ProposalItem> tallyOf(NodeSet, bool, Zxid, const TraceIndex&) const override { return std::nullopt; }
     std::optional<Candidacy> candidacyOf(const NodeState&, const TraceIndex&) const override { return std::nullopt; }
     bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
     bool hasOrderedLinks() const override { return true; }

@@ -38,15 +38,18 @@ public:
     }
 
     /// Shows the first open slot of the newest leader, or else its last chosen slot.
-    std::optional<ProposalItem> tallyOf(NodeSet nodes, bool canCommit, const TraceIndex& index) const override {
+    std::optional<ProposalItem> tallyOf(NodeSet nodes, bool canCommit, Zxid subject,
+                                        const TraceIndex& index) const override {
         const SlotState& log = *index.shownState().slotLog();
         Ballot ballot;
         for (const NodeId id : nodes.nodes())
             if (index.node(id).role == trace::Role::Leading) ballot = std::max(ballot, ballotOf(index.node(id)));
         if (!ballot) return std::nullopt;
         const NodeId leader = ballot.proposer();
-        const bool isChosen = log.openProposalCount(leader) == 0;
-        const std::uint64_t slot = log.node(leader).lastExecutedSlot + (isChosen ? 0 : 1);
+        const std::uint64_t executed = log.node(leader).lastExecutedSlot;
+        const std::uint64_t current = log.openProposalCount(leader) == 0 ? executed : executed + 1;
+        const std::uint64_t slot = subject != Zxid{} ? subject.value : current;
+        const bool isChosen = slot <= executed;
         const SlotProposal* proposal = log.slot(slot).proposalIn(ballot);
         if (!proposal || (isChosen && !canCommit)) return std::nullopt;
         const NodeSet counted = proposal->acknowledgedBy();

@@ -44,7 +44,7 @@ public:
     }
 
     NodeCardData cardOf(const NodeState&, const std::string&, const TraceIndex&) const override { return {}; }
-    std::optional<ProposalItem> tallyOf(NodeSet, bool, const TraceIndex&) const override { return std::nullopt; }
+    std::optional<ProposalItem> tallyOf(NodeSet, bool, Zxid, const TraceIndex&) const override { return std::nullopt; }
     std::optional<Candidacy> candidacyOf(const NodeState&, const TraceIndex&) const override { return std::nullopt; }
     bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
     bool hasOrderedLinks() const override { return false; }

@@ -33,7 +33,7 @@ const LeaderPresenter& leaderPresenterOf(Protocol protocol) {
 void addZnodeValue(NodeCardData& out, const NodeState& node, const std::string& path, const TraceIndex& index) {
     if (!node.isAlive || path.empty()) return;
     out.path = TxnText::elidedPath(path);
-    const tree::Tree data = index.effectiveTreeOf(node);
+    const tree::Tree data = effectiveTreeOf(index, node);
     const tree::Znode* znode = data.find(path);
     if (!znode) return;
     out.value = TxnText::describeData(znode->data);

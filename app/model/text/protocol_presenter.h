@@ -95,8 +95,10 @@ public:
     virtual NodeCardData cardOf(const NodeState& node, const std::string& path, const TraceIndex& index) const = 0;
     /// Returns nullopt unless the node takes part in an election that compares candidates.
     virtual std::optional<Candidacy> candidacyOf(const NodeState& node, const TraceIndex& index) const = 0;
-    /// Returns the tally to show for the partition side that consists of `nodes`, if any.
-    virtual std::optional<ProposalItem> tallyOf(NodeSet nodes, bool canCommit, const TraceIndex& index) const = 0;
+    /// Returns the tally to show for the partition side that consists of `nodes`, if any. Unless `subject` is 0,
+    /// the tally is that of this transaction or slot, and there is none until it has been proposed.
+    virtual std::optional<ProposalItem> tallyOf(NodeSet nodes, bool canCommit, Zxid subject,
+                                                const TraceIndex& index) const = 0;
     /// Whether an acknowledged write is missing from the history of the current leader. That can happen only after a
     /// fault outside the fault model.
     virtual bool hasLostWrite(Zxid zxid, const TraceIndex& index) const = 0;

@@ -217,7 +217,8 @@ public:
     }
 
     /// Shows the best candidate of the newest term, or else the entry whose replicas the newest leader is counting.
-    std::optional<ProposalItem> tallyOf(NodeSet nodes, bool canCommit, const TraceIndex& index) const override {
+    std::optional<ProposalItem> tallyOf(NodeSet nodes, bool canCommit, Zxid subject,
+                                        const TraceIndex& index) const override {
         const auto rankOf = [&](NodeId id) {
             return std::pair(raftStateOf(id, index).currentTerm(), raftStateOf(id, index).votes.size());
         };
@@ -228,10 +229,15 @@ public:
         if (!owner) return std::nullopt;
         const RaftNodeState& state = raftStateOf(owner, index);
         const bool isElection = owner != leader;
-        const bool isCommitted = !isElection && commitIndexOf(owner, index) >= state.log.lastIndex();
+        const std::uint64_t committed = commitIndexOf(owner, index);
+        const std::uint64_t last = state.log.lastIndex();
+        if (!isElection && subject.value > last) return std::nullopt;
+
+        const std::uint64_t current = committed >= last ? last : std::max(committed + 1, state.noOpIndex);
+        const std::uint64_t entry = subject != Zxid{} ? subject.value : current;
+        const bool isCommitted = !isElection && entry <= committed;
         if (isCommitted && !canCommit) return std::nullopt;
-        const std::uint64_t entry =
-            isCommitted ? state.log.lastIndex() : std::max(commitIndexOf(owner, index) + 1, state.noOpIndex);
+
         const NodeSet counted = isElection ? state.votes : knownHolders(owner, entry, index);
         const QString title = isElection
                                   ? tr("node %1 in term %2").arg(owner.value).arg(state.currentTerm())

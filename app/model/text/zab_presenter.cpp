@@ -58,11 +58,13 @@ public:
     }
 
     /// Shows the oldest uncommitted proposal of the newest leader, or else its last proposal.
-    std::optional<ProposalItem> tallyOf(NodeSet nodes, bool canCommit, const TraceIndex& index) const override {
+    std::optional<ProposalItem> tallyOf(NodeSet nodes, bool canCommit, Zxid subject,
+                                        const TraceIndex& index) const override {
         const ProposalState* shown = nullptr;
-        for (const ProposalState& p : index.shownState().zab().proposals())
-            if (nodes.contains(p.leader) && (!shown || shown->isCommitted || p.zxid.epoch() > shown->zxid.epoch()))
-                shown = &p;
+        for (const ProposalState& p : index.shownState().zab().proposals()) {
+            if (!nodes.contains(p.leader) || (subject != Zxid{} && p.zxid != subject)) continue;
+            if (!shown || shown->isCommitted || p.zxid.epoch() > shown->zxid.epoch()) shown = &p;
+        }
         // Once a leader can no longer commit, the user could mistake its earlier commit for a new one.
         if (!shown || (shown->isCommitted && (!canCommit || shown->isEpochOver))) return std::nullopt;
         return tallyOf(*shown, index);

@@ -274,6 +274,8 @@ public:
         }
 
         m_replay.length = m_replay.stops.back().position + ClientHop;
+        for (const Replay::ClientFlight& flight : m_replay.clientFlights)
+            m_replay.length = std::max(m_replay.length, flight.arrival);
         m_replay.isComplete = selection.isComplete;
         return std::move(m_replay);
     }
@@ -317,8 +319,14 @@ private:
                        [&](const trace::MessageReleased& e) { m_replay.flights[e.sent].departure = position; },
                        [&](const trace::MessageReceived& e) { m_replay.flights[e.sent].arrival = position; },
                        [&](const trace::ClientCall& e) { addClientFlight(e.connection, position - ClientHop); },
-                       [&](const trace::ClientReturn& e) { addClientFlight(e.connection, position); },
-                       [&](const trace::WatchFired& e) { addClientFlight(e.connection, position); },
+                       // A node has room for one client's card, so a response waits for the notifications.
+                       [&](const trace::ClientReturn& e) {
+                           addClientFlight(e.connection, std::max(position, m_notifiedUntil[record.node]));
+                       },
+                       [&](const trace::WatchFired& e) {
+                           addClientFlight(e.connection, position);
+                           m_notifiedUntil[record.node] = position + ClientHop;
+                       },
                        [&](const trace::NodeKilled&) { m_pausedUntil = position + ReadingPause; },
                        [&](const trace::Committed& e) {
                            if (!opensSession(e.txn, m_records.tables())) m_pausedUntil = position + ReadingPause;
@@ -339,6 +347,7 @@ private:
     const RecordStore& m_records;
     Replay m_replay;
     VirtualTime m_pausedUntil;
+    std::map<NodeId, VirtualTime> m_notifiedUntil;
 };
 
 // --- The three kinds of replay ---------------------------------------------------------------------------------------
@@ -363,6 +372,8 @@ Replay planRequestReplay(std::uint64_t callSeq, const TraceIndex& index) {
     out.realDuration = filter.latency();
     out.otherRequestCount = countRequests(records, callSeq + 1, selection.seqs.back());
     out.callSeq = callSeq;
+    for (const std::uint64_t seq : selection.seqs)
+        if (isOneOf<trace::Proposed, trace::SlotProposed>(records.at(seq).event)) out.proposalSeq = seq;
     out.zxid = filter.zxid();
     if (!trace::hasOperations(call->opcode)) out.path = records.tables().text(call->path);
     return out;

@@ -251,6 +251,8 @@ std::optional<ClientMessage> messageInFlight(const PlacedClient& client, Virtual
         return {};
     ClientMessage out{ClientMessage::Kind::Response, QStringLiteral("RESPONSE"), last->respondedAt};
     if (last->respondedAt.isNever()) {
+        if (last->receivedAt != VirtualTime()) return {};
+
         // A client without a session sends its request once the response to its connect request has arrived.
         const ClientMessage connectResponse{out.kind, {}, client.connectedSince};
         out = {ClientMessage::Kind::Request, requestText(*last, false).section(u' ', 0, 0).toUpper(),
@@ -290,6 +292,33 @@ bool hasCardPrecedence(const PlacedClient& a, const PlacedClient& b) {
     return hasStaleRead(a, b) != hasStaleRead(b, a) ? hasStaleRead(a, b) : lastActivityAt(b) < lastActivityAt(a);
 }
 
+enum class ReplayPart { None, Waiting, HasMessageInFlight };
+
+ReplayPart replayPartOf(const PlacedClient& client, const ClientCardContext& context) {
+    if (!context.replayed || !context.replayed->contains(client.connection)) return ReplayPart::None;
+    return context.replayed->at(client.connection) ? ReplayPart::HasMessageInFlight : ReplayPart::Waiting;
+}
+
+ClientCard cardWithMessage(PlacedClient client, const ClientCardContext& context) {
+    std::optional<ClientMessage> message;
+    if (!context.replayed) message = messageInFlight(client, context.now);
+    if (replayPartOf(client, context) != ReplayPart::None) message = context.replayed->at(client.connection);
+
+    // An external client's request is known only once it has arrived.
+    if (message && message->kind == ClientMessage::Kind::Request && client.isExternal) client.lastRequest.reset();
+    // The client does not know the outcome until the response has arrived.
+    if (message && message->kind != ClientMessage::Kind::Notification && client.lastRequest)
+        client.lastRequest->respondedAt = VirtualTime::never();
+
+    ClientCard card = cardOf(client, context);
+    showWatches(card, client, context.now);
+    markPastResponse(card, client, context.now);
+
+    const bool isNotifying = card.message && context.now < card.message->arrivesAt();
+    if (context.replayed || (message && !isNotifying)) card.message = message;
+    return card;
+}
+
 }  // namespace
 
 ClientSymbol clientSymbolOf(const PlacedClient& client) {
@@ -302,21 +331,19 @@ std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, c
     std::map<NodeId, int> count;
     for (std::size_t i = 0; i < clients.size(); ++i) {
         const PlacedClient& client = clients[i];
-        if (client.name.empty() || !(hasRecentActivity(client, context.now) || client.node == selected)) continue;
+        const ReplayPart part = replayPartOf(client, context);
+        const bool isNotable =
+            part != ReplayPart::None || hasRecentActivity(client, context.now) || client.node == selected;
+        if (client.name.empty() || !isNotable) continue;
+
         ++count[client.node];
-        const auto [best, isFirst] = chosen.try_emplace(client.node, i);
-        if (!isFirst && hasCardPrecedence(client, clients[best->second])) best->second = i;
+        std::size_t& best = chosen.try_emplace(client.node, i).first->second;
+        const ReplayPart bestPart = replayPartOf(clients[best], context);
+        if (part > bestPart || (part == bestPart && hasCardPrecedence(client, clients[best]))) best = i;
     }
     std::vector<ClientCard> out;
     for (const auto& [node, i] : chosen) {
-        const std::optional<ClientMessage> message = messageInFlight(clients[i], context.now);
-        // The client does not know the outcome until the response has arrived.
-        if (message) clients[i].lastRequest->respondedAt = VirtualTime::never();
-        out.push_back(cardOf(clients[i], context));
-        showWatches(out.back(), clients[i], context.now);
-        markPastResponse(out.back(), clients[i], context.now);
-        const bool isNotifying = out.back().message && context.now < out.back().message->arrivesAt();
-        if (message && !isNotifying) out.back().message = message;
+        out.push_back(cardWithMessage(clients[i], context));
         out.back().otherClientCount = count[node] - 1;
         clients[i].name.clear();
         clients[i].node = {};

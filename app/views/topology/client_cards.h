@@ -33,11 +33,12 @@ struct ClientMessage {
     enum class Kind { Request, Response, Notification };
 
     Kind kind;
-    QString label;  ///< For example, "SET" or "NodeDataChanged".
-    VirtualTime sentAt;
+    QString label;       ///< For example, "SET" or "NodeDataChanged".
+    VirtualTime sentAt;  ///< During a replay, a position on its clock.
+    /// The trace does not record both ends of these messages. The default is the latency of a simulated client.
+    VirtualTime duration = VirtualTime::ofMs(1);
 
-    /// The trace does not record both ends of these messages. This assumes the latency of a built-in client.
-    VirtualTime arrivesAt() const { return sentAt + VirtualTime::ofMs(1); }
+    VirtualTime arrivesAt() const { return sentAt + duration; }
     bool operator==(const ClientMessage&) const = default;
 };
 
@@ -60,13 +61,17 @@ struct ClientCard {
     bool operator==(const ClientCard&) const = default;
 };
 
+/// The clients that take part in a replay, each with its message in flight, if any.
+using ReplayedClients = std::map<ConnectionId, std::optional<ClientMessage>>;
+
 /// The state of the run at the time for which client cards are built.
 struct ClientCardContext {
     VirtualTime now;
     bool isPaused = false;  ///< Whether virtual time is paused.
     /// A predicate that returns true if the ensemble has lost the transaction. Unset if no transaction was lost.
     std::function<bool(Zxid)> isTransactionLost = {};
-    VirtualTime lastLinkCutTime = {};  ///< Time of the most recent cut.
+    VirtualTime lastLinkCutTime = {};              ///< Time of the most recent cut.
+    std::optional<ReplayedClients> replayed = {};  ///< Set during a replay. These clients take precedence.
 };
 
 /// Creates at most one card per node, for its most recently active client, and removes those clients from `clients`. An

@@ -233,8 +233,9 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
     p.save();
     p.setTransform(camera().transform(), true);
     m_clocks.paint(p, m_scene, m_layout, m_time, colors);
+    const VirtualTime clientTime = m_state.replay() ? m_state.replayPosition() : m_time;
     paintClientMessages(p, m_scene.cards, m_cards.positions(), m_layout,
-                        m_reducedMotion ? VirtualTime::never() : m_time, colors);
+                        m_reducedMotion ? VirtualTime::never() : clientTime, colors);
     placeMessages();
     m_flights.paint(p, colors);
     p.restore();

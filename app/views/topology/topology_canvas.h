@@ -73,6 +73,8 @@ public:
     DirectedLink hoverTargetAt(QPointF point) const;
     /// Moves the buttons to the selected node and to the hovered or focused link.
     void updateControls();
+    /// Returns the labels and dots of the messages in the last frame.
+    const std::vector<MessageCardLayer::PlacedCard>& messageCards() const { return m_flights.cards(); }
     /// Returns the tooltip for a point in widget coordinates, or an empty string if there is none.
     QString toolTipFor(QPointF point) const;
     /// Returns the tooltip for a link. If the second node ID is null, returns the tooltip for the first node.

@@ -2,11 +2,13 @@
 
 #include "app/model/clients/client_info.h"
 #include "app/model/history/caption.h"
+#include "app/model/store/replay.h"
 #include "app/model/store/text.h"
 #include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/role_text.h"
 #include "app/views/topology/topology_text.h"
+#include "engine/trace/command/keywords.h"
 
 namespace qs::app {
 
@@ -180,6 +182,34 @@ void addLinks(TopologyScene& s, const TraceIndex& index, const ViewState& state,
     }
 }
 
+ClientMessage clientMessageOf(const Replay::ClientFlight& flight, const RecordStore& records) {
+    using enum ClientMessage::Kind;
+    ClientMessage out{Response, QStringLiteral("RESPONSE"), flight.departure, flight.arrival - flight.departure};
+    if (const auto* call = trace::as<trace::ClientCall>(records.at(flight.seq))) {
+        out.kind = Request;
+        out.label = toQString(trace::opcodeName(call->opcode));
+        for (const auto& [keyword, verb] : command::ClientVerbKeywords)
+            if (verb == verbForOpcode(call->opcode)) out.label = toQString(keyword).toUpper();
+    } else if (const auto* fired = trace::as<trace::WatchFired>(records.at(flight.seq))) {
+        out.kind = Notification;
+        out.label = toQString(fired->type);
+    }
+    return out;
+}
+
+std::optional<ReplayedClients> replayedClientsOf(const ViewState& state, const RecordStore& records) {
+    if (!state.replay()) return std::nullopt;
+
+    ReplayedClients out;
+    for (const Replay::ClientFlight& flight : state.replay()->clientFlights) {
+        if (state.replayPosition() < flight.departure) continue;
+
+        std::optional<ClientMessage>& message = out[flight.connection];
+        if (state.replayPosition() < flight.arrival) message = clientMessageOf(flight, records);
+    }
+    return out;
+}
+
 }  // namespace
 
 bool canCommunicate(NodeId a, NodeId b, const PaxosRules& rules) {
@@ -220,15 +250,20 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
     for (PlacedClient& client : clients)
         noteFirstRecovery(client, index);
     const auto isLost = [&](Zxid zxid) { return presenter.hasLostWrite(zxid, index); };
-    s.cards = extractClientCards(clients, {index.now(), focus.isPaused, isLost, index.shownState().lastCutTime()},
-                                 state.selectedNode());
+    const ClientCardContext cardContext{.now = index.now(),
+                                        .isPaused = focus.isPaused,
+                                        .isTransactionLost = isLost,
+                                        .lastLinkCutTime = index.shownState().lastCutTime(),
+                                        .replayed = replayedClientsOf(state, index.records())};
+    s.cards = extractClientCards(clients, cardContext, state.selectedNode());
     for (const PlacedClient& client : clients) {
         const auto it = std::ranges::find(s.nodes, client.node, &NodeItem::id);
         if (it != s.nodes.end()) it->clients.push_back(clientSymbolOf(client));
     }
+    const Zxid subject = state.replay() ? state.replay()->zxid : Zxid{};
     const auto addTally = [&](NodeSet nodes, bool canCommit) {
         if (s.election && !nodes.intersect(voting).empty()) return;
-        if (auto tally = presenter.tallyOf(nodes, canCommit, index)) s.proposals.push_back(std::move(*tally));
+        if (auto tally = presenter.tallyOf(nodes, canCommit, subject, index)) s.proposals.push_back(std::move(*tally));
     };
     if (sides.empty()) addTally(index.membership().allMembers(), true);
     for (const PartitionSide& side : sides)
@@ -257,6 +292,7 @@ void makeCompact(TopologyScene& scene, const std::vector<PlacedClient>& clients,
 }
 
 std::string displayedZnodePath(const TraceIndex& index, const ViewState& state) {
+    if (state.replay() && !state.replay()->path.empty()) return state.replay()->path;
     return state.displayedZnode().isEmpty() ? index.shownState().lastWrittenPath()
                                             : state.displayedZnode().toStdString();
 }

@@ -93,6 +93,10 @@ void EnsembleButtonRow::refresh() {
 
     const QString& trigger = m_context.live.armedTriggerText();
     if (!historyReason.isEmpty()) return setStatusText(historyStatusText());
+    if (m_context.run.viewState.isReplayingAction() && !m_context.live.capabilities().hasTimeControl) {
+        const double seconds = static_cast<double>((index.extent().endTime - index.now()).ms()) / 1000;
+        return setStatusText(tr("%1 s behind").arg(seconds, 0, 'f', 1));
+    }
     if (!index.isLive() && m_context.live.branches().mode() != BranchState::Mode::Unavailable)
         return setStatusText(tr("Any action starts a branch."));
     if (!trigger.isEmpty()) return setStatusText(tr("Armed: %1").arg(trigger));

@@ -14,6 +14,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/common/slow_motion.h"
+#include "app/model/store/replay.h"
 #include "app/model/text/role_text.h"
 #include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
@@ -51,7 +52,10 @@ std::unique_ptr<LogContent> makeLogContent(const TraceIndex& index) {
     return std::make_unique<ZabLogContent>(index);
 }
 
-std::uint64_t subjectKeyOf(const LogContent& content, const TraceIndex& index) {
+std::uint64_t subjectKeyOf(const LogContent& content, const TraceIndex& index, const ViewState& state) {
+    const Replay* replay = state.replay();
+    if (replay && replay->kind == Replay::Kind::Request) return content.keyOf(index.records().at(replay->proposalSeq));
+
     const std::uint64_t seq = index.shownState().seq();
     const Caption* caption = index.captions().unmergedCaptionAt(seq);
     if (!caption) return 0;
@@ -241,7 +245,7 @@ void LogGrid::updateScrollBars() {
 }
 
 std::optional<std::size_t> LogGrid::subjectColumn() const {
-    const auto column = m_content->columnOf(subjectKeyOf(*m_content, m_index));
+    const auto column = m_content->columnOf(subjectKeyOf(*m_content, m_index, m_state));
     return column < m_content->shownColumnCount() ? column : std::nullopt;
 }
 
