@@ -8,9 +8,10 @@ qs_test_program(inspect_external inspect_external.cpp LIBRARIES app_workspaces)
 qs_test_program(print_data_directory print_data_directory.cpp LIBRARIES app_workspaces)
 qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_workspaces Qt6::Charts)
 qs_test_program(remote_with_sasl remote_with_sasl.cpp LIBRARIES app_workspaces)
-# This GUI executable must be next to quorumscope, which it launches from its own directory.
+# These GUI executables must be next to quorumscope, which they launch from their own directory.
 qs_test_program(drive_gui drive_gui.cpp LIBRARIES app_shell)
-set_target_properties(drive_gui PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+qs_test_program(pointer_tour pointer_tour.cpp ../bench/servers/client.cpp LIBRARIES app_shell)
+set_target_properties(drive_gui pointer_tour PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
 # The programs that scripts find relative to the one that they are given.
 add_custom_target(headless_programs DEPENDS quorumscope quorumscope-replica quorumscope-proxy quorumscope-sim)
@@ -106,6 +107,15 @@ foreach(test ${tests})
   endif()
 endforeach()
 add_dependencies(prepare_interop_lock lock_words)
+
+add_dependencies(pointer_tour headless_programs)
+foreach(protocol zab multipaxos raft)
+  qs_add_test(pointer_tour_${protocol} app $<TARGET_FILE:pointer_tour> tour:${protocol}_simulated
+              tour:${protocol}_processes)
+endforeach()
+qs_add_test(pointer_tour_apache "app;full" $<TARGET_FILE:pointer_tour> tour:apache_processes)
+qs_add_test(replay_under_load app $<TARGET_FILE:pointer_tour> replaysWriteUnderLoad)
+set_tests_properties(replay_under_load PROPERTIES RUN_SERIAL ON)  # It saturates a small machine.
 
 # Checks that hostile.py works and that sessions survive. The run is too short to measure performance.
 qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/hostile.py

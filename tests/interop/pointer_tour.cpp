@@ -1,0 +1,349 @@
+// Drives the real window as a newcomer would, with only the pointer and its left button, and checks what it draws.
+#include <QAbstractButton>
+#include <QAbstractItemView>
+#include <QMenu>
+#include <QProcess>
+#include <QTest>
+#include <QThread>
+#include <atomic>
+
+#include "app/backend/cluster/cluster.h"
+#include "app/model/store/replay.h"
+#include "app/shell/main_window.h"
+#include "app/shell/session_switcher.h"
+#include "app/views/common/message_style.h"
+#include "app/views/topology/topology_canvas.h"
+#include "tests/bench/servers/client.h"
+#include "tests/support/ports.h"
+#include "tests/support/temporary_settings.h"
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+/// The timeout only catches a hang. An election in slow motion takes up to half a minute.
+#define AWAIT(condition) QVERIFY2(QTest::qWaitFor([&] { return static_cast<bool>(condition); }, 120'000), #condition)
+/// Ends the test if the step has failed.
+#define STEP(call)                              \
+    do {                                        \
+        call;                                   \
+        if (QTest::currentTestFailed()) return; \
+    } while (false)
+
+namespace {
+
+struct DrawnMessage {
+    NodeId from;
+    trace::MessageSent message;
+    int firstFrame = 0;
+    int lastFrame = 0;
+
+    /// Raft announces a commit with an AppendEntries or a heartbeat that has no entries.
+    MessageCategory purpose() const {
+        const bool isEmptyAppend = message.kind == MessageKind::AppendEntries && message.slot()->count == 0;
+        if (isEmptyAppend || message.kind == MessageKind::Heartbeat) return MessageCategory::Commit;
+        return messageCategoryOf(message.kind);
+    }
+};
+
+/// Records the messages in each frame that a canvas paints.
+class FrameLog : public QObject {
+public:
+    FrameLog(TopologyCanvas& canvas, const TraceIndex& index) : m_canvas(canvas), m_index(index) {
+        canvas.installEventFilter(this);
+    }
+
+    std::vector<DrawnMessage> drawn(MessageCategory purpose) const {
+        std::vector<DrawnMessage> out;
+        for (const auto& [seq, each] : m_messages)
+            if (each.purpose() == purpose) out.push_back(each);
+        return out;
+    }
+
+    std::function<bool()> isRecording = [] { return true; };
+
+private:
+    bool eventFilter(QObject* watched, QEvent* event) override {
+        if (event->type() != QEvent::Paint || !isRecording()) return false;
+
+        watched->event(event);
+        ++m_frame;
+        for (const auto& card : m_canvas.messageCards()) {
+            const InFlightMessage& flight = m_index.inFlightMessages().at(card.sentSeq);
+            const DrawnMessage first{flight.from, flight.message, m_frame};
+            m_messages.try_emplace(card.sentSeq, first).first->second.lastFrame = m_frame;
+        }
+        return true;
+    }
+
+    TopologyCanvas& m_canvas;
+    const TraceIndex& m_index;
+    std::map<std::uint64_t, DrawnMessage> m_messages;
+    int m_frame = 0;
+};
+
+/// Another program, which writes 2,000 times a second from its own thread.
+class OutsideLoad {
+public:
+    explicit OutsideLoad(quint16 port) : m_thread(QThread::create([this, port] { run(port); })) { m_thread->start(); }
+    ~OutsideLoad() {
+        m_thread->quit();
+        m_thread->wait();
+    }
+
+    std::atomic<int> writeCount = 0;
+
+private:
+    void run(quint16 port) {
+        constexpr int WritesPerMs = 2;
+        constexpr int MaxPipelined = 200;
+        bench::Client client;
+        client.connect(port, std::chrono::seconds(30));
+        client.call(bench::createRequest("/load", 10));
+
+        QElapsedTimer clock;
+        clock.start();
+        QTimer timer;
+        timer.callOnTimeout([&] {
+            const int due = std::min(MaxPipelined, WritesPerMs * static_cast<int>(clock.restart()));
+            for (int i = 0; i < due; ++i)
+                client.send(bench::setRequest("/load", 10));
+            for (int i = 0; i < due; ++i)
+                if (client.receiveReply() == tree::ErrorCode::Ok) ++writeCount;
+        });
+        timer.start(1);
+        QEventLoop().exec();
+    }
+
+    std::unique_ptr<QThread> m_thread;
+};
+
+}  // namespace
+
+class PointerTour : public QObject {
+    Q_OBJECT
+
+    test::TemporarySettings m_settings;
+    UiSettings m_ui{u"en"_s, u"light"_s};
+    std::optional<SessionSwitcher> m_sessions;
+
+    MainWindow& window() { return m_sessions->session().window(); }
+    const TraceIndex& index() { return window().context().run.index; }
+    const Replay* replay() { return window().context().run.viewState.replay(); }
+    TopologyCanvas& canvas() { return *find<TopologyCanvas>("picture"); }
+
+    /// Returns the visible and enabled widget with this name, or null.
+    template <class Widget>
+    Widget* find(const char* name) {
+        for (Widget* each : window().findChildren<Widget*>(QString::fromLatin1(name)))
+            if (each->isVisible() && each->isEnabled()) return each;
+        return nullptr;
+    }
+
+    /// The events go to the window, so a widget that is covered does not receive them.
+    static void pointAt(QWidget& widget, QPoint point) {
+        QTest::mouseMove(widget.window()->windowHandle(), widget.mapTo(widget.window(), point));
+    }
+    static void clickAt(QWidget& widget, QPoint point) {
+        const QPoint inWindow = widget.mapTo(widget.window(), point);
+        QWindow* const target = widget.window()->windowHandle();
+        QTest::mouseMove(target, inWindow);
+        QTest::mouseClick(target, Qt::LeftButton, {}, inWindow);
+    }
+
+    void click(const char* name) {
+        QVERIFY2(QTest::qWaitFor([&] { return find<QAbstractButton>(name) != nullptr; }, 60'000), name);
+        QAbstractButton& button = *find<QAbstractButton>(name);
+        clickAt(button, button.rect().center());
+    }
+
+    void clickOnNode(NodeId node, const char* name) {
+        if (window().context().run.viewState.selectedNode() != node)
+            clickAt(canvas(), canvas().nodePosition(node).toPoint());
+        QCOMPARE(window().context().run.viewState.selectedNode().value, node.value);
+        QCoreApplication::processEvents();
+        click(name);
+    }
+
+    /// Returns whether the window shows the present, in which `count` nodes lead or follow and nothing is in flight.
+    bool isAtRest(int count) {
+        const auto follows = [&](const auto& each) {
+            return each.second.isServing && each.second.leader == index().leader();
+        };
+        const auto isQuiet = [](const auto& each) {
+            return each.second.isBlocked || trace::isHeartbeat(each.second.message.kind);
+        };
+        return index().isLive() && index().leader() && std::ranges::count_if(index().nodes(), follows) == count &&
+               std::ranges::all_of(index().inFlightMessages(), isQuiet);
+    }
+
+    void chooseProtocol(const QString& keyword) {
+        STEP(click("protocolChooser"));
+        AWAIT(QApplication::activePopupWidget());
+        auto& menu = *qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        const QPointer<MainWindow> before = &window();
+        clickAt(menu, menu.actionGeometry(menu.findChild<QAction*>(u"protocol-"_s + keyword)).center());
+        AWAIT(!before);
+    }
+
+    void chooseEnsemble(const QString& protocol, int nodeCount, bool hasProcesses) {
+        for (int count = 3; count < nodeCount; ++count) {
+            STEP(click("moreNodes"));
+            AWAIT(index().membership().voters.size() == count + 1);
+        }
+
+        const bool isApache = protocol == u"apache";
+        if (protocol != u"zab" && !isApache) STEP(chooseProtocol(protocol));
+        if (hasProcesses) STEP(click("realProcesses"));
+        AWAIT(window().info().capabilities.hasTimeControl != hasProcesses && isAtRest(nodeCount));
+        if (isApache) STEP(chooseProtocol(protocol));
+        AWAIT(isAtRest(nodeCount));
+    }
+
+    /// Checks that the frames show one write on its way to each follower, and every cause before its effect.
+    static void verifyWrite(const FrameLog& frames, Zxid zxid, int nodeCount) {
+        const auto firstOnEachLink = [&](MessageCategory purpose) {
+            std::map<NodeId, DrawnMessage> byFollower;
+            for (const DrawnMessage& each : frames.drawn(purpose))
+                if (each.message.zxid() >= zxid || each.message.zxid() == Zxid{})
+                    byFollower.emplace(purpose == MessageCategory::Ack ? each.from : each.message.to, each);
+            return byFollower;
+        };
+        const auto proposals = firstOnEachLink(MessageCategory::Proposal);
+        const auto acks = firstOnEachLink(MessageCategory::Ack);
+        const auto commits = firstOnEachLink(MessageCategory::Commit);
+        QCOMPARE(std::ssize(proposals), nodeCount - 1);
+        QCOMPARE(std::ssize(acks), nodeCount - 1);
+        QVERIFY(!commits.empty());
+
+        for (const auto& [follower, ack] : acks) {
+            QVERIFY(proposals.at(follower).firstFrame < proposals.at(follower).lastFrame);
+            QVERIFY(proposals.at(follower).lastFrame < ack.firstFrame);
+        }
+        for (const auto& commit : commits) {
+            const auto hasArrived = [&](const auto& ack) { return ack.second.lastFrame < commit.second.firstFrame; };
+            QVERIFY(std::ranges::count_if(acks, hasArrived) >= nodeCount / 2);
+        }
+    }
+
+    Zxid lastWriteOn(NodeId node) {
+        const tree::Znode* znode = index().node(node).tree.find("/hello");
+        return znode ? znode->mzxid : Zxid{};
+    }
+
+    int rowsIn(const char* list) { return find<QAbstractItemView>(list)->model()->rowCount(); }
+
+    void writeAndFireWatch(NodeId watcher) {
+        const int watchCount = rowsIn("activeWatches");
+        STEP(clickOnNode(watcher, "watchNode"));
+        AWAIT(rowsIn("activeWatches") == watchCount + 1 && isAtRest(5));
+        QCOMPARE(rowsIn("firedWatches"), 0);
+
+        const FrameLog frames(canvas(), index());
+        const Zxid before = lastWriteOn(watcher);
+        STEP(click("largeWrite"));
+        AWAIT(lastWriteOn(watcher) > before && rowsIn("firedWatches") > 0 && isAtRest(5));
+        verifyWrite(frames, lastWriteOn(watcher), 5);
+    }
+
+    void cutAndHeal(NodeId one, NodeId other) {
+        pointAt(canvas(), canvas().pointOnLink({one, other}, 0.5).toPoint());
+        STEP(click("cutLink"));
+        AWAIT(!index().cutLinks().empty());
+        AWAIT(index().cutLinks() == std::set({std::pair(one, other), std::pair(other, one)}));
+
+        STEP(click("healLink"));
+        AWAIT(index().cutLinks().empty() && isAtRest(5));
+    }
+
+    void crash(NodeId node) {
+        STEP(clickOnNode(node, "crashNode"));
+        AWAIT(!index().node(node).isAlive && isAtRest(4));
+    }
+
+    void restart(NodeId node) {
+        STEP(clickOnNode(node, "restartNode"));
+        AWAIT(isAtRest(5));
+    }
+
+private slots:
+    void init() {
+        SimulatorBackendOptions options;
+        options.clientPort = test::firstOwnPort();
+        m_sessions.emplace(m_ui, options, options.clientPort);
+        m_sessions->start(options, LiveSession::StartMode::Immediately);
+        m_sessions->hostWindow().resize(1280, 720);
+        QVERIFY(QTest::qWaitForWindowExposed(&m_sessions->hostWindow()));
+    }
+
+    void cleanup() {
+        if (QTest::currentTestFailed())
+            window().grab().save(u"tour-%1.png"_s.arg(QLatin1String(QTest::currentDataTag())));
+        m_sessions.reset();
+        for (const QString& name : Cluster::names())
+            QProcess::execute(QStringLiteral(QS_BIN_DIR "/quorumscope"), {u"cluster"_s, u"remove"_s, name});
+    }
+
+    void tour_data() {
+        QTest::addColumn<QString>("protocol");
+        QTest::addColumn<bool>("hasProcesses");
+        for (const char* protocol : {"zab", "multipaxos", "raft"}) {
+            QTest::addRow("%s_simulated", protocol) << protocol << false;
+            QTest::addRow("%s_processes", protocol) << protocol << true;
+        }
+        QTest::newRow("apache_processes") << "apache" << true;
+    }
+
+    void tour() {
+        QFETCH(QString, protocol);
+        QFETCH(bool, hasProcesses);
+        STEP(chooseEnsemble(protocol, 5, hasProcesses));
+        std::vector<NodeId> followers = index().membership().voters.nodes();
+        std::erase(followers, index().leader());
+
+        STEP(writeAndFireWatch(followers.back()));
+        STEP(cutAndHeal(followers[0], followers[1]));
+        STEP(crash(followers[0]));
+        STEP(restart(followers[0]));
+
+        const NodeId leader = index().leader();
+        const FrameLog frames(canvas(), index());
+        STEP(crash(leader));
+        const std::vector<DrawnMessage> votes = frames.drawn(MessageCategory::Vote);
+        const std::vector<DrawnMessage> acks = frames.drawn(MessageCategory::Ack);
+        QVERIFY(!acks.empty());
+
+        // A new leader hears from two other voters before any follower acknowledges it.
+        NodeSet voters;
+        for (const DrawnMessage& vote : votes)
+            if (vote.message.to == acks.front().message.to && vote.lastFrame < acks.front().firstFrame)
+                voters.insert(vote.from);
+        QVERIFY(voters.size() >= 2);
+        STEP(restart(leader));
+    }
+
+    void replaysWriteUnderLoad() {
+        STEP(chooseEnsemble(u"zab"_s, 3, true));
+        const OutsideLoad load(window().context().live.endpoints().first().port);
+        AWAIT(load.writeCount > 4000);
+
+        FrameLog frames(canvas(), index());
+        frames.isRecording = [this] { return replay() != nullptr; };
+        QElapsedTimer clock;
+        clock.start();
+        const int writesBefore = load.writeCount;
+        STEP(click("largeWrite"));
+        AWAIT(replay());
+        AWAIT(!replay());
+        qInfo("The replay ended after %lld ms and %d other writes.", clock.elapsed(), load.writeCount - writesBefore);
+
+        const VirtualTime present = index().extent().endTime;
+        AWAIT(index().isLive() && index().now() >= present);
+        STEP(verifyWrite(frames, lastWriteOn(index().leader()), 3));
+        QCOMPARE(frames.drawn(MessageCategory::Proposal).size(), 2U);
+    }
+};
+
+QTEST_MAIN(PointerTour)
+
+#include "pointer_tour.moc"
