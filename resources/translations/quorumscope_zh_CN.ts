@@ -5615,15 +5615,15 @@ is running</source>
     </message>
     <message>
         <source>Copy code</source>
-        <translation type="unfinished">复制代码</translation>
+        <translation>复制代码</translation>
     </message>
     <message>
         <source>Copy a command or code that connects to this ensemble</source>
-        <translation type="unfinished">复制用于连接此集群的命令或代码</translation>
+        <translation>复制用于连接此集群的命令或代码</translation>
     </message>
     <message>
         <source>Copied the code for %1.</source>
-        <translation type="unfinished">已复制 %1 的代码。</translation>
+        <translation>已复制 %1 的代码。</translation>
     </message>
 </context>
 <context>

@@ -45,6 +45,7 @@ std::pair<QColor, std::optional<Icon>> styleOf(CardResponseStatus sign, const Th
         case CardResponseStatus::StaleRead:
         case CardResponseStatus::Pending:
             return {theme.statusWarning, Icon::Clock};
+        case CardResponseStatus::EarlierRead:
         case CardResponseStatus::Outdated:
             break;
     }
