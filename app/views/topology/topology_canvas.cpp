@@ -178,8 +178,8 @@ void TopologyCanvas::invalidateScene() {
     update();
 }
 
-/// Recomputes the scene if it is stale. If `animate` is true, the nodes move smoothly when a partition forms or heals
-/// or the membership changes.
+/// Recomputes the scene if it is stale. If `animate` is true, and during a replay, the nodes move smoothly when a
+/// partition forms or heals or the membership changes.
 void TopologyCanvas::refreshScene(bool animate) {
     if (!std::exchange(m_isSceneStale, false)) return;
     const SceneInteractionState focus{m_input.focusedItem(), m_input.isFocusVisible() && hasFocus(),
@@ -189,7 +189,8 @@ void TopologyCanvas::refreshScene(bool animate) {
     if (nodeLayout().isCompact && m_requests)
         makeCompact(m_scene, clientsAt(m_index.shownState(), *m_requests), m_state.selectedClient());
     m_traffic = m_flights.trafficSummary(m_scene);
-    updateLayout(m_index.membership(), animate && !m_reducedMotion);
+    const bool movesNodes = animate || m_state.isReplayingAction();
+    updateLayout(m_index.membership(), movesNodes && !m_reducedMotion);
     if (nodeLayout().hasCards()) addNodeCardData(m_scene, m_index, m_state);
     addProcessLabels(m_scene, m_index, m_processLabels);
     m_cards.placeAll(m_scene, m_cache.scene(), nodeLayout(), sceneSize());
