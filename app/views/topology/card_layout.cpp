@@ -78,6 +78,38 @@ std::optional<QRectF> findTallySpace(const TopologyLayout& layout, NodeSet nodes
     return findSpace(area, QuorumTallySize * layout.scale, obstacles, area.topRight(), layout.scale, penalty);
 }
 
+/// Returns the box of the side's tally, or a null box. In a crowded partition side, the tally shares the title's row.
+QRectF tallyBoxOf(const TopologyLayout& layout, const PartitionSideRegion& side) {
+    constexpr qreal MinTitleWidth = 190;
+    constexpr qreal FlatTallyHeight = 58;
+    const QRectF area = usableArea(side, layout.size, layout.scale);
+    const QRectF belowTitle = findTallySpace(layout, side.nodes, area).value_or(QRectF());
+    if (!belowTitle.isNull() && !overlapsAnyLink(layout, belowTitle)) return belowTitle;
+
+    QRectF besideTitle({}, QSizeF(QuorumTallySize.width(), FlatTallyHeight) * layout.scale);
+    besideTitle.moveTopRight(side.box.topRight() + QPointF(-5, 5));
+    const bool leavesTitle = besideTitle.left() - side.box.left() >= MinTitleWidth * layout.scale;
+    const bool isFree = !overlapsAny(besideTitle, nodeObstacles(layout, side.nodes));
+    return leavesTitle && isFree ? besideTitle : belowTitle;
+}
+
+/// Flattens an unpartitioned ring of circles if that frees the corner for a tally that would otherwise cover links.
+void lowerRingBelowTally(TopologyLayout& layout, const Membership& membership) {
+    const auto hasClearTally = [](const TopologyLayout& each) {
+        const QRectF tally = tallyBoxOf(each, each.sides.front());
+        return !tally.isNull() && !overlapsAnyLink(each, tally);
+    };
+    if (hasClearTally(layout)) return;
+
+    const QPointF shift(0, QuorumTallySize.height() / 2 * layout.scale);
+    TopologyLayout lowered = computeLayout(membership, {}, layout.size - QSizeF(0, shift.y()), layout.scale);
+    lowered.size = layout.size;
+    lowered.sides.front().center += shift;
+    for (auto& [node, center] : lowered.nodeCenters)
+        center += shift;
+    if (hasClearTally(lowered)) layout = std::move(lowered);
+}
+
 /// Returns `count` points of a regular polygon in clockwise order, stretched to fill the square from -1 to 1. Two
 /// points form a row, or a column if `isUpright` is true.
 std::vector<QPointF> unitRing(std::size_t count, bool isUpright) {
@@ -253,8 +285,9 @@ TopologyLayout computeCardLayout(const Membership& membership, const std::vector
         out = std::move(cards);
         break;
     }
+    if (sides.empty() && !out.hasCards()) lowerRingBelowTally(out, membership);
     for (PartitionSideRegion& side : out.sides)
-        side.tallyBox = findTallySpace(out, side.nodes, usableArea(side, size, scale)).value_or(QRectF());
+        side.tallyBox = tallyBoxOf(out, side);
     return out;
 }
 

@@ -5,6 +5,7 @@
 #include <array>
 #include <cmath>
 
+#include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/painting.h"
@@ -29,8 +30,11 @@ constexpr qreal CardStep = 12;  ///< Distance between candidate positions.
 /// Penalty for a card position that covers a link, in pixels of extra distance from the node.
 constexpr qreal LinkCost = 2000;
 constexpr qreal LabelCost = 120;  ///< Penalty for a card position whose line to the node crosses a label.
-/// Penalty for a card position inside the ring, or without space for a watch notification between card and node.
+constexpr qreal InsideRingCost = 300;
+/// Penalty for a card position without space for a watch notification between card and node.
 constexpr qreal CrowdingCost = 150;
+/// Penalty for a card position that is closer to another node, whose own client may need it later.
+constexpr qreal ForeignPlaceCost = 200;
 constexpr QSizeF NotificationSpace(150, 34);
 constexpr qreal MessageHalfWidth = 18;  ///< Half the width of a message, including its arrow.
 constexpr qreal CardPadding = 8;
@@ -111,7 +115,11 @@ private:
             std::ranges::any_of(m_links, [&](const QLineF& link) { return lineIntersectsBox(link, near); });
         // Prefer the outside of the ring, which leaves the inside to messages.
         if (QLineF(m_ringCenter, rect.center()).length() < QLineF(m_ringCenter, m_center).length())
-            cost += CrowdingCost * m_layout.scale;
+            cost += InsideRingCost * m_layout.scale;
+        const auto isCloser = [&](const auto& other) {
+            return QLineF(other.second, rect.center()).length() < connector.length();
+        };
+        if (std::ranges::any_of(m_layout.nodeCenters, isCloser)) cost += ForeignPlaceCost * m_layout.scale;
         if (isOnLink) cost += LinkCost * m_layout.scale;
         for (const QRectF& box : m_occupied)
             if (!box.contains(m_center) && lineIntersectsBox(connector, box)) cost += LabelCost * m_layout.scale;
@@ -148,6 +156,9 @@ QColor statusColor(CardResponseStatus sign, const Theme& theme) {
 }
 
 Icon iconOf(const ClientCard& card) {
+    const bool awaitsConnection = card.status == CardResponseStatus::Pending && !card.symbol.connection;
+    if (awaitsConnection) return Icon::Clock;
+
     // The eye disappears when a one-time watch fires.
     if (card.showsWatch) return card.symbol.isWatching ? Icon::Watch : Icon::Messages;
 
@@ -204,6 +215,13 @@ void paintCardBody(QPainter& p, const ClientCard& card, const QRectF& body, qrea
         drawCardLine(p, row.adjusted(latencyStart, 0, 0, 0), card.latencyText, plain, theme.mutedText);
 }
 
+/// Returns the longest title that fits, or else the client's name.
+QString fittingTitle(const ClientCard& card, const QFont& font, qreal width) {
+    for (const QString& title : {card.title, card.shortTitle})
+        if (QFontMetricsF(font).horizontalAdvance(title) <= width) return title;
+    return toQString(card.clientName);
+}
+
 void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal scale, const Theme& theme) {
     drawRoundedRect(p, QPen(theme.request, 1.6), theme.surface, rect, 6);
     const QRectF inside =
@@ -220,8 +238,7 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal sc
     const QFont small = uiFont(FontSize::Small);
     const qreal moreWidth = more.isEmpty() ? 0 : QFontMetricsF(small).horizontalAdvance(more) + 6;
     const QRectF titleLine = line(0, plug + 7 * scale).adjusted(0, 0, -moreWidth, 0);
-    const bool titleFits = QFontMetricsF(small).horizontalAdvance(card.title) + 1 <= titleLine.width();
-    drawCardLine(p, titleLine, titleFits ? card.title : card.shortTitle, small, theme.mutedText, Qt::ElideRight);
+    drawCardLine(p, titleLine, fittingTitle(card, small, titleLine.width()), small, theme.mutedText, Qt::ElideRight);
     drawCardLine(p, line(0, inside.width() - moreWidth + 6), more, small, theme.mutedText);
     paintCardBody(p, card, line(1, 0) | line(2, 0), scale, theme);
 }

@@ -40,6 +40,9 @@ void ClientCardLayer::placeAll(TopologyScene& scene, const TopologyScene& painte
                                QSizeF canvas) {
     // The partition changed and may have freed space, so retry the cards that did not fit.
     if (scene.sides != painted.sides) m_attempted = {};
+    // A request may take a place that a watch may not.
+    if (!std::ranges::equal(scene.cards, painted.cards, {}, &ClientCard::showsWatch, &ClientCard::showsWatch))
+        m_attempted = {};
     // Fault labels and the tally of a minority side come and go. Move the cards that are in the way.
     std::vector<QRectF> reserved = linkFaultBoxes(scene, layout);
     std::vector<QRectF> movable = quorumTallyAreas(scene, layout);
@@ -58,6 +61,7 @@ void ClientCardLayer::placeAll(TopologyScene& scene, const TopologyScene& painte
     NodeSet nodes;
     for (const ClientCard& card : scene.cards)
         nodes.insert(card.node);
+    if (nodes.empty()) m_positions.clear();
     if (std::exchange(m_attempted, nodes) != nodes) {
         std::vector<QRectF> obstacles = cardObstacles(scene, layout, nodes);
         obstacles.insert(obstacles.end(), reserved.begin(), reserved.end());
@@ -83,6 +87,13 @@ void ClientCardLayer::placeNewCards(const std::vector<ClientCard>& cards, const 
     placeCards(m_positions, cards, layout, canvas, obstacles);
     for (const auto& [node, box] : m_positions)
         m_lastPositions[node] = box;
+
+    // A watcher's card never collapses, so it would hide the messages on a link for good.
+    for (const ClientCard& card : cards) {
+        const auto placed = m_positions.find(card.node);
+        if (card.showsWatch && placed != m_positions.end() && overlapsAnyLink(layout, placed->second))
+            m_positions.erase(placed);
+    }
 }
 
 std::vector<QRectF> ClientCardLayer::dirtyRects(const std::vector<ClientCard>& cards,

@@ -207,7 +207,7 @@ void markPastResponse(ClientCard& card, const PlacedClient& client, VirtualTime 
     if (!client.connection && hasSetWatch(client)) {
         card.responseText = CardText::tr("watch suspended");
         card.status = CardResponseStatus::Pending;
-        card.latencyText.clear();
+        card.showsWatch = true;
         return;
     }
 

@@ -107,7 +107,7 @@ std::vector<QRectF> boxesAround(const QRectF& anchor, QSizeF size, qreal gap) {
     for (const qreal x : {anchor.center().x() - size.width() / 2, anchor.left(), anchor.right() - size.width()})
         for (const qreal y : {anchor.top() - gap - size.height(), anchor.bottom() + gap})
             out.emplace_back(QPointF(x, y), size);
-    for (const qreal y : {anchor.top(), anchor.bottom() - size.height()})
+    for (const qreal y : {anchor.center().y() - size.height() / 2, anchor.top(), anchor.bottom() - size.height()})
         for (const qreal x : {anchor.right() + gap, anchor.left() - gap - size.width()})
             out.emplace_back(QPointF(x, y), size);
     return out;

@@ -130,8 +130,10 @@ void paintPartitionSides(QPainter& p, const TopologyScene& scene, const Topology
         const qreal middle = IconOffset * scale;
         paintStatusIcon(p, style.icon, box.topLeft() + QPointF(middle, middle), scale, style);
         const qreal left = (IconOffset + IconRadius + 9) * scale;
-        paintTitle(p, scene.sides[i], QRectF(box.left() + left, box.top(), box.width() - left - 10, 2 * middle),
-                   style.color);
+        QRectF title(box.left() + left, box.top(), box.width() - left - 10, 2 * middle);
+        const QRectF& tally = layout.sides[i].tallyBox;
+        if (!tally.isNull() && tally.top() < title.center().y()) title.setRight(tally.left() - 4);
+        paintTitle(p, scene.sides[i], title, style.color);
     }
     for (const QRectF& gap : partitionGaps(layout))
         paintGap(p, gap, scale, theme);

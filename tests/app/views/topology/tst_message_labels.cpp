@@ -40,7 +40,9 @@ private slots:
                         for (const auto& [node, center] : layout.nodeCenters) {
                             const QRectF area = usableArea(layout.sideOf(node), size, 1).adjusted(-1, -1, 1, 1);
                             const QRectF tally = quorumTallyBox(layout, node);
-                            QVERIFY2(tally.isNull() || (area.contains(tally) && !overlapsAnyNode(layout, tally)), name);
+                            const QRectF frame = sides.empty() ? area : layout.sideOf(node).box;
+                            QVERIFY2(tally.isNull() || (frame.contains(tally) && !overlapsAnyNode(layout, tally)),
+                                     name);
                             if (!layout.hasCards()) continue;
                             QVERIFY2(area.contains(nodeRect(layout, node)), name);
                             for (const auto& other : layout.nodeCenters)

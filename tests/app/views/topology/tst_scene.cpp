@@ -176,13 +176,33 @@ private slots:
     /// The smallest size is that of a 1280x720 window with an open panel.
     void tallyIsInTopRightCorner() {
         for (const QSizeF size : {QSizeF(820, 333), QSizeF(1204, 333), QSizeF(1260, 480)}) {
-            for (int voters = 1; voters <= 5; ++voters) {
+            for (const int voters : {1, 2, 3, 4, 5, 7, 9}) {
                 const TopologyLayout layout = computeCardLayout(Membership::ofSize(voters, 0), {}, size);
-                QVERIFY(layout.hasCards());
+                QVERIFY(layout.hasCards() || voters > 5);
                 QCOMPARE(layout.sides.front().tallyBox.topRight(),
                          usableArea(layout.sides.front(), size, 1).topRight());
             }
         }
+    }
+
+    void crowdedSideKeepsItsTallyAndItsLinksVisible() {
+        RunFixture bench(5);
+        for (const char* text : {"client ada at 2", "client ben at 3", "client ada: get -w /", "client ben: get -w /",
+                                 "cut 1,2,3<->4,5"}) {
+            bench.executeCommand(text);
+            bench.pass(300);
+        }
+
+        const TopologyLayout layout =
+            computeCardLayout(bench.run.index.membership(), {NodeSet(0b1110), NodeSet(0b110000)}, {820, 333});
+        QVERIFY(!layout.sides.front().tallyBox.isNull());
+
+        TopologyScene scene = buildScene(bench.run.index, bench.run.viewState, {}, bench.run.clients.requests);
+        ClientCardLayer cards;
+        cards.placeAll(scene, {}, layout, layout.size);
+        QVERIFY(!cards.positions().empty());
+        for (const auto& [node, box] : cards.positions())
+            QVERIFY(!overlapsAnyLink(layout, box));
     }
 
     /// Closing a session is not a user's write. After a rejected write, it could be mistaken for that write.

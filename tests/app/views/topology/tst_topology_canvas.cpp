@@ -368,7 +368,7 @@ private slots:
         f.batches.add({}, 1,
                       trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{1}, Epoch{1}, {}});
         f.flush();
-        f.state.selectNode(NodeId{1});
+        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.center(1));
         const QImage none = f.canvas.grab().toImage();
         f.batches.add(VirtualTime::ofMs(10), 1, trace::TimerSet{TimerKind::LeaderTick, VirtualTime::ofMs(100)});
         f.flush();
@@ -390,7 +390,7 @@ private slots:
         f.batches.add({}, 1,
                       trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{1}, Epoch{1}, {}});
         f.flush();
-        f.state.selectNode(NodeId{1});
+        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.center(1));
         PaintCount count(f.canvas);
         const auto paintedAfter = [&](int ms, int node, const trace::Event& event) {
             f.batches.add(VirtualTime::ofMs(ms), node, event);
