@@ -223,8 +223,8 @@
         <translation>重启所有崩溃的节点</translation>
     </message>
     <message>
-        <source>No active faults. Select one below, or right-click a node or link in the topology view.</source>
-        <translation>当前没有故障。可在下方选择故障，或在拓扑图中右键单击节点或链路。</translation>
+        <source>No active faults. Select one below, or click a node or link in the topology view.</source>
+        <translation>当前没有故障。可在下方选择故障，或在拓扑图中单击节点或链路。</translation>
     </message>
     <message>
         <source>Disarm</source>

@@ -60,8 +60,7 @@ ActiveFaultList::ActiveFaultList(CommandSink& sink, QWidget* parent)
       m_placeholder(named(wrappingLabel(this), u"noFaults"_s)),
       m_healAll(named(new QPushButton(tr("Heal all links"), this), u"healAll"_s)),
       m_restartAll(named(new QPushButton(tr("Restart crashed nodes"), this), u"restartAll"_s)) {
-    m_placeholder->setText(
-        tr("No active faults. Select one below, or right-click a node or link in the topology view."));
+    m_placeholder->setText(tr("No active faults. Select one below, or click a node or link in the topology view."));
     m_healAll->setToolTip(commandText(command::HealAll{}));
     const command::Command restartAll = command::Restart{{command::NodeSelector::all()}};
     m_restartAll->setToolTip(commandText(restartAll));
