@@ -139,7 +139,7 @@ QWidget* RecipePage::createHeader() {
     m_codeButton->setText(tr("Show code"));
     m_codeButton->setCheckable(true);
     connect(m_codeButton, &QToolButton::toggled, this, &RecipePage::updateSidePanel);
-    hbox(head, {16, 8, 16, 8}, {recipes, {hbox({{m_pathBox, 1}, Spacer{1}, m_codeButton}), 1}})->setSpacing(8);
+    hbox(head, {12, 8, 12, 8}, {recipes, {hbox({{m_pathBox, 1}, Spacer{1}, m_codeButton}), 1}})->setSpacing(8);
     return head;
 }
 
@@ -287,11 +287,14 @@ void RecipePage::refresh() {
             ? tr("No client has been seen using this recipe. The example adds clients that write under %1.")
                   .arg(toQString(defaultRecipeCommand(m_shown->recipe).path))
             : QString();
-    const auto scene = [make = sceneFactoryFor(m_shown->path), pending = pendingClients(), prompt](QSizeF size,
-                                                                                                   qreal scale) {
+    // Other clients may use the recipe elsewhere. The example must not join them at its own path.
+    const bool isExamplePathFree = std::ranges::count(paths, defaultRecipeCommand(m_shown->recipe).path) == 0;
+    const auto scene = [isExamplePathFree, make = sceneFactoryFor(m_shown->path), pending = pendingClients(), prompt](
+                           QSizeF size, qreal scale) {
         RecipeScene out = make(size, scale);
-        out.showsStartButton = !prompt.isEmpty() && !out.placeholderText.isEmpty();
-        if (out.showsStartButton) out.placeholderText = prompt;
+        const bool isEmpty = !out.placeholderText.isEmpty();
+        out.showsStartButton = !prompt.isEmpty() && (isEmpty || isExamplePathFree);
+        if (out.showsStartButton && isEmpty) out.placeholderText = prompt;
         const int count = out.placeholderText.isEmpty() ? pending.connectingCount : pending.totalCount;
         out.showsResumeButton = count > 0 && !out.isSubtitleWarning;
         if (out.showsResumeButton)

@@ -89,7 +89,7 @@ struct RecipeScene {
     QString subtitle;                ///< Briefly explains what the znodes mean, or what is wrong with them.
     bool isSubtitleWarning = false;  ///< True if `subtitle` describes a problem.
     bool showsResumeButton = false;  ///< True if the scene cannot progress because the simulation is paused.
-    bool showsStartButton = false;   ///< True if no client is running the recipe.
+    bool showsStartButton = false;   ///< True if the example can be started.
     QString placeholderText;         ///< Shown instead of the scene if not empty.
     std::vector<RecipeFrame> frames;
     std::vector<RecipeCard> cards;

@@ -23,7 +23,8 @@ public:
         QRectF line(first.left(), scaled(20), bounds.width(), scaled(24));
         line.setLeft(drawTextLine(line, scene.path, monospaceFont(uiFont(FontSize::Caption, true)), m_theme.text) +
                      scaled(16));
-        line.setRight(bounds.right() - scaled(16));
+        constexpr int StartButtonSpace = 150;
+        line.setRight(bounds.right() - scaled(scene.showsStartButton ? StartButtonSpace : 16));
         drawTextLine(line, scene.subtitle, uiFont(FontSize::Body, scene.isSubtitleWarning),
                      scene.isSubtitleWarning ? m_theme.statusError : m_theme.mutedText);
     }

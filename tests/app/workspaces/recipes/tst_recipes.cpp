@@ -116,6 +116,20 @@ private slots:
         QCOMPARE(b.page.focusWidget(), b.page.findChild<RecipeCanvas*>());
     }
 
+    void offersExampleWhileOtherClientsUseAnotherPath() {
+        Fixture b;
+        for (const char* command : {"client eve at 1", "client eve: create /a x", "client eve: get -w /a"}) {
+            b.executeCommand(command);
+            b.pass(1000);
+        }
+        b.press("recipe-config");
+        QCOMPARE(b.after(0).path, u"/a"_s);
+        QVERIFY(b.after(0).showsStartButton);
+
+        b.press("recipeBegin");
+        QCOMPARE(b.after(2000).path, u"/config"_s);
+    }
+
     /// The holder freezes, loses the lock and thaws. Its write is then rejected by fencing.
     void fencingRejectsThawedHolder() {
         Fixture b;
