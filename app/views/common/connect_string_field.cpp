@@ -3,6 +3,7 @@
 #include <QPushButton>
 
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/code_snippet_box.h"
 
@@ -19,7 +20,7 @@ ConnectStringField::ConnectStringField(const LiveStatus& live, QString host, con
     hbox(this, NoMargins, {{m_address, 1}, m_copy})->setSpacing(6);
 
     connect(&live, &LiveStatus::connectionsChanged, this, &ConnectStringField::refresh);
-    onFontChange(m_address, [this] { refresh(); });
+    onFontChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -28,6 +29,7 @@ void ConnectStringField::refresh() {
     const QString address = text();
     if (m_address->toPlainText() != address) m_address->setPlainText(address);
 
+    m_address->setFont(monospaceFont(uiFont(FontSize::Small)));
     constexpr int Padding = 24;  // The margins of the box, and the gap before the button.
     const int textWidth =
         m_address->fontMetrics().horizontalAdvance(address.isEmpty() ? m_address->placeholderText() : address);
