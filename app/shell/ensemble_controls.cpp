@@ -20,16 +20,23 @@ namespace {
 
 /// How long the stepper waits for another click, so that the ensembles in between never start.
 constexpr int StepperDelayMs = 600;
-constexpr int StepperButtonWidth = 36;
 
 enum NodeSegment { SimulatedSegment, ProcessesSegment, RecordingSegment };
 
-QPushButton* makeJoinedButton(const QString& name, const QString& text, Qt::Edges joined) {
-    auto* button = named(new QPushButton(text), name);
-    button->setFocusPolicy(Qt::TabFocus);
-    button->setProperty(JoinedEdgesProperty, QVariant::fromValue(joined));
-    return button;
-}
+/// A part of the stepper. It is only as wide as its text needs, whereas the style gives other buttons a minimum width.
+class StepperButton : public QPushButton {
+public:
+    StepperButton(const QString& name, const QString& label, Qt::Edges joined) : QPushButton(label) {
+        setObjectName(name);
+        setFocusPolicy(Qt::TabFocus);
+        setProperty(JoinedEdgesProperty, QVariant::fromValue(joined));
+    }
+
+    QSize sizeHint() const override {
+        constexpr int Padding = 13;
+        return {fontMetrics().horizontalAdvance(text()) + 2 * scaled(Padding), QPushButton::sizeHint().height()};
+    }
+};
 
 /// Disables a button or an action if there is a reason, which then replaces its tooltip.
 template <class Control>
@@ -54,14 +61,13 @@ EnsembleControls::EnsembleControls(const WindowInfo& info, const ViewContext& co
     connect(&context.run.index, &TraceIndex::membershipChanged, this, [this] {
         if (!m_isSwitching && !m_applyTimer.isActive()) showRunningChoice();
     });
-    onFontChange(this, [this] { refresh(); });
     showRunningChoice();
 }
 
 QLayout* EnsembleControls::createStepper() {
-    m_fewer = makeJoinedButton(u"fewerNodes"_s, u"−"_s, Qt::RightEdge);
-    m_count = makeJoinedButton(u"nodeCount"_s, {}, Qt::LeftEdge | Qt::RightEdge);
-    m_more = makeJoinedButton(u"moreNodes"_s, u"+"_s, Qt::LeftEdge);
+    m_fewer = new StepperButton(u"fewerNodes"_s, u"−"_s, Qt::RightEdge);
+    m_count = new StepperButton(u"nodeCount"_s, {}, Qt::LeftEdge | Qt::RightEdge);
+    m_more = new StepperButton(u"moreNodes"_s, u"+"_s, Qt::LeftEdge);
     m_fewer->setAccessibleName(tr("Switch to an ensemble with one node fewer"));
     m_more->setAccessibleName(tr("Switch to an ensemble with one more node"));
 
@@ -225,7 +231,6 @@ void EnsembleControls::refresh() {
     for (const auto& [button, step] : {std::pair(m_fewer, -1), std::pair(m_more, 1)}) {
         const QString reason = isRecording ? recordingReason : m_choice.withMoreVoters(step).unavailableReason();
         setAvailability(*button, reason, button->accessibleName());
-        button->setFixedWidth(scaled(StepperButtonWidth));
     }
 
     const NodeSegment segment = m_choice.isSimulated() ? SimulatedSegment : ProcessesSegment;
