@@ -39,6 +39,7 @@ private slots:
         QTRY_COMPARE(session.window().height(), Height);
         session.window().frame().panelColumn().open(u"znodes"_s);
         const auto tree = [&] { return session.window().findChild<QTreeView*>(u"znodeTree"_s); };
+        QTRY_COMPARE(tree()->model()->rowCount(tree()->model()->index(0, 0)), 1);
         const QModelIndex root = tree()->model()->index(0, 0);
         tree()->setCurrentIndex(tree()->model()->index(0, 0, root));
         for (const QString& name : {u"zh_CN"_s, u"en"_s}) {
