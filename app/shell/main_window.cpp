@@ -157,10 +157,17 @@ WindowFrame* MainWindow::makeFrame() {
         // Do not show the scenario's question during a lesson, which asks its own questions.
         const bool showsTopic =
             !m_info.lesson && !m_run.index.captions().isLastCommandFromUser(m_run.index.shownState().seq());
-        const bool showsNotice = m_run.viewState.isPresenting() && !m_narrator->notice().isEmpty();
-        bar->setRunQuestion(showsNotice ? m_narrator->notice() : showsTopic ? translated(m_info.question) : QString());
+        QString topic = showsTopic ? translated(m_info.question) : QString();
+
+        // Presenter mode hides the bars that show an armed trigger and a notice.
+        if (m_run.viewState.isPresenting()) {
+            if (!m_live.armedTriggerText().isEmpty()) topic = m_live.armedTriggerText();
+            if (!m_narrator->notice().isEmpty()) topic = m_narrator->notice();
+        }
+        bar->setRunQuestion(topic);
     };
     connect(m_narrator, &CaptionController::changed, bar, updateCaption);
+    connect(&m_live, &LiveStatus::armedTriggerChanged, bar, updateCaption);
     connect(m_narrator, &CaptionController::noticeChanged, bar, updateCaption);
     connect(&m_run.viewState, &ViewState::mainViewChanged, bar,
             [this, bar] { bar->setButtonsVisible(!m_run.viewState.isPresenting()); });

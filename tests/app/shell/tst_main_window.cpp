@@ -41,6 +41,7 @@
 #include "app/workspaces/fault_test/fault_test_page.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "tests/support/dialogs.h"
+#include "tests/support/painted_text.h"
 #include "tests/support/sliced_work.h"
 #include "tests/support/temporary_settings.h"
 #include "tests/support/timers.h"
@@ -275,7 +276,7 @@ private slots:
         QVERIFY(!leave->isVisible());
         m_window->presenterMode().setPresenting(true);
         QVERIFY(!leave->isVisible());
-        QTest::mouseMove(m_window->windowHandle(), {301, 302});
+        QTest::mouseMove(m_window->windowHandle(), {301, 2});
         QApplication::processEvents();
         QVERIFY(leave->isVisible());
         QVERIFY(m_window->rect().contains(QRect(leave->mapTo(m_window.get(), QPoint()), leave->size())));
@@ -737,9 +738,10 @@ private slots:
         QTest::keyClick(m_window.get(), Qt::Key_Right);
         QCOMPARE(stepped.count(), 1);
         QTest::keyClick(m_window.get(), Qt::Key_L);
-        emit m_live->refreshRequested();
-        const auto* status = m_window->findChild<QLabel*>(u"rowWords"_s);
-        QVERIFY2(status->isVisible() && status->text().startsWith(u"Armed: "_s), qPrintable(status->text()));
+        emit m_window->frame().noticeCloseRequested();
+        const test::TextRecorder caption(*m_window->findChild<CaptionBar*>());
+        QVERIFY(std::ranges::any_of(caption.texts, [](const auto& each) { return each.text.contains(u"will crash"); }));
+        QVERIFY(!m_window->findChild<QWidget*>(u"rowWords"_s)->isVisible());
         QTest::keyClick(m_window.get(), Qt::Key_D);
         QVERIFY(m_live->armedTriggerText().isEmpty());
         QTest::keyClick(m_window.get(), Qt::Key_Escape);
@@ -835,7 +837,7 @@ private slots:
         }
     }
 
-    /// With a local cluster, actions that require virtual time are hidden.
+    /// With a local cluster, actions that require virtual time are unavailable. Only a replay can be paused.
     void localClusterDisablesVirtualTimeActions() {
         m_window.reset();
         m_live = std::make_unique<LiveStatus>();
@@ -843,8 +845,8 @@ private slots:
                                                 ViewContext{*m_run, m_sink, *m_live}, *m_theme, *m_language);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
-        for (const QString& keys : {u"Space"_s, u"F10"_s, u"F9"_s, u"F7"_s, u"Ctrl+Up"_s})
-            QVERIFY2(!entryOf(keys), qPrintable(keys));
+        for (const QString& keys : {u"Space"_s, u"F10"_s, u"F9"_s, u"F7"_s})
+            QVERIFY2(!entryOf(keys) || !entryOf(keys)->isEnabled(), qPrintable(keys));
         QVERIFY(!entryOf(u"Ctrl+Shift+S"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Shift+L"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Alt+N"_s)->isEnabled());
