@@ -417,9 +417,9 @@ void PlaybackController::refresh() {
     refreshPause();
 
     const bool runs = canControlTime() && m_live.failureReason().isEmpty();
-    for (QAction* action : m_speedMenu->actions() << m_speedMenu->menuAction())
+    for (QAction* action : m_speedMenu->actions() + QList{m_speedMenu->menuAction()})
         action->setEnabled(runs || !canControlTime());
-    for (QAction* action : m_untilMenu->actions() << m_stepEvent)
+    for (QAction* action : m_untilMenu->actions() + QList{m_stepEvent})
         action->setEnabled(runs);
 
     m_manualDelivery->setVisible(canControlTime());
