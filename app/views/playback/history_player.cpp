@@ -66,7 +66,8 @@ void HistoryPlayer::extendReplay() {
 
 void HistoryPlayer::advanceReplay(qint64 wallUs) {
     // A busy window slows the replay down instead of skipping its messages.
-    const double elapsedUs = std::min(static_cast<double>(wallUs), MaxBacklogUs) * m_replay->speed;
+    constexpr double MaxAdvanceUs = slow_motion::WriteMessageDurationUs / 4;
+    const double elapsedUs = std::min(static_cast<double>(wallUs) * m_replay->speed, MaxAdvanceUs);
     const VirtualTime before = m_state.replayPosition();
     const VirtualTime position = before + VirtualTime{static_cast<std::int64_t>(elapsedUs)};
 

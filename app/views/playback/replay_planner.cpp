@@ -100,12 +100,13 @@ public:
     VirtualTime latency() const { return m_response ? m_response->at - m_record.at : VirtualTime::never(); }
 
     bool operator()(const trace::Record& record) {
-        if (&record == &m_record || &record == m_response) return true;
-        if (record.seq == m_forwardSeq || m_commitMessages.contains(record.seq)) return true;
+        if (&record == &m_record || &record == m_response || record.seq == m_forwardSeq) return true;
         if (m_zxid == Zxid{}) return false;
 
         return std::visit(overload{
-                              [&](const trace::MessageSent& e) { return replicates(record.node, e); },
+                              [&](const trace::MessageSent& e) {
+                                  return replicates(record.node, e) || m_commitMessages.contains(record.seq);
+                              },
                               [&](const trace::Proposed& e) { return e.zxid == m_zxid; },
                               [&](const trace::SlotProposed& e) { return e.slot == m_zxid.value; },
                               [&](const trace::Committed& e) { return e.zxid == m_zxid; },
@@ -166,7 +167,8 @@ private:
             if (!applied || applied->zxid != m_zxid) continue;
 
             const auto* input = trace::as<trace::MessageReceived>(m_records.at(m_records.startOfStep(seq)));
-            if (input) m_commitMessages.insert(input->sent);
+            if (input && (input->kind == MessageKind::AppendEntries || input->kind == MessageKind::Heartbeat))
+                m_commitMessages.insert(input->sent);
         }
     }
 
@@ -176,6 +178,10 @@ private:
         const MessageCategory category = messageCategoryOf(message.kind);
         if (category != Proposal && category != Ack && category != Commit) return false;
         if (message.zxid() < m_zxid || message.zxid().epoch() != m_zxid.epoch()) return false;
+
+        // These messages concern a single slot, and may overtake each other.
+        const bool isForOneSlot = message.kind == MessageKind::Accept || message.kind == MessageKind::Accepted;
+        if (isForOneSlot && message.zxid() != m_zxid) return false;
         return m_replicated.emplace(from, message.to, category).second;
     }
 
