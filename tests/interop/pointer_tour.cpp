@@ -12,6 +12,7 @@
 #include "app/shell/main_window.h"
 #include "app/shell/session_switcher.h"
 #include "app/views/common/message_style.h"
+#include "app/views/playback/quick_write_controller.h"
 #include "app/views/topology/topology_canvas.h"
 #include "tests/bench/servers/client.h"
 #include "tests/support/ports.h"
@@ -205,13 +206,23 @@ class PointerTour : public QObject {
         const auto firstOnEachLink = [&](MessageCategory purpose) {
             std::map<NodeId, DrawnMessage> byFollower;
             for (const DrawnMessage& each : frames.drawn(purpose))
-                if (each.message.zxid() >= zxid || each.message.zxid() == Zxid{})
+                if (each.message.zxid() >= zxid)
                     byFollower.emplace(purpose == MessageCategory::Ack ? each.from : each.message.to, each);
             return byFollower;
         };
         const auto proposals = firstOnEachLink(MessageCategory::Proposal);
         const auto acks = firstOnEachLink(MessageCategory::Ack);
-        const auto commits = firstOnEachLink(MessageCategory::Commit);
+        auto commits = firstOnEachLink(MessageCategory::Commit);
+        // Raft's commits name no entry. The last one on each link follows that of the client's session.
+        for (const DrawnMessage& each : frames.drawn(MessageCategory::Commit))
+            if (each.message.zxid() == Zxid{}) commits.insert_or_assign(each.message.to, each);
+        // Under load, Raft announces the commit together with later entries.
+        for (const DrawnMessage& each : frames.drawn(MessageCategory::Proposal)) {
+            const bool isAppend = each.message.kind == MessageKind::AppendEntries;
+            if (isAppend && each.message.slot()->slot - each.message.slot()->count >= zxid.value)
+                commits.emplace(each.message.to, each);
+        }
+
         QCOMPARE(std::ssize(proposals), nodeCount - 1);
         QCOMPARE(std::ssize(acks), nodeCount - 1);
         QVERIFY(!commits.empty());
@@ -231,18 +242,25 @@ class PointerTour : public QObject {
         return znode ? znode->mzxid : Zxid{};
     }
 
-    int rowsIn(const char* list) { return find<QAbstractItemView>(list)->model()->rowCount(); }
+    /// Returns whether the list under the tree names the client that the Watch button of `node` starts.
+    bool listsWatcherOf(const char* list, NodeId node) {
+        const QAbstractItemModel& model = *find<QAbstractItemView>(list)->model();
+        const QString client = QString::fromStdString(pinnedClientName(node, 1));
+        for (int row = 0; row < model.rowCount(); ++row)
+            for (int column = 0; column < model.columnCount(); ++column)
+                if (model.index(row, column).data().toString().contains(client)) return true;
+        return false;
+    }
 
     void writeAndFireWatch(NodeId watcher) {
-        const int watchCount = rowsIn("activeWatches");
         STEP(clickOnNode(watcher, "watchNode"));
-        AWAIT(rowsIn("activeWatches") == watchCount + 1 && isAtRest(5));
-        QCOMPARE(rowsIn("firedWatches"), 0);
+        AWAIT(listsWatcherOf("activeWatches", watcher) && isAtRest(5));
+        QVERIFY(!listsWatcherOf("firedWatches", watcher));
 
         const FrameLog frames(canvas(), index());
         const Zxid before = lastWriteOn(watcher);
         STEP(click("largeWrite"));
-        AWAIT(lastWriteOn(watcher) > before && rowsIn("firedWatches") > 0 && isAtRest(5));
+        AWAIT(lastWriteOn(watcher) > before && listsWatcherOf("firedWatches", watcher) && isAtRest(5));
         verifyWrite(frames, lastWriteOn(watcher), 5);
     }
 
@@ -322,8 +340,15 @@ private slots:
         STEP(restart(leader));
     }
 
+    void replaysWriteUnderLoad_data() {
+        QTest::addColumn<QString>("protocol");
+        for (const char* protocol : {"zab", "multipaxos", "raft"})
+            QTest::newRow(protocol) << protocol;
+    }
+
     void replaysWriteUnderLoad() {
-        STEP(chooseEnsemble(u"zab"_s, 3, true));
+        QFETCH(QString, protocol);
+        STEP(chooseEnsemble(protocol, 3, true));
         const OutsideLoad load(window().context().live.endpoints().first().port);
         AWAIT(load.writeCount > 4000);
 
@@ -340,7 +365,7 @@ private slots:
         const VirtualTime present = index().extent().endTime;
         AWAIT(index().isLive() && index().now() >= present);
         STEP(verifyWrite(frames, lastWriteOn(index().leader()), 3));
-        QCOMPARE(frames.drawn(MessageCategory::Proposal).size(), 2U);
+        QCOMPARE(frames.drawn(MessageCategory::Ack).size(), 2U);
     }
 };
 
