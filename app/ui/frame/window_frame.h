@@ -20,7 +20,7 @@ class TabStrip;
 class WindowFrame : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int TimeBarHeight = 60;  ///< Height of the time bar in unscaled pixels.
+    static constexpr int TimeBarHeight = 52;  ///< Height of the time bar in unscaled pixels.
 
     /// Takes ownership of the three widgets. The focus proxy of `timeBar` is the timeline, which gets TimeBarHeight.
     WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWidget* timeBar, QWidget* parent = nullptr);

@@ -37,7 +37,7 @@ void addTicks(std::vector<TimeAxis::Tick>& ticks, const TimeBandGeometry& geomet
 
         const QString label = tickLabel(time);
         const double width = QFontMetricsF(uiFont(FontSize::Small)).horizontalAdvance(label) + scaled(4);
-        const QRectF box(x, geometry.axisY() + scaled(2), width, scaled(12));
+        const QRectF box(x, geometry.axisY() + 1, width, scaled(11));
         if (x >= 0 && box.right() <= geometry.size.width()) ticks.push_back({time, label, box});
     }
 }

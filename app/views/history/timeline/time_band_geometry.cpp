@@ -5,7 +5,7 @@ namespace qs::app {
 QRectF TimeBandGeometry::laneRect(int lane) const {
     const QRectF row = barRowRect();
     const double height = std::round(row.height() * 0.78);
-    return {row.left(), row.top() - 2 + lane * height, row.width(), height};
+    return {row.left(), row.top() - scaled(3) + lane * height, row.width(), height};
 }
 
 double TimeBandGeometry::rightEdgeOf(const LeaderSpan& span) const {

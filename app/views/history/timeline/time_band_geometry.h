@@ -24,11 +24,11 @@ struct TimeBandGeometry {
         return toWidgetX(band.positionOf(time, latestTime, seq));
     }
     VirtualTime timeAt(double x) const { return band.timeAt(toPosition(x), latestTime); }
-    double axisY() const { return scaled(46) + 0.5; }
+    double axisY() const { return scaled(39) + 0.5; }
     /// Returns the y coordinate of the center of the row of event marks.
-    double markCenterY() const { return scaled(10); }
+    double markCenterY() const { return scaled(9); }
     /// Returns the row of the leader bars. The ticks of the writes are below it.
-    QRectF barRowRect() const { return {QPointF(0, scaled(21)), QSizeF(size.width(), scaled(17))}; }
+    QRectF barRowRect() const { return {QPointF(0, scaled(19)), QSizeF(size.width(), scaled(15))}; }
     /// Returns one of the two thin rows used for ballots and lock holders, whose bars may overlap. `lane` is 0 or 1.
     QRectF laneRect(int lane) const;
     /// Returns the right end of the bar.

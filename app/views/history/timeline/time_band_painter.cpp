@@ -15,7 +15,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr int SymbolSize = 18;    ///< Diameter of a fault symbol.
+constexpr int SymbolSize = 16;    ///< Diameter of a fault symbol.
 constexpr int DiamondRadius = 7;  ///< Half the width of the symbol of a chosen value.
 
 /// Returns the fill for a shape outlined in `line`: the same hue, with a lightness close to the surface color.
@@ -63,7 +63,6 @@ void TimeBandPainter::paint(QPainter& p, const std::vector<LockHolderBar>& holde
     p.setRenderHint(QPainter::Antialiasing);
     p.setFont(uiFont(FontSize::Small));
     paintFaultDurations(p);
-    paintWrites(p);
     if (m_band.leaderSpans().back().ballot) {
         paintBallots(p);
     } else if (!holders.empty()) {
@@ -78,6 +77,7 @@ void TimeBandPainter::paint(QPainter& p, const std::vector<LockHolderBar>& holde
     for (const auto& [time, branches] : letters)
         flags.push_back(paintFork(p, time, branches.join(u' ')));
     paintAxis(p, flags);
+    paintWrites(p);
     paintMarks(p);
     paintPlayhead(p);
 }
@@ -110,14 +110,13 @@ void TimeBandPainter::paintAxis(QPainter& p, const std::vector<QRectF>& flags) c
         line << QPointF(span.left, y);
         const auto corners = static_cast<int>((span.right - span.left) / tooth);
         for (int i = 1; i < corners; ++i)
-            line << QPointF(span.left + i * tooth, i % 2 == 0 ? y + 1 : y - 2);
+            line << QPointF(span.left + i * tooth, i % 2 == 0 ? y : y - 3);
         line << QPointF(span.right, y);
     }
     line << QPointF(std::min<double>(m_geometry.toWidgetX(m_band.totalWidth()), m_geometry.size.width()), y);
-    p.setPen(QPen(m_theme.controlBorder, 1));
+    p.setPen(m_theme.mutedText);
     p.drawPolyline(line);
 
-    p.setPen(m_theme.mutedText);
     for (const TimeAxis::Tick& tick : axis.ticks) {
         if (std::ranges::any_of(flags, [&tick](const QRectF& flag) { return flag.intersects(tick.box); })) continue;
         p.fillRect(QRectF(tick.box.left(), y, 1, scaled(6)).toRect(), m_theme.mutedText);
@@ -162,12 +161,12 @@ void TimeBandPainter::paintFaultDurations(QPainter& p) const {
 }
 
 void TimeBandPainter::paintWrites(QPainter& p) const {
-    const int top = qRound(m_geometry.barRowRect().bottom()) + 1;
+    const int top = qRound(m_geometry.barRowRect().bottom()) - 2;
     int paintedUpTo = 0;
     for (const TimeBandEvent& write : m_band.writes()) {
         const int left = std::max(paintedUpTo, qRound(m_geometry.pixelOf(write.startTime, write.firstSeq)) - 1);
-        paintedUpTo = std::max(left, qRound(m_geometry.pixelOf(write.endTime, write.lastSeq)) + 1);
-        if (paintedUpTo > left) p.fillRect(left, top, paintedUpTo - left, scaled(7), m_theme.statusOk);
+        paintedUpTo = std::max(left, qRound(m_geometry.pixelOf(write.endTime, write.lastSeq)) + 2);
+        if (paintedUpTo > left) p.fillRect(left, top, paintedUpTo - left, scaled(8), m_theme.statusOk);
     }
 }
 
@@ -238,7 +237,7 @@ void TimeBandPainter::paintSymbol(QPainter& p, const TimeBandEvent& event, doubl
     const double r = scaled(SymbolSize) / 2.0;
     p.setBrush(fillOf(color, m_theme));
     p.drawEllipse(middle, r, r);
-    const double side = scaled(12);
+    const double side = scaled(11);
     paintIcon(p, iconOf(event), QRectF(middle.x() - side / 2, middle.y() - side / 2, side, side), color);
 }
 
