@@ -195,8 +195,16 @@ void GridPainter::paintSubject(QPainter& p, std::size_t column) const {
 
     p.save();
     p.setClipping(false);
+    QColor tint = m_theme.accent;
+    tint.setAlpha(48);
+    drawRoundedRect(p, Qt::NoPen, tint, QRectF(visible.left(), 1, visible.width() - 1, visible.top()), 4);
     drawRoundedRect(p, QPen(m_theme.accent, 2), Qt::NoBrush, visible.adjusted(1, -1, -2, 0), 4);
     p.restore();
+
+    // The frame must not cover the commit marks on its edges.
+    for (std::size_t row = 0; row < m_grid.rowCount; ++row)
+        if (const auto commit = m_frame.rows[m_rows[row].front()].commitColumn)
+            paintCommitMark(p, m_grid.cellRect({row, *commit}), m_theme);
 }
 
 void GridPainter::paintCurrentCell(QPainter& p, GridCell current, bool hasFocus) const {

@@ -162,7 +162,8 @@ void LogGrid::updateMetrics() {
     m_metrics.rowHeaderWidth = 0;
     for (const QString& role : allRoleLabels())
         m_metrics.rowHeaderWidth = std::max(m_metrics.rowHeaderWidth, metrics.horizontalAdvance(role) + scaled(46));
-    if (m_zoom == 2 && width() < scaled(MinWidthForRoles) && m_content->replicas().size() <= 3) {
+    const bool fitsAllRows = heightFor(0) + std::ssize(m_content->replicas()) * scaled(MinRowHeight) <= height();
+    if (m_zoom == 2 && width() < scaled(MinWidthForRoles) && fitsAllRows) {
         // Side by side, three entries say more than the roles, which the topology shows too.
         m_metrics.rowHeaderWidth = scaled(BadgeOnlyHeaderWidth);
         const int third = gridGeometry().bodyRect().width() / 3;

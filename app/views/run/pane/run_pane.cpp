@@ -1,5 +1,6 @@
 #include "app/views/run/pane/run_pane.h"
 
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/history/sequence/sequence_diagram.h"
@@ -71,6 +72,13 @@ TopologyCanvas* createTopologyView(const ViewContext& context) {
     return canvas;
 }
 
+/// The log merges its rows rather than take the space that the topology needs.
+void limitLogHeight(LogPane& log, int paneHeight) {
+    const int limit =
+        std::min(paneHeight - scaled(PreferredTopologyHeight), static_cast<int>(paneHeight * MaxLogHeightRatio));
+    log.setMaximumHeight(std::max({scaled(MinLogHeight), log.minimumSizeHint().height(), limit}));
+}
+
 }  // namespace
 
 RunPane::RunPane(const ViewContext& context, QWidget* parent)
@@ -85,6 +93,8 @@ RunPane::RunPane(const ViewContext& context, QWidget* parent)
     if (traitsOf(context.run.index.settings().protocol).hasZnodes) {
         m_log = new LogPane(context.run.index, context.run.viewState, this);
         column->addWidget(m_log);
+        for (const auto type : {QEvent::Resize, QEvent::LayoutRequest})
+            onEvent(this, type, [this] { limitLogHeight(*m_log, height()); });
     }
     connect(&m_state, &ViewState::mainViewChanged, this, &RunPane::showMode);
     showMode();
@@ -106,14 +116,6 @@ void RunPane::showMode() {
     shown->show();
     setFocusProxy(shown);
     if (hadFocus) shown->setFocus();
-}
-
-/// The log merges its rows rather than take the space that the topology needs.
-void RunPane::resizeEvent(QResizeEvent*) {
-    if (!m_log) return;
-    const int limit =
-        std::min(height() - scaled(PreferredTopologyHeight), static_cast<int>(height() * MaxLogHeightRatio));
-    m_log->setMaximumHeight(std::max({scaled(MinLogHeight), m_log->minimumSizeHint().height(), limit}));
 }
 
 }  // namespace qs::app

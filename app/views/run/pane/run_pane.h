@@ -20,9 +20,6 @@ public:
     /// Returns true while a view is still reading a long trace.
     bool isCatchingUp() const;
 
-protected:
-    void resizeEvent(QResizeEvent* event) override;
-
 private:
     void showMode();
 
