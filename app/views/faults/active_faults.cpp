@@ -68,10 +68,11 @@ ActiveFault shapeFault(const DetectedNetworkShape& found) {
 /// Describes the cuts that partition the ensemble into `sides` as a single fault.
 ActiveFault partitionFault(const std::vector<PartitionSide>& sides, const TraceIndex& index) {
     const command::NodeSelection all{command::NodeSelector::all()};
+    const auto isRunning = [&index](NodeId id) { return index.node(id).isAlive && !index.node(id).isFrozen; };
     QStringList sizes;
     QStringList members;
     for (const PartitionSide& side : sides) {
-        sizes << QString::number(side.nodes.size());
+        sizes << QString::number(std::ranges::count_if(side.nodes.nodes(), isRunning));
         members << nodeListText(side.nodes);
     }
     const QString brief = ActiveFaultList::tr("Partition %1").arg(sizes.join(QStringLiteral(" | ")));
