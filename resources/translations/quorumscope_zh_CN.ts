@@ -2153,8 +2153,8 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>结果未知。盲目重试可能让写入生效两次。</translation>
     </message>
     <message>
-        <source>No commit is missing, so node %1 sends an empty DIFF, then NEWLEADER.</source>
-        <translation>没有缺失的提交，因此节点 %1 发送空的 DIFF，然后发送 NEWLEADER。</translation>
+        <source>No commit is missing, so the leader, node %1, sends an empty DIFF.</source>
+        <translation>没有缺失的提交，因此 Leader（节点 %1）发送空的 DIFF。</translation>
     </message>
     <message>
         <source>Node %1 cannot expire a session</source>
@@ -13890,6 +13890,10 @@ token (czxid) %4</source>
         <source>Its log matches the leader&apos;s up to that entry.</source>
         <translation>到该项为止，它的日志与 Leader 的一致。</translation>
     </message>
+    <message>
+        <source>The entry has no effect unless it is committed.</source>
+        <translation>该日志项只有在提交后才会生效。</translation>
+    </message>
 </context>
 <context>
     <name>RaftLogContent</name>
@@ -16883,6 +16887,10 @@ token (czxid) %4</source>
     <message>
         <source>%1 of %2 accepted it (%3)</source>
         <translation>%2中有 %1 个已接受（%3）</translation>
+    </message>
+    <message>
+        <source>The entry has no effect unless it is chosen.</source>
+        <translation>该条目只有在被选定后才会生效。</translation>
     </message>
 </context>
 <context>

@@ -137,8 +137,8 @@ private:
     std::vector<trace::Violation> m_violations;
 };
 
-/// Returns whether the node's tree has changes that no client can read and that may be uncommitted. A restarted ZAB
-/// server replays its whole log.
+/// Returns whether the node's tree has changes that no client can read and that may be uncommitted. A prospective ZAB
+/// leader applies its whole log before a quorum has acknowledged it.
 bool hasTentativeChanges(const TraceIndex& index, const NodeState& replica);
 /// Returns the node's tree without such changes.
 tree::Tree effectiveTreeOf(const TraceIndex& index, const NodeState& replica);

@@ -17,12 +17,15 @@ trace::TxnRef CommitTracker::txnCommittedBy(const trace::Record& record) const {
 }
 
 void CommitTracker::apply(const trace::Record& record, const trace::Tables& tables) {
+    m_committed = {};
+    m_committedExpiries.clear();
+    if (!record.node) return;
+
     if (trace::as<trace::NodeStarted>(record) || trace::as<trace::ServingStopped>(record))
         m_recovering.insert(record.node);
     if (trace::as<trace::ServingStarted>(record)) m_recovering.erase(record.node);
     if (const auto* expired = trace::as<trace::SessionExpired>(record)) m_proposedExpiries.insert(expired->session);
 
-    m_committedExpiries.clear();
     m_committed = txnCommittedBy(record);
     if (!m_committed) return;
 

@@ -1,6 +1,6 @@
 // Decides when a transaction has taken effect. Two records suggest this too early. SessionExpired is only a leader's
-// proposal, which a deposed leader never commits. Applied also occurs when a ZAB server replays its whole log at
-// startup.
+// proposal, which a deposed leader never commits. Applied also occurs when a prospective ZAB leader applies its whole
+// log, before a quorum has acknowledged that history.
 #pragma once
 
 #include <set>

@@ -241,7 +241,7 @@ private:
             case trace::SyncMode::Diff:
                 if (missing == 0)
                     return {(single() ? tr("Node %1 is synchronizing") : tr("Nodes %1 are synchronizing")).arg(nodes()),
-                            tr("No commit is missing, so node %1 sends an empty DIFF, then NEWLEADER.").arg(node()),
+                            tr("No commit is missing, so the leader, node %1, sends an empty DIFF.").arg(node()),
                             status()};
                 return {tr("Node %1 catches up").arg(nodes()),
                         tr("The leader, node %1, sends it %n write(s) (DIFF).", nullptr, missing).arg(node()),
@@ -306,13 +306,15 @@ private:
     }
 
     CaptionText proposalWithoutQuorum() const {
-        const QString write = TxnText::describeBriefly(m_tables.txn(m_c.event<trace::Proposed>().txn)->body);
+        const tree::Txn& txn = *m_tables.txn(m_c.event<trace::Proposed>().txn);
+        const QString write = TxnText::describeBriefly(txn.body);
         return {
             tr("Node %1 cannot commit").arg(node()),
             isIsolated()
                 ? tr("It proposes %1 but cannot reach any other node.").arg(write)
                 : tr("It proposes %1 but can reach only %2.").arg(write, minorityVotersText(m_c.nodes, m_membership)),
-            tr("The client gets no response, but the write may still be committed later.")};
+            isUnrequestedClose(txn) ? tr("An expiry has no effect unless it is committed.")
+                                    : tr("The client gets no response, but the write may still be committed later.")};
     }
 
     CaptionText committed() const {

@@ -153,7 +153,9 @@ private:
             return {tr("Node %1 cannot commit entry %2").arg(node()).arg(e.slot),
                     tr("It appends %1 but can reach only %2.")
                         .arg(entry, minorityVotersText(m_c.nodes, m_index.membership())),
-                    tr("The client gets no response, but the write may still be committed later.")};
+                    e.kind == trace::EntryKind::Request
+                        ? tr("The client gets no response, but the write may still be committed later.")
+                        : tr("The entry has no effect unless it is committed.")};
         return {tr("Node %1 appends entry %2").arg(node()).arg(e.slot),
                 tr("%1, in term %2.").arg(entry, toQString(e.ballot)),
                 tr("The entry is committed once a majority has it on disk.")};

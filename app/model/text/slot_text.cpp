@@ -104,7 +104,9 @@ private:
             return {tr("Node %1 cannot get slot %2 chosen").arg(node()).arg(e.slot),
                     tr("It proposes %1 but can reach only %2.")
                         .arg(entry, minorityVotersText(m_c.nodes, m_index.membership())),
-                    tr("The client gets no response, but the write may still be chosen later.")};
+                    e.kind == trace::EntryKind::Request
+                        ? tr("The client gets no response, but the write may still be chosen later.")
+                        : tr("The entry has no effect unless it is chosen.")};
         return {tr("Node %1 proposes slot %2").arg(node()).arg(e.slot),
                 tr("%1, in ballot %2.").arg(entry, toQString(e.ballot)),
                 tr("The entry is chosen once a quorum has accepted it.")};

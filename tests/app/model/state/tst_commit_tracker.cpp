@@ -45,15 +45,15 @@ private slots:
         QCOMPARE(f.index.clientIndex().expiredSessions().size(), std::size_t{1});
     }
 
-    void restartedNodeShowsCommittedValue() {
+    void prospectiveLeaderShowsCommittedValue() {
         SimulatorFixture f;
-        for (const char* each : {"client amy at 3", "client amy: create /x a", "cut 3<->all", "client amy: set /x b",
-                                 "kill 3", "restart 3"}) {
+        for (const char* each :
+             {"client amy at 3", "client amy: create /x a", "hold ACK all->all", "client amy: set /x b", "kill 3"}) {
             f.executeCommand(each);
-            f.pass(200);
+            f.pass(800);
         }
-        const NodeState& node = f.index.node(NodeId{3});
-        QVERIFY(*node.tree.find("/x")->data == "b");
+        const NodeState& node = f.index.node(NodeId{2});
+        QVERIFY(node.tree.find("/x") && *node.tree.find("/x")->data == "b");
 
         NodeCardData card;
         addZnodeValue(card, node, "/x", f.index);

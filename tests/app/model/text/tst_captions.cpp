@@ -317,7 +317,7 @@ private slots:
         QTest::addColumn<int>("replayed");
         QTest::addColumn<QString>("expected");
         QTest::newRow("nothing missing") << int(trace::SyncMode::Diff) << 0
-                                         << u"node 3 sends an empty DIFF"_s;
+                                         << u"the leader, node 3, sends an empty DIFF"_s;
         QTest::newRow("missing") << int(trace::SyncMode::Diff) << 4 << u"4 write"_s;
         QTest::newRow("trunc") << int(trace::SyncMode::Trunc) << 0 << u"truncates its log to 1:1"_s;
         QTest::newRow("snap") << int(trace::SyncMode::Snap) << 0 << u"full state"_s;
