@@ -50,7 +50,7 @@ QString fitSentences(const QString& text, int width, const QFont& font) {
 QString firstLineOf(const QString& text, int width, const QFont& font) {
     const QFontMetrics metrics(font);
     QString sentences = fitSentences(text, width, font);
-    if (text.startsWith(sentences)) return sentences;
+    if (!sentences.isEmpty() && text.startsWith(sentences)) return sentences;
     const auto upTo = [&](const QString& mark) {
         qsizetype out = 0;
         for (qsizetype at = text.indexOf(mark); at >= 0; at = text.indexOf(mark, at + 1)) {

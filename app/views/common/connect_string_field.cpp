@@ -33,7 +33,7 @@ void ConnectStringField::refresh() {
     constexpr int Padding = 24;  // The margins of the box, and the gap before the button.
     const int textWidth =
         m_address->fontMetrics().horizontalAdvance(address.isEmpty() ? m_address->placeholderText() : address);
-    setMaximumWidth(textWidth + scaled(Padding + m_copy->minimumWidth()));
+    setMaximumWidth(std::max(minimumSizeHint().width(), textWidth + scaled(Padding + m_copy->minimumWidth())));
 }
 
 }  // namespace qs::app

@@ -117,7 +117,7 @@ void SequencePainter::paint(const QRect& area) {
         }
         m_p.setOpacity(row < m_reachedRowCount ? 1 : FutureRowOpacity);
         paintLifelines(rows[row], rect);
-        paintRow(rows[row], rect);
+        if (rect.bottom() <= m_geometry.size.height()) paintRow(rows[row], rect);
         m_p.setOpacity(1);
     }
     if (area.top() < m_geometry.headerHeight) paintHeader();

@@ -9,7 +9,7 @@
 
 namespace qs::app {
 
-BugBanner::BugBanner(const ViewContext& context, QWidget* parent) : ElidedLabel(parent), m_context(context) {
+BugBanner::BugBanner(const ViewContext& context, QWidget* parent) : WrappedLabel(parent), m_context(context) {
     setObjectName(QStringLiteral("bugBanner"));
     setContentsMargins(16, 2, 16, 2);
     connect(&context.live.branches(), &BranchState::comparisonChanged, this, &BugBanner::refresh);
@@ -60,7 +60,7 @@ void BugBanner::refresh() {
     if (rival && isBug(rival->variant))
         sentences << tr("Deliberate bug on the right: %1").arg(descriptionOf(rival->variant));
     setFont(uiFont(FontSize::Small, true));
-    setText(joinSentences(sentences));
+    setWrappedText(joinSentences(sentences));
     setVisible(!sentences.isEmpty());
 }
 
@@ -68,7 +68,7 @@ void BugBanner::paintEvent(QPaintEvent* event) {
     const Theme theme = themeOf(palette());
     QPainter(this).fillRect(rect(), theme.errorTint);
     QPainter(this).fillRect(0, 0, contentsMargins().left() / 2, height(), theme.statusError);
-    ElidedLabel::paintEvent(event);
+    WrappedLabel::paintEvent(event);
 }
 
 }  // namespace qs::app

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "app/model/run/view_context.h"
-#include "app/ui/widgets/elided_label.h"
+#include "app/ui/widgets/wrapped_label.h"
 
 namespace qs::app {
 
-class BugBanner : public ElidedLabel {
+class BugBanner : public WrappedLabel {
     Q_OBJECT
 public:
     BugBanner(const ViewContext& context, QWidget* parent);
