@@ -235,6 +235,15 @@ std::vector<std::string> RecipePage::detectedPaths() {
     // A single znode is only assumed to be a lock or an election, so queues come first.
     std::ranges::stable_partition(
         out, [this](const auto& path) { return m_context.run.clients.locks.ownersOf(path).empty(); });
+    if (m_shown->recipe != Recipe::Config) return out;
+
+    // The user's programs come before built-in clients, such as those with which a simulation starts.
+    std::ranges::stable_partition(out, [&run = m_context.run](const std::string& path) {
+        const auto isExternal = [&run](const WatchedRead& read) {
+            return !run.clients.requests.externalName(read.session).empty();
+        };
+        return std::ranges::any_of(watchedReads(path, tree::WatchKind::DataWatch, run.index, run.clients), isExternal);
+    });
     return out;
 }
 
