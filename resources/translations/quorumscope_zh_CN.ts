@@ -8774,8 +8774,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>持续写入</translation>
     </message>
     <message>
-        <source>Write to %1 about twice per second</source>
-        <translation>每秒向 %1 写入约两次</translation>
+        <source>Write to %1 repeatedly, one write at a time and at most twice per second</source>
+        <translation>反复写入 %1，逐次进行，每秒最多两次</translation>
     </message>
 </context>
 <context>

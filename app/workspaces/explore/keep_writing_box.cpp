@@ -15,7 +15,8 @@ constexpr int KeepWritingIntervalMs = 500;
 KeepWritingBox::KeepWritingBox(const ViewContext& context, QuickWriteController& writer, QWidget* parent)
     : QCheckBox(tr("Keep writing"), parent), m_context(context), m_writer(writer) {
     setObjectName(u"keepWriting"_s);
-    setToolTip(tr("Write to %1 about twice per second").arg(QLatin1String(QuickWriteController::DefaultPath)));
+    setToolTip(tr("Write to %1 repeatedly, one write at a time and at most twice per second")
+                   .arg(QLatin1String(QuickWriteController::DefaultPath)));
     setFocusPolicy(Qt::TabFocus);  // After a click, Space still pauses the run.
     setEnabled(!context.live.capabilities().isReadOnly);
 
