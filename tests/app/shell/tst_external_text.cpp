@@ -224,6 +224,8 @@ wait 1s
                                                           Qt::MatchStartsWith | Qt::MatchRecursive);
         QCOMPARE(rows.size(), 1);
         tree->setCurrentIndex(rows.first());
+        m_inspector->inspectPage(window);  // The editor will replace the watches.
+        window.findChild<QAction*>(u"znodeEditAction"_s)->trigger();
         for (const char* action : {"znodeCreate", "znodeAcl", "znodeDelete"})
             QVERIFY2(
                 m_inspector->inspectPopups([&] { window.findChild<QAction*>(QLatin1String(action))->trigger(); }) > 0,

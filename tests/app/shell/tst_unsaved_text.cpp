@@ -54,6 +54,7 @@ private slots:
         m_window = std::make_unique<MainWindow>(info, ViewContext{*m_run, m_sink, m_live}, m_theme, m_language);
         m_window->show();
         m_window->appendBatch(lab.takeBatch());
+        m_run->viewState.setCursor({});  // Ends the replay of the last write.
         m_window->frame().panelColumn().open(u"znodes"_s);
         choose(u"/a"_s);
         text()->setFocus();

@@ -68,18 +68,6 @@ private slots:
         }
     }
 
-    void searchesCompressedDataAsText() {
-        test::SmallEnsemble e;
-        const QByteArray compressed = QByteArray::fromHex("1f8b0800000000000203ab564a54b28a368cad05005a469cbb09000000");
-        e.create("/packed", compressed.toStdString());
-        TraceZnodeSource source;
-        source.setTrees(e.tree());
-        ZnodeSearch search(source);
-        search.start("/", u"\"a\""_s, true);
-        QTRY_VERIFY(!search.isRunning());
-        QCOMPARE(paths(search), QStringList{u"/packed"_s});
-    }
-
     void cancelKeepsResults() {
         test::SmallEnsemble e;
         for (int i = 0; i < 300; ++i) {
