@@ -82,7 +82,7 @@ void SessionModel::refresh(NodeId replica) {
     std::vector<Session> fresh;
     const auto node = m_index.nodes().find(replica);
     if (node != m_index.nodes().end()) {
-        const tree::Tree& tree = node->second.tree;
+        const tree::Tree tree = effectiveTreeOf(m_index, node->second);
         Connections connections;
         for (const auto& [connection, view] : m_index.clients())
             connections.emplace(view.session, connection);

@@ -9,7 +9,6 @@
 
 #include "app/common/plain_text.h"
 #include "app/ui/style/fonts.h"
-#include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
 
 namespace qs::app {
@@ -103,8 +102,6 @@ WatchView::WatchView(ActiveWatchModel& active, FiredWatchModel& fired, ViewState
                      QWidget* parent)
     : QWidget(parent) {
     auto* add = makeToolButton(u"addWatch"_s, tr("Add watch"), {}, this);
-    add->setIcon(lineIcon(Icon::Watch));
-    add->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     add->setMenu(&addMenu);
     openMenuOnPress(*add);
     const auto updateButton = [add, action = addMenu.menuAction()] {

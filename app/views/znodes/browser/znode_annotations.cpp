@@ -23,8 +23,14 @@ std::optional<Zxid> ZnodeAnnotations::recentWrite() const {
 bool ZnodeAnnotations::refresh(NodeId shown, const tree::Tree& tree) {
     m_shown = shown;
     std::map<NodeId, tree::Tree> others;
-    for (const auto& [id, node] : m_index.nodes())
-        if (node.isAlive && !haveSameFingerprint(node.tree, tree)) others.emplace(id, node.tree);
+    for (const auto& [id, node] : m_index.nodes()) {
+        // A restarted node has its data on disk, but applies its log only after it has joined a leader.
+        const bool isLoaded = node.isServing || node.lastAppliedZxid >= m_index.tables().zxid(node.lastCommittedTxn);
+        if (!node.isAlive || !isLoaded) continue;
+
+        const tree::Tree other = effectiveTreeOf(m_index, node);
+        if (!haveSameFingerprint(other, tree)) others.emplace(id, other);
+    }
 
     const auto isSame = [](const auto& a, const auto& b) {
         return a.first == b.first && haveSameFingerprint(a.second, b.second);

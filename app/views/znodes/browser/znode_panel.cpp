@@ -42,7 +42,7 @@ constexpr int DataTab = 0;
 constexpr int StatTab = 1;
 constexpr int HistoryTab = 2;
 constexpr int MinDetailsLines = 4;  ///< Minimum height of the details, in lines of text.
-constexpr int RefreshMs = 80;
+constexpr int RefreshMs = 80;       ///< The minimum time between two refreshes.
 /// The refresh interval while the panel is hidden. Its menu actions still need an up-to-date tree.
 constexpr int HiddenRefreshMs = 1000;
 /// After each refresh, the panel waits this many times as long as the refresh took. The delay keeps a znode with many
@@ -113,7 +113,7 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
     m_tree->source().setAnnotations(m_annotations);
     m_replicas->addTrailingWidget(m_position);
     auto* column = vbox(this, {16, 0, 16 - ScrollBarWidth, 8},
-                        {m_replicas, makeTools(), {makeTree(), 1}, m_unsaved, {m_watches, 1}});
+                        {m_replicas, makeTools(), {makeTree(), 2}, m_unsaved, {m_watches, 3}});
     column->setSpacing(6);
     auto* strip = new BatchProgressBar(m_batch, this);
     column->addWidget(strip);
@@ -143,9 +143,9 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
 
 QWidget* ZnodePanel::makeTree() {
     m_splitter = named(new QSplitter(Qt::Vertical, this), u"znodeSplitter"_s);
-    addPanes(*m_splitter, {{m_tree, 2}, {makeDetails(), 3}});
+    addPanes(*m_splitter, {{m_tree, 1}, {makeDetails(), 1}});
     m_splitter->setHandleWidth(8);
-    m_splitter->setSizes({2000, 2000});
+    m_splitter->setSizes({1000, 2000});
     // The panel's scroll area would otherwise insist on the preferred height, and push the editor out of sight.
     m_splitter->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     return m_splitter;
@@ -208,8 +208,7 @@ QHBoxLayout* ZnodePanel::makeTools() {
 }
 
 void ZnodePanel::connectTree() {
-    connect(&m_index, &TraceIndex::updated, this,
-            [this] { m_timer.startIfIdle(isVisible() ? RefreshMs : HiddenRefreshMs); });
+    connect(&m_index, &TraceIndex::updated, this, [this] { m_timer.startIfIdle(isVisible() ? 0 : HiddenRefreshMs); });
     connect(&m_index, &TraceIndex::restarted, this, [this] {
         m_shownSeq.reset();
         m_tree->repaintRows();
@@ -366,7 +365,7 @@ bool ZnodePanel::eventFilter(QObject* watched, QEvent* event) {
 /// In a short panel, the details take the place of the watches.
 void ZnodePanel::updateLayout() {
     constexpr int MinHeightForBoth = 720;
-    constexpr int MaxWatchesHeight = 280;
+    constexpr int MaxWatchesHeight = 270;
     const bool isEditing = m_editButton->isChecked();
     m_details->setVisible(isEditing);
     m_watches->setVisible(!isEditing || height() >= scaled(MinHeightForBoth));
@@ -382,14 +381,14 @@ void ZnodePanel::updateLayout() {
 /// Playback moves the cursor on every frame, so only the first move of each interval is shown at once.
 void ZnodePanel::followCursor() {
     if (m_index.isLive() != m_wasLive) return refreshNow();
-    if (m_timer.isActive()) return;
-
-    m_timer.start(isVisible() ? RefreshMs : HiddenRefreshMs);
-    refreshIfStale();
+    if (!m_timer.isActive()) refreshIfStale();
 }
 
 void ZnodePanel::refreshIfStale() {
-    if (m_shownSeq != m_index.shownState().seq() || m_annotations.isHighlightStale()) refreshNow();
+    if (m_shownSeq == m_index.shownState().seq() && !m_annotations.isHighlightStale()) return;
+
+    m_timer.start(isVisible() ? RefreshMs : HiddenRefreshMs);
+    refreshNow();
 }
 
 void ZnodePanel::refreshNow() {
@@ -424,8 +423,8 @@ void ZnodePanel::refreshTrees() {
     }
     m_shown = wanted;
     const NodeId other = m_replicas->comparedReplica();
-    const tree::Tree& here = m_index.node(wanted).tree;
-    const auto there = other ? std::optional(m_index.node(other).tree) : std::nullopt;
+    const tree::Tree here = effectiveTreeOf(m_index, m_index.node(wanted));
+    const auto there = other ? std::optional(effectiveTreeOf(m_index, m_index.node(other))) : std::nullopt;
     for (const std::string& path : m_editor->unsavedPaths())
         if (const tree::Znode* znode = here.find(path)) m_editor->recordAcl(path, znode->acl);
     const std::string edited = m_editor->isDirtyOrFocused() ? m_editor->path() : std::string();
@@ -448,7 +447,7 @@ void ZnodePanel::showPosition() {
     } else if (!m_index.node(wanted).isAlive) {
         position = tr("Node %1 has crashed. Showing its last state.").arg(toQString(m_shown));
     } else {
-        const Zxid at = m_index.node(wanted).lastAppliedZxid;
+        const Zxid at = m_tree->source().tree().lastZxid();
         const bool isInferred = m_index.settings().coverage.state == trace::Evidence::Inferred;
         const QString format = isInferred ? tr("Inferred at %1.") : tr("As of %1.");
         position =
@@ -504,7 +503,7 @@ void ZnodePanel::activateZnode() {
         return {tr("Node %1: version %2").arg(toQString(node)).arg(znode->version),
                 isOfData ? std::string(*znode->data) : metadataText(*znode, presenterOf(m_index).txnNotation())};
     };
-    showDiffDialog(QString::fromStdString(path), side(other, m_index.node(other).tree.find(path)),
+    showDiffDialog(QString::fromStdString(path), side(other, effectiveTreeOf(m_index, m_index.node(other)).find(path)),
                    side(m_shown, m_tree->source().tree().find(path)), this);
 }
 

@@ -106,6 +106,14 @@ private slots:
         QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
     }
 
+    void doesNotClaimThatARestartedNodeHasLostItsData() {
+        Fixture b;
+        b.execute({"kill 1", "cut 1<->2,3"});
+        b.execute({"restart 1"});
+        QVERIFY(!b.run.index.node(NodeId{1}).tree.find("/a"));
+        QCOMPARE(b.badges("/a"), u"ada"_s);
+    }
+
     void showsWholeNamesAndOwners() {
         Fixture b;
         const std::string path = "/a/_c_0f8fad5b-d9cb-469f-a165-70867728950e-lock-0000000000";
@@ -130,7 +138,7 @@ private slots:
         b.execute({"client ada: set /a new"});
         b.panel.revealZnode("/a");
         QVERIFY(!text->isVisible());
-        QVERIFY(fired->viewport()->visibleRegion().boundingRect().height() >= 2 * fired->rowHeight(0));
+        QVERIFY(fired->viewport()->visibleRegion().boundingRect().height() >= 3 * fired->rowHeight(0));
 
         QTest::keyClick(b.view, Qt::Key_Return);
         QVERIFY(text->isVisible());
