@@ -19,7 +19,11 @@ constexpr double MaxBacklogUs = 100'000;
 HistoryPlayer::HistoryPlayer(const TraceIndex& index, ViewState& state, const LiveStatus& live, QObject* parent)
     : QObject(parent), m_index(index), m_state(state), m_live(live) {
     connect(&state, &ViewState::cursorChanged, this, [this] {
-        if (m_state.replay() != m_replay.get()) m_replay.reset();
+        if (m_replay && m_state.replay() != m_replay.get()) {
+            m_replay.reset();
+            if (m_subject.kind != Replay::Kind::History) stop();
+        }
+
         // Outside a replay, the player moves only by time. A cursor on a record means that the user has jumped there.
         const bool isOnRecord = m_state.cursor() && m_state.cursor()->recordSeq != 0;
         if (isOnRecord && !m_replay && !m_index.hasLaterHistory()) stop();
