@@ -146,19 +146,12 @@ private slots:
         QTest::addColumn<int>("height");
         QTest::addColumn<int>("nodes");
         QTest::addColumn<bool>("presents");
-        const auto add = [](const char* language, int height, int nodes, bool presents) {
-            QTest::addRow("%s-%d-%d%s", language, height, nodes, presents ? "-presenter" : "")
-                << QString::fromLatin1(language) << height << nodes << presents;
-        };
         for (const char* language : {"en", "zh_CN"})
-            for (const int nodes : {3, 5, 9})
-                for (const bool presents : {false, true})
-                    add(language, 720, nodes, presents);
-        // A large screen has more room, so it does not need every combination.
-        add("en", 1080, 3, false);
-        add("en", 1080, 9, true);
-        add("zh_CN", 1080, 5, true);
-        add("zh_CN", 1080, 9, false);
+            for (const int height : {720, 1080})
+                for (const int nodes : {3, 5, 9})
+                    for (const bool presents : {false, true})
+                        QTest::addRow("%s-%d-%d%s", language, height, nodes, presents ? "-presenter" : "")
+                            << QString::fromLatin1(language) << height << nodes << presents;
     }
 
     void nothingIsClipped() {
