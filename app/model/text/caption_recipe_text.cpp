@@ -5,6 +5,7 @@
 #include "app/model/clients/client_info.h"
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/protocol_presenter.h"
 
 namespace qs::app {
 
@@ -13,19 +14,21 @@ namespace {
 class RecipeCaptions {
     Q_DECLARE_TR_FUNCTIONS(RecipeCaptions)
 public:
-    static CaptionText format(const trace::ClientLockChanged& e, const QString& client, bool hasExpired) {
+    static CaptionText format(const trace::ClientLockChanged& e, const QString& client, bool hasExpired,
+                              TxnNotation notation) {
         if (hasExpired)
-            return {(e.recipe == command::Recipe::Election ? tr("%1 believes it is the leader", "a client")
-                                                           : tr("%1 believes it holds the lock", "a client"))
-                        .arg(client),
-                    tr("Its session expired while the response was in flight, so its znode is gone."),
-                    tr("Its writes can be stopped only by checking fencing token %1.").arg(toQString(e.token))};
+            return {
+                (e.recipe == command::Recipe::Election ? tr("%1 believes it is the leader", "a client")
+                                                       : tr("%1 believes it holds the lock", "a client"))
+                    .arg(client),
+                tr("Its session expired while the response was in flight, so its znode is gone."),
+                tr("Its writes can be stopped only by checking fencing token %1.").arg(txnIdText(e.token, notation))};
         if (e.recipe == command::Recipe::Election)
             return {tr("%1 is the leader", "a client").arg(client),
-                    tr("Its znode has the lowest sequence number. Its token is %1.").arg(toQString(e.token)),
+                    tr("Its znode has the lowest sequence number. Its token is %1.").arg(txnIdText(e.token, notation)),
                     tr("If it is partitioned, it may act as leader after another client takes over.")};
         return {tr("%1 holds the lock", "a client").arg(client),
-                tr("Its znode has the lowest sequence number. Its token is %1.").arg(toQString(e.token)),
+                tr("Its znode has the lowest sequence number. Its token is %1.").arg(txnIdText(e.token, notation)),
                 tr("It first sends its token to the shared resource so that older tokens can be rejected.")};
     }
 
@@ -47,9 +50,9 @@ public:
                 tr("Sequence numbers are unique unless the parent is deleted or committed writes are lost.")};
     }
 
-    static CaptionText format(const trace::ResourceWritten& e, const QString& client) {
-        const QString token = toQString(e.token);
-        const QString highest = toQString(e.highest);
+    static CaptionText format(const trace::ResourceWritten& e, const QString& client, TxnNotation notation) {
+        const QString token = txnIdText(e.token, notation);
+        const QString highest = txnIdText(e.highest, notation);
         if (e.refused)
             return {tr("Stale token rejected"),
                     tr("%1 wrote with token %2, but the resource has seen token %3.", "a client")
@@ -118,10 +121,10 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, c
         // acquisition.
         const bool hasExpired = client != clients.end() && client->second.hasSessionExpired &&
                                 client->second.heldSince == caption.record.at;
-        return RecipeCaptions::format(*believed, nameOf(*believed), hasExpired);
+        return RecipeCaptions::format(*believed, nameOf(*believed), hasExpired, presenterOf(index).txnNotation());
     }
     if (const auto* written = trace::as<trace::ResourceWritten>(caption.record))
-        return RecipeCaptions::format(*written, nameOf(*written));
+        return RecipeCaptions::format(*written, nameOf(*written), presenterOf(index).txnNotation());
     if (const auto* learned = trace::as<trace::ClientLearned>(caption.record))
         return RecipeCaptions::format(*learned, nameOf(*learned), toQString(tables.text(learned->cachedValue)));
     if (const auto* link = trace::asFault(caption.record, FaultKind::ClientLink))

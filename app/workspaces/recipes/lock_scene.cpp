@@ -195,7 +195,7 @@ private:
         if (entry.znodeName.empty()) return out;
         out.toolTip =
             tr("%1\nsession %2, timeout %3 s\ntoken (czxid) %4")
-                .arg(out.znodeName, toQString(entry.session), QString::number(timeout / 1000), toQString(entry.token));
+                .arg(out.znodeName, toQString(entry.session), QString::number(timeout / 1000), tokenText(entry.token));
         if (!out.znodeData.isEmpty()) out.toolTip += u'\n' + out.znodeData;
         return out;
     }
@@ -257,7 +257,7 @@ private:
         return client.state == trace::ClientProcessState::Running &&
                m_index.now() - client.lastWriteAt < WriteActivityWindow;
     }
-    QString token(Zxid zxid) const {
+    QString tokenText(Zxid zxid) const {
         return zxid == Zxid{} ? tr("none", "a token") : txnIdText(zxid, presenterOf(m_index).txnNotation());
     }
 
@@ -275,7 +275,7 @@ private:
         const LockEntry& holder = m_lock.queue.front();
         if (!hasResource()) {
             resource.representsResource = false;
-            resource.title = tr("Fencing token %1").arg(toQString(holder.token));
+            resource.title = tr("Fencing token %1").arg(tokenText(holder.token));
             resource.tokenText = tr("czxid 0x%1").arg(holder.token.value, 0, 16);
             resource.note =
                 isElection()
@@ -285,7 +285,7 @@ private:
             return;
         }
         resource.title = tr("Shared resource");
-        resource.tokenText = tr("Highest token seen: %1").arg(token(m_tracker.highestToken()));
+        resource.tokenText = tr("Highest token seen: %1").arg(tokenText(m_tracker.highestToken()));
         resource.hasFencing = m_group->usesFencing;
         resource.fencingCheckBoxRect = m_dimensions.scaledRect(
             m_dimensions.margin + 16, m_dimensions.resourceTop() + m_dimensions.resourceHeight / 2 + 12,
@@ -296,7 +296,7 @@ private:
         const QRectF card = m_out.cards.front().box;
         const qreal x = card.center().x();
         const bool labelFits = resource.box.top() - card.bottom() > ArrowLabelHeight * m_dimensions.scale;
-        const QString label = labelFits ? tr("write, token %1").arg(toQString(builtIn->token)) : QString();
+        const QString label = labelFits ? tr("write, token %1").arg(tokenText(builtIn->token)) : QString();
         m_out.arrows.push_back(
             {RecipeArrow::Style::AcceptedWrite, {x, card.bottom(), x, resource.box.top()}, label, {}});
     }
@@ -307,7 +307,7 @@ private:
         card.box = box;
         card.title = who;
         card.isTextOnly = true;
-        card.badge = (isElection() ? tr("ex-leader, token %1") : tr("ex-holder, token %1")).arg(toQString(token));
+        card.badge = (isElection() ? tr("ex-leader, token %1") : tr("ex-holder, token %1")).arg(tokenText(token));
         card.toolTip = card.stateText = state;
         m_out.cards.push_back(card);
     }
@@ -383,12 +383,12 @@ private:
     void addLateWrite(const ResourceWrite& late, const QRectF& card) {
         const qreal y = card.center().y();
         const QString text = late.isRejected
-                                 ? tr("rejected: %1 < %2").arg(toQString(late.token), toQString(late.highestToken))
+                                 ? tr("rejected: %1 < %2").arg(tokenText(late.token), tokenText(late.highestToken))
                              : late.token < late.highestToken ? tr("accepted: no fencing")
                                                               : tr("accepted: no newer token");
         m_out.arrows.push_back({late.isRejected ? RecipeArrow::Style::RejectedWrite : RecipeArrow::Style::StaleWrite,
                                 {card.left(), y, m_out.resource->box.right(), y},
-                                tr("write, token %1").arg(toQString(late.token)),
+                                tr("write, token %1").arg(tokenText(late.token)),
                                 text});
         if (RecipeArrow& arrow = m_out.arrows.back(); arrow.line.length() + 8 < WriteArrowWidth * m_dimensions.scale) {
             m_out.cards.back().stateText = std::exchange(arrow.label, {});  // The arrow is too short for labels.

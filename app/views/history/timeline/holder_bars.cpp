@@ -6,6 +6,7 @@
 
 #include "app/model/recipes/lock_state.h"
 #include "app/model/store/text.h"
+#include "app/model/text/protocol_presenter.h"
 
 namespace qs::app {
 
@@ -17,8 +18,9 @@ struct HolderBars {
     Q_DECLARE_TR_FUNCTIONS(HolderBars)
 };
 
-QString holderLabel(const QString& holder, Zxid token) {
-    return HolderBars::tr("held by %1, token %2", "the argument is a lock client").arg(holder, toQString(token));
+QString holderLabel(const QString& holder, Zxid token, const TraceIndex& index) {
+    return HolderBars::tr("held by %1, token %2", "the argument is a lock client")
+        .arg(holder, txnIdText(token, presenterOf(index).txnNotation()));
 }
 
 /// Adds the bars of the simulator's built-in clients. If two clients believe that they hold the lock, the client with
@@ -29,7 +31,7 @@ void addBuiltInClientBars(std::vector<LockHolderBar>& out, const TimeBandIndex& 
     for (auto each = holderSpans.begin(); each != holderSpans.end(); ++each) {
         const QString holder = toQString(index.tables().text(each->client));
         const auto next = std::next(each);
-        out.push_back({holder, holderLabel(holder, each->fencingToken), each->fencingToken,
+        out.push_back({holder, holderLabel(holder, each->fencingToken, index), each->fencingToken,
                        band.positionOf(each->startTime, end, each->startSeq),
                        each->endSeq == 0 ? band.totalWidth() : band.positionOf(each->endTime, end, each->endSeq),
                        next != holderSpans.end() && next->startTime < each->endTime});
@@ -45,7 +47,7 @@ void addExternalClientBars(std::vector<LockHolderBar>& out, const std::string& p
     for (auto each = holds.rbegin(); each != holds.rend() && out.size() < limit; ++each) {
         if (each->path != path || index.liveState().recipes().clientOf(each->session)) continue;
         const QString holder = lockHolderName(*each, clients.requests);
-        out.push_back({holder, holderLabel(holder, each->token), each->token, positionOf(each->acquiredAt),
+        out.push_back({holder, holderLabel(holder, each->token, index), each->token, positionOf(each->acquiredAt),
                        positionOf(each->deletedAt)});
         if (!each->endedBySessionExpiry) continue;
         const VirtualTime over =
