@@ -6375,10 +6375,6 @@ Select one of the last two items in the Partition menu.</source>
 <context>
     <name>EnsembleButtonRow</name>
     <message>
-        <source>Manual delivery: messages wait until you deliver them</source>
-        <translation>手动投递：消息由你逐条投递</translation>
-    </message>
-    <message>
         <source>Heal</source>
         <translation>恢复</translation>
     </message>
@@ -6427,6 +6423,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>%1 s behind</source>
         <translation>落后 %1 秒</translation>
+    </message>
+    <message>
+        <source>Manual delivery</source>
+        <translation>手动投递</translation>
     </message>
 </context>
 <context>

@@ -22,9 +22,7 @@ QString formatCommands(const std::vector<command::Command>& commands) {
 }
 
 EnsembleButtonRow::EnsembleButtonRow(const ViewContext& context, QWidget* parent)
-    : ButtonRow(parent),
-      m_context(context),
-      m_manualDeliveryText(tr("Manual delivery: messages wait until you deliver them")) {}
+    : ButtonRow(parent), m_context(context), m_manualDeliveryText(tr("Manual delivery")) {}
 
 QMenu& EnsembleButtonRow::addPartitionButton() {
     auto* menu = new QMenu(this);
