@@ -125,7 +125,8 @@ class RequestLog(unittest.TestCase):
     def test_restart_does_not_propose_the_log_again(self):
         """Server 1 has to fetch entries, which interrupts the sequence of its own votes."""
         unapplied = 1000 if PROTOCOL == "raft" else 0  # Raft keeps that many entries for other servers.
-        with Servers("ooo") as servers:
+        # With a sanitizer on a busy machine, the burst can delay heartbeats by more than the default of 2 s.
+        with Servers("ooo", "syncLimit=20") as servers:
             servers.start(2, 3)
             zk = self.connect(servers.hosts())
             for count in 100, 2000, 1:
