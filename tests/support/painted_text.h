@@ -59,6 +59,12 @@ private:
     const QWidget& m_widget;
 };
 
+/// Qt paints a label in several items if it mixes scripts, such as Chinese and Latin.
+inline bool continuesLabel(const PaintedText& previous, const PaintedText& next) {
+    const bool isOnSameLine = qAbs(next.ink.bottom() - previous.ink.bottom()) < 1;
+    return isOnSameLine && qAbs(next.ink.left() - previous.ink.right()) < 0.6 * next.pixelSize;
+}
+
 /// Describes each text that is clipped, overlaps another one, or is elided inside a word or to a fragment. `vocabulary`
 /// contains all words that may precede an ellipsis. Lists and editors scroll, so their edges may cut their content.
 inline QStringList paintedTextFaults(QWidget& window, const QSet<QString>& vocabulary) {
@@ -78,6 +84,7 @@ inline QStringList paintedTextFaults(QWidget& window, const QSet<QString>& vocab
         if (owner.inherits("QTextEdit") || owner.inherits("QPlainTextEdit")) continue;
 
         const QList<PaintedText> texts = TextRecorder(*widget).texts;
+        QString label;
         for (auto each = texts.begin(); each != texts.end(); ++each) {
             if (!each->clip.intersects(each->ink) && &owner != widget) continue;
             const bool fitsWidth = each->ink.left() >= each->clip.left() && each->ink.right() <= each->clip.right();
@@ -87,7 +94,8 @@ inline QStringList paintedTextFaults(QWidget& window, const QSet<QString>& vocab
                 if (!vocabulary.contains(match.captured()) || widget->inherits("QPushButton") ||
                     widget->inherits("QToolButton"))
                     report(u"\"%1\" is cut"_s.arg(each->text));
-            if (each->text.contains(fragment)) report(u"\"%1\" is a fragment"_s.arg(each->text));
+            label = each != texts.begin() && continuesLabel(*std::prev(each), *each) ? label + each->text : each->text;
+            if (label.contains(fragment)) report(u"\"%1\" is a fragment"_s.arg(label));
             for (auto other = texts.begin(); other != each; ++other)
                 if ((other->ink & other->clip).intersects(each->ink))
                     report(u"\"%1\" overlaps \"%2\""_s.arg(each->text, other->text));
