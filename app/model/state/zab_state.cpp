@@ -112,7 +112,11 @@ void ZabState::markJointQuorums(NodeId leader, const trace::ServerConfiguration&
 void ZabState::onPersisted(const NodeState& node, const trace::Persisted& e) {
     switch (e.what) {
         case trace::PersistedKind::Txn:
-            if (ProposalState* p = proposal(e.txn)) p->persistedBy.insert(node.id);
+            if (ProposalState* p = proposal(e.txn)) {
+                p->persistedBy.insert(node.id);
+                // The leader's own ACK has no record if the followers have already formed a quorum.
+                if (p->isCommitted && !p->isEpochOver && p->leader == node.id) p->ackedBy.insert(node.id);
+            }
             break;
         case trace::PersistedKind::Truncation:
         case trace::PersistedKind::Snapshot:

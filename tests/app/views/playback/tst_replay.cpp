@@ -154,6 +154,14 @@ private slots:
         QVERIFY(seen == QList({ClientMessage::Kind::Request, ClientMessage::Kind::Response}));
     }
 
+    void tallyCountsLeaderWhoseDiskIsSlowest() {
+        FastCluster cluster;
+        cluster.act("disk leader slow 50");
+        cluster.act("client ada: create /a");
+        cluster.watch(10'000);
+        QCOMPARE(cluster.run.index.liveState().zab().proposals().back().durablyAckedBy().size(), 3);
+    }
+
     void actionEndsReplayAndAppliesToLiveCluster() {
         FastCluster cluster;
         cluster.act("client ada: create /a");
