@@ -1181,10 +1181,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>这是慢速回放，这些事件实际耗时 %1 ms。</translation>
     </message>
     <message>
-        <source>This is a slow replay of a request that is waiting for its response.</source>
-        <translation>这是慢速回放，该请求正在等待响应。</translation>
-    </message>
-    <message>
         <source>This is a slow replay of a request that took less than 0.1 ms.</source>
         <translation>这是慢速回放，该请求实际耗时不到 0.1 ms。</translation>
     </message>
@@ -1201,6 +1197,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>The servers are still running at full speed.</source>
         <translation>服务器仍在全速运行。</translation>
+    </message>
+    <message>
+        <source>This is a slow replay of a request. No response arrives during the replay.</source>
+        <translation>这是一个请求的慢速回放，回放期间没有响应到达。</translation>
     </message>
 </context>
 <context>

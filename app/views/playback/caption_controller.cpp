@@ -279,7 +279,7 @@ QString CaptionController::replayNote(const Replay& replay) const {
     const QString duration = millisecondsText(replay.realDuration);
     QString what = tr("This is a slow replay of events that took %1 ms.").arg(duration);
     if (replay.realDuration.isNever()) {
-        what = tr("This is a slow replay of a request that is waiting for its response.");
+        what = tr("This is a slow replay of a request. No response arrives during the replay.");
     } else if (replay.realDuration < VirtualTime{100}) {
         what = tr("This is a slow replay of a request that took less than 0.1 ms.");
     } else if (replay.kind == Replay::Kind::Request) {
