@@ -114,6 +114,7 @@ foreach(protocol zab multipaxos raft)
               tour:${protocol}_processes)
 endforeach()
 qs_add_test(pointer_tour_apache "app;full" $<TARGET_FILE:pointer_tour> tour:apache_processes)
+qs_add_test(action_during_replay app $<TARGET_FILE:pointer_tour> healsLiveClusterDuringReplayOfEarlierWrite)
 qs_add_test(replay_under_load app $<TARGET_FILE:pointer_tour> replaysWriteUnderLoad)
 set_tests_properties(replay_under_load PROPERTIES RUN_SERIAL ON)  # It saturates a small machine.
 

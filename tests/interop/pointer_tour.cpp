@@ -340,6 +340,20 @@ private slots:
         STEP(restart(leader));
     }
 
+    void healsLiveClusterDuringReplayOfEarlierWrite() {
+        STEP(chooseEnsemble(u"zab"_s, 3, true));
+        STEP(click("largeWrite"));
+        AWAIT(replay());
+        const std::uint64_t write = replay()->callSeq;
+        STEP(click("largeSplit"));
+        AWAIT(!index().liveState().cutLinks().empty());
+
+        emit window().context().run.viewState.replayRequested(write);
+        QVERIFY(index().cutLinks().empty() && find<QAbstractButton>("largeHeal"));
+        STEP(click("largeHeal"));
+        AWAIT(index().liveState().cutLinks().empty());
+    }
+
     void replaysWriteUnderLoad_data() {
         QTest::addColumn<QString>("protocol");
         for (const char* protocol : {"zab", "multipaxos", "raft"})

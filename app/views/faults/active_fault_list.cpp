@@ -47,8 +47,13 @@ std::vector<command::Command> recoveryCommandsFor(const QList<ActiveFault>& faul
 
 void clearAllFaults(const ViewContext& context) {
     if (!context.live.armedTriggerText().isEmpty()) emit context.live.disarmTriggerRequested();
-    const auto recovery = recoveryCommandsFor(activeFaults(context.run.index));
-    if (!recovery.empty()) context.sink.submitAll(recovery);
+    const auto recover = [context] {
+        const auto recovery = recoveryCommandsFor(activeFaults(context.run.index));
+        if (!recovery.empty()) context.sink.submitAll(recovery);
+    };
+    // The faults may have changed since the moment that a replay shows.
+    if (context.run.viewState.isReplayingAction()) return context.sink.whenLive(recover);
+    recover();
 }
 
 ActiveFaultList::ActiveFaultList(CommandSink& sink, QWidget* parent)

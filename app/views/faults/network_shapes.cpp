@@ -16,9 +16,9 @@ command::SetFault cutBetween(const command::NodeSelection& a, const command::Nod
     return command::inject(FaultKind::Cut, a, b, true);
 }
 
-std::vector<NodeId> nodesOf(const TraceIndex& index) {
+std::vector<NodeId> nodesOf(const ClusterState& state) {
     std::vector<NodeId> out;
-    for (const auto& [id, node] : index.nodes())
+    for (const auto& [id, node] : state.nodes())
         out.push_back(id);
     return out;
 }
@@ -76,19 +76,19 @@ NetworkShapeText networkShapeText(NetworkShape shape) {
     return {};
 }
 
-NetworkShapePlan planNetworkShape(NetworkShape shape, const TraceIndex& index, const CommandSink& sink) {
-    const std::vector<NodeId> nodes = nodesOf(index);
+NetworkShapePlan planNetworkShape(NetworkShape shape, const ClusterState& state, const CommandSink& sink) {
+    const std::vector<NodeId> nodes = nodesOf(state);
     const std::size_t n = nodes.size();
     const std::size_t minNodes = shape == NetworkShape::Ring                                     ? 4
                                  : shape == NetworkShape::Bridge || shape == NetworkShape::Chain ? 3
                                                                                                  : 2;
     if (n < minNodes) return {{}, Shapes::tr("Requires at least %n node(s).", nullptr, static_cast<int>(minNodes))};
-    if (shape == NetworkShape::IsolatedLeader && !index.leader()) return {{}, Shapes::tr("There is no leader.")};
+    if (shape == NetworkShape::IsolatedLeader && !state.leader()) return {{}, Shapes::tr("There is no leader.")};
 
-    const std::vector<NodeId> running = index.shownState().runningVoters().nodes();
+    const std::vector<NodeId> running = state.runningVoters().nodes();
     NetworkShapePlan out;
     const command::NodeSelection all{NodeSelector::all()};
-    if (!index.cutLinks().empty()) out.commands.emplace_back(command::clear(FaultKind::Cut, all, all, true));
+    if (!state.cutLinks().empty()) out.commands.emplace_back(command::clear(FaultKind::Cut, all, all, true));
     const auto add = [&](std::vector<command::Command> cuts) {
         out.commands.insert(out.commands.end(), cuts.begin(), cuts.end());
     };
@@ -97,7 +97,7 @@ NetworkShapePlan planNetworkShape(NetworkShape shape, const TraceIndex& index, c
             add({cutBetween({NodeSelector::leader()}, {NodeSelector::all()})});
             break;
         case NetworkShape::Partition:
-            if (index.membership().voters.size() < 3) return {{}, Shapes::tr("Requires at least three voters.")};
+            if (state.membership().voters.size() < 3) return {{}, Shapes::tr("Requires at least three voters.")};
             if (running.size() < 2) return {{}, Shapes::tr("Requires at least two running voters.")};
             add({cutBetween({NodeSelector{NodeSelector::Kind::Minority, {}}},
                             {NodeSelector{NodeSelector::Kind::Majority, {}}})});
@@ -116,7 +116,7 @@ NetworkShapePlan planNetworkShape(NetworkShape shape, const TraceIndex& index, c
 }
 
 std::optional<DetectedNetworkShape> detectRingOrChain(const TraceIndex& index) {
-    const std::vector<NodeId> nodes = nodesOf(index);
+    const std::vector<NodeId> nodes = nodesOf(index.shownState());
     const std::size_t n = nodes.size();
     const auto find = [&](NetworkShape shape) -> std::optional<DetectedNetworkShape> {
         DetectedNetworkShape out{shape, 0};

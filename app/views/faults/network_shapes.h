@@ -30,7 +30,7 @@ struct NetworkShapePlan {
     QString disabledReason;  ///< Why the shape is unavailable.
 };
 /// Returns the commands for `shape`. `sink` decides whether the backend can currently run them.
-NetworkShapePlan planNetworkShape(NetworkShape shape, const TraceIndex& index, const CommandSink& sink);
+NetworkShapePlan planNetworkShape(NetworkShape shape, const ClusterState& state, const CommandSink& sink);
 struct DetectedNetworkShape {
     NetworkShape shape = NetworkShape::Ring;
     int additionalCutLinkCount = 0;  ///< Number of additional links that are cut in one or both directions.

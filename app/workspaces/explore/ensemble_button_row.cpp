@@ -15,6 +15,11 @@ namespace {
 
 constexpr int EnsembleRefreshMs = 100;
 
+bool hasAnyFault(const ClusterState& state) {
+    const auto isDown = [](const auto& each) { return !each.second.isAlive; };
+    return !state.faults().all().empty() || !state.cutLinks().empty() || std::ranges::any_of(state.nodes(), isDown);
+}
+
 }  // namespace
 
 QString formatCommands(const std::vector<command::Command>& commands) {
@@ -36,15 +41,23 @@ QMenu& EnsembleButtonRow::addPartitionButton() {
     return *menu;
 }
 
+bool EnsembleButtonRow::isReplayingProcesses() const {
+    return m_context.run.viewState.isReplayingAction() && !m_context.live.capabilities().hasTimeControl;
+}
+
+const ClusterState& EnsembleButtonRow::targetState() const {
+    return isReplayingProcesses() ? m_context.run.index.liveState() : m_context.run.index.shownState();
+}
+
 void EnsembleButtonRow::partition(NetworkShape shape) {
-    const NetworkShapePlan plan = planNetworkShape(shape, m_context.run.index, m_context.sink);
+    const NetworkShapePlan plan = planNetworkShape(shape, targetState(), m_context.sink);
     if (plan.commands.empty()) return emit m_context.live.noticePosted(plan.disabledReason);
     m_context.sink.submitAll(plan.commands);
 }
 
 void EnsembleButtonRow::refreshPartitionButton() {
     for (const auto& [shape, action] : m_shapes) {
-        const NetworkShapePlan plan = planNetworkShape(shape, m_context.run.index, m_context.sink);
+        const NetworkShapePlan plan = planNetworkShape(shape, targetState(), m_context.sink);
         const QString details = plan.commands.empty() ? plan.disabledReason : formatCommands(plan.commands);
         action->setEnabled(!plan.commands.empty());
         action->setToolTip(networkShapeText(shape).description + u'\n' + details);
@@ -85,13 +98,14 @@ void EnsembleButtonRow::refresh() {
     refreshButtons(historyReason);
     refreshPartitionButton();
     const QList<ActiveFault> faults = activeFaults(index);
-    const bool any = !faults.isEmpty() || !m_context.live.armedTriggerText().isEmpty();
+    const bool hasFaults = isReplayingProcesses() ? hasAnyFault(targetState()) : !faults.isEmpty();
+    const bool any = hasFaults || !m_context.live.armedTriggerText().isEmpty();
     const QString why = !historyReason.isEmpty() ? historyReason : any ? QString() : tr("There are no active faults.");
     setButtonState(*m_heal, why, formatCommands(recoveryCommandsFor(faults)));
 
     const QString& trigger = m_context.live.armedTriggerText();
     if (!historyReason.isEmpty()) return setStatusText(historyStatusText());
-    if (m_context.run.viewState.isReplayingAction() && !m_context.live.capabilities().hasTimeControl) {
+    if (isReplayingProcesses()) {
         const double seconds = static_cast<double>((index.extent().endTime - index.now()).ms()) / 1000;
         return setStatusText(tr("%1 s behind").arg(seconds, 0, 'f', 1));
     }
@@ -100,9 +114,9 @@ void EnsembleButtonRow::refresh() {
     if (!trigger.isEmpty()) return setStatusText(tr("Armed: %1").arg(trigger));
     if (faults.isEmpty())
         return setStatusText(m_context.live.speedSetting().manualDelivery ? m_manualDeliveryText : QString());
-    if (faults.size() > 1) return setStatusText(tr("%n active fault(s)", nullptr, static_cast<int>(faults.size())));
-    const ActiveFault& only = faults.first();
-    setStatusText(only.shortLabel.isEmpty() ? only.label : tr("Active: %1").arg(only.shortLabel));
+    if (faults.size() == 1 && !faults.first().shortLabel.isEmpty())
+        return setStatusText(tr("Active: %1").arg(faults.first().shortLabel));
+    setStatusText(tr("%n active fault(s)", nullptr, static_cast<int>(faults.size())));
 }
 
 }  // namespace qs::app

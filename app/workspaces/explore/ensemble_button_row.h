@@ -24,6 +24,8 @@ protected:
     /// Adds the Heal button and starts automatic updates. Call this at the end of the subclass constructor.
     void finishSetup();
     void refresh();
+    /// Returns the state that a command would apply to. While real processes are replayed, that is the live state.
+    const ClusterState& targetState() const;
     /// Updates the protocol-specific buttons. While viewing history, `historyReason` explains why the buttons are
     /// disabled. Otherwise, it is empty.
     virtual void refreshButtons(const QString& historyReason) = 0;
@@ -32,6 +34,7 @@ protected:
     QString m_manualDeliveryText;  ///< The status text in manual delivery mode.
 
 private:
+    bool isReplayingProcesses() const;
     /// Returns the status text shown while viewing history. The text states whether the live run is paused.
     QString historyStatusText() const;
     void partition(NetworkShape shape);

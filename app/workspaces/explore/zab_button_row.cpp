@@ -65,8 +65,7 @@ QString ZabButtonRow::writeTip() const {
 void ZabButtonRow::refreshButtons(const QString& historyReason) {
     const TraceIndex& index = m_context.run.index;
     const bool isLeaderless = index.liveState().isLeaderless();
-    const NodeId leader = m_context.run.viewState.isReplayingAction() ? index.liveState().leader() : index.leader();
-    const QString noLeaderReason = leader || isLeaderless ? QString() : tr("There is no leader.");
+    const QString noLeaderReason = targetState().leader() || isLeaderless ? QString() : tr("There is no leader.");
     setButtonState(*m_write, m_writer.disabledReason(), writeTip());
     setButtonState(*m_crash, historyReason.isEmpty() ? noLeaderReason : historyReason, commandText(CrashLeader));
 }

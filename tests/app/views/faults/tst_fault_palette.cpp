@@ -57,7 +57,7 @@ struct Fixture : SimulatorFixture {
         if (line != text->text()) return u"shown: "_s + text->text() + u", submitted: "_s + line;
         return line;
     }
-    NetworkShapePlan shape(NetworkShape which) { return planNetworkShape(which, index, *this); }
+    NetworkShapePlan shape(NetworkShape which) { return planNetworkShape(which, index.shownState(), *this); }
     bool linked(int a, int b) const {
         const NodeId x{static_cast<std::uint8_t>(a)};
         const NodeId y{static_cast<std::uint8_t>(b)};

@@ -112,7 +112,7 @@ private slots:
     void networkShapeIsOneFault() {
         for (const NetworkShape shape : {NetworkShape::Bridge, NetworkShape::Ring, NetworkShape::Chain}) {
             SimulatorFixture b(5);
-            for (const command::Command& each : planNetworkShape(shape, b.index, b).commands)
+            for (const command::Command& each : planNetworkShape(shape, b.index.shownState(), b).commands)
                 b.submit(each);
             const auto faults = activeFaults(b.index);
             QCOMPARE(faults.size(), 1);
@@ -121,7 +121,8 @@ private slots:
         }
         for (const char* more : {"cut 1<->2", "cut 2->3"}) {
             SimulatorFixture ring(5);
-            for (const command::Command& each : planNetworkShape(NetworkShape::Ring, ring.index, ring).commands)
+            for (const command::Command& each :
+                 planNetworkShape(NetworkShape::Ring, ring.index.shownState(), ring).commands)
                 ring.submit(each);
             ring.executeCommand(more);
             const auto faults = activeFaults(ring.index);
