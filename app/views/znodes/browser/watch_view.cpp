@@ -115,9 +115,20 @@ WatchView::WatchView(ActiveWatchModel& active, FiredWatchModel& fired, ViewState
                               u"activeWatches"_s);
     auto* firedTable = named(new WatchTable(fired, tr("Fired watches"), tr("A watch fires when its znode changes.")),
                              u"firedWatches"_s);
-    vbox(this, NoMargins,
-         {hbox({{activeTable->title(), 1}, add}), {activeTable, 1}, firedTable->title(), {firedTable, 1}})
-        ->setSpacing(4);
+    auto* column =
+        vbox(this, NoMargins,
+             {hbox({{activeTable->title(), 1}, add}), {activeTable, 1}, firedTable->title(), {firedTable, 1}});
+    column->setSpacing(4);
+
+    const auto shrinkIfEmpty = [column, activeTable, &fired] {
+        constexpr int DominantStretch = 4;
+        column->setStretchFactor(activeTable, fired.rowCount() == 0 ? DominantStretch : 1);
+        column->activate();
+    };
+    connect(&fired, &QAbstractItemModel::rowsInserted, this, shrinkIfEmpty);
+    connect(&fired, &QAbstractItemModel::rowsRemoved, this, shrinkIfEmpty);
+    connect(&fired, &QAbstractItemModel::modelReset, this, shrinkIfEmpty);
+    shrinkIfEmpty();
 
     connect(activeTable, &QTableView::activated, this,
             [&state, &active](const QModelIndex& row) { state.selectRecord(active.recordSeqAt(row.row())); });
