@@ -20,7 +20,7 @@ class AclDialog;
 class ZnodeActions : public SubtreeActions {
     Q_OBJECT
 public:
-    /// `tree` returns the currently displayed tree. Dialogs are shown on top of `window`.
+    /// `tree` returns the tree that writes apply to. Dialogs are shown on top of `window`.
     ZnodeActions(GuiClient& client, const RequestTracker& requests, WriteBatch& batch,
                  std::function<const tree::Tree&()> tree, QWidget* window);
 

@@ -63,6 +63,18 @@ std::string metadataText(const tree::Znode& znode, TxnNotation notation) {
                      .toStdString();
 }
 
+/// Returns the node that has seen the newest commit at the cursor, or null if the ensemble has not served yet.
+NodeId mostAdvancedReplica(const TraceIndex& index) {
+    const auto progress = [&index](const auto& entry) {
+        return std::pair(index.tables().zxid(entry.second.lastCommittedTxn), entry.second.hasStarted);
+    };
+    const auto best = std::ranges::max_element(index.nodes(), {}, progress);
+    if (best == index.nodes().end()) return {};
+
+    const bool hadLeader = !index.intervals().lastLeaderStartTime(index.now()).isNever();
+    return hadLeader || best->second.lastCommittedTxn ? best->first : NodeId{};
+}
+
 bool isUndoKey(const QKeyEvent& event) {
     return event.matches(QKeySequence::Undo) || event.matches(QKeySequence::Redo);
 }
@@ -105,8 +117,7 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
       m_stat(new StatView(this, presenterOf(index).txnNotation())),
       m_history(new HistoryView(index, m_clients, state, this)),
       m_actions(new ZnodeActions(
-          m_client, m_clients.requests, m_batch, [this]() -> const tree::Tree& { return m_tree->source().tree(); },
-          this)),
+          m_client, m_clients.requests, m_batch, [this]() -> const tree::Tree& { return writableTree(); }, this)),
       m_watches(new WatchView(m_annotations.watches(), m_firedWatches, state, m_actions->watchMenu(), this)),
       m_editButton(makeToolButton(u"znodeEdit"_s, tr("Edit"),
                                   tr("Show or hide the data, stat and history of the selected znode (Enter)"), this)) {
@@ -216,10 +227,7 @@ void ZnodePanel::connectTree() {
     connect(&m_state, &ViewState::selectionChanged, this,
             [this] { m_tree->selectIfVisible(m_state.selectedZnode().toStdString()); });
     connect(m_watches, &WatchView::znodeClicked, this, &ZnodePanel::revealZnode);
-    connect(m_replicas, &ReplicaBar::selectionChanged, this, [this] {
-        m_shown = {};
-        refreshNow();
-    });
+    connect(m_replicas, &ReplicaBar::selectionChanged, this, &ZnodePanel::refreshNow);
     connect(m_replicas, &ReplicaBar::nextDifferenceRequested, this, [this] { m_tree->goToDifference(true); });
     connect(m_replicas, &ReplicaBar::previousDifferenceRequested, this, [this] { m_tree->goToDifference(false); });
     connect(&m_tree->source().comparison(), &TreeComparison::changed, this, &ZnodePanel::showDifferences);
@@ -378,6 +386,15 @@ void ZnodePanel::updateLayout() {
 
 // --- Display -------------------------------------------------------------------------------------------------------
 
+bool ZnodePanel::isReplayingLiveCluster() const {
+    return !m_index.isLive() && !m_isSimulated && m_readOnly.isEmpty();
+}
+
+const tree::Tree& ZnodePanel::writableTree() const {
+    const ClusterState& live = m_index.liveState();
+    return isReplayingLiveCluster() && live.leader() ? live.node(live.leader()).tree : m_tree->source().tree();
+}
+
 /// Playback moves the cursor on every frame, so only the first move of each interval is shown at once.
 void ZnodePanel::followCursor() {
     if (m_index.isLive() != m_wasLive) return refreshNow();
@@ -411,19 +428,23 @@ void ZnodePanel::refreshNow() {
     if (rest > RefreshMs) m_timer.start(rest);
 }
 
-/// Shows the current tree of the selected replica. If the replica is unavailable (it is down, or there is no leader),
-/// keeps the previous tree. If there is no previous tree, shows an explanation.
+/// Shows the tree of the selected replica at the cursor. If the replica is down, or there is no leader, shows what had
+/// been committed by then.
 void ZnodePanel::refreshTrees() {
     const NodeId wanted = m_replicas->selectedReplica();
-    if (!wanted || !m_index.node(wanted).isAlive) {
-        if (m_shown) return;
-        m_tree->clear(wanted ? tr("Node %1 has crashed. Restart it or select another node.").arg(toQString(wanted))
+    m_shown = wanted ? wanted : mostAdvancedReplica(m_index);
+    if (wanted && !m_index.node(wanted).hasStarted) m_shown = {};
+    if (!m_shown) {
+        m_tree->clear(wanted ? tr("Node %1 has not started.").arg(toQString(wanted))
                              : tr("No leader yet. Znodes will appear here once a leader is serving."));
         return;
     }
-    m_shown = wanted;
+
+    const NodeState& replica = m_index.node(m_shown);
+    const bool isAvailable = wanted && replica.isAlive;
+    const tree::Tree here =
+        isAvailable ? effectiveTreeOf(m_index, replica) : m_index.treeAfter(replica.lastCommittedTxn);
     const NodeId other = m_replicas->comparedReplica();
-    const tree::Tree here = effectiveTreeOf(m_index, m_index.node(wanted));
     const auto there = other ? std::optional(effectiveTreeOf(m_index, m_index.node(other))) : std::nullopt;
     for (const std::string& path : m_editor->unsavedPaths())
         if (const tree::Znode* znode = here.find(path)) m_editor->recordAcl(path, znode->acl);
@@ -431,7 +452,7 @@ void ZnodePanel::refreshTrees() {
     // Clear the selection. Otherwise, the tree would select the deleted znode's parent and replace the text that the
     // user is editing.
     if (!edited.empty() && !here.find(edited) && !(there && there->find(edited))) m_tree->clearSelection();
-    m_tree->source().setReplicaNames(toQString(wanted), toQString(other));
+    m_tree->source().setReplicaNames(toQString(m_shown), toQString(other));
     const bool isFirst = m_tree->model().rowCount() == 0;
     m_tree->setTrees(here, there);
     if (isFirst) m_tree->selectIfVisible(edited.empty() ? "/" : edited);
@@ -525,13 +546,9 @@ void ZnodePanel::showSelectedZnode() {
     if (!path.empty()) m_state.selectZnode(QString::fromStdString(path));
     // A closed editor follows the znode only to complete a save.
     if (!edited.empty() && (m_editButton->isChecked() || m_editor->isDirty())) {
-        // While a real cluster is replayed, a save goes to the live cluster, so the editor stays in the present.
-        const bool isReplay = !m_index.isLive() && !m_isSimulated && m_readOnly.isEmpty();
-        const ClusterState& live = m_index.liveState();
-        const tree::Tree& tree = isReplay && live.leader() ? live.node(live.leader()).tree : m_tree->source().tree();
-        const tree::Znode* znode = tree.find(edited);
+        const tree::Znode* znode = writableTree().find(edited);
         if (edited != m_editor->path()) m_editor->setSearchTerms(m_tree->dataSearchTerms());
-        if (m_index.isLive() || isReplay) {
+        if (m_index.isLive() || isReplayingLiveCluster()) {
             m_editor->setZnode(edited, znode);
         } else {
             m_editor->setHistoricalZnode(edited, znode);

@@ -84,6 +84,10 @@ private:
     /// Handles the panel's shortcuts. Returns false for any other key.
     bool handleKey(const QKeyEvent& event);
 
+    bool isReplayingLiveCluster() const;
+    /// Returns the tree that a write would change. While a real cluster is replayed, it is ahead of the displayed one.
+    const tree::Tree& writableTree() const;
+
     void followCursor();
     void refreshIfStale();
     void refreshTrees();
@@ -100,6 +104,8 @@ private:
     const TraceIndex& m_index;
     ViewState& m_state;
     const ClientInfo& m_clients;
+    bool m_isSimulated = true;
+    QString m_readOnly;
     GuiClient m_client;
     WriteBatch m_batch;
     ZnodeAnnotations m_annotations{m_index, m_clients};
@@ -121,8 +127,6 @@ private:
     /// The last record that the panel reflects, or nullopt if the panel must refresh regardless.
     std::optional<std::uint64_t> m_shownSeq;
     bool m_wasLive = true;
-    bool m_isSimulated = true;
-    QString m_readOnly;
     NodeId m_shown;               ///< The replica whose tree is displayed.
     std::string m_pendingPath;    ///< A znode to select as soon as it appears.
     InputMonitor m_input{*this};  ///< Monitors input since m_pendingPath was set.

@@ -1,4 +1,6 @@
 // Tests the tree of a simulated ensemble: badges, highlights, whole names, the lists of watches, and repainting.
+#include <QAction>
+#include <QDialog>
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
@@ -164,6 +166,40 @@ private slots:
         QTest::keyClicks(text, u"my "_s);
         QCOMPARE(text->toPlainText(), u"my new"_s);
         QCOMPARE(b.row("/a").value, u"old"_s);
+    }
+
+    void deletesTheLiveVersionWhileARealClusterIsReplayed() {
+        Fixture b;
+        b.panel.setTimeControl(false, false);
+        b.panel.revealZnode("/a");
+        const VirtualTime before = b.run.index.now();
+        b.execute({"client ada: set /a new"});
+        b.run.index.seekToTime(before);
+
+        b.find<QAction>("znodeDelete")->trigger();
+        QTRY_VERIFY(b.panel.findChild<QDialog*>());
+        b.panel.findChild<QDialog*>()->accept();
+        QTRY_VERIFY(!b.lines.isEmpty());
+        b.run.index.goLive();
+        b.execute({});
+        QVERIFY(!b.run.index.node(b.run.index.leader()).tree.find("/a"));
+    }
+
+    void showsThePastAtAMomentWithoutALeader_data() { addProtocols(); }
+    void showsThePastAtAMomentWithoutALeader() {
+        QFETCH(Protocol, protocol);
+        Fixture b(protocol);
+        const VirtualTime leaderless = b.run.index.now() + VirtualTime::ofMs(1);
+        b.execute({"kill leader"});
+        b.pass(10'000);
+        b.execute({"client bob at leader", "client bob: set /a new"});
+        QCOMPARE(b.row("/a").value, u"new"_s);
+
+        b.run.index.seekToTime(leaderless);
+        QVERIFY(!b.run.index.leader());
+        QCOMPARE(b.row("/a").value, u"old"_s);
+        b.run.index.seekToTime(VirtualTime::ofMs(1));
+        QTRY_VERIFY(!b.view->isVisible());
     }
 
     void repaintsOnlyOnChange() {

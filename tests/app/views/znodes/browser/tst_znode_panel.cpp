@@ -430,7 +430,7 @@ private slots:
         QCOMPARE(text->toPlainText(), u"my words"_s);
     }
 
-    void firstTreeDoesNotReplaceUnsavedText() {
+    void treeOfANewLeaderDoesNotReplaceUnsavedText() {
         RunFixture simulator;
         simulator.submit(*command::parse("client ada at all"));
         simulator.submit(*command::parse("client ada: create /a \"old\""));
@@ -444,7 +444,8 @@ private slots:
         ZnodePanel next(simulator.run.index, simulator.run.viewState, simulator.run.clients, simulator);
         next.takeUnsavedEditsFrom(before);
         next.refreshNow();
-        QCOMPARE(next.findChild<QLabel*>(u"znodePosition"_s)->text(), QString());
+        QCOMPARE(next.findChild<QLabel*>(u"znodePosition"_s)->text(),
+                 u"No leader. Showing the last state of node 1."_s);
         auto* path = next.findChild<QLineEdit*>(u"znodePath"_s);
         path->setText(u"/a"_s);
         QTest::keyClick(path, Qt::Key_Return);
