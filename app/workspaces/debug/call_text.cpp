@@ -1,6 +1,7 @@
 #include "app/workspaces/debug/call_text.h"
 
 #include <QCoreApplication>
+#include <algorithm>
 
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
@@ -73,6 +74,28 @@ const tree::Txn* txnOf(Zxid zxid, trace::TxnRef last, const trace::Tables& table
     for (trace::TxnRef at = last; at && ++steps < MaxSteps && tables.zxid(at) >= zxid; at = tables.previous(at))
         if (tables.zxid(at) == zxid) return tables.txn(at).get();
     return nullptr;
+}
+
+/// Returns whether a newer leader had already taken over from the node that wrote the record.
+bool isFromDeposedLeader(const trace::Record& record, const TraceIndex& index) {
+    const Epoch epoch = index.intervals().spanAt(record.node, record.seq).epoch;
+    return std::ranges::any_of(index.membership().voters.nodes(), [&](NodeId node) {
+        const NodeSpan& span = index.intervals().spanAt(node, record.seq);
+        return span.leads() && span.epoch > epoch;
+    });
+}
+
+/// Returns whether this proposal has ended the session by the cursor. Several leaders may propose the same expiry.
+bool isCommittedExpiry(const trace::Record& proposal, SessionId session, const TraceIndex& index) {
+    const VirtualTime expiredAt = index.clientIndex().expiredAt(session);
+    if (expiredAt < proposal.at || expiredAt > index.now() || isFromDeposedLeader(proposal, index)) return false;
+
+    const RecordStore& records = index.records();
+    for (std::uint64_t seq = proposal.seq + 1; records.contains(seq) && records.at(seq).at <= expiredAt; ++seq) {
+        const auto* later = trace::as<trace::SessionExpired>(records.at(seq));
+        if (later && later->session == session && !isFromDeposedLeader(records.at(seq), index)) return false;
+    }
+    return true;
 }
 
 }  // namespace
@@ -203,7 +226,7 @@ void CallFormatter::formatExpiry(const ClientCallEntry& call, const trace::Sessi
     const std::uint64_t cause = records.at(call.beginSeq).cause;
     const bool isByCommand = records.contains(cause) && trace::as<trace::CommandIssued>(records.at(cause));
     const tree::SessionInfo* session = treeAfter(call.lastApplied).sessions().find(expired.session);
-    const bool isCommitted = m_run->clients.sessions.expiredAt(expired.session) <= m_run->index.now();
+    const bool isCommitted = isCommittedExpiry(records.at(call.beginSeq), expired.session, m_run->index);
     out.target =
         isCommitted ? CallStrings::tr("leader expires the session") : CallStrings::tr("leader proposes an expiry");
     out.status = isCommitted ? CardResponseStatus::Failure : CardResponseStatus::Unknown;
