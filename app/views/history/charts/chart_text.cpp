@@ -46,7 +46,7 @@ ChartDescriptor ChartText::descriptor(ChartKind kind) {
                     .unit = tr("messages in flight"),
                     .description = tr("Messages in flight to each node (excluding heartbeats) and uncommitted "
                                       "proposals. Shows the maximum for each interval."),
-                    .placeholder = tr("Only heartbeats were sent in this time range."),
+                    .placeholder = tr("Nothing was queued in this time range."),
                     .hasIntegerValues = true};
         case ChartKind::Availability:
             break;

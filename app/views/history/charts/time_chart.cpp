@@ -185,7 +185,8 @@ void TimeChart::applyPalette() {
         axis->setLabelsFont(small);
     }
     if (m_descriptor.hasLanes) {
-        // PlotView draws node IDs instead of axis labels. Transparent labels reserve the space.
+        // PlotView draws node IDs instead of axis labels. Transparent labels and a margin reserve the space.
+        m_chart->setMargins({QFontMetrics(small).horizontalAdvance(u'M'), 0, 0, 0});
         m_value->setLabelsBrush(QBrush(Qt::transparent));
         m_value->setLabelFormat(u"nnn"_s);
         m_value->setGridLineVisible(false);

@@ -17,6 +17,7 @@ namespace {
 
 constexpr int SymbolSize = 16;    ///< Diameter of a fault symbol.
 constexpr int DiamondRadius = 7;  ///< Half the width of the symbol of a chosen value.
+constexpr double MinLaneBarWidth = 4.5;
 
 /// Returns the fill for a shape outlined in `line`: the same hue, with a lightness close to the surface color.
 QColor fillOf(const QColor& line, const Theme& theme) {
@@ -124,11 +125,12 @@ void TimeBandPainter::paintAxis(QPainter& p, const std::vector<QRectF>& flags) c
     }
 }
 
-/// Paints the bars of the leaders up to the x coordinate `right`.
-void TimeBandPainter::paintLeaderSpans(QPainter& p, double right) const {
+/// Paints the bars of the leaders. From `stripLeft` on, they continue as a strip below the lock holders.
+void TimeBandPainter::paintLeaderSpans(QPainter& p, double stripLeft) const {
     const bool isLeaderless = m_index.liveState().isLeaderless();
     const QRectF row = m_geometry.barRowRect();
     const auto& spans = m_band.leaderSpans();
+    double right = m_geometry.toWidgetX(m_band.totalWidth());
     for (auto span = spans.rbegin(); span != spans.rend() && right > 0; ++span) {
         const double left = std::min(right, m_geometry.toWidgetX(m_band.events()[span->startEventIndex].x));
         const QColor color = isLeaderless   ? m_theme.followerNode
@@ -142,7 +144,10 @@ void TimeBandPainter::paintLeaderSpans(QPainter& p, double right) const {
             labels = {tr("%1, %2").arg(labels.first(), toQString(length)), labels.first()};
         }
         if (span->leader) labels << tr("node %1").arg(span->leader.value) << toQString(span->leader);
-        paintLabeledBar(p, {left, row.top(), right - left, row.height()},
+
+        const double split = std::clamp(stripLeft, left, right);
+        if (split < right) p.fillRect(QRectF(split, row.bottom() - scaled(2), right - split, scaled(3)), color);
+        paintLabeledBar(p, {left, row.top(), split - left, row.height()},
                         {color, fillOf(color, m_theme), !span->leader && !isLeaderless, 1.2}, labels);
         right = left;
     }
@@ -185,10 +190,18 @@ void TimeBandPainter::paintBallots(QPainter& p) const {
 
 void TimeBandPainter::paintHolders(QPainter& p, const std::vector<LockHolderBar>& bars) const {
     paintLeaderSpans(p, m_geometry.toWidgetX(bars.front().left));
-    for (const LockHolderBar& bar : bars)
-        paintThinBar(p, bar.lane, m_geometry.toWidgetX(bar.left), m_geometry.toWidgetX(bar.right),
-                     bar.isStale ? m_theme.statusWarning : m_theme.statusOk,
-                     bar.isStale ? m_theme.warningTint : m_theme.okTint, {bar.label, bar.holderName});
+
+    const bool hasOneLane = std::ranges::count(bars, 1, &LockHolderBar::lane) == 0;
+    for (const LockHolderBar& bar : bars) {
+        QRectF box = m_geometry.laneRect(bar.lane);
+        box.setLeft(m_geometry.toWidgetX(bar.left));
+        box.setWidth(std::max(MinLaneBarWidth, m_geometry.toWidgetX(bar.right) - box.left()));
+        if (hasOneLane) box.setHeight(m_geometry.barRowRect().height());
+
+        const QColor color = bar.isStale ? m_theme.statusWarning : m_theme.statusOk;
+        const QColor fill = bar.isStale ? m_theme.warningTint : m_theme.okTint;
+        paintLabeledBar(p, box, {color, fill, false, 1.2}, {bar.label, bar.holderName});
+    }
 }
 
 void TimeBandPainter::paintLabeledBar(QPainter& p, QRectF span, const BarStyle& style,
@@ -200,7 +213,8 @@ void TimeBandPainter::paintLabeledBar(QPainter& p, QRectF span, const BarStyle& 
 void TimeBandPainter::paintThinBar(QPainter& p, int lane, double left, double right, const QColor& color,
                                    const QColor& fill, const QStringList& labels) const {
     const QRectF row = m_geometry.laneRect(lane);
-    paintLabeledBar(p, {left, row.top(), std::max(4.5, right - left), row.height()}, {color, fill, false, 1.2}, labels);
+    paintLabeledBar(p, {left, row.top(), std::max(MinLaneBarWidth, right - left), row.height()},
+                    {color, fill, false, 1.2}, labels);
 }
 
 void TimeBandPainter::paintMarks(QPainter& p) const {

@@ -21,7 +21,7 @@ public:
     void paint(QPainter& p, const std::vector<LockHolderBar>& holders, const std::vector<BranchFork>& forks) const;
 
 private:
-    void paintLeaderSpans(QPainter& p, double right) const;
+    void paintLeaderSpans(QPainter& p, double stripLeft) const;
     void paintFaultDurations(QPainter& p) const;
     void paintWrites(QPainter& p) const;
     void paintBallots(QPainter& p) const;

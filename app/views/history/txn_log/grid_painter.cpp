@@ -44,6 +44,12 @@ void paintCellBar(QPainter& p, CellState state, QRectF box, const Theme& theme, 
                                                     : theme.proposal);
 }
 
+/// Without its note, a log that ends before the visible columns would look empty.
+bool showsEndNote(const LogFrame::Row& row) {
+    const auto isAbsent = [](const LogFrame::Cell& cell) { return cell.state == CellState::Absent; };
+    return !row.endNote.isEmpty() && std::ranges::all_of(row.cells, isAbsent);
+}
+
 }  // namespace
 
 QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme, const QColor& hue) {
@@ -131,6 +137,8 @@ void GridPainter::paintColumns(QPainter& p) const {
     p.setClipRect(m_grid.bodyRect().adjusted(0, 0, 3 * CellPadding, 0));
     for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
         const LogFrame::Row& marks = m_frame.rows[m_rows[row].front()];
+        if (showsEndNote(marks)) continue;
+
         const auto cellAt = [&](std::size_t column) { return QRectF(m_grid.cellRect({row, column})); };
         const qreal size = scaled(7);
         if (marks.commitColumn) paintCommitMark(p, cellAt(*marks.commitColumn), m_theme);
@@ -184,7 +192,8 @@ void GridPainter::paintColumn(QPainter& p, std::size_t column) const {
         p.setFont(m_font);
         p.drawStaticText(start + QPointF(contentX, -content.size().height() / 2), content);
         const QRectF icon(start + QPointF(contentX, -scaled(6)), QSizeF(scaled(12), scaled(12)));
-        if (isNarrow && icon.right() < box.right()) paintIcon(p, Icon::Client, icon, m_theme.mutedText);
+        if (isNarrow && content.text().isEmpty() && icon.right() < box.right())
+            paintIcon(p, Icon::Client, icon, m_theme.mutedText);
     }
 }
 
@@ -249,10 +258,9 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
         const QRect status(statusX, cell.y(), m_grid.viewport.width() - statusX, cell.height());
         p.setFont(m_font);
         p.setPen(m_theme.mutedText);
-        // Without this note, a log that ends before the visible columns would look empty.
-        const auto isAbsent = [](const LogFrame::Cell& each) { return each.state == CellState::Absent; };
-        if (const QString& note = content.endNote; !note.isEmpty() && std::ranges::all_of(content.cells, isAbsent))
-            p.drawText(QRect(body.x() + CellPadding, cell.y(), body.width(), cell.height()), Qt::AlignVCenter, note);
+        if (showsEndNote(content))
+            p.drawText(QRect(body.x() + CellPadding, cell.y(), body.width(), cell.height()), Qt::AlignVCenter,
+                       content.endNote);
         const auto fits = [&](const QString& text) { return p.fontMetrics().horizontalAdvance(text) < status.width(); };
         const QString& text = fits(content.status) ? content.status : content.shortStatus;
         if (hasOneStatus && fits(text)) drawTextLine(p, status, text, Qt::ElideNone);
