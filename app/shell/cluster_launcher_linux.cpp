@@ -96,6 +96,13 @@ void ClusterLauncher::exportConfigs(const EnsembleOptions& ensemble) {
     });
 }
 
+int ClusterLauncher::builtInConnectionCount() const {
+    int count = 0;
+    for (const auto& [connection, client] : m_run.index.liveState().clients())
+        if (!client.isExternal) ++count;
+    return count;
+}
+
 QStringList ClusterLauncher::connectedClients() const {
     QStringList out;
     for (const auto& [connection, client] : m_run.index.liveState().clients())

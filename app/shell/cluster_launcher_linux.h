@@ -27,6 +27,7 @@ public:
     void confirmQuit(const QString& shownCluster, const std::function<void()>& onConfirmed);
     /// Returns the names of the connected external clients.
     QStringList connectedClients() const;
+    int builtInConnectionCount() const;
 
 private:
     /// Starts the cluster named "default", which is created with three servers if it does not exist.

@@ -1,7 +1,9 @@
 #include "app/shell/cluster_switcher_linux.h"
 
+#include <QRegularExpression>
 #include <QTimer>
 
+#include "app/backend/daemon/daemon_connection.h"
 #include "app/model/store/text.h"
 #include "app/shell/ensemble_controls.h"
 #include "app/workspaces/clusters/cluster_process.h"
@@ -34,6 +36,13 @@ QString defaultClusterNameFor(const EnsembleChoice& choice) {
     return u"%1-%2-%3"_s.arg(DefaultClusterName, kind).arg(choice.voterCount + choice.observerCount);
 }
 
+bool isGeneratedClusterName(const QString& name) {
+    static const QRegularExpression pattern(uR"(^%1(?:-([a-z-]+)-\d+)?(?:-\d+)?$)"_s.arg(DefaultClusterName));
+    const QRegularExpressionMatch match = pattern.match(name);
+    const QString kind = match.captured(1);
+    return match.hasMatch() && (kind.isEmpty() || kind == u"apache" || parseProtocol(kind.toStdString()));
+}
+
 }  // namespace
 
 ClusterSwitcher::ClusterSwitcher(MainWindow& window, ClusterLauncher& launcher)
@@ -48,7 +57,7 @@ ClusterSwitcher::ClusterSwitcher(MainWindow& window, ClusterLauncher& launcher)
         return installation ? QString() : translated(installation.error());
     });
     connect(&window.ensembleControls(), &EnsembleControls::processesRequested, this, &ClusterSwitcher::switchTo);
-    connect(&window.runFiles(), &RunFiles::openRequested, this, &ClusterSwitcher::stopReplacedCluster);
+    connect(&window.runFiles(), &RunFiles::openRequested, this, &ClusterSwitcher::stopReplacedClusters);
 }
 
 void ClusterSwitcher::switchTo(const EnsembleChoice& choice) {
@@ -89,17 +98,35 @@ QString ClusterSwitcher::apacheHome() const {
     return toQString(control::defaultApacheHome());
 }
 
-void ClusterSwitcher::stopReplacedCluster(const OpenRequest& next) {
+void ClusterSwitcher::stopReplacedClusters(const OpenRequest& next) {
+    if (const QString& shown = m_window.info().clusterName; !shown.isEmpty())
+        m_state->builtInConnections[shown] = m_launcher.builtInConnectionCount();
+
     const auto* request = std::get_if<ClusterRequest>(&next);
     if (!request || !m_window.ensembleControls().isSwitching()) return;
 
-    const QString name = m_window.info().clusterName;
-    const bool isDefault = name.section(u'-', 0, 0) == DefaultClusterName;
-    const bool isReopened = std::get<DaemonBackendOptions>(request->backend).cluster.name() == name;
-    if (!isDefault || isReopened || !m_launcher.connectedClients().isEmpty()) return;
+    const QString opened = std::get<DaemonBackendOptions>(request->backend).cluster.name();
+    for (const QString& name : std::as_const(m_state->shownClusters))
+        if (name != opened && isGeneratedClusterName(name)) stopIfUnused(name);
+}
+
+bool ClusterSwitcher::mayHaveExternalClients(const Cluster& cluster) const {
+    if (cluster.name() == m_window.info().clusterName) return !m_launcher.connectedClients().isEmpty();
+
+    constexpr int TimeoutMs = 500;
+    const ClusterStatus status = readClusterStatus(cluster, TimeoutMs);
+    int connections = 0;
+    for (const ServerStatus& server : status.report.servers)
+        connections += server.connectionCount;
+    return status.error || connections > m_state->builtInConnections[cluster.name()];
+}
+
+void ClusterSwitcher::stopIfUnused(const QString& name) {
+    if (m_state->stoppingClusters.contains(name)) return;
 
     const auto cluster = Cluster::open(name);
     if (!cluster || cluster->owner() != QCoreApplication::applicationPid()) return;
+    if (cluster->state() != Cluster::State::Running || mayHaveExternalClients(*cluster)) return;
 
     m_state->stoppingClusters << name;
     runClusterProcess({u"stop"_s, name}, qApp, [state = std::weak_ptr(m_state), name](bool, const QString&) {

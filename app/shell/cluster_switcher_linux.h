@@ -8,6 +8,8 @@
 
 namespace qs::app {
 
+class Cluster;
+
 class ClusterSwitcher : public QObject {
 public:
     /// `window` owns this object.
@@ -18,8 +20,10 @@ private:
     /// Returns the name of a cluster that matches `choice`, or an unused name for one.
     QString clusterNameFor(const EnsembleChoice& choice) const;
     QString apacheHome() const;
-    /// Stops the default cluster that `next` replaces, so that processes do not accumulate. Its data is kept.
-    void stopReplacedCluster(const OpenRequest& next);
+    /// Stops the default clusters that `next` replaces, so that processes do not accumulate. Their data is kept.
+    void stopReplacedClusters(const OpenRequest& next);
+    void stopIfUnused(const QString& name);
+    bool mayHaveExternalClients(const Cluster& cluster) const;
 
     MainWindow& m_window;
     ClusterLauncher& m_launcher;

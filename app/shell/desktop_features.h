@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QStringList>
+#include <map>
 #include <memory>
 
 namespace qs::app {
@@ -17,6 +18,8 @@ struct DesktopState {
     std::shared_ptr<FaultTestSession> faultTest;
     QStringList shownClusters = {};     ///< The clusters that the window has shown, the latest first.
     QStringList stoppingClusters = {};  ///< The clusters that ClusterSwitcher is stopping.
+    /// How many built-in clients were connected to each cluster when the window left it.
+    std::map<QString, int> builtInConnections = {};
 };
 
 /// Adds the Debug and Clusters tabs, and handles the requests that RunFiles emits for them. In a build without local

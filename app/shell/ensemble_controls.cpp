@@ -1,6 +1,7 @@
 #include "app/shell/ensemble_controls.h"
 
 #include <QMenu>
+#include <QTimer>
 
 #include "app/model/store/text.h"
 #include "app/model/text/protocol_presenter.h"
@@ -43,6 +44,19 @@ template <class Control>
 void setAvailability(Control& control, const QString& disabledReason, const QString& tip = {}) {
     control.setEnabled(disabledReason.isEmpty());
     control.setToolTip(disabledReason.isEmpty() ? tip : disabledReason);
+}
+
+/// Posts a notice that is not replaced by one from the starting backend, for example about its ports. Both are shown.
+void postStartupNotice(LiveStatus& live, const QString& notice) {
+    constexpr int StartupMs = 2000;
+    emit live.noticePosted(notice);
+
+    const auto combine = [&live, notice](const QString& next) {
+        emit live.noticePosted(notice + u' ' + asSentence(next));
+    };
+    const auto connection =
+        QObject::connect(&live, &LiveStatus::noticePosted, &live, combine, Qt::SingleShotConnection);
+    QTimer::singleShot(StartupMs, &live, [connection] { QObject::disconnect(connection); });
 }
 
 }  // namespace
@@ -189,8 +203,12 @@ void EnsembleControls::apply() {
 
     m_isSwitching = true;
     if (m_files.hasUnsaved()) m_notice = tr("Your previous run was saved under File > Open recent.");
-    if (isRunning && !m_info.clusterName.isEmpty())
-        m_notice = tr("The cluster \"%1\" and its data remain on the Clusters tab.").arg(m_info.clusterName);
+    if (isRunning && !m_info.clusterName.isEmpty()) {
+        const QString format = m_choice.isSimulated()
+                                   ? tr("The cluster \"%1\" is still running. You can stop it on the Clusters tab.")
+                                   : tr("The cluster \"%1\" and its data remain on the Clusters tab.");
+        m_notice = format.arg(m_info.clusterName);
+    }
     if (!m_choice.isSimulated()) return emit processesRequested(m_choice);
 
     // The settings of a lesson or a challenge suit only its script.
@@ -213,7 +231,7 @@ EnsembleControls::Handover EnsembleControls::handover() const {
 
 void EnsembleControls::continueFrom(const Handover& previous) {
     if (previous.pendingChoice) choose(*previous.pendingChoice, StepperDelayMs);
-    if (!previous.notice.isEmpty()) emit m_context.live.noticePosted(previous.notice);
+    if (!previous.notice.isEmpty()) postStartupNotice(m_context.live, previous.notice);
     if (previous.focusedControl.isEmpty()) return;
 
     if (auto* control = findChild<QWidget*>(previous.focusedControl)) control->setFocus(Qt::TabFocusReason);

@@ -2628,8 +2628,8 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>该时间段内没有节点落后。</translation>
     </message>
     <message>
-        <source>Only heartbeats were sent in this time range.</source>
-        <translation>该时间段内只发送过心跳消息。</translation>
+        <source>Nothing was queued in this time range.</source>
+        <translation>该时间段内没有排队的消息。</translation>
     </message>
     <message>
         <source>The run has not started.</source>
@@ -6509,6 +6509,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>The cluster &quot;%1&quot; and its data remain on the Clusters tab.</source>
         <translation>集群“%1”及其数据仍保留在“集群”标签页中。</translation>
+    </message>
+    <message>
+        <source>The cluster &quot;%1&quot; is still running. You can stop it on the Clusters tab.</source>
+        <translation>集群“%1”仍在运行。可在“集群”标签页中停止它。</translation>
     </message>
     <message>
         <source>A recording cannot be changed. Select Simulated or Real processes first.</source>
@@ -20691,8 +20695,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>对 znode 的写入无法撤销。可在“历史”标签页中查看以前的值。</translation>
     </message>
     <message>
-        <source>Node %1 has crashed. Restart it or select another node.</source>
-        <translation>节点 %1 已崩溃。请重启该节点或选择其他节点。</translation>
+        <source>Node %1 has not started.</source>
+        <translation>节点 %1 尚未启动。</translation>
     </message>
     <message>
         <source>No leader yet. Znodes will appear here once a leader is serving.</source>
