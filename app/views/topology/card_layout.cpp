@@ -266,7 +266,9 @@ TopologyLayout computeCardLayout(const Membership& membership, const std::vector
                                  qreal scale, bool hasProcessLabels) {
     TopologyLayout out = computeLayout(membership, sides, size, scale);
     const auto isCrowded = [scale](const PartitionSideRegion& side) {
-        return side.nodes.size() >= 4 && side.box.width() < 3 * NodeLabelWidth * scale;
+        // In a large ring, the labels of the top and bottom nodes are level with those of their neighbors.
+        const int widthInLabels = side.nodes.size() >= 7 ? 5 : 3;
+        return side.nodes.size() >= 4 && side.box.width() < widthInLabels * NodeLabelWidth * scale;
     };
     if (!sides.empty() && std::ranges::any_of(out.sides, isCrowded)) {
         out = computeCompactLayout(membership, sides, size, 0, scale);

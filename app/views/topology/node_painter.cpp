@@ -57,7 +57,8 @@ public:
         }
         // There is space for two lines. The vote of a node implies its role.
         const bool showsVote = node.candidacy && node.role == trace::Role::Looking && !node.detailText.isEmpty();
-        add(showsVote ? node.detailText : node.roleText, uiFont(FontSize::Button, true), false);
+        const QString& heading = showsVote ? node.detailText : node.roleText;
+        add(heading, headingFont(heading, widthInPartition(node.id, layout)), false);
         m_details = m_lines.size();
         node.candidacy ? addCandidacy(*node.candidacy) : add(node.detailText, uiFont(FontSize::Body), false);
         for (const QString& fault : node.faultDescriptions)
@@ -99,6 +100,36 @@ private:
         if (layout.size.isEmpty() || (side != LabelSide::Left && side != LabelSide::Right)) return qInf();
         const qreal x = layout.nodeCenters.at(node).x();
         return (side == LabelSide::Left ? x : layout.size.width() - x) - layout.nodeRadius - SideGap - Padding.left();
+    }
+
+    /// Returns the width that a label can have without touching the frame of its partition side or its neighbor's
+    /// label.
+    static qreal widthInPartition(NodeId node, const TopologyLayout& layout) {
+        const PartitionSideRegion& region = layout.sideOf(node);
+        if (region.box.isNull()) return qInf();
+
+        const QPointF c = layout.nodeCenters.at(node);
+        const QRectF inside = region.box.marginsRemoved(Padding);
+        const LabelSide side = layout.labelSides.at(node);
+        if (side == LabelSide::Left) return c.x() - inside.left() - layout.nodeRadius - SideGap;
+        if (side == LabelSide::Right) return inside.right() - c.x() - layout.nodeRadius - SideGap;
+
+        qreal width = 2 * std::min(c.x() - inside.left(), inside.right() - c.x());
+        for (const auto& [id, other] : layout.nodeCenters)
+            if (id != node && std::abs(other.y() - c.y()) < 1)
+                width = std::min(width, std::abs(other.x() - c.x()) - Padding.left() - Padding.right());
+        return width;
+    }
+
+    /// Returns the largest font for the first line in which `text` fits `width`, or else the smallest.
+    static QFont headingFont(const QString& text, qreal width) {
+        QFont font = uiFont(FontSize::Button, true);
+        if (qIsInf(width)) return font;
+
+        const int minSize = uiFont(FontSize::Small).pixelSize();
+        while (font.pixelSize() > minSize && QFontMetricsF(font).horizontalAdvance(text) > width)
+            font.setPixelSize(font.pixelSize() - 1);
+        return font;
     }
 
     /// Adds a line. Text that is too wide continues on another line after its last space.
