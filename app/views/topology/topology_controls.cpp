@@ -5,6 +5,7 @@
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
+#include "app/views/topology/card_layout.h"
 #include "app/views/topology/fault_actions.h"
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_commands.h"
@@ -18,18 +19,50 @@ namespace {
 // The following lengths are in pixels at a font scale of 1.
 constexpr int CanvasButtonHeight = 26;
 constexpr int CanvasButtonGap = 4;
-constexpr int NodeButtonsDistance = 10;  ///< Leaves space for the node's halo.
+constexpr qreal NodeHaloReach = 8;
 
-/// The buttons are smaller than the style's, so that they fit on a short link.
+/// The buttons are less tall than the style's, so that they fit between nodes.
 QSizeF canvasButtonSize(const QPushButton* button) {
-    const int iconWidth = button->icon().isNull() ? 0 : button->iconSize().width() + 6;
-    const int width = button->fontMetrics().horizontalAdvance(button->text()) + iconWidth + scaled(18);
     const int height = scaled(CanvasButtonHeight);
-    return QSize(button->text().isEmpty() ? height : width, height);
+    const bool isMenuButton = button->text().isEmpty() || button->icon().isNull();
+    return QSize(isMenuButton ? height : button->sizeHint().width(), height);
 }
 
 QRectF boxCenteredAt(QPointF center, QSizeF size) {
     return {center - QPointF(size.width(), size.height()) / 2, size};
+}
+
+QSizeF buttonRowSize(const QList<QPushButton*>& buttons) {
+    const int gap = scaled(CanvasButtonGap);
+    QSizeF size(-gap, scaled(CanvasButtonHeight));
+    for (const QPushButton* button : buttons)
+        size.rwidth() += canvasButtonSize(button).width() + gap;
+    return size;
+}
+
+/// Returns the bounds of a node with its halo and its process label, in widget coordinates.
+QRectF outerNodeBounds(const TopologyView& view, NodeId node) {
+    const QRectF halo = nodeRect(view.nodeLayout(), node) + (QMarginsF() + NodeHaloReach);
+    return view.camera().transform().mapRect(halo | processLabelBox(view.nodeLayout(), node));
+}
+
+/// Returns the boxes nearest to `node` that are in the view and cover no node. If there is none, as in a view that is
+/// zoomed in far, returns the box that covers the least.
+std::vector<QRectF> boxesClearOfNodes(const TopologyView& view, NodeId node, QSizeF size) {
+    std::vector<QRectF> nodes;
+    for (const auto& [id, center] : view.nodeLayout().nodeCenters)
+        nodes.push_back(outerNodeBounds(view, id));
+
+    const QRectF anchor = outerNodeBounds(view, node);
+    for (int distance = 2; distance < view.height(); distance += CanvasButtonGap) {
+        std::vector<QRectF> clear;
+        for (const QRectF& box : boxesAround(anchor, size, distance)) {
+            const QRectF inView = leastCoveringBox({box}, view.rect(), {});
+            if (!overlapsAny(inView, nodes)) clear.push_back(inView);
+        }
+        if (!clear.empty()) return clear;
+    }
+    return {leastCoveringBox(boxesAround(anchor, size, 0), view.rect(), nodes)};
 }
 
 }  // namespace
@@ -139,16 +172,17 @@ void TopologyControls::placeNodeButtons(NodeId node, const std::vector<QRectF>& 
     m_watch->setEnabled(reason.isEmpty());
     m_watch->setToolTip(reason.isEmpty() ? tr("Set a watch through a client of this node") : reason);
 
-    const bool isAlive = m_index.node(node).isAlive;
-    QList<QPushButton*> buttons{isAlive ? m_crash : m_restart};
+    QList<QPushButton*> buttons{m_crash};
     if (m_index.nodes().size() > 1) buttons << (isIsolated(node, m_index.shownState()) ? m_reconnect : m_isolate);
-    if (watchCallback && isAlive) buttons << m_watch;
+    if (watchCallback) buttons << m_watch;
     buttons << m_nodeMenu;
 
-    const int gap = scaled(CanvasButtonGap);
-    QSizeF size(-gap, scaled(CanvasButtonHeight));
-    for (const QPushButton* button : buttons)
-        size.rwidth() += canvasButtonSize(button).width() + gap;
+    // Reserve space for both states, so that Restart appears where Crash was.
+    QList<QPushButton*> whileDown = buttons;
+    whileDown.first() = m_restart;
+    whileDown.removeOne(m_watch);
+    const QSizeF size = buttonRowSize(buttons).expandedTo(buttonRowSize(whileDown));
+    if (!m_index.node(node).isAlive) buttons = whileDown;
 
     const QRectF anchor = m_view.nodeBounds(node);
     if (m_nodeRow.item != item || m_nodeRow.anchor != anchor || m_nodeRow.box.width() < size.width()) {
@@ -156,14 +190,14 @@ void TopologyControls::placeNodeButtons(NodeId node, const std::vector<QRectF>& 
         std::vector<QRectF> avoided = obstacles;
         for (const LinkItem& link : m_view.scene().links)
             avoided.push_back(boxOnCutMark({link.from, link.to}));
-        const std::vector<QRectF> candidates = boxesAround(anchor, size, NodeButtonsDistance * m_view.camera().scale);
+        const std::vector<QRectF> candidates = boxesClearOfNodes(m_view, node, size);
         m_nodeRow = {item, anchor, leastCoveringBox(candidates, m_view.rect(), avoided)};
     }
 
     QPointF corner = m_nodeRow.box.topLeft();
     for (QPushButton* button : buttons) {
         place(button, {corner, canvasButtonSize(button)});
-        corner.rx() += button->width() + gap;
+        corner.rx() += button->width() + scaled(CanvasButtonGap);
     }
 }
 

@@ -618,6 +618,30 @@ private slots:
         QTRY_COMPARE(f.visibleButtons(), QStringList());
     }
 
+    void nodeButtonsCoverNoNode() {
+        TraceIndex index{trace::EnsembleSettings{Membership::ofSize(5, 0)}};
+        ViewState state;
+        Recorder sink;
+        TopologyCanvas canvas{index, state, sink};
+        canvas.setWatchCallback([](NodeId) {});
+        canvas.resize(820, 330);
+        canvas.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&canvas));
+
+        const std::vector<NodeId> nodes = index.membership().voters.nodes();
+        for (const NodeId node : nodes) {
+            QTest::mouseClick(&canvas, Qt::LeftButton, {}, canvas.nodeBounds(node).center().toPoint());
+            canvas.updateControls();
+
+            QRect row;
+            for (const QPushButton* button : canvas.findChildren<QPushButton*>())
+                if (button->isVisible()) row |= button->geometry();
+            QVERIFY(canvas.rect().contains(row));
+            for (const NodeId other : nodes)
+                QVERIFY(!canvas.nodeBounds(other).intersects(row));
+        }
+    }
+
     void tabReachesButtonsOfFocusedItem() {
         Fixture f;
         QTest::keyClick(&f.canvas, Qt::Key_Down);
