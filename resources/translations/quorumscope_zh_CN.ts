@@ -2280,6 +2280,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>已写入</translation>
     </message>
     <message>
+        <source>written; sent before cut</source>
+        <translation>已写入（切断前发出）</translation>
+    </message>
+    <message>
         <source>written; session lost</source>
         <translation>已写入；会话已失效</translation>
     </message>

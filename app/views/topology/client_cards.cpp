@@ -168,17 +168,19 @@ ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) 
         return out;
     }
     if (!client.lastRequest) return out;
-    // Label a write that completed before the last link cut. Otherwise the user might think that the write succeeded
+
+    const RequestOutcome& last = *client.lastRequest;
+    // Label a write that was sent before the last link cut. Otherwise the user might think that the write succeeded
     // during the partition.
-    if (isWritten && client.lastRequest->respondedAt < context.lastLinkCutTime) {
-        out.responseText = CardText::tr("written before cut");
+    if (isWritten && std::max(last.requestedAt, last.receivedAt) < context.lastLinkCutTime) {
+        const bool wasAnswered = last.respondedAt < context.lastLinkCutTime;
+        out.responseText = wasAnswered ? CardText::tr("written before cut") : CardText::tr("written; sent before cut");
         out.status = CardResponseStatus::Success;
         return out;
     }
     out.responseText = responseText(client, context.isPaused);
     out.status = hasRecovered(client) ? CardResponseStatus::Outdated : statusOf(*client.lastRequest);
     if (out.status != CardResponseStatus::Success) return out;
-    const RequestOutcome& last = *client.lastRequest;
     const VirtualTime start =
         last.receivedAt - last.requestedAt > UsualConnectDuration ? last.requestedAt : last.receivedAt;
     if (!client.isExternal) out.latencyText = CardText::tr("%1 ms").arg((last.respondedAt - start).ms());

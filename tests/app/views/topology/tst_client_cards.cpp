@@ -128,7 +128,14 @@ private slots:
         QCOMPARE(extractClientCards(before, {Now, false, {}, cutAt}, {}).at(0).responseText, u"written before cut"_s);
         before = {client("ada", Now - VirtualTime::ofMs(1000))};
         QVERIFY(extractClientCards(before, {Now, false, {}, cutAt}, {}).at(0).status == CardResponseStatus::Success);
+
+        std::vector during{client("ada")};
+        during[0].lastRequest->requestedAt = cutAt - VirtualTime::ofMs(10);
+        QCOMPARE(extractClientCards(during, {Now, false, {}, cutAt}, {}).at(0).responseText,
+                 u"written; sent before cut"_s);
+
         std::vector after{client("ada")};
+        after[0].lastRequest->receivedAt = cutAt;
         QCOMPARE(extractClientCards(after, {Now, false, {}, cutAt}, {}).at(0).responseText, u"written"_s);
     }
 
