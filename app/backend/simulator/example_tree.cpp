@@ -34,10 +34,11 @@ void createExampleTree(SimulatorRun& run) {
     const auto execute = [&run](const char* text) {
         (void)run.execute(command::parse(text).value(), trace::CommandSource::Scenario, false);
     };
-    // The clients start on different nodes, and can fail over.
-    const bool hasOneNode = simulator.config().membership().allMembers().size() == 1;
-    execute("client zoe at all");
-    execute(hasOneNode ? "client max at all" : "client max at all not 1");
+    // The clients start on different nodes, and can fail over. A client starts on the lowest of its nodes, so only a
+    // large ensemble can leave node 1, and its one client card, to the client of the Write button.
+    const int nodeCount = simulator.config().membership().allMembers().size();
+    execute(nodeCount >= 5 ? "client zoe at all not 1,2,3" : "client zoe at all");
+    execute(nodeCount == 1 ? "client max at all" : "client max at all not 1");
     for (const char* request : ExampleRequests) {
         execute(request);
         runExampleUntil(run, [&run] { return !run.takeResponses().empty(); });

@@ -23,13 +23,14 @@ constexpr qreal MaxCardWidth = 290;  ///< Width limit for a card that is widened
 /// Candidate card widths, in order of preference.
 constexpr std::array<qreal, 4> CardWidths{210, 190, 170, 150};
 /// A narrower card is preferred if its distance to the node is less than this fraction of the wider card's distance.
-constexpr qreal NarrowerCardDistanceRatio = 0.6;
+constexpr qreal NarrowerCardDistanceRatio = 0.8;
 /// Minimum distance from a card to nodes, labels, other cards and the frame of its partition side.
 constexpr qreal CardGap = 8;
 constexpr qreal CardStep = 12;  ///< Distance between candidate positions.
 /// Penalty for a card position that covers a link, in pixels of extra distance from the node.
 constexpr qreal LinkCost = 2000;
-constexpr qreal LabelCost = 120;  ///< Penalty for a card position whose line to the node crosses a label.
+constexpr qreal LabelCost = 120;         ///< Penalty for a card position whose line to the node crosses a label.
+constexpr qreal LinkCrossingCost = 250;  ///< Penalty for a card position whose line to the node crosses a link.
 constexpr qreal InsideRingCost = 300;
 /// Penalty for a card position without space for a watch notification between card and node.
 constexpr qreal CrowdingCost = 150;
@@ -121,6 +122,11 @@ private:
         };
         if (std::ranges::any_of(m_layout.nodeCenters, isCloser)) cost += ForeignPlaceCost * m_layout.scale;
         if (isOnLink) cost += LinkCost * m_layout.scale;
+        const auto isCrossed = [&](const QLineF& link) {
+            const bool isOwn = link.p1() == m_center || link.p2() == m_center;
+            return !isOwn && link.intersects(connector) == QLineF::BoundedIntersection;
+        };
+        if (std::ranges::any_of(m_links, isCrossed)) cost += LinkCrossingCost * m_layout.scale;
         for (const QRectF& box : m_occupied)
             if (!box.contains(m_center) && lineIntersectsBox(connector, box)) cost += LabelCost * m_layout.scale;
         if (m_best && cost >= m_cost) return;

@@ -46,6 +46,21 @@ private slots:
         QVERIFY(!session.run().hasUnsavedChanges());
     }
 
+    void fiveNodesLeaveFirstNodeToWriter() {
+        simulator::SimulatorConfig config;
+        config.voterCount = 5;
+        SimulatorRun run{config};
+        createExampleTree(run);
+        TraceIndex index(run.simulator().ensembleSettings());
+        index.append(run.takeBatch());
+
+        NodeSet used;
+        for (const auto& [id, client] : index.clients())
+            used.insert(client.node);
+        QCOMPARE(used.size(), 2);
+        QVERIFY(!used.contains(NodeId{1}));
+    }
+
     void everyProtocolRepeatsTheSavedCommands() {
         SimulatorRun original{simulator::SimulatorConfig()};
         createExampleTree(original);
