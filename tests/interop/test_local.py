@@ -150,7 +150,7 @@ class Local(unittest.TestCase):
 
     def test_time_sliced_writes_pass_invariant_checks(self):
         trace = os.path.join(self.folder, "trace")
-        with self.ensemble(observers=1, arguments=["--trace", trace, "--production-times"]) as local:
+        with Headless(3, 1, ["--trace", trace, "--production-times"], backend="local") as local:
             local.serving()
             received, expected = long_writes([int(local.server(n).split(":")[1]) for n in (1, 2, 3, 4)])
             self.assertEqual(received, {expected})

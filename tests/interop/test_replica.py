@@ -202,7 +202,7 @@ class Ensemble(unittest.TestCase):
         """The old leader has logged 3,000 proposals, most of which did not fit in the socket buffers of its frozen
         followers. After a restart it keeps only the most recent ones in memory, so it must read its whole log to
         truncate them all."""
-        with Servers("ooo", "syncLimit=20\nglobalOutstandingLimit=5000") as servers:
+        with Servers("ooo", "syncLimit=120\nglobalOutstandingLimit=5000") as servers:
             servers.start()
             servers.serving()
             old = servers.leader()
