@@ -17,7 +17,7 @@ enum class BusyPortPolicy : std::uint8_t { NextBlock, Fail };
 struct ReplicaEndpoint {
     NodeId node;
     quint16 port = 0;  ///< 0 if the replica is not listening
-    qint64 pid = 0;    ///< 0 if the replica has no process of its own
+    qint64 pid = 0;    ///< 0 if the replica is not a separate process
     bool operator==(const ReplicaEndpoint&) const = default;
 };
 

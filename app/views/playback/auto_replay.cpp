@@ -93,7 +93,7 @@ void AutoReplay::onCursorChanged() {
         return;
     }
 
-    // The user has left the replay, or it has ended. What has happened until now is no longer news.
+    // The user has left the replay, or it has ended. What has happened until now is not replayed.
     m_waiting.reset();
     m_shownSeq = std::max(m_readSeq, m_shownSeq);
 }

@@ -26,8 +26,8 @@ constexpr VirtualTime MinStopGap = VirtualTime::ofMs(20);
 constexpr VirtualTime MaxStopGap = VirtualTime::ofMs(1000);
 constexpr VirtualTime ReadingPause{slow_motion::CommitPauseUs};
 
-// Processes that share a few cores take turns, so their messages overlap less than in the simulator. A replay is played
-// faster if it would last longer than this, which is about as long as the simulator takes.
+// Processes that share a few cores run one by one, so their messages overlap less than in the simulator. A replay is
+// played faster if it would last longer than this, which is about as long as the simulator takes.
 constexpr VirtualTime MaxRequestLength = VirtualTime::ofMs(7000);
 constexpr VirtualTime MaxChangeLength = VirtualTime::ofMs(14'000);
 constexpr VirtualTime MaxStartupLength = VirtualTime::ofMs(5000);

@@ -88,7 +88,7 @@ void ClientCardLayer::placeNewCards(const std::vector<ClientCard>& cards, const 
     for (const auto& [node, box] : m_positions)
         m_lastPositions[node] = box;
 
-    // A watcher's card never collapses, so it would hide the messages on a link for good.
+    // A watcher's card never collapses, so it would hide the messages on a link permanently.
     for (const ClientCard& card : cards) {
         const auto placed = m_positions.find(card.node);
         if (card.showsWatch && placed != m_positions.end() && overlapsAnyLink(layout, placed->second))

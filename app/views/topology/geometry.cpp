@@ -113,7 +113,7 @@ std::vector<QRectF> boxesAround(const QRectF& anchor, QSizeF size, qreal gap) {
     return out;
 }
 
-QRectF leastCoveringBox(std::vector<QRectF> candidates, const QRectF& bounds, const std::vector<QRectF>& obstacles) {
+QRectF boxWithMinOverlap(std::vector<QRectF> candidates, const QRectF& bounds, const std::vector<QRectF>& obstacles) {
     for (QRectF& box : candidates) {
         box.moveLeft(std::max(bounds.left(), std::min(box.left(), bounds.right() - box.width())));
         box.moveTop(std::max(bounds.top(), std::min(box.top(), bounds.bottom() - box.height())));

@@ -52,7 +52,7 @@ QLineF linkLine(const TopologyLayout& layout, DirectedLink link);
 std::vector<QRectF> boxesAround(const QRectF& anchor, QSizeF size, qreal gap);
 
 /// Moves each candidate into `bounds`, and returns the first that covers the smallest area of `obstacles`.
-QRectF leastCoveringBox(std::vector<QRectF> candidates, const QRectF& bounds, const std::vector<QRectF>& obstacles);
+QRectF boxWithMinOverlap(std::vector<QRectF> candidates, const QRectF& bounds, const std::vector<QRectF>& obstacles);
 
 /// Returns true if the segment crosses the box or ends inside it.
 bool lineIntersectsBox(const QLineF& line, const QRectF& box);

@@ -57,12 +57,12 @@ std::vector<QRectF> boxesClearOfNodes(const TopologyView& view, NodeId node, QSi
     for (int distance = 2; distance < view.height(); distance += CanvasButtonGap) {
         std::vector<QRectF> clear;
         for (const QRectF& box : boxesAround(anchor, size, distance)) {
-            const QRectF inView = leastCoveringBox({box}, view.rect(), {});
+            const QRectF inView = boxWithMinOverlap({box}, view.rect(), {});
             if (!overlapsAny(inView, nodes)) clear.push_back(inView);
         }
         if (!clear.empty()) return clear;
     }
-    return {leastCoveringBox(boxesAround(anchor, size, 0), view.rect(), nodes)};
+    return {boxWithMinOverlap(boxesAround(anchor, size, 0), view.rect(), nodes)};
 }
 
 }  // namespace
@@ -191,7 +191,7 @@ void TopologyControls::placeNodeButtons(NodeId node, const std::vector<QRectF>& 
         for (const LinkItem& link : m_view.scene().links)
             avoided.push_back(boxOnCutMark({link.from, link.to}));
         const std::vector<QRectF> candidates = boxesClearOfNodes(m_view, node, size);
-        m_nodeRow = {item, anchor, leastCoveringBox(candidates, m_view.rect(), avoided)};
+        m_nodeRow = {item, anchor, boxWithMinOverlap(candidates, m_view.rect(), avoided)};
     }
 
     QPointF corner = m_nodeRow.box.topLeft();
@@ -231,7 +231,7 @@ void TopologyControls::placeLinkButtons(DirectedLink link, const std::vector<QRe
 
         // Heal link is already visible, and must not move away from the approaching pointer.
         if (drawn->isCut()) candidates = {usual};
-        m_linkRow = {ends, anchor, leastCoveringBox(candidates, m_view.rect(), obstacles)};
+        m_linkRow = {ends, anchor, boxWithMinOverlap(candidates, m_view.rect(), obstacles)};
     }
 
     QPushButton* button = drawn->isCut() ? unusedHealButton() : m_cut;

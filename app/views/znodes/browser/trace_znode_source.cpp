@@ -204,7 +204,7 @@ QList<ZnodeBadge> TraceZnodeSource::lifetimeBadges(const tree::Znode& znode) con
     return {};
 }
 
-/// Says in words everything that the row shows, or has no room for.
+/// Says as text everything that the row shows, or has no room for.
 QString TraceZnodeSource::describe(const std::string& path, const tree::Znode& znode) const {
     const ZnodeRow row = rowOf(path, znode);
     QStringList lines{isProtected(znode) ? tr("%1  (protected)").arg(pathToolTip(path)) : pathToolTip(path)};

@@ -314,7 +314,7 @@ private slots:
         QCOMPARE(cardAfter("client ben: get /config", 0), watching);
     }
 
-    void watcherNeverReturnsToItsOldRead() {
+    void watcherNeverReturnsToItsEarlierRead() {
         RunFixture bench;
         for (const char* text : {"client ada at 1", "client ben at 2", "client ben: create /a v1",
                                  "client ada: get -w /a", "client ben: set /a v2", "client ben: get -w /a"}) {
