@@ -114,8 +114,12 @@ void EnsembleButtonRow::refresh() {
     if (!trigger.isEmpty()) return setStatusText(tr("Armed: %1").arg(trigger));
     if (faults.isEmpty())
         return setStatusText(m_context.live.speedSetting().manualDelivery ? m_manualDeliveryText : QString());
-    if (faults.size() == 1 && !faults.first().shortLabel.isEmpty())
-        return setStatusText(tr("Active: %1").arg(faults.first().shortLabel));
+
+    // The other labels are sentences, for which the row has no room.
+    const ActiveFault& first = faults.first();
+    const bool isNodeDown = std::holds_alternative<command::Restart>(first.recoveryCommand);
+    if (faults.size() == 1 && isNodeDown) return setStatusText(first.label);
+    if (faults.size() == 1 && !first.shortLabel.isEmpty()) return setStatusText(tr("Active: %1").arg(first.shortLabel));
     setStatusText(tr("%n active fault(s)", nullptr, static_cast<int>(faults.size())));
 }
 
