@@ -70,6 +70,7 @@ EnsembleControls::EnsembleControls(const WindowInfo& info, const ViewContext& co
     connect(m_protocol->menu(), &QMenu::aboutToShow, this, &EnsembleControls::fillProtocolMenu);
     onEvent(m_protocol, QEvent::ToolTip, [this] { m_protocol->setToolTip(summaryText()); });
     hbox(this, NoMargins, {m_protocol, createStepper(), createNodeSwitch()})->setSpacing(8);
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);  // In a narrow window, the tabs shrink instead.
 
     connect(&files, &RunFiles::openCanceled, this, &EnsembleControls::showRunningChoice);
     connect(&context.run.index, &TraceIndex::membershipChanged, this, [this] {

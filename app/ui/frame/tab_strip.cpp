@@ -36,8 +36,10 @@ protected:
         const int titleWidth = QFontMetrics(uiFont(FontSize::Body, true)).horizontalAdvance(tabText(index));
         return {titleWidth + 2 * scaled(TabMargin), scaled(TabStrip::Height)};
     }
-    /// Halves the padding in a narrow window.
-    QSize minimumTabSizeHint(int index) const override { return tabSizeHint(index) - QSize(scaled(TabMargin), 0); }
+    /// Keeps a quarter of the padding in a narrow window.
+    QSize minimumTabSizeHint(int index) const override {
+        return tabSizeHint(index) - QSize(scaled(TabMargin * 3 / 2), 0);
+    }
     void paintEvent(QPaintEvent*) override {
         QPainter p(this);
         const Theme theme = themeOf(palette());
