@@ -72,7 +72,8 @@ struct Fixture {
                                 std::ranges::count(writes(), kind, &TimeBandEvent::kind));
     }
     QPoint pointOf(const TimeBandEvent& stop) const {
-        return {static_cast<int>(band.pixelOf(stop.startTime)), band.height() / 4};
+        constexpr int MarkerRowY = 9;
+        return {static_cast<int>(band.pixelOf(stop.startTime)), MarkerRowY};
     }
 };
 
