@@ -64,7 +64,7 @@ std::string metadataText(const tree::Znode& znode, TxnNotation notation) {
 }
 
 /// Returns the node that has seen the newest commit at the cursor, or null if the ensemble has not served yet.
-NodeId mostAdvancedReplica(const TraceIndex& index) {
+NodeId replicaWithNewestCommit(const TraceIndex& index) {
     const auto progress = [&index](const auto& entry) {
         return std::pair(index.tables().zxid(entry.second.lastCommittedTxn), entry.second.hasStarted);
     };
@@ -432,7 +432,7 @@ void ZnodePanel::refreshNow() {
 /// been committed by then.
 void ZnodePanel::refreshTrees() {
     const NodeId wanted = m_replicas->selectedReplica();
-    m_shown = wanted ? wanted : mostAdvancedReplica(m_index);
+    m_shown = wanted ? wanted : replicaWithNewestCommit(m_index);
     if (wanted && !m_index.node(wanted).hasStarted) m_shown = {};
     if (!m_shown) {
         m_tree->clear(wanted ? tr("Node %1 has not started.").arg(toQString(wanted))

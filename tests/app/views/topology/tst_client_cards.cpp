@@ -113,7 +113,7 @@ private slots:
         QCOMPARE(cardsOf({quiet}, NodeId{4}).size(), std::size_t{1});
     }
 
-    void oldReadHasNoCheckMark() {
+    void earlierReadHasNoCheckMark() {
         PlacedClient ada = client("ada", VirtualTime::ofMs(2000));
         ada.lastRequest->getResult = ReadResult{"a", 0};
         QVERIFY(cardsOf({ada}, NodeId{4}).at(0).status == CardResponseStatus::EarlierRead);

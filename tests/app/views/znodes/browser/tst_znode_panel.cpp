@@ -430,7 +430,7 @@ private slots:
         QCOMPARE(text->toPlainText(), u"my words"_s);
     }
 
-    void treeOfANewLeaderDoesNotReplaceUnsavedText() {
+    void treeOfNextLeaderDoesNotReplaceUnsavedText() {
         RunFixture simulator;
         simulator.submit(*command::parse("client ada at all"));
         simulator.submit(*command::parse("client ada: create /a \"old\""));
