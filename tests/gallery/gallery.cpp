@@ -463,10 +463,10 @@ QList<Shot> shots() {
     return shotsOfPanels() + shotsOfTopology() + shotsOfPaxos() + shotsOfLessons() + shotsOfLessonPages() +
            shotsOfRecipes() + shotsOfDebug() +
            QList<Shot>{
-               {u"window-light"_s, overview, 172, wholeWindow},
+               {u"window-light"_s, overview, 172, panel(u"znodes"_s)},
                {u"window-dark"_s, partition, 6000, wholeWindow, u"dark"_s},
                {u"sequence-diagram"_s, overview, 6000, sequenceDiagram},
-               {u"window-chinese"_s, overview, 172, wholeWindow, u"light"_s, u"zh_CN"_s},
+               {u"window-chinese"_s, overview, 172, panel(u"znodes"_s), u"light"_s, u"zh_CN"_s},
                {u"stage-light"_s, overview, 172, presenterMode, u"light"_s, u"en"_s, {1280, 800}},
                {u"stage-small-dark"_s, partition, 3000, presenterMode, u"dark"_s, u"zh_CN"_s, {1024, 768}},
                {u"stage-paxos"_s, u"dueling_proposers"_s, 30, presenterMode, u"light"_s, u"en"_s, {1280, 720}},
