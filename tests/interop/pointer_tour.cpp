@@ -327,9 +327,17 @@ private slots:
         const NodeId leader = index().leader();
         const FrameLog frames(canvas(), index());
         STEP(crash(leader));
+
+        // The first frames may still show acknowledgments to the old leader, for a client that has reconnected.
+        const auto acksToNewLeader = [&] {
+            std::vector<DrawnMessage> out = frames.drawn(MessageCategory::Ack);
+            std::erase_if(out, [&](const DrawnMessage& ack) { return ack.message.to == leader; });
+            return out;
+        };
+        // Nothing is in flight while the followers write the new leader's first entry to their disks.
+        AWAIT(!acksToNewLeader().empty() && isAtRest(4));
         const std::vector<DrawnMessage> votes = frames.drawn(MessageCategory::Vote);
-        const std::vector<DrawnMessage> acks = frames.drawn(MessageCategory::Ack);
-        QVERIFY(!acks.empty());
+        const std::vector<DrawnMessage> acks = acksToNewLeader();
 
         // A new leader hears from two other voters before any follower acknowledges it.
         NodeSet voters;
