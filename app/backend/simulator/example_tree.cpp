@@ -1,5 +1,6 @@
 #include "app/backend/simulator/example_tree.h"
 
+#include <algorithm>
 #include <array>
 
 namespace qs::app {
@@ -10,7 +11,7 @@ namespace {
 /// electing its leader.
 constexpr std::array ExampleRequests{
     "client max: create /workers",   "client max: create -e -s /workers/w-", "client zoe: create /hello a",
-    "client zoe: addwatch /workers", "client max: addwatch /hello",          "client zoe: get -w /hello",
+    "client zoe: addwatch /workers", "client max: addwatch /hello",          "client zoe: exists -w /hello",
 };
 
 /// Gives up if the configuration keeps the ensemble from making progress.
@@ -44,6 +45,15 @@ void createExampleTree(SimulatorRun& run) {
         runExampleUntil(run, [&run] { return !run.takeResponses().empty(); });
         runExampleUntil(run, [&] { return !simulator.activity().isActive(); });
     }
+}
+
+bool isUnsupportedExampleRequest(const command::Command& command, trace::CommandSource source, Protocol protocol) {
+    const auto* request = std::get_if<command::ClientRequest>(&command);
+    if (!request || source != trace::CommandSource::Scenario || traitsOf(protocol).hasLeader) return false;
+
+    const bool needsSession = request->verb != command::ClientVerb::Create || request->ephemeral;
+    const auto isIt = [&command](const char* text) { return command::parse(text).value() == command; };
+    return needsSession && std::ranges::any_of(ExampleRequests, isIt);
 }
 
 }  // namespace qs::app

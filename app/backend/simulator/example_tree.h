@@ -9,4 +9,8 @@ namespace qs::app {
 /// protocols repeat them. Does nothing for a protocol without a leader.
 void createExampleTree(SimulatorRun& run);
 
+/// Returns true for a request of the example that the protocol cannot serve, because it has no sessions. A run that
+/// repeats the commands of another run leaves such a request out.
+bool isUnsupportedExampleRequest(const command::Command& command, trace::CommandSource source, Protocol protocol);
+
 }  // namespace qs::app

@@ -4,6 +4,7 @@
 #include <QDir>
 #include <QFile>
 
+#include "app/backend/simulator/example_tree.h"
 #include "app/backend/simulator/fault_pattern.h"
 #include "app/backend/simulator/simulator_run.h"
 #include "app/common/built_in_scenarios.h"
@@ -158,6 +159,7 @@ trace::Batch repeatCommands(const trace::Batch& run, const trace::Tables& tables
         if (!issued) continue;
         other.runUntil(record.at);
         const auto command = command::parse(tables.text(issued->text));
+        if (command && isUnsupportedExampleRequest(*command, issued->source, config.protocol)) continue;
         if (!command ||
             !other.execute(pattern.equivalentIn(other.simulator(), *command, issued->source), issued->source, false))
             onRefusal(record.at, QString::fromStdString(tables.text(issued->text)));

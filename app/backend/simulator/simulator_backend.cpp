@@ -4,11 +4,11 @@
 #include <chrono>
 #include <utility>
 
+#include "app/backend/simulator/example_tree.h"
 #include "app/common/slow_motion.h"
 #include "engine/base/phrases.h"
 
 #if QS_LOCAL_CLUSTERS
-#include "app/backend/simulator/example_tree.h"
 #include "app/backend/simulator/gateway_bridge_linux.h"
 #endif
 
@@ -201,6 +201,8 @@ void SimulatorBackend::execute(const command::Command& command, trace::CommandSo
 
 void SimulatorBackend::repeat(const command::Command& command, trace::CommandSource source,
                               const FaultPattern& pattern) {
+    if (isUnsupportedExampleRequest(command, source, configOf(m_options).protocol)) return;
+
     command::Command equivalent = command;
     guarded([&] { equivalent = pattern.equivalentIn(simulator(), command, source); });
     execute(equivalent, source);

@@ -92,6 +92,16 @@ std::map<std::string, Values> valuesOf(const std::set<std::string>& paths, const
     return out;
 }
 
+/// An AP store has no ephemeral znodes, so their absence there says nothing about consistency.
+void eraseEphemeralZnodes(std::set<std::string>& paths, const TraceIndex& index) {
+    for (const auto& [id, node] : index.nodes()) {
+        std::erase_if(paths, [&tree = node.tree](const std::string& path) {
+            const tree::Znode* znode = tree.find(path);
+            return znode && znode->kind == tree::ZnodeKind::Ephemeral;
+        });
+    }
+}
+
 QString valuesText(const Values& values) {
     const auto describe = [](const std::optional<std::string>& each) {
         return each ? TxnText::describeData(tree::Data(*each)) : BranchComparison::tr("deleted");
@@ -285,6 +295,7 @@ QString BranchComparison::outcome() const {
     paths.merge(recentlyWrittenPaths(m_run.index, MaxPaths));
     const bool hasRoles = traitsOf(current.settings().protocol).hasRoles;
     if (hasRoles) paths = {std::string()};
+    if (m_rival && traitsOf(m_rival->protocol).isLeaderless()) eraseEphemeralZnodes(paths, current);
 
     QStringList out;
     if (hasViolation(current) != hasViolation(m_run.index))

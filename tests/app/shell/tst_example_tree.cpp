@@ -3,6 +3,7 @@
 #include <QTest>
 
 #include "app/backend/simulator/example_tree.h"
+#include "app/backend/simulator/scenario_file.h"
 #include "app/common/language_manager.h"
 #include "app/shell/host_window.h"
 #include "app/shell/live_session.h"
@@ -74,6 +75,24 @@ private slots:
             const tree::Tree& tree = index.node(index.leader()).tree;
             QVERIFY(tree.find("/hello") && tree.find("/workers/w-0000000000"));
         }
+    }
+
+    void apStoreRepeatsOnlyWhatItCanServe() {
+        SimulatorRun original{simulator::SimulatorConfig()};
+        createExampleTree(original);
+        simulator::SimulatorConfig store;
+        store.protocol = Protocol::Eventual;
+        const trace::Batch repeated = repeatCommands(original.takeBatch(), original.simulator().tables(), store,
+                                                     [](VirtualTime, const QString& text) { QFAIL(qPrintable(text)); });
+
+        int responseCount = 0;
+        for (const trace::Record& record : repeated.records) {
+            const auto* response = trace::as<trace::ClientReturn>(record);
+            if (!response) continue;
+            QVERIFY(response->error == tree::ErrorCode::Ok);
+            ++responseCount;
+        }
+        QCOMPARE(responseCount, 2);
     }
 
 private:
