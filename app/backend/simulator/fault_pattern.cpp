@@ -81,13 +81,17 @@ private:
     int m_remainingSteps = 2000;  ///< A failing search could otherwise try every permutation.
 };
 
-/// Returns the selectors of the command that are node numbers.
-std::vector<NodeId*> nodeNumbersIn(command::Command& command) {
+/// Returns the selectors of the command that are node numbers. Unless `leader` is null, it first replaces the selector
+/// "leader".
+std::vector<NodeId*> nodeNumbersIn(command::Command& command, NodeId leader) {
     std::vector<NodeId*> out;
-    const auto add = [&out](command::NodeSelection& selection) {
-        for (auto* selectors : {&selection.set, &selection.excluded})
-            for (command::NodeSelector& each : *selectors)
+    const auto add = [&out, leader](command::NodeSelection& selection) {
+        for (auto* selectors : {&selection.set, &selection.excluded}) {
+            for (command::NodeSelector& each : *selectors) {
+                if (leader && each == command::NodeSelector::leader()) each = command::NodeSelector::of(leader);
                 if (each.kind == command::NodeSelector::Kind::Node) out.push_back(&each.node);
+            }
+        }
     };
     const auto addAll = [&add](auto& each) {
         if constexpr (requires { each.nodes; }) add(each.nodes);
@@ -119,8 +123,11 @@ command::Command FaultPattern::equivalentIn(const simulator::Simulator& other, c
                                             trace::CommandSource source) const {
     const Membership& membership = other.membership();
     const bool areVotersEqual = membership.weights.empty() && membership.groups.empty();
-    const std::vector<NodeId*> numbers = nodeNumbersIn(command);
-    if (source != trace::CommandSource::User || !areVotersEqual || numbers.empty()) return command;
+    if (source != trace::CommandSource::User || !areVotersEqual) return command;
+
+    // The other run may still be electing its leader, or may have none.
+    const std::vector<NodeId*> numbers = nodeNumbersIn(command, other.leader() ? NodeId() : m_leader);
+    if (numbers.empty()) return command;
 
     FaultGraph ownGraph{m_leader};
     FaultGraph otherGraph{other.leader()};

@@ -56,6 +56,17 @@ private slots:
         }
     }
 
+    void secondCrashReachesRunThatIsStillElecting() {
+        Fixture f;
+        f.execute("kill leader");
+        f.zab.runUntil(f.zab.now() + VirtualTime::ofMs(5000));
+        QVERIFY(f.zab.leader() && !f.raft.leader());
+        f.execute("kill leader");
+
+        const auto isAlive = [&f](NodeId node) { return f.raft.isAlive(node); };
+        QCOMPARE(std::ranges::count_if(f.raft.membership().voters.nodes(), isAlive), 7);
+    }
+
     void faultAndRecoveryReachTheOtherLeader_data() {
         QTest::addColumn<QString>("fault");
         QTest::addColumn<QString>("recovery");
