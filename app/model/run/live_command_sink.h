@@ -26,16 +26,13 @@ public:
     void whenLive(const std::function<void()>& action) override;
     int runNumber() const override { return m_runNumber; }
     QString disabledReason(const command::Command& command) const override;
-
-    /// Calls `work`, which applies new trace records. A command that it causes, such as the next write of a batch,
-    /// continues an earlier action, so it goes to the live state and never starts a branch.
-    void forwardFollowUps(const std::function<void()>& work);
+    void forwardFollowUps(const std::function<void()>& work) override;
+    bool isReplayingLiveCluster() const override;
 
 signals:
     void commandRejected(const QString& reason);
 
 private:
-    bool isReplayingLiveCluster() const;
     /// Returns why no action is possible at the displayed position, or an empty string.
     QString historyReason() const;
     /// Returns whether `commands` came from the second click of a double-click. Only commands that select nodes by

@@ -38,6 +38,11 @@ public:
     /// Calls `action` once the displayed state is the live state. If the user is viewing history, this starts a branch
     /// first, or drops the action if that is impossible. Use it for commands that are derived from the live state.
     virtual void whenLive(const std::function<void()>& action) { action(); }
+    /// Calls `work`, whose commands continue an earlier action, such as the next write of a batch. They go to the live
+    /// state, and neither start a branch nor end a replay.
+    virtual void forwardFollowUps(const std::function<void()>& work) { work(); }
+    /// Returns whether the view replays an action on a running cluster. Commands then apply to the live state.
+    virtual bool isReplayingLiveCluster() const { return false; }
     /// Returns a number that changes whenever another branch replaces the run.
     virtual int runNumber() const { return 0; }
 };

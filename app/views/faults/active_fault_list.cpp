@@ -52,7 +52,7 @@ void clearAllFaults(const ViewContext& context) {
         if (!recovery.empty()) context.sink.submitAll(recovery);
     };
     // The faults may have changed since the moment that a replay shows.
-    if (context.run.viewState.isReplayingAction()) return context.sink.whenLive(recover);
+    if (context.sink.isReplayingLiveCluster()) return context.sink.whenLive(recover);
     recover();
 }
 

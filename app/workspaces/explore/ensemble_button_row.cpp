@@ -41,12 +41,8 @@ QMenu& EnsembleButtonRow::addPartitionButton() {
     return *menu;
 }
 
-bool EnsembleButtonRow::isReplayingProcesses() const {
-    return m_context.run.viewState.isReplayingAction() && !m_context.live.capabilities().hasTimeControl;
-}
-
 const ClusterState& EnsembleButtonRow::targetState() const {
-    return isReplayingProcesses() ? m_context.run.index.liveState() : m_context.run.index.shownState();
+    return m_context.sink.isReplayingLiveCluster() ? m_context.run.index.liveState() : m_context.run.index.shownState();
 }
 
 void EnsembleButtonRow::partition(NetworkShape shape) {
@@ -98,14 +94,14 @@ void EnsembleButtonRow::refresh() {
     refreshButtons(historyReason);
     refreshPartitionButton();
     const QList<ActiveFault> faults = activeFaults(index);
-    const bool hasFaults = isReplayingProcesses() ? hasAnyFault(targetState()) : !faults.isEmpty();
+    const bool hasFaults = m_context.sink.isReplayingLiveCluster() ? hasAnyFault(targetState()) : !faults.isEmpty();
     const bool any = hasFaults || !m_context.live.armedTriggerText().isEmpty();
     const QString why = !historyReason.isEmpty() ? historyReason : any ? QString() : tr("There are no active faults.");
     setButtonState(*m_heal, why, formatCommands(recoveryCommandsFor(faults)));
 
     const QString& trigger = m_context.live.armedTriggerText();
     if (!historyReason.isEmpty()) return setStatusText(historyStatusText());
-    if (isReplayingProcesses()) {
+    if (m_context.sink.isReplayingLiveCluster()) {
         const double seconds = static_cast<double>((index.extent().endTime - index.now()).ms()) / 1000;
         return setStatusText(tr("%1 s behind").arg(seconds, 0, 'f', 1));
     }

@@ -34,7 +34,6 @@ protected:
     QString m_manualDeliveryText;  ///< The status text in manual delivery mode.
 
 private:
-    bool isReplayingProcesses() const;
     /// Returns the status text shown while viewing history. The text states whether the live run is paused.
     QString historyStatusText() const;
     void partition(NetworkShape shape);

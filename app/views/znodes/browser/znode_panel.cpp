@@ -106,6 +106,7 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
       m_index(index),
       m_state(state),
       m_clients(clients),
+      m_sink(sink),
       m_client(sink, m_clients.requests),
       m_batch(m_client),
       m_replicas(new ReplicaBar(index, this)),
@@ -386,13 +387,9 @@ void ZnodePanel::updateLayout() {
 
 // --- Display -------------------------------------------------------------------------------------------------------
 
-bool ZnodePanel::isReplayingLiveCluster() const {
-    return !m_index.isLive() && !m_isSimulated && m_readOnly.isEmpty();
-}
-
 const tree::Tree& ZnodePanel::writableTree() const {
     const ClusterState& live = m_index.liveState();
-    return isReplayingLiveCluster() && live.leader() ? live.node(live.leader()).tree : m_tree->source().tree();
+    return m_sink.isReplayingLiveCluster() && live.leader() ? live.node(live.leader()).tree : m_tree->source().tree();
 }
 
 /// Playback moves the cursor on every frame, so only the first move of each interval is shown at once.
@@ -548,7 +545,7 @@ void ZnodePanel::showSelectedZnode() {
     if (!edited.empty() && (m_editButton->isChecked() || m_editor->isDirty())) {
         const tree::Znode* znode = writableTree().find(edited);
         if (edited != m_editor->path()) m_editor->setSearchTerms(m_tree->dataSearchTerms());
-        if (m_index.isLive() || isReplayingLiveCluster()) {
+        if (m_index.isLive() || m_sink.isReplayingLiveCluster()) {
             m_editor->setZnode(edited, znode);
         } else {
             m_editor->setHistoricalZnode(edited, znode);
@@ -577,7 +574,6 @@ void ZnodePanel::showDetails() {
 // --- Responses and events ---
 
 void ZnodePanel::setTimeControl(bool isSimulated, bool isPaused) {
-    m_isSimulated = isSimulated;
     m_editor->setSaveDelayReason(
         isSimulated && isPaused ? tr("The run is paused. Your changes will be saved when you resume.") : QString());
 }

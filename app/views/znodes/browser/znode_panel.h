@@ -84,7 +84,6 @@ private:
     /// Handles the panel's shortcuts. Returns false for any other key.
     bool handleKey(const QKeyEvent& event);
 
-    bool isReplayingLiveCluster() const;
     /// Returns the tree that a write would change. While a real cluster is replayed, it is ahead of the displayed one.
     const tree::Tree& writableTree() const;
 
@@ -104,8 +103,8 @@ private:
     const TraceIndex& m_index;
     ViewState& m_state;
     const ClientInfo& m_clients;
-    bool m_isSimulated = true;
     QString m_readOnly;
+    const CommandSink& m_sink;
     GuiClient m_client;
     WriteBatch m_batch;
     ZnodeAnnotations m_annotations{m_index, m_clients};
