@@ -45,7 +45,8 @@ bool ActiveWatchModel::refresh() {
     std::vector<Row> rows;
     for (const auto& [id, client] : state.clients()) {
         const ConnectionSpan* span = m_clients.sessions.connection(id);
-        if (!span) continue;
+        // An isolated server may not know yet that the session has expired.
+        if (!span || m_clients.sessions.expiredAt(client.session) <= state.now()) continue;
 
         for (const WatchSpan& watch : span->watches)
             if (watch.isSetAt(state.now()))

@@ -82,7 +82,9 @@ private:
     void fitColumns() {
         const int pathWidth = std::min(textWidth(0), viewport()->width() / 3);
         int remaining = viewport()->width() - pathWidth;
-        for (int column = 1; column < model()->columnCount(); ++column) {
+        // Who watches matters more than the type of the watch or the time.
+        for (const int column : {2, 1, 3}) {
+            if (column >= model()->columnCount()) break;
             const int needed = textWidth(column);
             setColumnHidden(column, needed > remaining);
             if (needed > remaining) continue;

@@ -543,7 +543,9 @@ void ZnodePanel::showSelectedZnode() {
     if (!path.empty()) m_state.selectZnode(QString::fromStdString(path));
     // A closed editor follows the znode only to complete a save.
     if (!edited.empty() && (m_editButton->isChecked() || m_editor->isDirty())) {
-        const tree::Znode* znode = writableTree().find(edited);
+        // During a replay, the editor shows the same value as the tree until the user starts to edit the live one.
+        const tree::Znode* shown = m_tree->source().tree().find(edited);
+        const tree::Znode* znode = shown && !m_editor->isDirtyOrFocused() ? shown : writableTree().find(edited);
         if (edited != m_editor->path()) m_editor->setSearchTerms(m_tree->dataSearchTerms());
         if (m_index.isLive() || m_sink.isReplayingLiveCluster()) {
             m_editor->setZnode(edited, znode);

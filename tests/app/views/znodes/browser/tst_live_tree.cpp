@@ -24,6 +24,7 @@ using namespace Qt::StringLiterals;
 struct Fixture : RunFixture {
     ZnodePanel panel{run.index, run.viewState, run.clients, *this};
     QTreeView* view = find<QTreeView>("znodeTree");
+    bool isRealCluster = false;
 
     explicit Fixture(Protocol protocol = Protocol::Zab) : RunFixture(3, protocol) {
         pass(10'000);
@@ -31,6 +32,7 @@ struct Fixture : RunFixture {
         panel.show();
         execute({"client ada at leader", "client ada: create /a old", "client ada: get -w /a"});
     }
+    bool isReplayingLiveCluster() const override { return isRealCluster && !run.index.isLive(); }
     void execute(std::initializer_list<std::string> commands) {
         for (const std::string& command : commands)
             executeCommand(command);
@@ -153,16 +155,22 @@ private slots:
         QCOMPARE(text->toPlainText(), u"my new"_s);
     }
 
-    void editorStaysInThePresentWhileARealClusterIsReplayed() {
+    void focusedEditorIsInThePresentWhileARealClusterIsReplayed() {
         Fixture b;
-        b.panel.setTimeControl(false, false);
+        b.isRealCluster = true;
         b.panel.revealZnode("/a");
         b.find<QToolButton>("znodeEdit")->click();
+        b.panel.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&b.panel));
+        b.view->setFocus();
         const VirtualTime before = b.run.index.now();
         b.execute({"client ada: set /a new"});
         b.run.index.seekToTime(before);
 
         auto* text = b.find<QPlainTextEdit>("znodeData");
+        QCOMPARE(text->toPlainText(), u"old"_s);
+        text->setFocus();
+        b.panel.refreshNow();
         QTest::keyClicks(text, u"my "_s);
         QCOMPARE(text->toPlainText(), u"my new"_s);
         QCOMPARE(b.row("/a").value, u"old"_s);
@@ -170,7 +178,7 @@ private slots:
 
     void deletesTheLiveVersionWhileARealClusterIsReplayed() {
         Fixture b;
-        b.panel.setTimeControl(false, false);
+        b.isRealCluster = true;
         b.panel.revealZnode("/a");
         const VirtualTime before = b.run.index.now();
         b.execute({"client ada: set /a new"});
