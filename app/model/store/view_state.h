@@ -53,6 +53,8 @@ public:
     bool areRecipesShown() const { return m_areRecipesShown; }
     bool isLogCollapsed() const { return m_isLogCollapsed; }
     bool isPresenting() const { return m_isPresenting; }
+    /// Returns true while Keep writing is checked. Its writes are a load, and are not replayed.
+    bool keepsWriting() const { return m_keepsWriting; }
 
     void showRecipe(std::optional<command::Recipe> recipe) { select(m_recipe, recipe); }
     void setAwaitingPrediction(bool on) { select(m_isAwaitingPrediction, on); }
@@ -73,6 +75,7 @@ public:
     void setRecipesShown(bool shown);
     void setLogCollapsed(bool collapsed);
     void setPresenting(bool on);
+    void setKeepsWriting(bool on) { m_keepsWriting = on; }
 
 signals:
     void selectionChanged();  ///< Emitted when a selection changes.
@@ -111,6 +114,7 @@ private:
     bool m_areRecipesShown = false;
     bool m_isLogCollapsed = false;
     bool m_isPresenting = false;
+    bool m_keepsWriting = false;
 };
 
 }  // namespace qs::app

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/zookeeper/codec/client_protocol.h"
+
 namespace qs::app {
 
 namespace {
@@ -84,7 +86,10 @@ void AutoReplay::noteSubjectOf(const trace::Record& record) {
 bool AutoReplay::isUserRequest(const trace::Record& record) const {
     const trace::ClientCall* call = asProgramRequest(record);
     const ConnectionSpan* connection = call ? m_index.clientIndex().connection(call->connection) : nullptr;
-    return connection && !connection->isExternal && !m_index.liveState().recipes().clientOf(call->session);
+    if (!connection || connection->isExternal) return false;
+
+    const bool isLoad = m_state.keepsWriting() && codec::isWriteOpcode(call->opcode);
+    return !isLoad && !m_index.liveState().recipes().clientOf(call->session);
 }
 
 void AutoReplay::onCursorChanged() {

@@ -20,13 +20,16 @@ KeepWritingBox::KeepWritingBox(const ViewContext& context, QuickWriteController&
     setFocusPolicy(Qt::TabFocus);  // After a click, Space still pauses the run.
     setEnabled(!context.live.capabilities().isReadOnly);
 
+    context.run.viewState.setKeepsWriting(false);  // The run outlives a window that is rebuilt.
+
     auto* timer = new QTimer(this);
     timer->setObjectName(u"keepWritingTimer"_s);
     const auto writeIfDue = [this] {
-        if (isWriteDue()) m_writer.writeNextValue();
+        if (isWriteDue()) m_context.sink.forwardFollowUps([this] { m_writer.writeNextValue(); });
     };
     connect(timer, &QTimer::timeout, this, writeIfDue);
-    connect(this, &QCheckBox::toggled, this, [timer, writeIfDue](bool isOn) {
+    connect(this, &QCheckBox::toggled, this, [this, timer, writeIfDue](bool isOn) {
+        m_context.run.viewState.setKeepsWriting(isOn);
         if (!isOn) return timer->stop();
         timer->start(KeepWritingIntervalMs);
         writeIfDue();
@@ -35,16 +38,16 @@ KeepWritingBox::KeepWritingBox(const ViewContext& context, QuickWriteController&
 }
 
 bool KeepWritingBox::isWriteDue() const {
-    // In history, a write would start a branch or end a replay.
     const TraceIndex& index = m_context.run.index;
-    if (!index.isLive() || m_context.live.branches().mode() == BranchState::Mode::Replaying) return false;
+    const bool isViewingHistory = !index.isLive() && !m_context.sink.isReplayingLiveCluster();
+    if (isViewingHistory || m_context.live.branches().mode() == BranchState::Mode::Replaying) return false;
 
     const bool isSimulated = m_context.live.capabilities().hasTimeControl;
     if (isSimulated && m_context.live.speedSetting().paused) return false;
     if (!m_writer.disabledReason().isEmpty()) return false;
 
     const RequestTracker& requests = m_context.run.clients.requests;
-    const auto last = requests.history().lastRequest(guiClientName(requests), index.now());
+    const auto last = requests.history().lastRequest(guiClientName(requests), index.liveState().now());
     if (!last) return true;
     if (last->respondedAt.isNever()) return false;
 

@@ -118,6 +118,15 @@ private slots:
         QVERIFY(cluster.run.index.isLive());
     }
 
+    void doesNotReplayKeepWriting() {
+        FastCluster cluster;
+        cluster.act("client ada: create /a");
+        cluster.watch(8000);
+        cluster.state.setKeepsWriting(true);
+        cluster.act("client ada: set /a next");
+        QVERIFY(cluster.watch(1000).empty());
+    }
+
     void drawsOnlyReplayedRequestUnderLoad_data() { addProtocols(); }
     void drawsOnlyReplayedRequestUnderLoad() {
         QFETCH(Protocol, protocol);
