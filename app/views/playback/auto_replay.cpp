@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/zookeeper/codec/client_protocol.h"
+#include "app/model/clients/request_tracker.h"
 
 namespace qs::app {
 
@@ -10,6 +10,11 @@ namespace {
 
 /// Older events are history, such as those from before the window opened a cluster.
 constexpr VirtualTime MaxSubjectAge = VirtualTime::ofMs(15'000);
+
+bool changesOutcomeOfElections(const trace::Record& record) {
+    return isOneOf<trace::FaultChanged, trace::NodeStarted, trace::NodeKilled>(record.event) ||
+           trace::establishesLeader(record);
+}
 
 }  // namespace
 
@@ -56,6 +61,7 @@ void AutoReplay::noteSubjectOf(const trace::Record& record) {
     const RecordStore& records = m_index.records();
     const trace::Record& waiting = records.at(m_waiting ? m_waiting->seq : 0);
     const bool isElectionWaiting = trace::as<trace::RoleChanged>(waiting) != nullptr;
+    if (changesOutcomeOfElections(record)) m_hasReplayedElection = false;
 
     if (const auto* changed = trace::as<trace::RoleChanged>(record)) {
         if (changed->role == m_index.intervals().spanAt(record.node, record.seq - 1).role) return;
@@ -88,7 +94,7 @@ bool AutoReplay::isUserRequest(const trace::Record& record) const {
     const ConnectionSpan* connection = call ? m_index.clientIndex().connection(call->connection) : nullptr;
     if (!connection || connection->isExternal) return false;
 
-    const bool isLoad = m_state.keepsWriting() && codec::isWriteOpcode(call->opcode);
+    const bool isLoad = m_state.keepsWriting() && verbForOpcode(call->opcode) == command::ClientVerb::Set;
     return !isLoad && !m_index.liveState().recipes().clientOf(call->session);
 }
 
@@ -106,9 +112,20 @@ void AutoReplay::onCursorChanged() {
 void AutoReplay::startWaitingSubject() {
     if (!m_waiting) return;
 
+    // A node that cannot reach the leader tries again and again, which would keep the view in the past.
+    const trace::Record& first = m_index.records().at(m_waiting->seq);
+    const bool isElection = trace::as<trace::RoleChanged>(first) != nullptr;
+    if (isElection && m_hasReplayedElection) {
+        if (m_index.extent().endTime - first.at > MaxSubjectAge) m_waiting.reset();
+        return;
+    }
+
     m_waiting->earliestSeq = m_shownSeq + 1;
     const Replay replay = planReplay(*m_waiting, m_index);
-    if (replay.hasMotion()) m_player.replay(*m_waiting);
+    if (replay.hasMotion()) {
+        m_hasReplayedElection = m_hasReplayedElection || isElection;
+        m_player.replay(*m_waiting);
+    }
     if (replay.hasMotion() || replay.isComplete || replay.stops.empty()) m_waiting.reset();
 }
 

@@ -30,6 +30,7 @@ private:
     const LiveStatus& m_live;
     HistoryPlayer& m_player;
     bool m_isAnimationVisible = false;
+    bool m_hasReplayedElection = false;      ///< Since the last fault or new leader.
     std::uint64_t m_readSeq;                 ///< The last record that was examined.
     std::uint64_t m_shownSeq;                ///< No replay goes back to this record or an earlier one.
     std::optional<ReplaySubject> m_waiting;  ///< It waits for its first message, or for the current replay to end.

@@ -118,6 +118,14 @@ private slots:
         QVERIFY(cluster.run.index.isLive());
     }
 
+    void returnsToPresentWhileNodeKeepsLooking() {
+        FastCluster cluster;
+        cluster.act("cut leader<->" + toString(cluster.follower()));
+        cluster.watch(45'000);
+        QVERIFY(cluster.watch(20'000).empty());
+        QVERIFY(cluster.run.index.isLive());
+    }
+
     void doesNotReplayKeepWriting() {
         FastCluster cluster;
         cluster.act("client ada: create /a");
