@@ -229,7 +229,11 @@ CaptionController::CaptionParts CaptionController::stepText(const Caption& lates
 CaptionController::CaptionParts CaptionController::describeStep() const {
     const RecordStore& records = m_index.records();
     const quint64 last = m_index.shownState().seq();
-    const trace::Record& input = records.at(records.startOfStep(last));
+    quint64 first = records.startOfStep(last);
+    // Under load, the inputs of a real server can share a timestamp, and then look like one step.
+    if (const Replay* replay = m_state.replay(); replay && first < replay->callSeq && replay->callSeq <= last)
+        first = replay->callSeq;
+    const trace::Record& input = records.at(first);
 
     CaptionParts out;
     const QString node = toQString(input.node);

@@ -134,6 +134,9 @@ void HistoryPlayer::step() {
 
     const RecordStore& records = m_index.records();
     quint64 next = records.endOfStep(nextNotableRecord(m_index.shownState().seq()));
+    // On real processes, a fault takes effect after its command. The caption of the command already describes it.
+    while (trace::as<trace::CommandIssued>(records.at(next)) && m_index.extent().startUnixMs != 0)
+        next = records.endOfStep(nextNotableRecord(next));
     if (next == 0 && m_index.hasLaterHistory()) next = records.lastSeq();  // This loads the history after it.
     m_state.selectRecord(0);
     m_state.setCursor(next == 0 ? std::nullopt : std::optional(Cursor{records.at(next).at, next}));
