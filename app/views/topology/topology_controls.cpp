@@ -21,6 +21,15 @@ constexpr int CanvasButtonHeight = 26;
 constexpr int CanvasButtonGap = 4;
 constexpr qreal NodeHaloReach = 8;
 
+/// After Crash, Restart appears in the same place. The second click of a double-click must not undo the fault.
+class SingleClickButton : public QPushButton {
+public:
+    using QPushButton::QPushButton;
+
+protected:
+    void mouseDoubleClickEvent(QMouseEvent*) override {}
+};
+
 /// The buttons are less tall than the style's, so that they fit between nodes.
 QSizeF canvasButtonSize(const QPushButton* button) {
     const int height = scaled(CanvasButtonHeight);
@@ -89,7 +98,7 @@ TopologyControls::TopologyControls(TopologyView& view, const TraceIndex& index, 
 }
 
 QPushButton* TopologyControls::addButton(const QString& name, const QIcon& icon, const QString& text) {
-    auto* button = named(new QPushButton(icon, text, &m_view), name);
+    auto* button = named(new SingleClickButton(icon, text, &m_view), name);
     button->setFocusPolicy(Qt::TabFocus);  // After a click, the arrow keys still belong to the view.
     button->hide();
     connect(button, &QPushButton::clicked, this, [this, button] {

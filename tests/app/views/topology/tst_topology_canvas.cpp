@@ -611,6 +611,8 @@ private slots:
 
         f.batches.add(VirtualTime::ofMs(5), 2, trace::NodeKilled{});
         f.flush();
+        QTest::mouseDClick(f.button(u"restartNode"_s), Qt::LeftButton);  // This is the end of a double-click on Crash.
+        QTest::mouseRelease(f.button(u"restartNode"_s), Qt::LeftButton);
         f.click(u"restartNode"_s);
         QCOMPARE(f.sink.texts, (QStringList{u"cut 2<->all"_s, u"kill 2"_s, u"restart 2"_s}));
 
