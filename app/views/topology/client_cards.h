@@ -70,7 +70,7 @@ struct ClientCardContext {
     bool isPaused = false;  ///< Whether virtual time is paused.
     /// A predicate that returns true if the ensemble has lost the transaction. Unset if no transaction was lost.
     std::function<bool(Zxid)> isTransactionLost = {};
-    VirtualTime lastLinkCutTime = {};              ///< Time of the most recent cut.
+    VirtualTime lastLinkCutTime = {};              ///< Time of the most recent cut, or 0 if no link is cut.
     std::optional<ReplayedClients> replayed = {};  ///< Set during a replay. These clients take precedence.
 };
 

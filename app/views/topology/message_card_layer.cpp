@@ -90,6 +90,14 @@ bool isOnOtherLine(const QRectF& box, const InFlightMessage& flight, const Topol
     });
 }
 
+/// Returns what follows the label of `first` on a pill that `count` messages share.
+QString suffixOfStack(const trace::MessageSent& first, const trace::MessageSent& last, int count, bool areDuplicates) {
+    if (areDuplicates || candidateOf(first)) return QStringLiteral(" ×%1").arg(count);
+    // Any number after an empty DIFF would read as its content.
+    if (first.kind == MessageKind::Diff && count == 2) return QStringLiteral(", ") + messageName(last);
+    return moreMessagesSuffix(count - 1);
+}
+
 }  // namespace
 
 /// Returns an already placed card that overlaps the box, or end().
@@ -267,7 +275,8 @@ std::vector<MessageCardLayer::Stack> MessageCardLayer::stackMessages(const Topol
             });
             if (same != stacks.end()) {
                 ++same->count;
-                if (flight.sentSeq == m_highlighted) same->first = &flight;
+                same->last = &flight;
+                if (flight.sentSeq == m_highlighted) std::swap(same->first, same->last);
             } else if (!hasRoles() || stacks.size() < MaxCards) {
                 stacks.push_back({&flight, 1});
             }
@@ -323,15 +332,13 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
         return motion == MotionMode::Moving && !flight.isBlocked;
     };
     std::vector<std::pair<const InFlightMessage*, PlacedCard>> others;
-    for (const auto& [flight, count] : stacks) {
+    for (const auto& [flight, count, last] : stacks) {
         // Formatting and measuring are slow, so reuse the pill of the previous frame.
         const auto was = std::ranges::find(before, flight->sentSeq, &PlacedCard::sentSeq);
         const bool isKnown =
             !hasRoles() && was != before.end() && was->messageCount == count && !was->preferredBox.isNull();
         PlacedCard card{flight->sentSeq, {}, count, isKnown ? was->text : messageLabel(flight->message), false, 0};
-        if (!isKnown && count > 1)
-            card.text += hasRoles() || candidateOf(flight->message) ? QStringLiteral(" ×%1").arg(count)
-                                                                    : moreMessagesSuffix(count - 1);
+        if (!isKnown && count > 1) card.text += suffixOfStack(flight->message, last->message, count, hasRoles());
         const QSizeF size = hasRoles()                              ? sizeOf(card.text, *flight)
                             : isKnown && m_pillScale == fontScale() ? was->preferredBox.size()
                                                                     : pillSize(card.text);

@@ -76,6 +76,7 @@ private:
     struct Stack {
         const InFlightMessage* first;
         int count;
+        const InFlightMessage* last = nullptr;  ///< Set if there are several.
     };
 
     bool hasRoles() const { return traitsOf(m_index.settings().protocol).hasRoles; }

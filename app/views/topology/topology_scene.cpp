@@ -250,11 +250,12 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
     for (PlacedClient& client : clients)
         noteFirstRecovery(client, index);
     const auto isLost = [&](Zxid zxid) { return presenter.hasLostWrite(zxid, index); };
-    const ClientCardContext cardContext{.now = index.now(),
-                                        .isPaused = focus.isPaused,
-                                        .isTransactionLost = isLost,
-                                        .lastLinkCutTime = index.shownState().lastCutTime(),
-                                        .replayed = replayedClientsOf(state, index.records())};
+    const ClientCardContext cardContext{
+        .now = index.now(),
+        .isPaused = focus.isPaused,
+        .isTransactionLost = isLost,
+        .lastLinkCutTime = index.cutLinks().empty() ? VirtualTime() : index.shownState().lastCutTime(),
+        .replayed = replayedClientsOf(state, index.records())};
     s.cards = extractClientCards(clients, cardContext, state.selectedNode());
     for (const PlacedClient& client : clients) {
         const auto it = std::ranges::find(s.nodes, client.node, &NodeItem::id);
