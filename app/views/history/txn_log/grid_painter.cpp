@@ -44,6 +44,15 @@ void paintCellBar(QPainter& p, CellState state, QRectF box, const Theme& theme, 
                                                     : theme.proposal);
 }
 
+/// A path that cannot be elided between words keeps only its last name.
+QString shortenedContent(const QString& content, const QFont& font, int width) {
+    QString elided = elideWords(content, font, width, Qt::ElideMiddle);
+    if (!elided.isEmpty() || content.lastIndexOf(u'/') <= 0) return elided;
+
+    const QString lastName = u'…' + content.sliced(content.lastIndexOf(u'/'));
+    return QFontMetrics(font).horizontalAdvance(lastName) <= width ? lastName : QString();
+}
+
 /// Without its note, a log that ends before the visible columns would look empty.
 bool showsEndNote(const LogFrame::Row& row) {
     const auto isAbsent = [](const LogFrame::Cell& cell) { return cell.state == CellState::Absent; };
@@ -170,8 +179,8 @@ void GridPainter::paintColumn(QPainter& p, std::size_t column) const {
         heading = plainStaticText(bold.elidedText(cell.heading, Qt::ElideLeft, width), m_boldFont);
         contentX = bold.horizontalAdvance(heading.text()) + CellPadding;
         const bool fits = width - contentX > 2 * MinLabeledCellWidth;
-        content = fits ? plainStaticText(elideWords(cell.content, m_font, width - contentX, Qt::ElideMiddle), m_font)
-                       : QStaticText();
+        content =
+            fits ? plainStaticText(shortenedContent(cell.content, m_font, width - contentX), m_font) : QStaticText();
         laidOut = &cell;
     };
     for (std::size_t row = 0; row < m_grid.rowCount; ++row) {

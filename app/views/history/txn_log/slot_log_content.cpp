@@ -122,11 +122,12 @@ SlotLogContent::Entry SlotLogContent::entryAt(NodeId node, std::uint64_t slot) c
 }
 
 QString SlotLogContent::cellText(std::uint64_t slot, CellState state, const SlotProposal& entry) const {
-    if (state == CellState::Committed) {
-        const SlotInfo& info = shownLog().slot(slot);
-        if (info.isSkipped) return tr("skipped");
-        if (hasFailed(info, m_index.records())) return tr("failed");
-    }
+    const SlotInfo& info = shownLog().slot(slot);
+    if (state == CellState::Committed && info.isSkipped) return tr("skipped");
+
+    // Every copy of an entry has the same text, also on the nodes that have not executed it yet.
+    const bool isExecuted = info.firstExecutedSeq != 0 && entry.entry == info.executedEntry && !info.isSkipped;
+    if (isExecuted && hasFailed(info, m_index.records())) return tr("failed");
     return slotEntrySummary(entry.label, m_index.tables());
 }
 
