@@ -181,8 +181,11 @@ WindowFrame* MainWindow::makeFrame() {
     timeBar->setBackgroundRole(QPalette::Base);
     timeBar->setAutoFillBackground(true);
     timeBar->setFocusProxy(band);
-    vbox(timeBar, {16, 0, 0, 0}, {new HistoryBar(m_run.index, m_run.viewState, timeBar), {band, 1}})->setSpacing(0);
+    vbox(timeBar, {16, 0, 0, 0}, {{band, 1}});
     auto* frame = new WindowFrame(bar, controls, timeBar, this);
+    auto* wholeHistory = new QWidget;
+    hbox(wholeHistory, {16, 0, 0, 0}, {new HistoryBar(m_run.index, m_run.viewState, wholeHistory)});
+    frame->addBarAboveControls(wholeHistory);
     connect(m_narrator, &CaptionController::noticeChanged, frame,
             [this, frame] { frame->setNotice(m_narrator->notice()); });
     connect(frame, &WindowFrame::noticeCloseRequested, m_narrator, &CaptionController::dismissNotice);

@@ -93,12 +93,18 @@ void WindowFrame::setOverlaysAllowed(const QString& name, bool allowed) {
     if (std::exchange(m_workspaces[indexOf(name)].allowsOverlays, allowed) != allowed) updateBarVisibility();
 }
 
+void WindowFrame::addBarAboveControls(QWidget* bar) {
+    m_upperBar = bar;
+    static_cast<QBoxLayout*>(m_lowerBars->layout())->insertWidget(0, bar);
+}
+
 /// QWidget::setTabOrder() can split the focus chain into loops if widgets have focus proxies or are created later.
 bool WindowFrame::focusNextPrevChild(bool next) {
     QList<QWidget*> stops;
-    for (QWidget* area : std::initializer_list<QWidget*>{m_tabs, currentView(), m_buttonArea, m_captionBar,
-                                                         m_playbackControls, m_timeBar, &rail(), &panelColumn()})
-        stops << inTabOrder(*area);
+    for (QWidget* area :
+         std::initializer_list<QWidget*>{m_tabs, currentView(), m_buttonArea, m_captionBar, m_playbackControls,
+                                         m_upperBar, m_timeBar, &rail(), &panelColumn()})
+        if (area) stops << inTabOrder(*area);
     if (stops.isEmpty()) return false;
     const qsizetype from = stops.indexOf(window()->focusWidget());
     stops.at((from + (next ? 1 : std::max(stops.size() - 1, -from))) % stops.size())

@@ -28,6 +28,8 @@ public:
     void setPanels(const QList<Panel>& panels) { m_body->setPanels(panels); }
     void addWorkspace(const Workspace& workspace);
     void setCornerWidget(QWidget* corner);
+    /// Adds a bar that can appear at any time. Above the controls, it never moves a button away from the pointer.
+    void addBarAboveControls(QWidget* bar);
     /// See TabStrip::showNoticesIn().
     void showNoticesIn(QMenuBar& menuBar);
 
@@ -83,6 +85,7 @@ private:
     QWidget* m_buttonArea;  ///< Holds the button rows. Only one row is visible at a time.
     QWidget* m_playbackControls;
     QWidget* m_timeBar;
+    QWidget* m_upperBar = nullptr;
     QWidget* m_lowerBars;  ///< The control bar and the time bar.
     QTimer m_revealTimer;  ///< Active while the bars are revealed.
     QList<Workspace> m_workspaces;
