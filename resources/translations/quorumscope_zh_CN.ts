@@ -17339,16 +17339,16 @@ token (czxid) %4</source>
 <context>
     <name>TaskHintOverlay</name>
     <message>
-        <source>Right-click, then %1</source>
-        <translation>右键单击，选择“%1”</translation>
-    </message>
-    <message>
         <source>Double-click its %1</source>
         <translation>双击它的 %1</translation>
     </message>
     <message>
         <source>Click the node, then %1</source>
         <translation>单击节点，然后选择“%1”</translation>
+    </message>
+    <message>
+        <source>Click the node, then ··· &gt; %1</source>
+        <translation>单击节点，再选择 ··· &gt; %1</translation>
     </message>
 </context>
 <context>

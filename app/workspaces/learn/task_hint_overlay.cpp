@@ -75,7 +75,8 @@ TaskHintContent hintForTask(const std::vector<std::string>& task, const trace::T
         if (hint.text.isEmpty() && !button.isEmpty())
             hint.text = TaskHintOverlay::tr("Click the node, then %1").arg(button);
         const QString entry = menuItemFor(*command, tables);
-        if (hint.text.isEmpty() && !entry.isEmpty()) hint.text = TaskHintOverlay::tr("Right-click, then %1").arg(entry);
+        if (hint.text.isEmpty() && !entry.isEmpty())
+            hint.text = TaskHintOverlay::tr("Click the node, then ··· > %1").arg(entry);
     }
     return hint;
 }

@@ -199,7 +199,8 @@ private slots:
             return hintForTask(task, trace::Tables()).text;
         };
         QCOMPARE(hintText({"cut 3<->1,2,3"}), u"Click the node, then Isolate"_s);
-        QCOMPARE(hintText({"client amy at 1", "client amy: create /hello a"}), u"Right-click, then Write here"_s);
+        QCOMPARE(hintText({"client amy at 1", "client amy: create /hello a"}),
+                 u"Click the node, then ··· > Write here"_s);
         QVERIFY(hintForTask({"client amy at 1", "client amy: create /hello a"}, {}).node == NodeId{1});
         QVERIFY(hintForTask({"kill 2"}, {}).node == NodeId{2});
         QCOMPARE(hintText({"heal all"}), QString());
