@@ -128,6 +128,9 @@ void ClusterSwitcher::stopIfUnused(const QString& name) {
     if (!cluster || cluster->owner() != QCoreApplication::applicationPid()) return;
     if (cluster->state() != Cluster::State::Running || mayHaveExternalClients(*cluster)) return;
 
+    if (name == m_window.info().clusterName)
+        m_window.ensembleControls().setHandoverNotice(
+            EnsembleControls::tr("The cluster \"%1\" was stopped. Its data remain on the Clusters tab.").arg(name));
     m_state->stoppingClusters << name;
     runClusterProcess({u"stop"_s, name}, qApp, [state = std::weak_ptr(m_state), name](bool, const QString&) {
         if (const auto alive = state.lock()) alive->stoppingClusters.removeOne(name);

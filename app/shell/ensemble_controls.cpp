@@ -204,12 +204,9 @@ void EnsembleControls::apply() {
 
     m_isSwitching = true;
     if (m_files.hasUnsaved()) m_notice = tr("Your previous run was saved under File > Open recent.");
-    if (isRunning && !m_info.clusterName.isEmpty()) {
-        const QString format = m_choice.isSimulated()
-                                   ? tr("The cluster \"%1\" is still running. You can stop it on the Clusters tab.")
-                                   : tr("The cluster \"%1\" and its data remain on the Clusters tab.");
-        m_notice = format.arg(m_info.clusterName);
-    }
+    if (isRunning && !m_info.clusterName.isEmpty())
+        m_notice =
+            tr("The cluster \"%1\" is still running. You can stop it on the Clusters tab.").arg(m_info.clusterName);
     if (!m_choice.isSimulated()) return emit processesRequested(m_choice);
 
     // The settings of a lesson or a challenge suit only its script.
@@ -224,6 +221,7 @@ EnsembleControls::Handover EnsembleControls::handover() const {
     if (!m_isSwitching) return out;
 
     out.notice = m_notice;
+    out.replaysActions = m_context.live.speedSetting().replaysActions;
     if (m_applyTimer.isActive()) out.pendingChoice = m_choice;
     if (const QWidget* focused = window()->focusWidget(); isAncestorOf(focused))
         out.focusedControl = focused->objectName();
@@ -231,6 +229,10 @@ EnsembleControls::Handover EnsembleControls::handover() const {
 }
 
 void EnsembleControls::continueFrom(const Handover& previous) {
+    SpeedSettings speed = m_context.live.speedSetting();
+    speed.replaysActions = previous.replaysActions;
+    m_context.live.setSpeedSetting(speed);
+
     if (previous.pendingChoice) choose(*previous.pendingChoice, StepperDelayMs);
     if (!previous.notice.isEmpty()) postStartupNotice(m_context.live, previous.notice);
     if (previous.focusedControl.isEmpty()) return;

@@ -22,6 +22,7 @@ public:
         std::optional<EnsembleChoice> pendingChoice;  ///< Chosen after that window was requested.
         QString focusedControl;                       ///< An object name, or empty.
         QString notice;                               ///< Says where the previous run is. May be empty.
+        bool replaysActions = true;
     };
 
     /// All references must outlive the controls.
@@ -34,6 +35,8 @@ public:
     /// Offers Apache's servers beside the protocols. `unavailableReason` is empty if they are installed.
     void offerApache(std::function<QString()> unavailableReason) { m_apacheReason = std::move(unavailableReason); }
 
+    /// Replaces the notice about the previous run.
+    void setHandoverNotice(const QString& notice) { m_notice = notice; }
     Handover handover() const;
     void continueFrom(const Handover& previous);
 

@@ -6511,10 +6511,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>上一个运行已保存到“文件 &gt; 最近打开”。</translation>
     </message>
     <message>
-        <source>The cluster &quot;%1&quot; and its data remain on the Clusters tab.</source>
-        <translation>集群“%1”及其数据仍保留在“集群”标签页中。</translation>
-    </message>
-    <message>
         <source>The cluster &quot;%1&quot; is still running. You can stop it on the Clusters tab.</source>
         <translation>集群“%1”仍在运行。可在“集群”标签页中停止它。</translation>
     </message>
@@ -6561,6 +6557,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Roles, logs and data are inferred from the servers&apos; network traffic. Inferred events are italic in the Events panel and have a dashed border in the sequence diagram. Disk syncs and timers are not observable.</source>
         <translation>角色、日志和数据均根据服务器的网络流量推断。推断出的事件在事件面板中以斜体显示，在时序图中带虚线边框。磁盘同步和定时器无法观测。</translation>
+    </message>
+    <message>
+        <source>The cluster &quot;%1&quot; was stopped. Its data remain on the Clusters tab.</source>
+        <translation>集群“%1”已停止，其数据仍保留在“集群”标签页中。</translation>
     </message>
 </context>
 <context>
