@@ -7,6 +7,7 @@
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/label.h"
+#include "app/views/topology/topology_commands.h"
 
 namespace qs::app {
 
@@ -27,12 +28,11 @@ bool isIsolated(NodeId node, const ClusterState& state) {
 
 std::vector<FaultMenuItem> faultMenuItems(const NodeState& node, const ClusterState& state) {
     const command::NodeSelection it = command::selectNode(node.id);
-    const command::NodeSelection all{command::NodeSelector::all()};
     std::vector<FaultMenuItem> out;
     if (isIsolated(node.id, state)) {
-        out.push_back({Icon::Heal, FaultActions::tr("Reconnect"), command::clear(FaultKind::Cut, it, all, true)});
+        out.push_back({Icon::Heal, FaultActions::tr("Reconnect"), healCommand({node.id, {}})});
     } else {
-        out.push_back({Icon::Partition, FaultActions::tr("Isolate"), command::inject(FaultKind::Cut, it, all, true)});
+        out.push_back({Icon::Partition, FaultActions::tr("Isolate"), cutCommand({node.id, {}})});
     }
     if (node.isAlive) {
         out.push_back({Icon::Fault, FaultActions::tr("Crash"), command::Kill{it}});
