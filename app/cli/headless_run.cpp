@@ -93,7 +93,7 @@ HeadlessRun::HeadlessRun(const CommandLineOptions& options, const AnyBackendOpti
         const trace::RecordingHeader header{settingsOf(kind), origin ? unixMsAt(*origin) : 0,
                                             m_capabilities.tracesAllReads || m_scope.isTest};
         startRecording(std::make_shared<trace::Recording>(header, nullptr, 0));
-        m_recorder.emplace(*m_recording, trace::Recorder::LongSegmentRecords);
+        m_recorder.emplace(*m_recording, trace::Recorder::LongSegmentRecords, trace::Recorder::Checkpoints::Rare);
     }
     connectBackend();
     if (!m_scenario) {

@@ -17,6 +17,10 @@ constexpr std::size_t EncodedZnodeBytes = 80;  ///< The size of a znode in a sna
 constexpr std::size_t MaxContentFactor = 4;
 /// A checkpoint is at most this many times as large as the rest of its segment.
 constexpr std::size_t MaxCheckpointFactor = 4;
+/// With rare checkpoints, the rest of a segment is this many times as large as its checkpoint, up to a limit that
+/// bounds the memory for the newest segments.
+constexpr std::size_t RareContentFactor = 2;
+constexpr std::size_t MaxRareContentBytes = std::size_t{128} << 20U;
 /// An imported transaction brings its predecessors with it, up to one that the segment has, if there are at most this
 /// many with at most this size. Otherwise it needs a tree.
 constexpr std::size_t MaxLinkedTxns = 4096;
@@ -41,9 +45,10 @@ void addToSummary(const Record& record, SegmentSummary& summary) {
 
 }  // namespace
 
-Recorder::Recorder(Recording& recording, std::size_t segmentRecords)
+Recorder::Recorder(Recording& recording, std::size_t segmentRecords, Checkpoints checkpoints)
     : m_recording(recording),
       m_segmentRecords(segmentRecords),
+      m_checkpoints(checkpoints),
       m_initialTree(recording.header().settings.firstSequenceNumber) {}
 
 void Recorder::append(const Batch& batch) {
@@ -66,12 +71,7 @@ void Recorder::append(const Batch& batch) {
     };
     for (Record record : batch.records) {
         addNarrationsBefore(record.seq);
-        const std::size_t count = m_recording.currentSegment().records.size();
-        const std::size_t ownBytes = m_bytes - m_checkpointBytes;
-        const bool isLong =
-            count >= m_segmentRecords || ownBytes >= m_segmentRecords * EncodedRecordBytes * MaxContentFactor;
-        if ((isLong && ownBytes * MaxCheckpointFactor >= m_checkpointBytes) || count == MaxSegmentEntries / 2)
-            startSegment();
+        if (isSegmentFull()) startSegment();
         forEachReference(record.event, useText, useTxn);
         appendRecord(record);
     }
@@ -85,6 +85,27 @@ void Recorder::append(const Batch& batch) {
     for (const Violation& violation : batch.violations)
         if (current.violations.size() < Recording::MaxViolations) current.violations.push_back(violation);
     if (!batch.checkerStatuses.empty()) current.checkerStatuses = batch.checkerStatuses;
+}
+
+bool Recorder::isSegmentFull() const {
+    const std::size_t count = m_recording.currentSegment().records.size();
+    if (count == MaxSegmentEntries / 2) return true;
+
+    const std::size_t contentBytes = m_bytes - m_checkpointBytes;
+    const bool isLong =
+        count >= m_segmentRecords || contentBytes >= m_segmentRecords * EncodedRecordBytes * MaxContentFactor;
+    return isLong && contentBytes >= minContentBytes();
+}
+
+std::size_t Recorder::minContentBytes() const {
+    const std::size_t frequent = (m_checkpointBytes + MaxCheckpointFactor - 1) / MaxCheckpointFactor;
+    if (m_checkpoints == Checkpoints::Frequent) return frequent;
+
+    std::uint64_t rare = std::min(m_checkpointBytes * RareContentFactor, MaxRareContentBytes);
+    // A segment that outgrew the disk limit could not be stored at all.
+    const std::uint64_t limit = m_recording.maxDiskBytes();
+    if (limit > m_checkpointBytes) rare = std::min(rare, (limit - m_checkpointBytes) / 2);
+    return std::max(frequent, static_cast<std::size_t>(rare));
 }
 
 void Recorder::appendRecord(const Record& record) {

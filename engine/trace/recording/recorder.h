@@ -13,6 +13,10 @@ public:
     /// For recordings that no window follows. Longer segments take less time and space, but make seeking slower.
     static constexpr std::size_t LongSegmentRecords = 32'768;
 
+    /// How often a large tree is stored again. Frequent checkpoints make seeking fast. Rare ones keep the cost of
+    /// recording real servers close to the amount that their clients write.
+    enum class Checkpoints : std::uint8_t { Frequent, Rare };
+
     /// The number of texts and transactions that the trace has defined up to some point.
     struct TableSizes {
         std::uint32_t texts = 0;
@@ -33,7 +37,8 @@ public:
     /// A segment ends after about `segmentRecords` records. It ends earlier if its transactions are large, and later if
     /// its checkpoint is large, so that the cost of checkpoints stays proportional to the length of the trace.
     /// Requires: `recording` is new and outlives the recorder.
-    explicit Recorder(Recording& recording, std::size_t segmentRecords = DefaultSegmentRecords);
+    explicit Recorder(Recording& recording, std::size_t segmentRecords = DefaultSegmentRecords,
+                      Checkpoints checkpoints = Checkpoints::Frequent);
 
     /// Requires: the caller appends every batch of the trace, in order.
     void append(const Batch& batch);
@@ -44,6 +49,9 @@ public:
     bool truncate(const Mark& mark);
 
 private:
+    bool isSegmentFull() const;
+    /// Returns how much the current segment must hold besides its checkpoint before the next checkpoint is worthwhile.
+    std::size_t minContentBytes() const;
     void appendRecord(const Record& record);
     void startSegment();
     /// Adds the next new entry of the batch to the current segment.
@@ -59,6 +67,7 @@ private:
 
     Recording& m_recording;
     const std::size_t m_segmentRecords;
+    const Checkpoints m_checkpoints;
     const tree::Tree m_initialTree;
     TableSizes m_defined;
     TableSizes m_beforeBatch;  ///< The value of m_defined when append() was called.

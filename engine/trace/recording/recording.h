@@ -97,6 +97,7 @@ public:
     void close();
     /// Changes where the next segments are written, and forgets a problem().
     void setFileFactory(FileFactory createFile);
+    std::uint64_t maxDiskBytes() const { return m_maxDiskBytes; }
     void setMaxDiskBytes(std::uint64_t bytes);
     /// Counts a file of an earlier run towards the limit. It is dropped before all other files.
     void addOlderFile(RecordingFilePtr file) { m_files.push_front(std::move(file)); }

@@ -139,12 +139,8 @@ std::string encodePayload(const Segment& segment, const std::optional<SegmentPos
     return bytes;
 }
 
-std::string compressPayload(std::string_view bytes, [[maybe_unused]] Compression compression) {
-#ifdef FUZZING_BUILD_MODE_UNSAFE_FOR_PRODUCTION
-    const int level = 0;  // A fuzzer can only mutate uncompressed data usefully.
-#else
-    const int level = compression == Compression::Fast ? 1 : 0;
-#endif
+/// Level 0 only copies the bytes.
+std::string deflate(std::string_view bytes, int level) {
     const std::unique_ptr<libdeflate_compressor, decltype(&libdeflate_free_compressor)> compressor(
         libdeflate_alloc_compressor(level), libdeflate_free_compressor);
     QS_CHECK(compressor);
@@ -152,6 +148,28 @@ std::string compressPayload(std::string_view bytes, [[maybe_unused]] Compression
     const std::size_t bound = libdeflate_deflate_compress_bound(compressor.get(), bytes.size());
     const auto out = std::make_unique_for_overwrite<char[]>(bound);
     return {out.get(), libdeflate_deflate_compress(compressor.get(), bytes.data(), bytes.size(), out.get(), bound)};
+}
+
+/// Returns false for a large payload that is random or compressed already, judging by samples. Trying to compress 100
+/// MB of such data takes seconds.
+bool isWorthCompressing(std::string_view bytes) {
+    constexpr std::size_t SampleCount = 16;
+    constexpr std::size_t SampleBytes = 2048;
+    constexpr std::size_t MinSampledBytes = 8 * SampleCount * SampleBytes;
+    constexpr std::size_t MaxWorthwhilePercent = 90;
+    if (bytes.size() < MinSampledBytes) return true;
+
+    std::string samples;
+    for (std::size_t i = 0; i < SampleCount; ++i)
+        samples += bytes.substr(bytes.size() / SampleCount * i, SampleBytes);
+    return deflate(samples, 1).size() * 100 <= samples.size() * MaxWorthwhilePercent;
+}
+
+std::string compressPayload(std::string_view bytes, Compression compression) {
+#ifdef FUZZING_BUILD_MODE_UNSAFE_FOR_PRODUCTION
+    compression = Compression::None;  // A fuzzer can only mutate uncompressed data usefully.
+#endif
+    return deflate(bytes, compression == Compression::Fast && isWorthCompressing(bytes) ? 1 : 0);
 }
 
 // --- Decoding --------------------------------------------------------------------------------------------------------
