@@ -191,7 +191,7 @@ CheckerSuite::CheckerSuite(const CheckerSuite& other)
       m_snapshots(other.m_snapshots),
       m_firstTrees(other.m_firstTrees),
       m_firstTxn(other.m_firstTxn),
-      m_partial(other.m_partial),
+      m_uncheckedReason(other.m_uncheckedReason),
       m_outOfModelFault(other.m_outOfModelFault),
       m_outOfModelSeq(other.m_outOfModelSeq) {
     for (const auto& check : other.m_checkers) {
@@ -245,8 +245,16 @@ void CheckerSuite::observe(trace::Batch& batch, const trace::Tables& tables) {
     for (const trace::TxnEntry& entry : batch.txns)
         if (entry.treeAfterTxn && m_comparesHistories) m_snapshots.insert(entry.txn->zxid);
     for (const trace::Record& record : batch.records) {
-        m_partial = m_partial || (m_comparesHistories && joinsUnrelatedHistories(record, tables));
-        if (m_partial) break;
+        if (isTracePartial()) break;
+        if (trace::as<trace::TraceGap>(record)) {
+            m_uncheckedReason = makeText<Phrase::NotCheckedAfterGap>();
+            break;
+        }
+        if (m_comparesHistories && joinsUnrelatedHistories(record, tables)) {
+            m_uncheckedReason = makeText<Phrase::NotCheckedOlderHistory>();
+            break;
+        }
+
         trackOutOfModelFault(record, tables);
         if (servingKinds.contains(record.event.index())) m_served.observe(record);
         for (const std::size_t check : m_observers[record.event.index()])
@@ -271,7 +279,7 @@ std::vector<trace::CheckerStatus> CheckerSuite::statuses() const {
     out.reserve(m_checkers.size());
     for (const auto& check : m_checkers) {
         out.push_back(check->status());
-        if (!m_partial) continue;
+        if (!isTracePartial()) continue;
         out.back().evaluationCount = out.back().exercisedCount = 0;
         out.back().isObservable = out.back().violationCount > 0;
     }

@@ -104,9 +104,11 @@ public:
     /// Returns the status of every checker. If isTracePartial() is true, the evaluation counts are 0, and a
     /// checker is observable only if it has found a violation before.
     std::vector<trace::CheckerStatus> statuses() const;
-    /// Returns true if the trace lacks a part of the history that the checkers need. They start from the snapshot of an
-    /// ensemble that is older than its trace. That fails if two ZAB servers use snapshots that no known log connects.
-    bool isTracePartial() const { return m_partial; }
+    /// Returns true if the trace lacks a part of the history that the checkers need. The trace may have a gap. Or the
+    /// ensemble is older than its trace, and two ZAB servers use snapshots that no known log connects.
+    bool isTracePartial() const { return !m_uncheckedReason.empty(); }
+    /// Returns why isTracePartial() is true, or an empty text.
+    const Text& uncheckedReason() const { return m_uncheckedReason; }
     std::uint64_t violationCount() const;
 
 private:
@@ -125,8 +127,8 @@ private:
     std::set<Zxid> m_snapshots;  ///< the zxids of the snapshots from which histories begin
     std::map<NodeId, Zxid> m_firstTrees;  ///< the zxid of the tree with which each node first started
     trace::TxnRef m_firstTxn;  ///< the beginning of the history that the ensemble serves, if there are snapshots
-    bool m_partial = false;    ///< see isTracePartial()
-    Text m_outOfModelFault;    ///< describes the first fault outside the fault model, if any
+    Text m_uncheckedReason;
+    Text m_outOfModelFault;  ///< describes the first fault outside the fault model, if any
     /// Sequence number of the record of the first fault outside the fault model.
     std::uint64_t m_outOfModelSeq = 0;
 };

@@ -2181,6 +2181,26 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>The session ends once its expiry is committed. Pending requests have unknown outcomes.</source>
         <translation>过期提交后会话才会结束。未完成请求的结果未知。</translation>
     </message>
+    <message>
+        <source>The invariants are not checked until the cluster restarts.</source>
+        <translation>在集群重启之前不再检查不变式。</translation>
+    </message>
+    <message>
+        <source>Node %1 is recorded again</source>
+        <translation>节点 %1 已恢复记录</translation>
+    </message>
+    <message>
+        <source>The recorder has caught up.</source>
+        <translation>记录器已经追上进度。</translation>
+    </message>
+    <message>
+        <source>The recording of node %1 has a gap</source>
+        <translation>节点 %1 的记录出现缺口</translation>
+    </message>
+    <message>
+        <source>The recorder has stalled, so the node&apos;s messages and writes are missing.</source>
+        <translation>记录器已停滞，因此缺少该节点的消息和写入。</translation>
+    </message>
 </context>
 <context>
     <name>CardText</name>
@@ -4038,6 +4058,14 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>To enable Prometheus metrics, set metricsProvider.httpPort=7000.</source>
         <translation>如需启用 Prometheus 指标，请设置 metricsProvider.httpPort=7000。</translation>
+    </message>
+    <message>
+        <source>The invariants are not being checked. The log has the details.</source>
+        <translation>当前未检查不变式。详情见日志。</translation>
+    </message>
+    <message>
+        <source>The history is not being stored. The log has the details.</source>
+        <translation>当前未保存历史记录。详情见日志。</translation>
     </message>
 </context>
 <context>
@@ -8479,8 +8507,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>成立</translation>
     </message>
     <message>
-        <source>This cannot be checked, because it needs disk, timer or state events that the trace lacks.</source>
-        <translation>无法检查此不变式，因为跟踪记录缺少它所需的磁盘、定时器或状态事件。</translation>
+        <source>This cannot be checked, because it needs events that the trace lacks.</source>
+        <translation>无法检查此不变式，因为跟踪记录缺少它所需的事件。</translation>
     </message>
 </context>
 <context>
@@ -13300,6 +13328,18 @@ token (czxid) %4</source>
         <source>COMMIT arrived, but the queue of proposals is empty</source>
         <translation>收到了 COMMIT，但提案队列是空的</translation>
     </message>
+    <message>
+        <source>not checked: the trace does not cover the whole history</source>
+        <translation>未检查：追踪未覆盖全部历史</translation>
+    </message>
+    <message>
+        <source>not checked since the recorder stalled and left a gap in the trace; restart the cluster to check again</source>
+        <translation>记录器停滞使追踪出现缺口，此后未再检查；重启集群即可恢复检查</translation>
+    </message>
+    <message>
+        <source>server %1 has stopped tracing; restart the server to see its activity again</source>
+        <translation>服务器 %1 已停止追踪；重启该服务器即可再次看到它的活动</translation>
+    </message>
 </context>
 <context>
     <name>PlaybackController</name>
@@ -15845,6 +15885,10 @@ token (czxid) %4</source>
         <translation>
             <numerusform>%n 次心跳</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 (to %2, arrival not recorded)</source>
+        <translation>%1（发往 %2，未记录是否到达）</translation>
     </message>
 </context>
 <context>
@@ -19604,6 +19648,18 @@ token (czxid) %4</source>
     <message>
         <source>proposes to expire %1</source>
         <translation>提议让%1 过期</translation>
+    </message>
+    <message>
+        <source>stopped tracing its messages and transactions, because the recorder had stalled</source>
+        <translation>因记录器停滞而停止追踪消息和事务</translation>
+    </message>
+    <message>
+        <source>resumed tracing</source>
+        <translation>已恢复追踪</translation>
+    </message>
+    <message>
+        <source>the arrival of message #%1 was not recorded</source>
+        <translation>未记录消息 #%1 是否到达</translation>
     </message>
 </context>
 <context>

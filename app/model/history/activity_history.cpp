@@ -196,7 +196,7 @@ void ActivityHistory::applyToQueues(const trace::Record& r) {
         setOutstanding(r.at, r.node, std::max(m_outstandingByLeader[r.node] - 1, 0));
     } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
         if (role->role != trace::Role::Leading) setOutstanding(r.at, r.node, 0);
-    } else if (trace::as<trace::NodeKilled>(r)) {
+    } else if (trace::as<trace::NodeKilled>(r) || trace::as<trace::TraceGap>(r)) {
         setOutstanding(r.at, r.node, 0);
     }
 }

@@ -156,6 +156,7 @@ private:
                 [&](const trace::DiskFailed&) { return stopped(CaptionKind::DiskCrash); },
                 [&](const trace::DiskLost&) { return make(CaptionKind::DiskAltered); },
                 [&](const trace::DiskDamaged&) { return make(CaptionKind::DiskAltered); },
+                [&](const trace::TraceGap&) { return make(CaptionKind::TraceGap); },
                 [&](const trace::ReadOnlyChanged& e) { return e.on ? make(CaptionKind::ReadOnly) : none(); },
                 [&](const trace::ConfigurationChanged& e) { return configuration(e); },
                 [&](const trace::InFamily<trace::MembershipEvents> auto&) { return make(CaptionKind::MembershipStep); },

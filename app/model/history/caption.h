@@ -48,6 +48,7 @@ enum class CaptionKind : std::uint8_t {
     DiskCrash,    ///< The process exited because of a disk error.
     DiskAltered,  ///< Durable data was lost, or was corrupted while the replica was down.
     ReadOnly,
+    TraceGap,     ///< A gap in the trace of `node` began or ended.
     PaxosStep,    ///< A step of the Paxos protocol. The event in Caption::record specifies which step.
     SlotStep,     ///< A step of Multi-Paxos or Raft. The event in Caption::record specifies which step.
     RecipeStep,   ///< A step of a ZooKeeper recipe, or a client fault. The event in Caption::record specifies which.

@@ -306,6 +306,7 @@ void ClusterState::apply(const trace::Record& r) {
                    [&](const trace::TombstonePurged& e) { replaceVersion(node, e.txn, {}, false); },
                    [](const trace::InFamily<trace::SlotEvents> auto&) {},
                    [](const trace::InFamily<trace::StoreEvents> auto&) {},
+                   [&](const trace::TraceGap&) { m_zab.endLeadership(node.id); },
                    [&](const trace::DiskLost&) { loseDisk(node); },
                    [&](const trace::DiskDamaged& e) {
                        if (tables.translatableText(e.what).phrase == Phrase::DiskWiped) m_paxos.onDiskLost(node.id);

@@ -11,6 +11,8 @@ void UndecidedProposals::apply(const trace::Record& r) {
         m_undecided.erase(committed->txn.index);
     } else if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
         std::erase_if(m_undecided, [&](const auto& each) { return each.second.epoch() < established->epoch; });
+    } else if (trace::as<trace::TraceGap>(r)) {
+        m_undecided.clear();  // Their outcomes are unknown.
     }
 }
 

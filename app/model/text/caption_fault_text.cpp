@@ -63,6 +63,8 @@ public:
                 return {tr("Node %1 is read-only").arg(node()),
                         tr("It has no leader and serves reads from local data."),
                         tr("Reads may return uncommitted data or miss committed writes.")};
+            case CaptionKind::TraceGap:
+                return traceGap();
             case CaptionKind::MembershipStep:
                 return membershipStep();
             default:
@@ -210,6 +212,14 @@ private:
                 isLeaderless()
                     ? tr("This is outside the fault model. Writes stored only on this node are lost.")
                     : tr("This is outside the fault model. Committed writes that relied on this disk may be lost.")};
+    }
+
+    CaptionText traceGap() const {
+        const QString unchecked = tr("The invariants are not checked until the cluster restarts.");
+        if (!m_c.event<trace::TraceGap>().on)
+            return {tr("Node %1 is recorded again").arg(node()), tr("The recorder has caught up."), unchecked};
+        return {tr("The recording of node %1 has a gap").arg(node()),
+                tr("The recorder has stalled, so the node's messages and writes are missing."), unchecked};
     }
 
     // --- Link faults -----------------------------------------------------------------------------------------------

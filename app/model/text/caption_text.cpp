@@ -102,6 +102,7 @@ public:
             case CaptionKind::DiskCrash:
             case CaptionKind::DiskAltered:
             case CaptionKind::ReadOnly:
+            case CaptionKind::TraceGap:
             case CaptionKind::MembershipStep:
             case CaptionKind::PaxosStep:  // handled by paxosCaptionText()
             case CaptionKind::SlotStep:   // handled by slotCaptionText()

@@ -46,8 +46,7 @@ QString stateText(InvariantState state) {
 
 QString checkCountText(const trace::CheckerStatus& status) {
     if (!status.isObservable)
-        return InvariantRow::tr(
-            "This cannot be checked, because it needs disk, timer or state events that the trace lacks.");
+        return InvariantRow::tr("This cannot be checked, because it needs events that the trace lacks.");
     if (status.exercisedCount == 0) return InvariantRow::tr("Nothing to check yet.");
     return InvariantRow::tr("Checks so far: %1.").arg(status.exercisedCount);
 }

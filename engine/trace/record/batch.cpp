@@ -17,4 +17,11 @@ void append(Batch& to, Batch from) {
     if (!from.checkerStatuses.empty()) to.checkerStatuses = std::move(from.checkerStatuses);
 }
 
+std::size_t memorySize(const Batch& batch) {
+    std::size_t out = batch.records.size() * sizeof(Record);
+    for (const TxnEntry& entry : batch.txns)
+        if (entry.txn) out += sizeof(tree::Txn) + tree::heapSize(entry.txn->body);
+    return out;
+}
+
 }  // namespace qs::trace

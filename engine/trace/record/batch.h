@@ -55,5 +55,7 @@ using BatchPtr = std::shared_ptr<const Batch>;
 
 /// Appends `from` to `to`. `from` must immediately follow `to` in the trace.
 void append(Batch& to, Batch from);
+/// Returns the approximate memory that the records and transactions of a batch occupy, in bytes.
+std::size_t memorySize(const Batch& batch);
 
 }  // namespace qs::trace

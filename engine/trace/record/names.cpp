@@ -61,7 +61,7 @@ std::string_view toString(CommandSource v) {
 
 std::string_view toString(DropReason v) {
     static constexpr std::string_view Names[] = {"connection broken", "receiver down", "superseded",
-                                                 "dropped by a command"};
+                                                 "dropped by a command", "unrecorded"};
     return enumName(v, Names);
 }
 

@@ -68,7 +68,13 @@ using qs::TimerKind;
 enum class PersistedKind : std::uint8_t { Txn, Truncation, Snapshot, AcceptedEpoch, CurrentEpoch };
 enum class SyncMode : std::uint8_t { Diff, Trunc, Snap };
 enum class CommandSource : std::uint8_t { User, Scenario, ExternalClient, Campaign };
-enum class DropReason : std::uint8_t { ConnectionBroken, ReceiverDown, Superseded, DroppedByCommand };
+enum class DropReason : std::uint8_t {
+    ConnectionBroken,
+    ReceiverDown,
+    Superseded,
+    DroppedByCommand,
+    Unrecorded,  ///< The message may have arrived, but the trace has a gap there. See TraceGap.
+};
 using command::LatencyDistribution;
 /// Why a replica rejected a message.
 enum class RejectReason : std::uint8_t {
@@ -528,6 +534,12 @@ struct Notice {
     TextRef text;
 };
 QS_FIELDS(Notice, text);
+/// A gap in the node's trace begins (`on`) or ends, because the recorder had stalled. A gap lacks the node's messages,
+/// timers, transactions and requests. It still has the node's roles, connections, sessions and watches.
+struct TraceGap {
+    bool on;
+};
+QS_FIELDS(TraceGap, on);
 
 // --- Paxos events --------------------------------------------------------------------------------------------------
 
@@ -605,7 +617,7 @@ struct EventFamily {
 using DriverEvents =
     EventFamily<CommandIssued, NodeStarted, NodeKilled, FaultChanged, MessageSent, MessageHeld, MessageReleased,
                 MessageReceived, MessageDropped, MessageDuplicated, ConnectionOpened, ConnectionClosed, TimerSet,
-                TimerFired, DiskRead, DiskFailed, DiskLost, DiskDamaged, Notice>;
+                TimerFired, DiskRead, DiskFailed, DiskLost, DiskDamaged, Notice, TraceGap>;
 /// The replicated log, its persistence and the resulting tree. Any protocol that replicates a transaction log emits
 /// these events.
 using LogEvents = EventFamily<TxnLogged, Persisted, SnapshotStarted, Proposed, Committed, Applied, TreeReset,

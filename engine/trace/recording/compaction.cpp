@@ -142,6 +142,9 @@ void Compactor::on([[maybe_unused]] const E& e) {
     } else if constexpr (OneOf<E, RoleChanged>) {
         retainAs(keyOf());
         if (e.role != Role::Leading) endLeadership();
+    } else if constexpr (OneOf<E, TraceGap>) {
+        retainAs(keyOf());
+        endLeadership();  // The commits of the open proposals are in the gap.
     } else if constexpr (OneOf<E, ConfigurationChanged>) {
         retainAs(keyOf());
         // Each configuration must precede the removal of the servers that it excludes.

@@ -93,6 +93,10 @@ public:
     Description operator()(const TimerSet& e) const { return tr("timer %1 set", e.timer); }
     Description operator()(const TimerFired& e) const { return tr("timer %1 fired", e.timer); }
     Description operator()(const Notice& e) const { return phrase(e.text); }
+    Description operator()(const TraceGap& e) const {
+        return e.on ? tr("stopped tracing its messages and transactions, because the recorder had stalled")
+                    : tr("resumed tracing");
+    }
 
     Description operator()(const FaultChanged& e) const {
         const Fault fault = toFault(e, m_tables);
@@ -203,6 +207,8 @@ public:
                 return tr("message #%1 lost: superseded", e.sent);
             case DropReason::DroppedByCommand:
                 return tr("message #%1 lost: dropped by a command", e.sent);
+            case DropReason::Unrecorded:
+                return tr("the arrival of message #%1 was not recorded", e.sent);
         }
         return {};
     }

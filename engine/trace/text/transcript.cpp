@@ -15,7 +15,7 @@ bool isShownByDefault(const Record& record) {
                     SyncChosen, Proposed, Committed, ClientDisconnected, ClientCall, ClientReturn, UnsupportedOpcode,
                     WatchSet, WatchFired, WatchRemoved, SessionOpened, SessionExpired, Notice, DiskFailed, DiskLost,
                     SnapshotStarted, ReadOnlyChanged, DiskDamaged, MessageDuplicated, RequestAbandoned,
-                    ClientLockChanged, ClientLearned, ClientChanged, SlotProposed, SnapshotInstalled>;
+                    ClientLockChanged, ClientLearned, ClientChanged, SlotProposed, SnapshotInstalled, TraceGap>;
     using Never =
         EventFamily<MessageSent, MessageHeld, MessageReleased, MessageReceived, MessageDropped, ConnectionOpened,
                     ConnectionClosed, TimerSet, TimerFired, TxnLogged, ProposalAcked, Applied, TreeReset,

@@ -244,7 +244,7 @@ void SequencePainter::paintArrow(const SequenceRowContent& content, const QRectF
     m_p.setPen(QPen(color, 1.2, content.delivery == InFlight ? Qt::DashLine : Qt::SolidLine));
     m_p.drawLine(QPointF(start, lineY), QPointF(end - direction * 4, lineY));
     if (!isStub) return paintArrowhead(m_p, {end - direction * 3.5, y}, direction > 0 ? 0 : M_PI, 7, color);
-    if (content.delivery == Superseded) return;
+    if (content.delivery == Superseded || content.delivery == Unrecorded) return;
     const qreal side = scaled(13);
     paintIcon(m_p, content.delivery == Lost ? Icon::Close : Icon::Pause,
               {end + direction * 2 - side / 2, lineY - side / 2, side, side},

@@ -55,13 +55,16 @@ SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
         out.delivery = flight->second.isBlocked ? Blocked : InFlight;
     } else if (const auto* dropped =
                    row.endSeq ? trace::as<trace::MessageDropped>(m_index.records().at(row.endSeq)) : nullptr) {
-        out.delivery = dropped->reason == trace::DropReason::Superseded ? Superseded : Lost;
+        out.delivery = Lost;
+        if (dropped->reason == trace::DropReason::Superseded) out.delivery = Superseded;
+        if (dropped->reason == trace::DropReason::Unrecorded) out.delivery = Unrecorded;
     }
     if (out.delivery == Delivered || out.delivery == InFlight) return out;
     // A stub does not reach its receiver, so the label names the receiver.
-    const QString pattern = out.delivery == Lost      ? tr("%1 (to %2, lost)")
-                            : out.delivery == Blocked ? tr("%1 (to %2, blocked)")
-                                                      : tr("%1 (to %2, superseded)");
+    QString pattern = tr("%1 (to %2, lost)");
+    if (out.delivery == Blocked) pattern = tr("%1 (to %2, blocked)");
+    if (out.delivery == Superseded) pattern = tr("%1 (to %2, superseded)");
+    if (out.delivery == Unrecorded) pattern = tr("%1 (to %2, arrival not recorded)");
     out.detail = pattern.arg(out.detail, nodeDisplayName(message.to, m_index.tables())).trimmed();
     return out;
 }

@@ -11,7 +11,7 @@
 namespace qs::app {
 
 struct SequenceRowContent {
-    enum class Delivery { Delivered, InFlight, Blocked, Superseded, Lost };
+    enum class Delivery { Delivered, InFlight, Blocked, Superseded, Lost, Unrecorded };
 
     NodeId from;     ///< The sender, or the node of a note. Null for the lifeline of the clients.
     NodeId to;       ///< The receiver. Null for the lifeline of the clients.

@@ -161,7 +161,7 @@ private:
         add(trace::MessageHeld{9});
         add(trace::MessageReleased{9, {}});
         add(trace::MessageReceived{9, One, MessageKind::Commit, trace::Channel::Quorum});
-        for (const auto reason : upTo(trace::DropReason::DroppedByCommand))
+        for (const auto reason : upTo(trace::DropReason::Unrecorded))
             add(trace::MessageDropped{9, reason});
         add(trace::MessageDuplicated{9, 11});
         add(trace::ConnectionOpened{Two, trace::Channel::Quorum, 1});
@@ -279,6 +279,8 @@ private:
             add(trace::PacketRejected{Two, MessageKind::Ack, reason});
         add(trace::Notice{text(makeText<Phrase::LeaderTimedOut>())});
         add(trace::Notice{text("free-form text %1")});
+        for (const bool on : {false, true})
+            add(trace::TraceGap{on});
     }
     void broadcast() {
         add(trace::Proposed{txn(), At});
