@@ -95,9 +95,9 @@ qs_module(server/files USES base base/io zookeeper/config protocols/zab server/r
 qs_module(server/control USES base base/io zookeeper/tree trace/record trace/stream)
 qs_module(server/net USES base zookeeper/codec zookeeper/config protocols/zab protocols/request_log protocols/registry
           server/replica server/wire server/files server/control LINKS qs_asio)
-qs_module(server/process USES base base/cli base/io zookeeper/codec zookeeper/config trace/record trace/stream protocols/common
-          protocols/zab protocols/request_log server/replica server/storage server/files server/control server/net LINKS
-          qs_allocator nlohmann_json::nlohmann_json)
+qs_module(server/process USES base base/cli base/io zookeeper/tree zookeeper/codec zookeeper/config trace/record trace/stream
+          protocols/common protocols/zab protocols/request_log server/replica server/storage server/files server/control server/net
+          LINKS qs_allocator nlohmann_json::nlohmann_json)
 qs_module(server/apache USES base base/cli base/io base/platform zookeeper/tree zookeeper/codec zookeeper/config server/replica
           server/storage server/wire server/files server/control server/net server/process)
 

@@ -98,6 +98,11 @@ QJsonObject serverJson(const ServerStatus& server, Cluster::State cluster) {
     return out;
 }
 
+QString invariantsText(const ServersReport& report) {
+    if (report.violationCount != 0) return u"violated"_s;
+    return report.uncheckedReason.isEmpty() ? u"checked"_s : report.uncheckedReason;
+}
+
 void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
     const ServersReport& report = status.report;
     QList<QStringList> summary{{u"Cluster:"_s, status.name},
@@ -119,11 +124,12 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
         add(u"Admin:"_s, set->urls(&ServerEntry::adminUrl));
         add(u"Metrics:"_s, set->urls(&ServerEntry::metricsUrl));
     }
-    if (status.state == Cluster::State::Running)
-        add(u"Invariants:"_s, {report.violationCount != 0 ? u"violated"_s
-                               : report.isChecked         ? u"checked"_s
-                                                  : QString::fromStdString(makeText<Phrase::NotChecked>().english)});
-    if (QFileInfo::exists(cluster.historyDirectory())) add(u"History:"_s, {cluster.historyDirectory()});
+    if (status.state == Cluster::State::Running) add(u"Invariants:"_s, {invariantsText(report)});
+    if (!report.historyProblem.isEmpty()) {
+        add(u"History:"_s, {u"not stored: "_s + report.historyProblem});
+    } else if (QFileInfo::exists(cluster.historyDirectory())) {
+        add(u"History:"_s, {cluster.historyDirectory()});
+    }
     for (const QString& fault : report.faults)
         add(&fault == report.faults.constData() ? u"Faults:"_s : QString(), {fault});
     printTable(summary);
@@ -190,7 +196,9 @@ int printClusterStatus(const Cluster& cluster, bool asJson) {
         json.insert(u"needsClusterRestart"_s, status.report.needsClusterRestart);
         json.insert(u"faults"_s, QJsonArray::fromStringList(status.report.faults));
         json.insert(u"violations"_s, static_cast<qint64>(status.report.violationCount));
-        json.insert(u"invariantsChecked"_s, status.state == Cluster::State::Running && status.report.isChecked);
+        json.insert(u"invariantsChecked"_s,
+                    status.state == Cluster::State::Running && status.report.uncheckedReason.isEmpty());
+        if (!status.report.historyProblem.isEmpty()) json.insert(u"historyProblem"_s, status.report.historyProblem);
         printJson(QJsonDocument(json));
     } else {
         printStatusText(cluster, status);

@@ -112,12 +112,18 @@ private:
         if (m_readyPipe >= 0) printError(reason.english);
         QCoreApplication::exit(ExitRefused);
     }
+    /// The backend reads and checks the traces on its own thread, and continues while this one writes a checkpoint.
     void onBatch(const trace::BatchPtr& batch) {
         m_backend.backend().acknowledge();
         for (const trace::Violation& each : batch->violations)
             log(LogEntry::Level::Error, "invariant " + each.checkerId + " violated: " + each.text.english);
-        if (const auto error = m_history.append(*batch).failure())
-            log(LogEntry::Level::Warn, "the history is not being stored: " + error->message());
+
+        m_history.append(*batch);
+        const std::string problem = m_history.problem();
+        if (std::exchange(m_historyProblem, problem) != problem) {
+            m_server.setHistoryProblem(QString::fromStdString(problem));
+            if (!problem.empty()) log(LogEntry::Level::Warn, "the history is not being stored: " + problem);
+        }
         m_server.publishTrace();
     }
     /// No command can reach a daemon whose directory has been deleted. Another cluster may already have the same path,
@@ -145,6 +151,7 @@ private:
     DaemonServer m_server;
     QTimer m_ownerTimer;
     int m_readyPipe;  ///< -1 once the daemon is listening
+    std::string m_historyProblem;
     Text m_failure;
     bool m_isStopping = false;
 };

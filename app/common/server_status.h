@@ -36,11 +36,12 @@ struct ServersReport {
     /// The configuration has changed in a way that all servers must adopt at once, so a rolling restart cannot apply
     /// it.
     bool needsClusterRestart = false;
-    quint64 violationCount = 0;  ///< The number of invariant violations since the cluster started.
-    bool isChecked = true;       ///< False if the invariants are not being checked. See Phrase::NotChecked.
-    bool hasQuorum = false;      ///< A leader and a quorum of voters are serving.
-    NodeId leader = {};          ///< The serving leader with the highest epoch, even if it is frozen, or null.
-    QStringList faults = {};     ///< The commands that would inject the active faults of links, disks and clients.
+    quint64 violationCount = 0;    ///< The number of invariant violations since the cluster started.
+    QString uncheckedReason = {};  ///< Why the invariants are no longer checked, or empty.
+    QString historyProblem = {};   ///< Why the history is not being stored although it is turned on, or empty.
+    bool hasQuorum = false;        ///< A leader and a quorum of voters are serving.
+    NodeId leader = {};            ///< The serving leader with the highest epoch, even if it is frozen, or null.
+    QStringList faults = {};       ///< The commands that would inject the active faults of links, disks and clients.
 
     /// Returns the connect string, which includes the members that are down.
     QString address() const {

@@ -21,7 +21,7 @@ set(QS_INTEROP_PYTHON /usr/bin/python3 CACHE FILEPATH "A Python interpreter that
 set(python ${QS_INTEROP_PYTHON} -B -W ignore)
 # All ports must stay below 32768. Linux uses higher ones for outgoing connections, which could take the port of a server
 # that is restarting. The unit tests use ports from 20000.
-set(port 5100)
+set(port 3300)
 
 # qs_interop_tests(LABELS PROGRAM NAME...) adds a test for each script test_NAME.py and reserves 150 ports for it. A
 # NAME that ends in "_multipaxos" or "_raft" runs the script of the shorter name against that protocol.
@@ -75,7 +75,8 @@ qs_interop_tests("interop;full" quorumscope run_multipaxos apache_run)
 qs_interop_tests(interop quorumscope znode cluster_repair cluster_environment interrupted_changes)
 qs_interop_tests("interop;zookeeper" quorumscope cluster_restore)
 qs_interop_tests("interop;full" quorumscope apache_interrupted_changes cluster_environment_multipaxos examples)
-qs_interop_tests(interop quorumscope cluster_history)
+qs_interop_tests(interop quorumscope cluster_history recorder)
+qs_interop_tests("interop;full" quorumscope recorder_multipaxos recorder_raft apache_recorder)
 qs_interop_tests("interop;full" quorumscope cluster_history_multipaxos apache_recovery)
 qs_interop_tests("interop;pytest" quorumscope pytest_plugin fault_test)
 qs_interop_tests("interop;zookeeper" quorumscope junit_extension)
@@ -94,7 +95,8 @@ qs_interop_tests("interop;full" quorumscope-replica kazoo_suite_raft burst_raft)
 set(headless harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
              cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes
-             apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers)
+             apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers
+             recorder apache_recorder)
 list(JOIN headless "|" headless)
 get_property(tests DIRECTORY PROPERTY TESTS)
 foreach(test ${tests})

@@ -98,7 +98,7 @@ class Backend : public QObject {
     Q_OBJECT
 public:
     /// The backend stops emitting batches while the number of unacknowledged batches exceeds this limit. The simulator
-    /// also stops its clock.
+    /// also stops its clock. A local cluster cannot stop, so it allows more batches up to a limit in bytes.
     static constexpr int MaxUnackedBatches = 8;
 
     virtual void start() = 0;
@@ -159,7 +159,8 @@ signals:
     void blockReceived(const QByteArray& block);
 
 protected:
-    bool isConsumerBehind() const { return m_unackedBatches.load(std::memory_order_relaxed) > MaxUnackedBatches; }
+    int unackedBatchCount() const { return m_unackedBatches.load(std::memory_order_relaxed); }
+    bool isConsumerBehind() const { return unackedBatchCount() > MaxUnackedBatches; }
     void emitBatch(trace::BatchPtr batch) {
         m_unackedBatches.fetch_add(1, std::memory_order_relaxed);
         handoff::releaseFence();

@@ -13,7 +13,7 @@
 
 namespace qs::app::daemon_protocol {
 
-inline constexpr quint32 Version = 12;
+inline constexpr quint32 Version = 13;
 
 // --- Daemon to client
 

@@ -66,7 +66,8 @@ void DaemonServer::forwardSignals(const Backend* from) {
                 const auto waiting = m_requesters.extract({r.client, r.requestNumber});
                 if (waiting && waiting.mapped()) waiting.mapped()->write(daemon_protocol::encode(message));
             });
-    connect(&from->serverSignals, &ServerSignals::serversReported, this, [this](const ServersReport& report) {
+    connect(&from->serverSignals, &ServerSignals::serversReported, this, [this](ServersReport report) {
+        report.historyProblem = m_historyProblem;
         if (const auto socket = m_reportRequesters.dequeue()) socket->write(daemon_protocol::encode(report));
     });
     connect(&from->serverSignals, &ServerSignals::serverPaused, this, [this](NodeId server, VirtualTime time) {

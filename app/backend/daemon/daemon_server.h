@@ -30,6 +30,8 @@ public:
     void announceStop(const Text& reason);
     /// Sends the subscribers what is new in the recording.
     void publishTrace();
+    /// See ServersReport::historyProblem.
+    void setHistoryProblem(const QString& problem) { m_historyProblem = problem; }
 
 private:
     struct Client {
@@ -66,6 +68,7 @@ private:
     daemon_protocol::EndpointsUpdate m_endpoints;
     daemon_protocol::LeaderUpdate m_leader;
     daemon_protocol::ReadTracing m_readTracing;
+    QString m_historyProblem;
 };
 
 }  // namespace qs::app

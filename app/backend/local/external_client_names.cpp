@@ -30,10 +30,26 @@ std::vector<ConnectionId> ExternalClientNames::update(const trace::Batch& batch,
             m_open.erase(txn->session);
             m_programSessions.erase(txn->session);
             forget(txn->session);
+        } else if (const auto* gap = trace::as<trace::TraceGap>(r)) {
+            if (!gap->on) forgetDisconnectedSessions();
         }
     }
     std::erase_if(unnamed, [this](ConnectionId each) { return !m_connections.contains(each); });
     return unnamed;
+}
+
+/// A gap in the trace hides which sessions have ended. A session that is still open gets a name again when it resumes.
+void ExternalClientNames::forgetDisconnectedSessions() {
+    std::set<SessionId> connected;
+    for (const auto& [id, connection] : m_connections)
+        connected.insert(connection.session);
+
+    for (const auto& [session, timeout] : std::map(m_open)) {
+        if (connected.contains(session)) continue;
+        m_open.erase(session);
+        m_programSessions.erase(session);
+        forget(session);
+    }
 }
 
 /// Releases the session's name, if it has one.

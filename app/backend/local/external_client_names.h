@@ -64,6 +64,7 @@ private:
     };
 
     void forget(SessionId session);
+    void forgetDisconnectedSessions();
 
     std::map<ConnectionId, Connection> m_connections;  ///< open external connections
     std::map<SessionId, std::string> m_names;          ///< names of open sessions

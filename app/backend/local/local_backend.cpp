@@ -4,6 +4,7 @@
 #include <QDeadlineTimer>
 #include <chrono>
 #include <functional>
+#include <numeric>
 #include <utility>
 
 #include "app/backend/net/listen_address.h"
@@ -22,6 +23,8 @@ constexpr int CloseSessionsTimeoutMs = 1'000;  ///< total time allowed for closi
 constexpr std::chrono::seconds ControlAckTimeout{3};
 /// Maximum delay before a server's trace record reaches this process. All older records are assumed to have arrived.
 constexpr VirtualTime MaxReportDelay = VirtualTime::ofMs(20);
+/// The trace that may wait for the consumer. The daemon's consumer pauses while it writes a checkpoint of a large tree.
+constexpr std::size_t MaxUnackedBytes = std::size_t{64} << 20U;
 /// The session timeout of built-in clients, in ticks. The simulator uses the same value.
 constexpr int SessionTicks = 8;
 
@@ -68,9 +71,8 @@ LocalBackend::LocalBackend(const LocalBackendOptions& options)
     connect(&m_frameTimer, &QTimer::timeout, this, [this] {
         const VirtualTime reported = monotonicNow() - MaxReportDelay;
         m_servers.readReports();
-        if (!isConsumerBehind()) m_trace.publish(reported);
+        if (canPublish()) m_servers.publishTrace(reported);
         m_responses.deliverReady();
-        m_servers.applyBackpressure();
     });
     connect(&m_servers, &ServerSupervisor::admissionRequested, this, [this](NodeId server, ConnectionId connection) {
         if (!m_target) return;
@@ -79,7 +81,7 @@ LocalBackend::LocalBackend(const LocalBackendOptions& options)
     });
     m_admissionTimer.setSingleShot(true);
     connect(&m_admissionTimer, &QTimer::timeout, this, [this] {
-        if (!isConsumerBehind()) m_servers.catchUp();
+        if (canPublish()) m_servers.catchUp();
     });
     connect(&m_membershipTimer, &QTimer::timeout, this, [this] {
         m_target->advanceMembership();
@@ -157,7 +159,15 @@ void LocalBackend::onBatch(trace::BatchPtr batch) {
     for (const trace::Record& record : batch->records)
         if (const auto* changed = trace::as<trace::ConfigurationChanged>(record))
             m_servers.membershipManager().observe(record.node, *changed);
+    constexpr std::size_t BytesPerBatch = 16'384;  // The statuses of the checkers, and reserved memory.
+    m_unackedBytes.push_back(BytesPerBatch + trace::memorySize(*batch));
     emitBatch(std::move(batch));
+}
+
+bool LocalBackend::canPublish() {
+    while (std::ssize(m_unackedBytes) > unackedBatchCount())
+        m_unackedBytes.pop_front();
+    return !isConsumerBehind() || std::reduce(m_unackedBytes.begin(), m_unackedBytes.end()) < MaxUnackedBytes;
 }
 
 void LocalBackend::execute(const command::Command& command, trace::CommandSource source) {
@@ -200,7 +210,7 @@ void LocalBackend::reportServers() {
     ServersReport report = m_servers.report();
     if (m_target) report.faults = m_target->activeFaults();
     report.violationCount = m_trace.violationCount();
-    report.isChecked = m_trace.isChecked();
+    report.uncheckedReason = QString::fromStdString(m_trace.uncheckedReason().english);
     emit serverSignals.serversReported(report);
 }
 

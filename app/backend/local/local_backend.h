@@ -60,6 +60,8 @@ private:
     void startClients();
     void updateReadTracing();
     void onBatch(trace::BatchPtr batch);
+    /// Returns false while too much of the trace waits for the consumer.
+    bool canPublish();
 
     const LocalBackendOptions m_options;
     ResponseQueue m_responses;
@@ -68,6 +70,7 @@ private:
     std::optional<LocalClients> m_clients;     ///< Set while the cluster is running.
     std::optional<LocalFaultTarget> m_target;  ///< Set while the cluster is running.
     std::optional<RunScopes> m_runs;           ///< Set while the cluster is running.
+    std::deque<std::size_t> m_unackedBytes;    ///< The size of each unacknowledged batch, oldest first.
     QTimer m_frameTimer{this};
     QTimer m_admissionTimer{this};
     QTimer m_membershipTimer{this};

@@ -15,32 +15,32 @@ std::uint64_t LocalTraceSource::write(NodeId server, const trace::EmittedEvent& 
 }
 
 void LocalTraceSource::onServerStarting(NodeId server) {
-    m_servers[server].unreadable = false;
+    m_servers[server].hasTraceEnded = false;
     m_collector.onProcessStarting(monotonicNow(), server, m_cause);
 }
 
 void LocalTraceSource::feed(NodeId server, std::string_view sections) {
-    if (m_servers[server].unreadable) return;
-    m_servers[server].unpublishedBytes += sections.size();
-    const auto error = m_collector.feed(server, sections).failure();
-    if (!error) return;
-    m_servers[server].unreadable = true;
-    emit messageLogged(makeText<Phrase::ServerTraceUnreadable>(server, error->message()));
+    if (m_servers[server].hasTraceEnded) return;
+    if (const auto error = m_collector.feed(server, sections).failure())
+        endTrace(server, makeText<Phrase::ServerTraceUnreadable>(server, error->message()));
+}
+
+/// The checkers would take the missing records for violations, so the gap begins where the server's trace ends.
+void LocalTraceSource::endTrace(NodeId server, const Text& message) {
+    m_servers[server].hasTraceEnded = true;
+    m_collector.onTraceEnded(server);
+    emit messageLogged(message);
 }
 
 bool LocalTraceSource::isBacklogged(NodeId server) const {
     constexpr std::size_t MaxWaitingRecords = 100'000;
-    constexpr std::size_t MaxUnpublishedBytes = std::size_t{2} << 20U;
-    const auto known = m_servers.find(server);
-    return m_collector.pendingRecordCount(server) >= MaxWaitingRecords ||
-           (known != m_servers.end() && known->second.unpublishedBytes >= MaxUnpublishedBytes);
+    return m_collector.pendingRecordCount(server) >= MaxWaitingRecords;
 }
 
-void LocalTraceSource::publish(VirtualTime upTo) {
+VirtualTime LocalTraceSource::publish(VirtualTime upTo) {
     trace::Batch batch = m_collector.takeRecords(upTo);
+    const VirtualTime reached = origin() + batch.endTime;
     measureRate(batch.records.size());
-    for (auto& [id, server] : m_servers)
-        server.unpublishedBytes = 0;
     static const auto tracked =
         trace::EventTypeSet::of<trace::ClientConnected, trace::ClientDisconnected, trace::NodeKilled, trace::TxnLogged,
                                 trace::Persisted, trace::SlotExecuted, trace::DiskLost>();
@@ -49,8 +49,9 @@ void LocalTraceSource::publish(VirtualTime upTo) {
     const bool wasPartial = m_suite.isTracePartial();
     m_suite.observe(batch, m_collector.tables());
     m_violationCount += batch.violations.size();
-    if (!wasPartial && m_suite.isTracePartial()) emit messageLogged(makeText<Phrase::NotChecked>());
+    if (!wasPartial && m_suite.isTracePartial()) emit messageLogged(m_suite.uncheckedReason());
     m_sink(std::make_shared<const trace::Batch>(std::move(batch)));
+    return reached;
 }
 
 void LocalTraceSource::trackServer(const trace::Record& record) {

@@ -36,19 +36,23 @@ public:
         m_collector.onProcessExited(at, server, m_cause, how);
     }
     bool hasCrashed(NodeId server) { return m_servers[server].hasCrashed; }
-    /// Adds trace data from the server's control channel.
+    /// Adds trace data from the server's queue.
     void feed(NodeId server, std::string_view sections);
-    /// Returns true if the server has so much unpublished trace data that reading its control channel should pause.
+    /// Ignores the rest of the trace of the server's current process, and logs `message`.
+    void endTrace(NodeId server, const Text& message);
+    /// Returns true if so many of the server's records wait for those of other servers that reading should pause.
     bool isBacklogged(NodeId server) const;
     /// The last zxid in the server's history, according to the published records.
     Zxid lastZxid(NodeId server) { return m_servers[server].lastZxid; }
     /// The number of the server's client connections, according to the published records.
     int connectionCount(NodeId server) { return static_cast<int>(m_servers[server].connections.size()); }
     std::uint64_t violationCount() const { return m_violationCount; }
-    bool isChecked() const { return !m_suite.isTracePartial(); }
+    /// Returns why the invariants are no longer checked, or an empty text.
+    const Text& uncheckedReason() const { return m_suite.uncheckedReason(); }
 
-    /// Passes all records up to the monotonic time `upTo` to the sink.
-    void publish(VirtualTime upTo);
+    /// Passes all records up to the monotonic time `upTo` to the sink. Returns the monotonic time that it has reached,
+    /// which is earlier if a server's records are still missing.
+    VirtualTime publish(VirtualTime upTo);
 
 signals:
     void rateMeasured(double recordsPerSecond);
@@ -59,8 +63,7 @@ private:
         Zxid lastZxid;
         bool hasCrashed = false;
         std::set<ConnectionId> connections;
-        std::size_t unpublishedBytes = 0;  ///< The size of the trace data since the last publish().
-        bool unreadable = false;  ///< The server's trace is malformed, and is ignored until the server restarts.
+        bool hasTraceEnded = false;  ///< See endTrace().
     };
 
     void trackServer(const trace::Record& record);

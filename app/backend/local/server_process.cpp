@@ -12,6 +12,7 @@
 #include <cerrno>
 #include <cstring>
 
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
 
@@ -54,7 +55,7 @@ private:
 
 ServerProcess::ServerProcess(const QString& program, const QStringList& arguments, const QString& directory,
                              const QString& log)
-    : m_process(this), m_log(log), m_readPause(this) {
+    : m_process(this), m_log(log) {
     m_process.setWorkingDirectory(directory);
     m_process.setProgram(program);
     m_process.setArguments(arguments);
@@ -62,8 +63,6 @@ ServerProcess::ServerProcess(const QString& program, const QStringList& argument
     m_process.setStandardOutputFile(QProcess::nullDevice());
     m_process.setStandardErrorFile(log, QIODevice::Append);
     connect(&m_process, &QProcess::finished, this, &ServerProcess::onFinished);
-    m_readPause.setSingleShot(true);
-    connect(&m_readPause, &QTimer::timeout, this, &ServerProcess::readReports);
 }
 
 ServerProcess::~ServerProcess() {
@@ -73,20 +72,28 @@ ServerProcess::~ServerProcess() {
 Result<void> ServerProcess::start(const std::vector<control::ControlCommand>& commands) {
     m_channel = std::make_unique<Channel>();
     if (!m_channel->ok()) return Error{"cannot create the control channel", std::strerror(errno)};
+    auto traceQueue = control::TraceQueue::create();
+    if (!traceQueue) return traceQueue.error();
+    m_traceQueue = std::move(traceQueue).value();
+
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QString::fromLatin1(control::DescriptorEnvVar), QString::number(m_channel->childFd()));
     environment.insert(QString::fromLatin1(control::TraceLevelEnvVar), u"protocol"_s);
+    environment.insert(QString::fromLatin1(control::TraceDescriptorEnvVar),
+                       QString::number(m_traceQueue->descriptor()));
     QStringList lines;
     for (const control::ControlCommand& each : commands)
         lines << QString::fromStdString(control::toLine(each));
     environment.insert(QString::fromLatin1(control::CommandsEnvVar), lines.join(u';'));
     m_process.setProcessEnvironment(environment);
     // Runs in the child between fork and exec, so it must not allocate.
-    m_process.setChildProcessModifier([childFd = m_channel->childFd(), parent = ::getpid()] {
-        platform::exitWithParent(parent);
-        ::fcntl(childFd, F_SETFD, 0);
-        ::umask(::umask(0) | S_IWGRP | S_IWOTH);  // Data that others can modify would be refused at the next start.
-    });
+    m_process.setChildProcessModifier(
+        [childFd = m_channel->childFd(), traceFd = m_traceQueue->descriptor(), parent = ::getpid()] {
+            platform::exitWithParent(parent);
+            ::fcntl(childFd, F_SETFD, 0);
+            ::fcntl(traceFd, F_SETFD, 0);
+            ::umask(::umask(0) | S_IWGRP | S_IWOTH);  // Data that others can modify would be refused at the next start.
+        });
     m_process.start();
     if (!m_process.waitForStarted(StartTimeoutMs)) return Error{{}, m_process.errorString().toStdString()};
     m_channel->closeChildFd();
@@ -95,7 +102,6 @@ Result<void> ServerProcess::start(const std::vector<control::ControlCommand>& co
     m_reader = {};
     m_commandsSent = 0;
     m_channelBroken = false;
-    m_isReadEnabled = true;
     m_killing = false;
     control::Status initial;
     initial.role = trace::Role::Looking;
@@ -112,24 +118,14 @@ void ServerProcess::rotateLog() {
     if (QFile::copy(m_log, backup)) QFile::resize(m_log, 0);
 }
 
-void ServerProcess::setReadEnabled(bool on) {
-    m_isReadEnabled = on;
-    updateNotifier();
-}
-
-void ServerProcess::updateNotifier() {
-    if (m_channel && m_channel->notifier)
-        m_channel->notifier->setEnabled(m_isReadEnabled && !m_channelBroken && !m_readPause.isActive());
-}
-
-/// A child reports each step before it sends the step's messages, so waking this process for every report would delay
-/// them. Reading therefore pauses after a small amount of data. A busier child could fill the channel during a pause.
 void ServerProcess::readReports() {
-    constexpr std::size_t SmallBytes = std::size_t{32} << 10U;
-    constexpr int PauseMs = 4;
-    const std::size_t count = m_channel && m_isReadEnabled && !m_channelBroken ? read() : 0;
-    if (count > 0 && count < SmallBytes) m_readPause.start(PauseMs);
-    updateNotifier();
+    for (int i = 0; i < MaxConsecutiveReads; ++i)
+        if (!readSome()) return;
+}
+
+bool ServerProcess::readTrace(std::size_t enoughBytes) {
+    const auto deliver = [this](std::string_view sections) { emit traceReceived(sections); };
+    return m_traceQueue && m_traceQueue->read(enoughBytes, deliver);
 }
 
 /// Drops the command if the control channel is full, which can happen while the child is frozen.
@@ -169,64 +165,61 @@ void ServerProcess::terminate() {
     m_process.terminate();
 }
 
-/// Keeps reading the child's reports, because unread reports could block the child and prevent it from exiting.
 void ServerProcess::waitForExit(const QDeadlineTimer& deadline) {
-    constexpr int PollIntervalMs = 5;
-    while (isAlive() && !m_frozen && !deadline.hasExpired()) {
-        if (!m_process.waitForFinished(PollIntervalMs)) read();
-    }
+    if (isAlive() && !m_frozen) m_process.waitForFinished(static_cast<int>(deadline.remainingTime()));
 }
 
-/// Returns the number of bytes read.
-std::size_t ServerProcess::read() {
-    std::size_t total = 0;
-    for (int i = 0; i < MaxConsecutiveReads && m_channel; ++i) {
-        const std::size_t count = readSome();
-        if (count == 0) break;
-        total += count;
-    }
-    return total;
-}
+bool ServerProcess::readSome() {
+    if (!m_channel || m_channelBroken) return false;
 
-/// Reads once and returns the number of bytes, which is 0 if no data is available or the channel is broken.
-std::size_t ServerProcess::readSome() {
-    char buffer[64 * 1024];
+    char buffer[4096];
     const ssize_t count = ::recv(m_channel->parentFd(), buffer, sizeof buffer, MSG_DONTWAIT);
-    if (count < 0 && errno == EAGAIN) return 0;
+    if (count < 0 && errno == EAGAIN) return false;
     if (count <= 0) {
-        m_channelBroken = true;  // The child is exiting; onFinished() gets the exit status.
+        breakChannel();  // The child is exiting; onFinished() gets the exit status.
         // If only the proxy of an Apache server has exited, the server is unreachable and must exit too.
         if (isAlive()) sendSignal(SIGKILL);
-        updateNotifier();
-        return 0;
+        return false;
     }
+
     m_reader.feed({buffer, static_cast<std::size_t>(count)});
     for (;;) {
-        auto message = m_reader.next();
+        const auto message = m_reader.next();
         if (!message) {
-            m_channelBroken = true;
-            updateNotifier();
-            return 0;
+            breakChannel();
+            return false;
         }
-        if (!*message) return static_cast<std::size_t>(count);
-        if (const auto* status = std::get_if<control::Status>(&**message)) {
-            setStatus(*status);
-        } else if (const auto* done = std::get_if<control::ChannelReader::CommandsCompleted>(&**message)) {
-            emit commandsAcknowledged(done->commandCount);
-        } else if (std::holds_alternative<control::ChannelReader::Paused>(**message)) {
-            emit paused();
-        } else if (const auto* client = std::get_if<control::ChannelReader::ClientWaiting>(&**message)) {
-            emit admissionRequested(client->connection);
-        } else {
-            emit traceReceived(std::get<control::ChannelReader::TraceSections>(**message).bytes);
-        }
+        if (!*message) return true;
+        handle(**message);
     }
+}
+
+void ServerProcess::handle(const control::ChannelReader::Message& message) {
+    using Reader = control::ChannelReader;
+    std::visit(overload{
+                   [this](const control::Status& status) { setStatus(status); },
+                   [this](const Reader::CommandsCompleted& done) { emit commandsAcknowledged(done.commandCount); },
+                   [this](const Reader::Paused&) { emit paused(); },
+                   [this](const Reader::ClientWaiting& client) { emit admissionRequested(client.connection); },
+                   [this](const Reader::Untraced&) {
+                       readTrace(SIZE_MAX);
+                       emit traceEnded();
+                   },
+               },
+               message);
+}
+
+void ServerProcess::breakChannel() {
+    m_channelBroken = true;
+    if (m_channel->notifier) m_channel->notifier->setEnabled(false);
 }
 
 void ServerProcess::onFinished(int exitCode, QProcess::ExitStatus exitStatus) {
     m_frozen = false;
-    while (m_channel && readSome() > 0) {
+    while (readSome()) {
     }
+    readTrace(SIZE_MAX);
+    m_traceQueue.reset();
     m_channel.reset();
     setStatus({});
     if (m_killing) return;

@@ -5,13 +5,13 @@
 #include <QDeadlineTimer>
 #include <QObject>
 #include <QProcess>
-#include <QTimer>
 #include <memory>
 
 #include "engine/base/result.h"
 #include "engine/base/text.h"
 #include "engine/server/control/channel.h"
 #include "engine/server/control/control_command.h"
+#include "engine/server/control/trace_queue.h"
 #include "engine/trace/record/level.h"
 
 namespace qs::app {
@@ -33,11 +33,10 @@ public:
     Result<void> start(const std::vector<control::ControlCommand>& commands);
     /// Rotates the log if it is too large. Call this periodically.
     void rotateLog();
-    /// Enables or disables reading from the control channel. The child blocks once too many reports are unread.
-    void setReadEnabled(bool on);
-    /// Handles the reports that have arrived, if reading is enabled. They otherwise wait for a few milliseconds at
-    /// most.
+    /// Handles the lines that have arrived on the control channel. The event loop also does that.
     void readReports();
+    /// Emits traceReceived() for about `enoughBytes` of the child's trace. Returns true if more may be waiting.
+    bool readTrace(std::size_t enoughBytes);
     /// Sends a control command and returns the number of commands sent since the child started. A frozen child executes
     /// the command when it is thawed. The command is dropped if the channel is full. The child must be running.
     std::uint64_t sendCommand(const control::ControlCommand& controlCommand);
@@ -65,6 +64,8 @@ signals:
     /// The child has sent trace sections (engine/server/control/channel.h). All sections are delivered before
     /// statusChanged reports that the child has exited. `sections` is valid only during the call.
     void traceReceived(std::string_view sections);
+    /// See control::UntracedLine. All sections have been delivered.
+    void traceEnded();
     /// The child has exited without kill() or terminate() being called.
     void exitedUnexpectedly(const qs::Text& reason);
 
@@ -72,21 +73,21 @@ private:
     class Channel;
 
     void sendSignal(int number) const;
-    std::size_t read();
-    std::size_t readSome();
-    void updateNotifier();
+    /// Reads once. Returns false if no data is available or the channel is broken.
+    bool readSome();
+    void handle(const control::ChannelReader::Message& message);
+    void breakChannel();
     void onFinished(int exitCode, QProcess::ExitStatus exitStatus);
     void setStatus(const control::Status& status);
 
     QProcess m_process;
     const QString m_log;
     std::unique_ptr<Channel> m_channel;
+    std::unique_ptr<control::TraceQueue> m_traceQueue;
     control::ChannelReader m_reader;
     control::Status m_status;
     std::uint64_t m_commandsSent = 0;  ///< number of control commands sent since the child started
     bool m_channelBroken = false;      ///< the channel is closed or contained undecodable data
-    bool m_isReadEnabled = true;
-    QTimer m_readPause;  ///< While this runs, reports accumulate without waking this process.
     bool m_frozen = false;
     bool m_killing = false;
 };

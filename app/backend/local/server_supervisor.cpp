@@ -56,6 +56,8 @@ void ServerSupervisor::createServer(NodeId server) {
     m_servers[server].process.reset(child);
     connect(child, &ServerProcess::traceReceived, this,
             [this, server](std::string_view sections) { m_trace.feed(server, sections); });
+    connect(child, &ServerProcess::traceEnded, this,
+            [this, server] { m_trace.endTrace(server, makeText<Phrase::ServerTraceEnded>(server)); });
     connect(child, &ServerProcess::statusChanged, this, [this, server] { onStatus(server); });
     connect(child, &ServerProcess::paused, this, [this, server] {
         if (!m_trigger.events.empty()) m_servers.at(server).pausedFor.start();
@@ -354,12 +356,25 @@ bool ServerSupervisor::admit(NodeId server, const control::AdmitClient& admissio
 void ServerSupervisor::catchUp() {
     const VirtualTime now = monotonicNow();
     readReports();
-    if (!m_servers.empty()) m_trace.publish(now);
+    while (!m_servers.empty() && publishTrace(now)) {
+    }
 }
 
-void ServerSupervisor::applyBackpressure() {
-    for (const auto& [server, s] : m_servers)
-        s.process->setReadEnabled(!m_trace.isBacklogged(server));
+bool ServerSupervisor::publishTrace(VirtualTime upTo) {
+    constexpr std::size_t BytesPerRead = std::size_t{2} << 20U;
+    bool hasUnread = false;
+    bool hasStoppedEarly = false;
+    for (const auto& [server, s] : m_servers) {
+        const bool isBacklogged = m_trace.isBacklogged(server);
+        const bool hasMore = !isBacklogged && s.process->readTrace(BytesPerRead);
+        m_trace.collector().setHasUnfedInput(server, s.process->isAlive() && (isBacklogged || hasMore));
+        hasUnread = hasUnread || isBacklogged || hasMore;
+        hasStoppedEarly = hasStoppedEarly || hasMore;
+    }
+
+    const VirtualTime before = std::exchange(m_publishedUpTo, m_trace.publish(upTo));
+    const bool isMakingProgress = hasStoppedEarly || m_publishedUpTo > before;
+    return hasUnread && isMakingProgress && m_publishedUpTo < upTo;
 }
 
 void ServerSupervisor::readReports() {

@@ -70,10 +70,11 @@ public:
     void resume(NodeId server);
     /// Returns false if the server is too busy to receive the command, so that the caller must try again.
     bool admit(NodeId server, const control::AdmitClient& admission);
-    /// Pauses or resumes reading from each server, depending on the backlog of its trace records.
-    void applyBackpressure();
-    /// Handles the trace records and status reports that the servers have sent so far.
+    /// Handles the status reports that the servers have sent so far.
     void readReports();
+    /// Reads the next part of each server's trace, and publishes the records up to the monotonic time `upTo`. Returns
+    /// true if another call could publish more of them.
+    bool publishTrace(VirtualTime upTo);
     /// Publishes the trace up to the present. A server reports each step before it responds, so the trace then has
     /// everything that a client has seen.
     void catchUp();
@@ -126,6 +127,7 @@ private:
     std::map<std::size_t, control::ControlCommand> m_settings;  ///< By the index of their type.
     NodeId m_leader;
     bool m_hasServed = false;
+    VirtualTime m_publishedUpTo;            ///< Monotonic time.
     std::optional<VirtualTime> m_killedAt;  ///< Monotonic time of the signal. Set only during kill() and stop().
     trace::ExitKind m_exitKind = trace::ExitKind::Crash;  ///< Shutdown only during stop().
     QTimer m_logTimer{this};

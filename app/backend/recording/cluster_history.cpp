@@ -59,7 +59,7 @@ HistoryWriter::HistoryWriter(QString directory, const trace::RecordingHeader& he
     : m_directory(std::move(directory)),
       m_maxBytes(maxBytes),
       m_recording(header, std::bind_front(&HistoryWriter::createFile, this), maxBytes),
-      m_recorder(m_recording, trace::Recorder::LongSegmentRecords) {
+      m_recorder(m_recording, trace::Recorder::LongSegmentRecords, trace::Recorder::Checkpoints::Rare) {
     const QStringList earlier = historyFiles(m_directory);
     if (!earlier.isEmpty()) m_lastNumber = numberOf(earlier.last());
     for (qsizetype age = 0; age < earlier.size(); ++age) {
@@ -80,10 +80,10 @@ std::uint64_t HistoryWriter::allowedBytes() const {
     return std::min(m_maxBytes, (room - std::min(room, ReservedDiskBytes)) / 4);
 }
 
-Result<void> HistoryWriter::append(const trace::Batch& batch) {
+void HistoryWriter::append(const trace::Batch& batch) {
     m_recorder.append(batch);
     if (!std::ranges::all_of(batch.records, isRoutine)) m_nextFlush = std::min(m_nextFlush, QDeadlineTimer(100ms));
-    if (!m_nextFlush.hasExpired()) return {};
+    if (!m_nextFlush.hasExpired()) return;
     m_nextFlush.setRemainingTime(10s);
     if (m_recording.problem() && m_nextRetry.hasExpired()) {
         m_nextRetry.setRemainingTime(1min);
@@ -91,10 +91,15 @@ Result<void> HistoryWriter::append(const trace::Batch& batch) {
     }
     m_recording.setMaxDiskBytes(allowedBytes());
     m_recording.flush();
-    const bool wasStored = std::exchange(m_isStored, m_recording.isStored());
-    if (m_isStored || !wasStored || m_maxBytes == 0) return {};
-    return m_recording.problem().value_or(
-        Error{m_directory.toStdString(), "the state of the cluster exceeds the limit or the free disk space"});
+    m_isStored = m_recording.isStored();
+}
+
+std::string HistoryWriter::problem() const {
+    if (m_isStored || m_maxBytes == 0) return {};
+    if (const auto& error = m_recording.problem()) return error->message();
+    if (m_recording.maxDiskBytes() < m_maxBytes) return "the disk has too little free space";
+    return "the tree is too large for the history's limit of " + std::to_string(m_maxBytes >> 20U) +
+           " MiB; raise historyMiB in cluster.json, and restart the cluster";
 }
 
 }  // namespace qs::app

@@ -23,9 +23,10 @@ public:
     HistoryWriter& operator=(const HistoryWriter&) = delete;
     ~HistoryWriter() { m_recording.close(); }
 
-    /// Records the next batch. It is on disk after about 0.1 s, or 10 s if it has only pings. Returns the reason if the
-    /// history can no longer be stored. It is stored again as soon as that is possible.
-    Result<void> append(const trace::Batch& batch);
+    /// Records the next batch. It is on disk after about 0.1 s, or 10 s if it has only pings.
+    void append(const trace::Batch& batch);
+    /// Returns why the history is not being stored, or an empty string. It is stored again as soon as that is possible.
+    std::string problem() const;
     trace::Recording& recording() { return m_recording; }
 
 private:

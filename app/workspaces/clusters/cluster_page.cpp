@@ -237,6 +237,10 @@ void ClusterPage::updateBanner() {
     } else if (report.needsClusterRestart || std::ranges::any_of(report.servers, &ServerStatus::needsRestart)) {
         text = tr("The configuration has changed. The servers must restart to apply it.");
         button = canRestartRolling() ? tr("Rolling restart") : tr("Restart cluster");
+    } else if (!report.uncheckedReason.isEmpty()) {
+        text = tr("The invariants are not being checked. The log has the details.");
+    } else if (!report.historyProblem.isEmpty()) {
+        text = tr("The history is not being stored. The log has the details.");
     }
     m_bannerText->setText(text);
     m_bannerButton->setPlainText(button);

@@ -78,6 +78,31 @@ void PersistTracer::switchJournal(trace::Journal& to, const trace::Tables& from,
     m_known = {};
 }
 
+void PersistTracer::restartAt(NodeId node, TxnRef base, trace::Journal& to, const trace::Tables& from) {
+    const Zxid baseZxid = to.tables().zxid(base);
+    std::vector<tree::TxnPtr> unapplied;  // newest first
+    for (TxnRef at = m_lastSubmitted; from.zxid(at) > baseZxid; at = from.previous(at))
+        unapplied.push_back(from.txn(at));
+
+    m_known = {};
+    m_lastSubmitted = base;
+    if (base) to.write(node, trace::Event{trace::TxnLogged{base, baseZxid}});
+    for (auto txn = unapplied.rbegin(); txn != unapplied.rend(); ++txn) {
+        m_lastSubmitted = to.internTxn(*txn, m_lastSubmitted);
+        to.write(node, trace::Event{trace::TxnLogged{m_lastSubmitted, (*txn)->zxid}});
+    }
+
+    std::erase_if(m_waiting, [baseZxid](const PendingOp& op) { return op.record.zxid < baseZxid; });
+    for (PendingOp& op : m_waiting) {
+        op.record.txn = op.record.zxid == baseZxid ? base : to.tables().find(op.record.zxid);
+        op.cause = 0;
+    }
+    if (m_waiting.empty() && m_lastSubmitted) {
+        const trace::Persisted durable{PersistedKind::Txn, {}, m_lastSubmitted, to.tables().zxid(m_lastSubmitted)};
+        to.write(node, trace::Event{durable});
+    }
+}
+
 void PersistTracer::recordDurable(NodeId node, std::uint64_t id, trace::Journal& journal) {
     for (; !m_waiting.empty() && m_waiting.front().id <= id; m_waiting.pop_front()) {
         const PendingOp& w = m_waiting.front();

@@ -26,6 +26,9 @@ public:
     /// still truncate those transactions. If they are large, only those after `committed` are copied. No disk operation
     /// may be pending.
     void switchJournal(trace::Journal& to, const trace::Tables& from, Zxid committed);
+    /// Switches to the journal `to`, whose history begins with the applied transaction `base`. Copies the later
+    /// transactions from the tables `from`, and records the end of the log again. Operations may be pending.
+    void restartAt(NodeId node, trace::TxnRef base, trace::Journal& to, const trace::Tables& from);
     /// Drops the pending operations after a crash.
     void discardPending() { m_waiting.clear(); }
 

@@ -57,6 +57,16 @@ void ClientRelay::admit(const control::AdmitClient& admission) {
     readRequests();
 }
 
+void ClientRelay::applyRecorderState() {
+    if (isClosed()) return;
+    const bool awaitsAdmission = m_stage == Stage::Held && !m_session;
+    if (awaitsAdmission && m_settings.recorderState == control::RecorderState::Stalled) admit({m_id});
+
+    if (!std::exchange(m_hasHadTurn, false)) return;
+    readRequests();
+    setRemoteHeld(m_hasHadTurn);
+}
+
 void ClientRelay::drop(Text reason) {
     m_closeReason = std::move(reason);
     close(Server);
@@ -108,10 +118,13 @@ void ClientRelay::readRequests() {
             forwardFrame(Remote, *m_requests.next());
         }
     }
-    while (!m_gate.blocksRequests()) {
+    while (!m_gate.blocksRequests() && !m_hasHadTurn) {
         const auto payload = m_requests.next();
         if (!payload) break;
         m_gate.hold(*payload, m_settings.heldRequests) ? m_settings.requestAdmission(m_id) : passRequest(*payload);
+
+        m_hasHadTurn = m_settings.recorderState == control::RecorderState::Behind;
+        if (m_hasHadTurn) setRemoteHeld(true);
     }
     if (m_requests.isBroken()) becomeOpaque("invalid frame length");
 }
@@ -146,7 +159,8 @@ void ClientRelay::onConnectRequest(const codec::ConnectRequest& request) {
     applyFault();
     if (std::exchange(m_isTraced, true)) return;  // The client has just been admitted.
     record(trace::ClientConnected{m_id, true});
-    if (m_session || !m_settings.requestAdmission) return;
+    if (m_session || !m_settings.requestAdmission || m_settings.recorderState == control::RecorderState::Stalled)
+        return;
     m_stage = Stage::Held;
     m_settings.requestAdmission(m_id);
 }

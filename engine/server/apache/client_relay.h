@@ -7,6 +7,7 @@
 
 #include "engine/server/apache/relay.h"
 #include "engine/server/control/control_command.h"
+#include "engine/server/control/trace_queue.h"
 #include "engine/server/replica/request_gate.h"
 
 namespace qs::apache {
@@ -16,6 +17,7 @@ struct ClientSettings {
     trace::TraceLevel traceLevel = trace::TraceLevel::Protocol;
     std::map<SessionId, control::SetClientFault> faults;
     RequestPattern heldRequests;
+    control::RecorderState recorderState = control::RecorderState::Current;
     std::function<void(ConnectionId)> requestAdmission;  ///< Empty unless control::RequireAdmission is in effect.
 };
 
@@ -31,6 +33,9 @@ public:
     void admit(const control::AdmitClient& admission);
     /// Applies the session's current fault.
     void applyFault();
+    /// While the recorder is behind, the client can send one request per call. While it is stalled, a new session does
+    /// not wait for admit().
+    void applyRecorderState();
     /// Whether the relay can be deleted. A cut link holds back the end of a connection too.
     bool isFinished() const { return isClosed() && !m_isCut; }
     /// See replica::DropResponse.
@@ -84,6 +89,7 @@ private:
     bool m_isTraced = false;  ///< The trace has a ClientConnected record for the connection.
     bool m_hasSession = false;
     bool m_isCut = false;
+    bool m_hasHadTurn = false;  ///< See applyRecorderState().
     bool m_dropsResponse = false;
     Text m_closeReason;
 };

@@ -19,10 +19,11 @@ InferredReplica startReplica(server::TraceRecorder& recorder, const config::ZooC
 
 }  // namespace
 
-Proxy::Proxy(asio::io_context& loop, server::ControlLink& supervisor, const config::ZooConfig& config, NodeId self,
-             const storage::RecoveryResult& found)
+Proxy::Proxy(asio::io_context& loop, server::ControlLink& supervisor, control::TraceQueue& traceQueue,
+             const config::ZooConfig& config, NodeId self, const storage::RecoveryResult& found)
     : m_supervisor(supervisor),
       m_recorder(self, {.membership = config.ensemble.membership(), .coverage = trace::ProxyCoverage}),
+      m_traceSender(loop, traceQueue, m_recorder, traceCallbacks(config)),
       m_replica(startReplica(m_recorder, config, self, found)),
       m_gate([this] { flushSoon(); }),
       m_context{loop, config, self, m_recorder, m_replica, m_gate},
@@ -76,7 +77,7 @@ void Proxy::execute(const control::ControlCommand& command) {
         },
         [&](const control::RequireAdmission&) {
             m_clientSettings.requestAdmission = [this](ConnectionId connection) {
-                sendTrace();
+                m_traceSender.flush();
                 m_supervisor.requestAdmission(connection);
             };
         },
@@ -112,12 +113,12 @@ void Proxy::flushSoon() {
 }
 
 void Proxy::flush() {
-    sendTrace();
+    m_traceSender.flush();
     if (m_recorder.takeTriggerMatch() && !m_recorder.trigger().events.empty()) {
         if (m_recorder.trigger().sendsToPeersFirst) m_gate.releaseToPeers();
         m_isPaused = true;
         m_supervisor.pause([this] { return m_isPaused; });
-        sendTrace();
+        m_traceSender.flush();
     }
     m_isFlushPending = false;
     m_gate.releaseAll();
@@ -126,8 +127,17 @@ void Proxy::flush() {
         m_supervisor.sendStatus(m_status = now);
 }
 
-void Proxy::sendTrace() {
-    if (const std::string& sections = m_recorder.takeSections(); !sections.empty()) m_supervisor.sendTrace(sections);
+server::TraceSender::Callbacks Proxy::traceCallbacks(const config::ZooConfig& config) {
+    server::TraceSender::Callbacks out;
+    out.captureTree = [&config](Zxid zxid) { return [&config, zxid] { return readTreeAfter(config, zxid); }; };
+    out.onRecorderState = [this](control::RecorderState state) {
+        m_clientSettings.recorderState = state;
+        m_recorder.updateClock();
+        for (const auto& client : m_clients)
+            client->applyRecorderState();
+    };
+    out.onTraceEnded = [this] { m_supervisor.reportUntraced(); };
+    return out;
 }
 
 }  // namespace qs::apache

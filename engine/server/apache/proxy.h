@@ -5,14 +5,15 @@
 #include "engine/server/apache/client_relay.h"
 #include "engine/server/apache/peer_proxy.h"
 #include "engine/server/process/control_link.h"
+#include "engine/server/process/trace_sender.h"
 
 namespace qs::apache {
 
 class Proxy {
 public:
     /// `found` is what the server had on disk before it started.
-    Proxy(asio::io_context& loop, server::ControlLink& supervisor, const config::ZooConfig& config, NodeId self,
-          const storage::RecoveryResult& found);
+    Proxy(asio::io_context& loop, server::ControlLink& supervisor, control::TraceQueue& traceQueue,
+          const config::ZooConfig& config, NodeId self, const storage::RecoveryResult& found);
 
     /// Opens the ports. The event loop throws std::runtime_error if a port is unavailable.
     void start() { poll(); }
@@ -25,10 +26,11 @@ private:
     void forEachConnectionOf(SessionId session, Action action);
     void flushSoon();
     void flush();
-    void sendTrace();
+    server::TraceSender::Callbacks traceCallbacks(const config::ZooConfig& config);
 
     server::ControlLink& m_supervisor;
     server::TraceRecorder m_recorder;
+    server::TraceSender m_traceSender;
     InferredReplica m_replica;
     OutputGate m_gate;
     const ProxyContext m_context;

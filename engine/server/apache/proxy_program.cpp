@@ -38,12 +38,14 @@ int runProxy(const config::ZooConfig& config, NodeId self, Result<storage::Recov
     const auto link = server::ControlLink::open(loop, [&loop] { loop.stop(); });
     const auto commands = link ? server::ControlLink::initialCommands() : link.error();
     if (!commands) return failStartup(commands.error());
+    const auto traceQueue = server::ControlLink::openTraceQueue();
+    if (!traceQueue) return failStartup(traceQueue.error());
     const auto takeState = [&found] {
         storage::RecoveryResult out = std::move(found).value();
         server::shortenLogForTracing(out.state);
         return out;
     };
-    Proxy proxy(loop, **link, config, self, takeState());
+    Proxy proxy(loop, **link, **traceQueue, config, self, takeState());
     for (const control::ControlCommand& command : *commands)
         proxy.execute(command);
     (*link)->setCommandHandler(std::bind_front(&Proxy::execute, &proxy));

@@ -4,6 +4,7 @@
 #include <fstream>
 #include <set>
 #include <sstream>
+#include <thread>
 
 #include "engine/base/io/output_file.h"
 #include "engine/server/apache/addresses.h"
@@ -53,6 +54,36 @@ std::string hostsFileOf(NodeId self) {
                            NodeId{id} == self ? " localhost" : "");
     return out;
 }
+
+/// Reads the files of a running server, which server::DataDirectory refuses to open.
+class LiveFileReader : public storage::DirectoryReader {
+public:
+    explicit LiveFileReader(const config::ZooConfig& config) {
+        std::error_code ignored;
+        for (const std::string& directory : {config.dataDir, config.dataLogDir}) {
+            if (directory.empty()) continue;
+            for (const fs::directory_entry& each : fs::directory_iterator(server::versionDirectory(directory), ignored))
+                m_paths[each.path().filename().string()] = each.path();
+        }
+    }
+
+    Result<std::vector<std::string>> fileNames() const override {
+        std::vector<std::string> out;
+        out.reserve(m_paths.size());
+        for (const auto& [name, path] : m_paths)
+            out.push_back(name);
+        return out;
+    }
+
+    Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const override {
+        std::ifstream file(m_paths.at(name), std::ios::binary);
+        if (!file.seekg(static_cast<std::streamoff>(offset))) return Error{name, "cannot read the file"};
+        return static_cast<std::size_t>(file.read(into.data(), std::ssize(into)).gcount());
+    }
+
+private:
+    std::map<std::string, fs::path> m_paths;
+};
 
 /// Returns the history after the last snapshot that the logs do not cover.
 zab::History readableHistory(const storage::DirectoryReader& files) {
@@ -128,6 +159,24 @@ Result<storage::RecoveryResult> readDisk(const config::ZooConfig& config) {
     out.state.history = readableHistory(files);
     out.state.acceptedEpoch = out.state.currentEpoch = out.state.history.lastZxid().epoch();
     return out;
+}
+
+std::shared_ptr<const tree::Tree> readTreeAfter(const config::ZooConfig& config, Zxid zxid) {
+    constexpr int MaxAttempts = 10;
+    constexpr std::chrono::milliseconds RetryInterval{500};
+
+    for (int attempt = 0; attempt < MaxAttempts; ++attempt) {
+        const auto found = storage::readHistory(LiveFileReader(config), {.around = zxid});
+        // No transaction has the zxid with which an epoch begins.
+        const bool isLogged =
+            found && !found->txns.empty() && (found->txns.back()->zxid >= zxid || zxid.counter() == 0);
+        if (isLogged) {
+            const auto after = found->treeAfter(found->indexOf(zxid));
+            return after ? std::make_shared<const tree::Tree>(after->tree) : nullptr;
+        }
+        std::this_thread::sleep_for(RetryInterval);
+    }
+    return nullptr;
 }
 
 std::vector<tree::TxnPtr> readLoggedTxns(const config::ZooConfig& config, Zxid after) {

@@ -21,6 +21,9 @@ Result<std::vector<std::string>> prepareServerCommand(const control::ApacheInsta
 /// Reads the files of a server that is about to start. Fails only if the directory cannot be opened or is in use,
 /// because the server decides for itself whether it accepts their content.
 Result<storage::RecoveryResult> readDisk(const config::ZooConfig& config);
+/// Returns the tree after the transaction `zxid` from the files of a running server, or null if they do not yield it.
+/// Waits for a few seconds if the server has not logged the transaction yet.
+std::shared_ptr<const tree::Tree> readTreeAfter(const config::ZooConfig& config, Zxid zxid);
 /// Returns the transactions after `after` in the log files of a running server. Stops at the first read error.
 std::vector<tree::TxnPtr> readLoggedTxns(const config::ZooConfig& config, Zxid after);
 

@@ -18,7 +18,7 @@ namespace {
 
 /// Maximum number of takeRecords() calls for which the receipt of a message waits for the sender's record.
 constexpr int MaxSenderWaits = 100;
-/// Maximum number of takeRecords() calls that wait for a process to start or to report its initial disk contents.
+/// Maximum number of takeRecords() calls that wait for a process to start, or to report its state.
 constexpr int MaxStartupWaits = 600;
 /// Transit time assumed for a message whose arrival has not been reported yet.
 constexpr VirtualTime DefaultTransitTime = VirtualTime::ofMs(1);
@@ -46,7 +46,7 @@ Result<void> TraceCollector::feed(NodeId server, std::string_view sections) {
             m_runs.at(before->second).ended = true;
         Run& run = m_runs[++m_lastRun];
         m_current[server] = m_lastRun;
-        m_starting.erase(server);
+        m_inputs[server].isStarting = false;
         run.node = server;
         auto reader = trace::StreamReader::open(sections);
         if (!reader) return reader.error();
@@ -76,8 +76,14 @@ Result<void> TraceCollector::readInto(Run& run) {
         run.entries.insert(run.entries.end(), read->txns.begin(), read->txns.end());
         internComplete(run);
         if (read->records.empty()) return {};
+
+        Input& input = m_inputs[run.node];
+        input.completeUpTo = read->endTime;
+        input.awaited = 0;
         for (const Record& record : read->records) {
             run.waiting.push_back(record);
+            if (const auto* gap = trace::as<trace::TraceGap>(record)) input.isInGap = gap->on;
+            if (trace::as<trace::NodeStarted>(record)) input.isInGap = false;
             if (trace::as<trace::DiskRead>(record)) m_expected.erase(run.node);
             const auto* e = trace::as<trace::MessageReceived>(record);
             if (!e) continue;
@@ -119,13 +125,20 @@ std::uint64_t TraceCollector::enqueue(VirtualTime at, NodeId server, const trace
 
 void TraceCollector::onProcessStarting(VirtualTime at, NodeId server, std::uint64_t cause) {
     m_startedBy[server] = cause;
-    m_starting[server] = {at};
+    m_inputs[server] = {.completeUpTo = at, .isStarting = true};
     if (!m_begun) m_expected.insert(server);
+}
+
+void TraceCollector::onTraceEnded(NodeId server) {
+    const Input input = std::exchange(m_inputs[server], {});
+    const auto current = m_current.find(server);
+    if (current == m_current.end() || input.isInGap) return;
+    m_runs.at(current->second).waiting.push_back({0, input.completeUpTo, 0, server, Event{trace::TraceGap{true}}});
 }
 
 void TraceCollector::onProcessExited(VirtualTime at, NodeId server, std::uint64_t cause, trace::ExitKind how) {
     m_expected.erase(server);
-    m_starting.erase(server);
+    m_inputs.erase(server);
     const auto current = m_current.find(server);
     if (current == m_current.end()) return;
     Run& run = m_runs.at(current->second);
@@ -157,12 +170,13 @@ void TraceCollector::internRecoveredHistories() {
         internComplete(run);
 }
 
-/// Returns the time up to which records can be written. Later records may depend on processes that have started but not
-/// yet reported.
+/// Returns the time up to which records can be written. Later records may depend on what a process has yet to report.
 VirtualTime TraceCollector::watermark() {
     VirtualTime out = VirtualTime::never();
-    for (auto& [server, starting] : m_starting)
-        if (++starting.awaited < MaxStartupWaits) out = std::min(out, starting.since);
+    for (auto& [server, input] : m_inputs) {
+        const bool isIncomplete = input.isStarting || input.hasUnfedInput || input.isInGap;
+        if (isIncomplete && ++input.awaited < MaxStartupWaits) out = std::min(out, input.completeUpTo);
+    }
     return out;
 }
 
@@ -211,7 +225,7 @@ TraceCollector::Run* TraceCollector::next(VirtualTime& upTo) {
 /// Returns what `record` is waiting for. A received message waits for its sender's record, which may be fed later.
 TraceCollector::Blocker TraceCollector::blockerOf(const Run& run, const Record& record) const {
     const auto* e = trace::as<trace::MessageReceived>(record);
-    if (!e) return {};
+    if (!e || m_inGap.contains(e->from)) return {};
     const auto name = WireMessageId::unpack(e->sent);
     const auto lane = m_messages.find({e->channel, name.link, e->from, run.node});
     if (lane != m_messages.end() && lane->second.sent >= name.messageNumber) return {};
@@ -367,6 +381,7 @@ std::uint64_t TraceCollector::write(Run& run, Record record) {
     const NodeId node = record.node;
     if (trace::as<trace::NodeStarted>(record)) return onStarted(run.node);
     if (const auto* e = trace::as<trace::NodeKilled>(record)) return onKilled(node, e->how);
+    if (const auto* e = trace::as<trace::TraceGap>(record)) return onGap(node, *e);
     if (const auto* e = trace::as<trace::ConnectionOpened>(record)) {
         if (e->channel == Channel::Quorum) return onOpened(node, *e);
         onVoteLink(node, *e);
@@ -381,6 +396,11 @@ std::uint64_t TraceCollector::write(Run& run, Record record) {
         return onReleased(node, *e);
     }
     if (auto* e = std::get_if<trace::MessageDropped>(&record.event)) {
+        if (e->reason == DropReason::Unrecorded) {
+            const auto last = WireMessageId::unpack(e->sent);
+            m_messages[{e->channel, last.link, run.node, node}].sent = last.messageNumber;
+            return 0;
+        }
         e->sent = seqOf(run, e->sent);
         if (e->sent == 0) return 0;
         m_waitingVotes.erase(e->sent);
@@ -444,6 +464,7 @@ std::optional<std::pair<NodeId, std::uint16_t>> TraceCollector::clientEndpoint(C
 
 /// Records that a process was killed. Its connections close, and its inbound messages and queued votes are dropped.
 std::uint64_t TraceCollector::onKilled(NodeId node, trace::ExitKind how) {
+    m_inGap.erase(node);
     if (m_alive.erase(node) == 0) return 0;
     const std::uint64_t killed = writeEvent(node, Event{trace::NodeKilled{m_incarnations.at(node), how}});
     m_journal.setCause(killed);
@@ -458,11 +479,30 @@ std::uint64_t TraceCollector::onKilled(NodeId node, trace::ExitKind how) {
     for (const auto& [lane, messages] : m_messages)
         if (lane.to == node) dropInFlight(lane, DropReason::ReceiverDown);
     std::erase_if(m_leftBySender, [&](const Lane& lane) { return lane.to == node && (m_messages.erase(lane), true); });
-    for (const auto& [sent, link] : m_waitingVotes)
-        if (link.first == node)
-            writeEvent(node, Event{trace::MessageDropped{sent, DropReason::ConnectionBroken, Channel::Election}});
-    std::erase_if(m_waitingVotes, [node](const auto& vote) { return vote.second.first == node; });
+    dropWaitingVotes(node, DropReason::ConnectionBroken);
     return killed;
+}
+
+/// The node reports no arrivals during a gap, so no message may stay in flight to it.
+std::uint64_t TraceCollector::onGap(NodeId node, const trace::TraceGap& e) {
+    const std::uint64_t gap = writeEvent(node, Event{e});
+    if (!e.on) {
+        m_inGap.erase(node);
+        return gap;
+    }
+
+    m_inGap.insert(node);
+    m_journal.setCause(gap);
+    for (const auto& [lane, messages] : m_messages)
+        if (lane.to == node) dropInFlight(lane, DropReason::Unrecorded);
+    dropWaitingVotes(node, DropReason::Unrecorded);
+    return gap;
+}
+
+void TraceCollector::dropWaitingVotes(NodeId sender, DropReason reason) {
+    for (const auto& [sent, link] : m_waitingVotes)
+        if (link.first == sender) writeEvent(sender, Event{trace::MessageDropped{sent, reason, Channel::Election}});
+    std::erase_if(m_waitingVotes, [sender](const auto& vote) { return vote.second.first == sender; });
 }
 
 // --- Connections and messages --------------------------------------------------------------------------------------
@@ -526,8 +566,13 @@ std::uint64_t TraceCollector::onSent(NodeId node, trace::MessageSent e) {
 /// Drops the in-flight messages in one direction of a connection if they cannot be delivered. `closed` is true if the
 /// receiver has closed the connection.
 void TraceCollector::dropIfUndeliverable(const Lane& lane, bool closed) {
-    if (closed || !m_alive.contains(lane.to))
-        dropInFlight(lane, closed ? DropReason::ConnectionBroken : DropReason::ReceiverDown);
+    if (closed) {
+        dropInFlight(lane, DropReason::ConnectionBroken);
+    } else if (!m_alive.contains(lane.to)) {
+        dropInFlight(lane, DropReason::ReceiverDown);
+    } else if (m_inGap.contains(lane.to)) {
+        dropInFlight(lane, DropReason::Unrecorded);
+    }
 }
 
 /// Returns the arrival time of the next message in one direction of a connection, or never() if the link is cut.

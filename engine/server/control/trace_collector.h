@@ -28,6 +28,8 @@ public:
     /// Adds sections of the trace of `server` (see channel.h). Returns an error with the position if they are
     /// malformed. After an error, the rest of this process's trace is unreadable.
     Result<void> feed(NodeId server, std::string_view sections);
+    /// Reports whether the server has written more than feed() has received. Later records then wait for the rest.
+    void setHasUnfedInput(NodeId server, bool on) { m_inputs[server].hasUnfedInput = on; }
     /// Records a command or fault, which no server process reports. `at` is a monotonic clock time and must not
     /// decrease between calls. Returns an ID that other calls can pass as `cause`.
     std::uint64_t addEvent(VirtualTime at, NodeId server, const trace::EmittedEvent& what, std::uint64_t cause = 0);
@@ -65,6 +67,8 @@ public:
     }
     /// Records that a command is expiring a session. `cause` is the command's ID from addEvent().
     void expectSessionExpiry(SessionId session, std::uint64_t cause) { m_ending[session] = cause; }
+    /// Call this if the rest of a running process's trace is lost. A gap begins after its last record.
+    void onTraceEnded(NodeId server);
     /// Call this when a server process has exited and all its output has been fed. `at` is the monotonic time of the
     /// exit. If the process wrote records shortly after `at`, the exit is placed after those records.
     void onProcessExited(VirtualTime at, NodeId server, std::uint64_t cause,
@@ -167,6 +171,8 @@ private:
     std::uint64_t write(Run& run, trace::Record record);
     std::uint64_t onStarted(NodeId node);
     std::uint64_t onKilled(NodeId node, trace::ExitKind how = trace::ExitKind::Crash);
+    std::uint64_t onGap(NodeId node, const trace::TraceGap& e);
+    void dropWaitingVotes(NodeId sender, trace::DropReason reason);
     void finishDiskReport(Run& run);
     std::uint64_t onOpened(NodeId node, trace::ConnectionOpened e);
     std::uint64_t onClosed(NodeId node, trace::ConnectionClosed e);
@@ -194,11 +200,16 @@ private:
     bool m_begun = false;
     std::set<NodeId> m_expected;  ///< servers whose disk contents must be known before the trace begins
     int m_waited = 0;             ///< number of takeRecords() calls that have waited for the initial disk reports
-    struct Starting {
-        VirtualTime since;
-        int awaited = 0;
+    /// How much of a running process's trace has arrived.
+    struct Input {
+        VirtualTime completeUpTo;  ///< The time of the last record, or of the start.
+        bool isStarting = false;   ///< The process has not reported that it is running.
+        bool hasUnfedInput = false;
+        bool isInGap = false;  ///< The process is about to send its state. See trace::TraceGap.
+        int awaited = 0;       ///< The number of takeRecords() calls that have waited since the last record.
     };
-    std::map<NodeId, Starting> m_starting;  ///< processes that have not yet reported that they are running
+    std::map<NodeId, Input> m_inputs;
+    std::set<NodeId> m_inGap;  ///< The servers whose gap has begun in the merged trace, and has not ended there.
     std::uint64_t m_lastEventId = 0;
     std::map<NodeId, std::uint64_t> m_startedBy;  ///< ID of the event that caused each server to start
     std::map<NodeId, std::uint32_t> m_incarnations;

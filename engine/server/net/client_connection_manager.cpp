@@ -36,6 +36,8 @@ constexpr std::size_t MaxOutstandingBytes = std::size_t{16} << 20U;
 /// Maximum request bytes to buffer for one client or to receive before its session is established. Above this, the
 /// server stops reading from the client.
 constexpr std::size_t MaxBufferedInput = std::size_t{64} << 10U;
+/// The input that a client may pass in one turn while the recorder is behind, unless a request is larger.
+constexpr std::size_t MaxSlowedInput = 1024;
 /// The cost charged to a client for one time slice is clamped, because the measured time is unreliable if the process
 /// is descheduled.
 constexpr std::chrono::nanoseconds MinSliceCost = std::chrono::microseconds(8);
@@ -43,6 +45,15 @@ constexpr std::chrono::nanoseconds MaxSliceCost = std::chrono::microseconds(512)
 
 FairQueue::WorkUnits workOf(std::chrono::nanoseconds cost) {
     return static_cast<FairQueue::WorkUnits>(std::clamp(cost, MinSliceCost, MaxSliceCost).count());
+}
+
+/// Returns true if a client received one of the last available file descriptors, which are needed for logs, snapshots
+/// and peers. The kernel always assigns the lowest free number.
+bool usesReservedDescriptor(Stream& client) {
+    rlimit limit{};
+    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY) return false;
+    return static_cast<rlim_t>(client.descriptor()) >=
+           limit.rlim_cur - std::min(ReservedDescriptors, limit.rlim_cur / 2);
 }
 
 }  // namespace
@@ -64,15 +75,6 @@ Result<void> ClientConnectionManager::listen(const config::HostPort& at) {
     QS_TRY(where);
     return Listener::open(
         m_loop, *where, [this](const StreamPtr& stream) { onAccepted(stream); }, m_listener);
-}
-
-/// Returns true if a client received one of the last available file descriptors, which are needed for logs, snapshots
-/// and peers. The kernel always assigns the lowest free number.
-bool ClientConnectionManager::usesReservedDescriptor(Stream& client) {
-    rlimit limit{};
-    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY) return false;
-    return static_cast<rlim_t>(client.descriptor()) >=
-           limit.rlim_cur - std::min(ReservedDescriptors, limit.rlim_cur / 2);
 }
 
 void ClientConnectionManager::refuse(Stream& stream, const std::string& reason) {
@@ -174,6 +176,15 @@ void ClientConnectionManager::admit(ConnectionId connection) {
     resumeLater(connection);
 }
 
+void ClientConnectionManager::setRecorderState(control::RecorderState state) {
+    m_recorderState = state;
+    resumeThrottledClients();
+
+    if (state != control::RecorderState::Stalled) return;
+    for (const auto& [connection, link] : m_links)
+        if (link.awaitsAdmission) admit(connection);
+}
+
 /// Inspects the connect request before the replica sees it, to detect a new session, or a reconnecting client whose
 /// session has an injected fault. Returns true if these bytes identify a client whose link is delayed.
 bool ClientConnectionManager::inspectConnectRequest(ConnectionId connection, Link& link, std::string_view bytes) {
@@ -183,7 +194,7 @@ bool ClientConnectionManager::inspectConnectRequest(ConnectionId connection, Lin
     link.handshake += bytes.substr(0, End - link.handshake.size());
     if (link.handshake.size() < End) return false;
     const SessionId session{codec::JuteReader(std::string_view(link.handshake).substr(Begin)).readInt64()};
-    link.awaitsAdmission = m_requiresAdmission && !session;
+    link.awaitsAdmission = m_requiresAdmission && !session && m_recorderState != control::RecorderState::Stalled;
     if (link.awaitsAdmission) m_admissionRequests.push_back(connection);
     const auto fault = m_faults.find(session);
     if (fault == m_faults.end()) return false;
@@ -208,10 +219,19 @@ void ClientConnectionManager::onClientData(ConnectionId connection, std::string_
         resumeLater(connection);
         return m_onInput(replica::ClientReceived{connection, {}});
     }
+
+    // The amount doubles inside a large request, which would otherwise take too many steps.
+    const std::size_t allowed = std::max(MaxSlowedInput, m_replica.unreadBytes(connection));
+    if (isRecorderBehind() && bytes.size() > allowed) {
+        link.waiting = bytes.substr(allowed);
+        if (link.waiting.size() > MaxBufferedInput) link.stream->setReadPaused(true);
+        bytes = bytes.substr(0, allowed);
+        resumeLater(connection);
+    }
     passToReplica(connection, replica::ClientReceived{connection, std::string(bytes)});
 }
 
-/// Passes client input to the replica, and throttles the client if the server is overloaded.
+/// Passes client input to the replica, and throttles the client if the server is overloaded or the recorder is behind.
 void ClientConnectionManager::passToReplica(ConnectionId connection, const replica::Input& input) {
     const Time begin = std::chrono::steady_clock::now();
     m_onInput(input);
@@ -223,7 +243,10 @@ void ClientConnectionManager::passToReplica(ConnectionId connection, const repli
     constexpr int MaxSamples = 16;
     link.sampleCount = std::min(link.sampleCount + 1, MaxSamples);
     link.averageCost += (std::min<std::chrono::nanoseconds>(taken, MaxSliceCost) - link.averageCost) / link.sampleCount;
-    if (!isOverloaded() || !m_replica.awaitsLeader(connection)) return;
+
+    if (!isOverloaded() && !isRecorderBehind()) return;
+    const bool hasHadTurn = isRecorderBehind() && link.handshakeDone && m_replica.unreadBytes(connection) == 0;
+    if (!hasHadTurn && !m_replica.awaitsLeader(connection)) return;
     link.throttled = true;
     m_throttled.insert(connection);
 }
@@ -385,6 +408,10 @@ void ClientConnectionManager::flush() {
     flushAll(m_unflushed);
     if (m_closing.size() > MaxClosingConnections) enforceClosingCountLimit();
     m_worked = {};
+    if (!isRecorderBehind()) resumeThrottledClients();
+}
+
+void ClientConnectionManager::resumeThrottledClients() {
     if (m_throttled.empty()) return;
     const bool hasCapacity = !isOverloaded();
     // A client whose next request is a read always resumes, because its own requests may be causing the overload.

@@ -13,6 +13,7 @@
 
 #include "engine/base/fair_queue.h"
 #include "engine/server/control/control_command.h"
+#include "engine/server/control/trace_queue.h"
 #include "engine/server/net/stream.h"
 #include "engine/server/replica/replica.h"
 #include "engine/zookeeper/config/zoo_config.h"
@@ -49,6 +50,9 @@ public:
     /// Returns the connections that have started to wait for admit() since the last call.
     std::vector<ConnectionId> takeAdmissionRequests() { return std::exchange(m_admissionRequests, {}); }
     void admit(ConnectionId connection);
+    /// While the recorder is behind, each client is served once per call. While it is stalled, new sessions do not wait
+    /// for admit().
+    void setRecorderState(control::RecorderState state);
     /// Connection counts since startup or the last resetCounts().
     struct ConnectionCounts {
         std::uint64_t refusedConnections = 0;  ///< connections refused because of maxClientCnxns or the open file limit
@@ -66,7 +70,7 @@ private:
         bool handshakeDone = false;  ///< the server has sent its first response
         bool slow = false;           ///< the client is throttled until it has read its pending responses
         /// True if the client is throttled because the server is overloaded and the client's earlier requests are
-        /// waiting for the leader.
+        /// waiting for the leader, or because the recorder is behind.
         bool throttled = false;
         bool needsSlice = false;  ///< the replica has requests waiting for a ClientSlice
         /// True if the client's requests are blocked until the replica finishes deferred work. See
@@ -102,7 +106,6 @@ private:
         std::vector<std::weak_ptr<Stream>> streams;
     };
 
-    static bool usesReservedDescriptor(Stream& client);
     bool inspectConnectRequest(ConnectionId connection, Link& link, std::string_view bytes);
     static void attachFault(Link& link, Fault& fault);
     static void apply(const control::SetClientFault& command, Stream& stream);
@@ -120,6 +123,8 @@ private:
     void onClientData(ConnectionId connection, std::string_view bytes);
     void passToReplica(ConnectionId connection, const replica::Input& input);
     bool isOverloaded() const;
+    bool isRecorderBehind() const { return m_recorderState == control::RecorderState::Behind; }
+    void resumeThrottledClients();
     std::chrono::nanoseconds expectedCost(ConnectionId connection, const Link& link) const;
     void resumeLater(ConnectionId connection);
     void resumeSoon();
@@ -146,6 +151,7 @@ private:
     std::map<std::string, int> m_countByAddress;  ///< number of connections from each address
     std::vector<StreamPtr> m_unflushed;           ///< streams that flush() must write, even after close()
     std::set<ConnectionId> m_throttled;
+    control::RecorderState m_recorderState = control::RecorderState::Current;
     bool m_requiresAdmission = false;
     std::vector<ConnectionId> m_admissionRequests;
     std::uint32_t m_last = 0;

@@ -20,17 +20,30 @@ namespace {
 
 constexpr std::size_t MaxLineBytes = 4096;
 
+/// Returns a duplicate of the descriptor that the environment variable names. The original stays open, because an
+/// in-process restart of the server needs it. Child processes inherit neither.
+Result<int> duplicateDescriptor(const char* variable) {
+    const char* value = std::getenv(variable);
+    const std::string_view named = value ? value : "";
+    const int fd = parseInteger<int>(named).value_or(-1);
+    const int own = fd >= 0 && ::fcntl(fd, F_SETFD, FD_CLOEXEC) == 0 ? ::fcntl(fd, F_DUPFD_CLOEXEC, 0) : -1;
+    if (own < 0) return Error{variable, fmt::format("\"{}\" is not an open file descriptor", named)};
+    return own;
+}
+
 }  // namespace
 
 Result<std::unique_ptr<ControlLink>> ControlLink::open(asio::io_context& loop, std::function<void()> onEnd) {
-    const char* named = std::getenv(control::DescriptorEnvVar);
-    if (!named) return std::unique_ptr<ControlLink>();
-    const int fd = parseInteger<int>(named).value_or(-1);
-    // Child processes must not inherit the channel, so set close-on-exec. This object closes only a duplicate, because
-    // an in-process restart of the server needs the original.
-    const int own = fd >= 0 && ::fcntl(fd, F_SETFD, FD_CLOEXEC) == 0 ? ::fcntl(fd, F_DUPFD_CLOEXEC, 0) : -1;
-    if (own < 0) return Error{control::DescriptorEnvVar, fmt::format("\"{}\" is not an open file descriptor", named)};
-    return std::unique_ptr<ControlLink>(new ControlLink(loop, own, std::move(onEnd)));
+    if (!std::getenv(control::DescriptorEnvVar)) return std::unique_ptr<ControlLink>();
+    const auto descriptor = duplicateDescriptor(control::DescriptorEnvVar);
+    if (!descriptor) return descriptor.error();
+    return std::unique_ptr<ControlLink>(new ControlLink(loop, *descriptor, std::move(onEnd)));
+}
+
+Result<std::unique_ptr<control::TraceQueue>> ControlLink::openTraceQueue() {
+    const auto descriptor = duplicateDescriptor(control::TraceDescriptorEnvVar);
+    if (!descriptor) return descriptor.error();
+    return std::make_unique<control::TraceQueue>(*descriptor);
 }
 
 ControlLink::ControlLink(asio::io_context& loop, int descriptor, std::function<void()> onEnd)
@@ -104,14 +117,8 @@ void ControlLink::sendStatus(const control::Status& status) {
     if (!m_waiting) write();
 }
 
-void ControlLink::sendTrace(const std::string& sections) {
-    m_out += control::formatTraceLine(sections) + '\n';
-    m_out += sections;
-    writeBlocking();
-}
-
-void ControlLink::requestAdmission(ConnectionId connection) {
-    m_out += control::formatClientLine(connection) + '\n';
+void ControlLink::sendLine(std::string_view line) {
+    m_out += fmt::format("{}\n", line);
     if (!m_waiting) write();
 }
 

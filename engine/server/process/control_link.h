@@ -1,5 +1,5 @@
 // The server's end of the control channel (engine/server/control/channel.h) to its supervisor, the parent process. It
-// sends the status and trace, receives control commands, and detects when the supervisor exits.
+// sends the status, receives control commands, and detects when the supervisor exits.
 #pragma once
 
 #include <asio/io_context.hpp>
@@ -15,6 +15,7 @@
 #include "engine/base/result.h"
 #include "engine/server/control/channel.h"
 #include "engine/server/control/control_command.h"
+#include "engine/server/control/trace_queue.h"
 #include "engine/trace/record/level.h"
 
 namespace qs::server {
@@ -33,17 +34,19 @@ public:
     /// Returns the trace level from the environment variable control::TraceLevelEnvVar, or Off if it is unset. Returns
     /// an error if the value is invalid.
     static Result<trace::TraceLevel> requestedTraceLevel();
+    /// Opens the queue on the descriptor given by the environment variable control::TraceDescriptorEnvVar. Returns an
+    /// error if it is not an open descriptor.
+    static Result<std::unique_ptr<control::TraceQueue>> openTraceQueue();
     /// Returns the startup commands from the environment variable control::CommandsEnvVar, if it is set. Returns an
     /// error if one is malformed.
     static Result<std::vector<control::ControlCommand>> initialCommands();
 
     /// Sends a status without blocking. If the supervisor is slow, the newest status replaces any unsent one.
     void sendStatus(const control::Status& status);
-    /// Sends trace sections, blocking until they are all written or the channel closes. Written sections are delivered
-    /// even if this process is killed.
-    void sendTrace(const std::string& sections);
+    /// See control::UntracedLine.
+    void reportUntraced() { sendLine(control::UntracedLine); }
     /// See control::RequireAdmission.
-    void requestAdmission(ConnectionId connection);
+    void requestAdmission(ConnectionId connection) { sendLine(control::formatClientLine(connection)); }
     /// Reports a pause, and blocks the event loop while `isPaused` returns true. Control commands are still executed.
     void pause(const std::function<bool()>& isPaused);
 
@@ -52,6 +55,7 @@ private:
     void listen();
     /// Executes the commands that have arrived. Returns false if the channel has closed.
     bool read();
+    void sendLine(std::string_view line);
     void writeBlocking();
     void onBytes(std::string_view bytes);
     void appendUpdates();

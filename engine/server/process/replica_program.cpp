@@ -65,9 +65,14 @@ std::optional<int> serve(const config::ZooConfig& config, NodeId self, Server::H
         supervisor.startupCommands = std::move(commands).value();
         supervisor.traceLevel = *level;
         supervisor.onStatus = [link](const control::Status& status) { link->sendStatus(status); };
-        supervisor.onTrace = [link](const std::string& sections) { link->sendTrace(sections); };
+        supervisor.onTraceEnded = [link] { link->reportUntraced(); };
         supervisor.requestAdmission = [link](ConnectionId connection) { link->requestAdmission(connection); };
         supervisor.pause = [link](const std::function<bool()>& isPaused) { link->pause(isPaused); };
+    }
+    if (supervisor.traceLevel != trace::TraceLevel::Off) {
+        auto queue = ControlLink::openTraceQueue();
+        if (!queue) return failStartup(queue.error());
+        supervisor.traceQueue = std::move(queue).value();
     }
     auto server = Server::start(loop, config, self, history, std::move(supervisor));
     if (!server) return failStartup(server.error());

@@ -71,7 +71,8 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
     std::unique_ptr<TraceRecorder> recorder;
     if (supervisor.traceLevel != trace::TraceLevel::Off) {
         recorder = std::make_unique<TraceRecorder>(self, settingOf(config.protocol, replica.peer));
-        supervisor.onTrace(recorder->takeSections());  // send the trace now, because reading the disk can be slow
+        // Send the trace now, because reading the disk can be slow.
+        QS_TRY(supervisor.traceQueue->append(recorder->takeSections()));
     }
     reserveTreeMemory(files.largestSnapshotBytes());
     Startup startup{loop, std::move(config), replica, std::move(files), std::move(supervisor), std::move(recorder)};
@@ -101,6 +102,17 @@ Server::Server(Startup& startup, replica::Replica&& replica)
       m_metricsServer(m_loop, httpHandler(metricsResponse)) {
     for (auto& wakeUp : m_wakeUps)
         wakeUp.emplace(m_loop);
+    if (m_recorder) m_traceSender.emplace(m_loop, *m_supervisor.traceQueue, *m_recorder, traceCallbacks());
+}
+
+TraceSender::Callbacks Server::traceCallbacks() {
+    TraceSender::Callbacks out;
+    out.captureTree = [this](Zxid) {
+        return [tree = std::make_shared<const tree::Tree>(m_replica.tree())] { return tree; };
+    };
+    out.onRecorderState = [this](control::RecorderState state) { m_clients.setRecorderState(state); };
+    out.onTraceEnded = m_supervisor.onTraceEnded;
+    return out;
 }
 
 Server::~Server() = default;
@@ -326,8 +338,7 @@ void Server::flushSoon() {
 }
 
 void Server::flushTrace() {
-    if (!m_recorder) return;
-    if (const std::string& sections = m_recorder->takeSections(); !sections.empty()) m_supervisor.onTrace(sections);
+    if (m_traceSender) m_traceSender->flush();
 }
 
 /// Holds back all output that has not been sent yet. To other processes, a fault that is injected during the pause has

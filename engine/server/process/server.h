@@ -17,7 +17,7 @@
 #include "engine/server/net/time_slicer.h"
 #include "engine/server/process/disk_thread.h"
 #include "engine/server/process/monitoring.h"
-#include "engine/server/process/trace_recorder.h"
+#include "engine/server/process/trace_sender.h"
 
 namespace qs::server {
 
@@ -28,9 +28,9 @@ public:
     struct SupervisorHooks {
         /// Receives the status whenever the role, phase or serving state changes. May be empty.
         std::function<void(const control::Status&)> onStatus = {};
-        /// Receives trace sections (engine/server/control/channel.h) before the messages and responses they describe
-        /// are sent. May be empty if tracing is off.
-        std::function<void(const std::string&)> onTrace = {};
+        /// Receives the trace before the messages and responses that it describes are sent. Null if tracing is off.
+        std::unique_ptr<control::TraceQueue> traceQueue = {};
+        std::function<void()> onTraceEnded = {};  ///< See control::UntracedLine. May be empty if tracing is off.
         /// Executes control commands for as long as its argument returns true. May be empty if tracing is off.
         std::function<void(const std::function<bool()>&)> pause = {};
         trace::TraceLevel traceLevel = trace::TraceLevel::Off;
@@ -132,6 +132,7 @@ private:
     void updateStatus();
     void flush();
     void pauseAtTrigger();
+    TraceSender::Callbacks traceCallbacks();
 
     ReadPoller& m_poller;
     const Clock::time_point m_begin;
@@ -142,6 +143,7 @@ private:
     std::array<std::optional<asio::steady_timer>, ReplicaTimers::TimerCount> m_wakeUps;
     HttpServer m_adminServer;
     HttpServer m_metricsServer;
+    std::optional<TraceSender> m_traceSender;  ///< unset if tracing is off
     bool m_flushing = false;
     bool m_isPaused = false;  ///< a trigger has matched, and the supervisor has not resumed the server yet
     control::Status m_status;

@@ -71,7 +71,7 @@ void TraceRecorder::onTimerFired(TimerKind timer) {
 }
 
 void TraceRecorder::onConnectionOpened(NodeId peer, std::uint32_t connection, control::LinkName link) {
-    m_links[connection] = {link};
+    m_links[connection] = {link, peer};
     m_journal.setCause(
         m_journal.write(m_self, Event{trace::ConnectionOpened{peer, Channel::Quorum, link.packedValue}}));
 }
@@ -109,7 +109,8 @@ void TraceRecorder::onMessageSent(NodeId to, std::uint32_t connection, trace::Em
     writeSent(std::move(described), to, m_links.at(connection));
 }
 
-void TraceRecorder::writeSent(trace::EmittedEvent described, NodeId to, const Link& link) {
+void TraceRecorder::writeSent(trace::EmittedEvent described, NodeId to, Link& link) {
+    ++link.sent;
     auto& event = std::get<trace::MessageSent>(described.event);
     event.to = to;
     event.channel = Channel::Quorum;
@@ -119,7 +120,7 @@ void TraceRecorder::writeSent(trace::EmittedEvent described, NodeId to, const Li
 }
 
 void TraceRecorder::onElectionConnected(NodeId peer, control::LinkName link) {
-    m_voteLinks[peer] = {link};
+    m_voteLinks[peer] = {link, peer};
     m_journal.write(m_self, Event{trace::ConnectionOpened{peer, Channel::Election, link.packedValue}});
 }
 
@@ -128,18 +129,37 @@ std::uint64_t TraceRecorder::onVoteSent(NodeId to, const zab::Notification& vote
     auto& event = std::get<trace::MessageSent>(described.event);
     event.to = to;
     event.expectedAt = queued ? VirtualTime::never() : m_journal.now();
-    if (queued) ++m_votesWaiting;
-    return m_journal.write(m_self, described);
+    const std::uint64_t seq = m_journal.write(m_self, described);
+
+    if (!queued) {
+        ++m_voteLinks[to].sent;
+        return 0;
+    }
+    m_waitingVotes[++m_lastVote] = {to, seq};
+    return m_lastVote;
 }
 
 void TraceRecorder::onVoteReleased(std::uint64_t vote) {
-    --m_votesWaiting;
-    m_journal.write(m_self, Event{trace::MessageReleased{vote, m_journal.now()}});
+    const WaitingVote waiting = m_waitingVotes.extract(vote).mapped();
+    Link& link = m_voteLinks[waiting.to];
+    ++link.sent;
+
+    if (waiting.sentSeq == 0) return writeUnrecordedMessages(Channel::Election, link);
+    m_journal.write(m_self, Event{trace::MessageReleased{waiting.sentSeq, m_journal.now()}});
 }
 
 void TraceRecorder::onVoteDropped(std::uint64_t vote, trace::DropReason reason) {
-    --m_votesWaiting;
-    m_journal.write(m_self, Event{trace::MessageDropped{vote, reason, Channel::Election}});
+    const WaitingVote waiting = m_waitingVotes.extract(vote).mapped();
+    if (waiting.sentSeq != 0)
+        m_journal.write(m_self, Event{trace::MessageDropped{waiting.sentSeq, reason, Channel::Election}});
+}
+
+/// The supervisor matches a receipt to its message by counting the MessageSent records of the connection.
+void TraceRecorder::writeUnrecordedMessages(Channel channel, const Link& link) {
+    if (link.sent == 0 || !link.peer) return;
+    const control::WireMessageId last{link.name, link.sent};
+    m_journal.write(link.peer,
+                    Event{trace::MessageDropped{last.packedValue(), trace::DropReason::Unrecorded, channel}});
 }
 
 void TraceRecorder::onPersistSubmitted(const zab::Persist& persist) {
@@ -167,6 +187,7 @@ void TraceRecorder::onEventEmitted(const trace::EmittedEvent& what) {
         const bool isNext = m_journal.tables().zxid(m_lastExecuted).value + 1 == what.txn->zxid.value;
         m_lastExecuted = m_journal.internTxn(what.txn, isNext ? m_lastExecuted : trace::TxnRef{});
     }
+    if (isOneOf<trace::Applied, trace::TreeReset>(what.event)) m_lastApplied = what.txn;
     const std::uint64_t seq = m_journal.write(m_self, what, m_persists.lastSubmittedTxn());
     if (called && m_journal.cause() == 0) m_journal.setCause(m_lastCall = seq);
 }
@@ -185,13 +206,28 @@ const std::string& TraceRecorder::takeSections() {
         for (const trace::Record& record : m_journal.pendingRecords())
             m_hasMatch = m_filter.matches(record, m_journal.tables()) || m_hasMatch;
     }
-    m_writer->write(m_journal.takeBatch());
-    m_streamBytes += m_out.size();
+
+    const trace::Batch batch = m_journal.takeBatch();
+    if (m_gap) {
+        m_writer->write(m_gap->filter(batch, m_journal.tables()));
+        m_streamBytes += memorySize(batch);
+    } else {
+        m_writer->write(batch);
+        m_streamBytes += m_out.size();
+    }
     std::swap(m_taken, m_out);
     m_out.clear();
     if (m_out.capacity() > MaxRetainedBytes) m_out.shrink_to_fit();
-    // A new stream cannot refer to records in this one, so wait until no disk write or vote is pending.
-    if (m_streamBytes > m_repeated + m_maxStreamBytes && m_persists.isIdle() && m_votesWaiting == 0) startNewStream();
+
+    if (m_streamBytes <= m_repeated + m_maxStreamBytes) return m_taken;
+
+    // A new stream cannot refer to records in this one, so it waits until no disk write or vote is pending.
+    const bool canStartStream = m_persists.isIdle() && m_waitingVotes.empty();
+    if (m_gap) {
+        restartJournal();  // This only frees memory.
+    } else if (canStartStream) {
+        startNewStream();
+    }
     return m_taken;
 }
 
@@ -200,17 +236,61 @@ void TraceRecorder::startNewStream() {
     next.setTime(m_journal.now());
     m_persists.switchJournal(next, m_journal.tables(), m_committed);
     if (m_lastExecuted) m_lastExecuted = next.internTxn(m_journal.tables().txn(m_lastExecuted), {});
-    for (PendingWrite& write : m_pendingWrites)
-        write.cause = 0;
-    m_journal = std::move(next);
-    ++m_stream;
-    for (auto& [timer, setBy] : m_timers)
-        setBy = 0;
-    m_started = m_lastCall = 0;
+    switchJournal(std::move(next));
+
     m_writer.emplace(m_out, m_setting);
     m_writer->write(m_journal.takeBatch());
     m_repeated = m_out.size();
-    m_streamBytes = 0;
+}
+
+void TraceRecorder::switchJournal(trace::Journal next) {
+    m_journal = std::move(next);
+    ++m_stream;
+    m_streamBytes = m_repeated = 0;
+
+    m_started = m_lastCall = 0;
+    for (PendingWrite& write : m_pendingWrites)
+        write.cause = 0;
+    for (auto& [timer, setBy] : m_timers)
+        setBy = 0;
+    for (auto& [id, vote] : m_waitingVotes)
+        vote.sentSeq = 0;
+}
+
+// --- Gaps ----------------------------------------------------------------------------------------------------------
+
+void TraceRecorder::beginGap() {
+    m_out.clear();  // It may hold the beginning of a new stream.
+    m_writer.emplace(m_out, m_setting);
+    m_gap.emplace(m_self, m_journal.now());
+}
+
+void TraceRecorder::restartJournal() {
+    trace::Journal next;
+    next.setTime(m_journal.now());
+    const trace::TxnRef applied = m_lastApplied ? next.internTxn(m_lastApplied, {}) : trace::TxnRef{};
+    next.write(m_self, Event{trace::TreeReset{applied, appliedZxid()}});
+    if (applied) next.write(m_self, Event{trace::Applied{applied, appliedZxid()}});
+
+    if (traitsOf(m_setting.protocol).hasRequestLog) {
+        m_lastExecuted = applied;
+    } else {
+        m_persists.restartAt(m_self, applied, next, m_journal.tables());
+    }
+    switchJournal(std::move(next));
+}
+
+trace::Batch TraceRecorder::endGap() {
+    m_gap.reset();
+    updateClock();
+    restartJournal();
+
+    for (const auto& [connection, link] : m_links)
+        writeUnrecordedMessages(Channel::Quorum, link);
+    for (const auto& [peer, link] : m_voteLinks)
+        writeUnrecordedMessages(Channel::Election, link);
+    m_journal.write(m_self, Event{trace::TraceGap{false}});
+    return m_journal.takeBatch();
 }
 
 }  // namespace qs::server

@@ -11,6 +11,7 @@
 #include "engine/protocols/zab/persist_tracer.h"
 #include "engine/server/control/link_name.h"
 #include "engine/server/control/trigger_filter.h"
+#include "engine/server/process/gap_filter.h"
 #include "engine/server/replica/replica.h"
 #include "engine/server/storage/recover.h"
 #include "engine/trace/stream/stream_writer.h"
@@ -84,6 +85,17 @@ public:
     /// Returns the sections written since the last call, which may be empty. The result is valid until the next call.
     const std::string& takeSections();
 
+    /// Makes takeSections() return only what a GapFilter keeps. Requires: takeSections() has just been called.
+    void beginGap();
+    /// Returns the first batch of the stream that follows the gap, which the next sections continue. If the server has
+    /// applied a transaction, the batch begins with the last one, and the caller must add the tree after it. Requires:
+    /// isInGap(), and takeSections() has just been called.
+    trace::Batch endGap();
+    bool isInGap() const { return m_gap.has_value(); }
+    /// Returns the zxid of the last applied transaction, or 0 if there is none.
+    Zxid appliedZxid() const { return m_lastApplied ? m_lastApplied->zxid : Zxid{}; }
+    const trace::EnsembleSettings& settings() const { return m_setting; }
+
     void setTrigger(const control::SetTrigger& trigger) { m_filter = control::TriggerFilter(trigger); }
     const control::SetTrigger& trigger() const { return m_filter.trigger(); }
     /// Returns true if takeSections() has returned a record that matches the trigger since the last call.
@@ -92,7 +104,14 @@ public:
 private:
     struct Link {
         control::LinkName name;
+        NodeId peer;
+        std::uint32_t sent = 0;      ///< number of messages sent on the connection
         std::uint32_t received = 0;  ///< number of messages received on the connection
+    };
+
+    struct WaitingVote {
+        NodeId to;
+        std::uint64_t sentSeq = 0;  ///< The MessageSent record, or 0 if it precedes the end of a gap.
     };
 
     struct PendingWrite {
@@ -101,8 +120,12 @@ private:
         std::uint64_t cause = 0;
     };
 
-    void writeSent(trace::EmittedEvent described, NodeId to, const Link& link);
+    void writeSent(trace::EmittedEvent described, NodeId to, Link& link);
+    void writeUnrecordedMessages(trace::Channel channel, const Link& link);
     void startNewStream();
+    /// Switches to a journal that begins with the server's position in the history.
+    void restartJournal();
+    void switchJournal(trace::Journal next);
 
     NodeId m_self;
     trace::EnsembleSettings m_setting;
@@ -114,7 +137,9 @@ private:
     std::size_t m_repeated = 0;
     /// Zxid below which no leader will truncate the history.
     Zxid m_committed;
-    std::size_t m_votesWaiting = 0;
+    tree::TxnPtr m_lastApplied;
+    std::map<std::uint64_t, WaitingVote> m_waitingVotes;  ///< by the ID that onVoteSent() has returned
+    std::uint64_t m_lastVote = 0;
     std::uint64_t m_lastCall = 0;  ///< sequence number of the last ClientCall used as a cause, or 0
     std::uint64_t m_started = 0;   ///< sequence number of NodeStarted, or 0 if it is in an earlier stream
     trace::Journal m_journal;
@@ -129,6 +154,7 @@ private:
     std::map<TimerKind, std::uint64_t> m_timers;
     std::map<std::uint32_t, Link> m_links;
     std::map<NodeId, Link> m_voteLinks;
+    std::optional<GapFilter> m_gap;
     control::TriggerFilter m_filter;
     bool m_hasMatch = false;
 };

@@ -113,7 +113,7 @@ class TstDaemonServer : public QObject {
         feed(m_batches->take());
     }
     void feed(const trace::Batch& batch) {
-        (void)m_history->append(batch);
+        m_history->append(batch);
         m_server->publishTrace();
     }
     std::int64_t m_startUnixMs = 0;

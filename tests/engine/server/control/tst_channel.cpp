@@ -1,5 +1,5 @@
-// Tests for ChannelReader, which parses a replica's control channel. It returns statuses, command counts and trace
-// sections in order, however the stream is split, and rejects anything else.
+// Tests for ChannelReader, which parses a replica's control channel. It returns statuses and command counts in order,
+// however the stream is split, and rejects anything else.
 #include <QTest>
 
 #include "engine/server/control/channel.h"
@@ -12,21 +12,16 @@ using namespace qs::control;
 
 namespace {
 
-std::string traceFrame(const std::string& sections) {
-    return formatTraceLine(sections) + '\n' + sections;
-}
-
 const Status Leads{trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{2}, Zxid::of(Epoch{2}, 17), true};
 
 std::string sampleStream() {
-    return toLine(Status{}) + '\n' + traceFrame(std::string("a\nb\0TRACE 3\n", 12)) + formatDoneLine(3) + '\n' +
-           toLine(Leads) + '\n' + traceFrame("c") + formatDoneLine(18446744073709551615U) + '\n';
+    return toLine(Status{}) + '\n' + formatDoneLine(3) + '\n' + toLine(Leads) + '\n' +
+           formatDoneLine(18446744073709551615U) + '\n';
 }
 
 struct Messages {
     std::vector<Status> statuses;
     std::vector<std::uint64_t> done;
-    std::vector<std::string> sections;
     QString problem;
 
     void take(ChannelReader& reader) {
@@ -37,7 +32,6 @@ struct Messages {
             if (const auto* status = std::get_if<Status>(&**message)) statuses.push_back(*status);
             if (const auto* d = std::get_if<ChannelReader::CommandsCompleted>(&**message))
                 done.push_back(d->commandCount);
-            if (const auto* s = std::get_if<ChannelReader::TraceSections>(&**message)) sections.emplace_back(s->bytes);
         }
     }
 };
@@ -59,7 +53,6 @@ private slots:
             QCOMPARE(messages.problem, QString());
             QVERIFY(messages.statuses == (std::vector<Status>{Status{}, Leads}));
             QVERIFY(messages.done == (std::vector<std::uint64_t>{3, 18446744073709551615U}));
-            QVERIFY(messages.sections == (std::vector<std::string>{std::string("a\nb\0TRACE 3\n", 12), "c"}));
         }
     }
 
@@ -67,10 +60,6 @@ private slots:
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("problem");
         QTest::newRow("word") << QByteArray("hello\n") << u"expected a role, found \"hello\""_s;
-        QTest::newRow("length") << QByteArray("TRACE many\n") << u"expected a trace frame length, found \"many\""_s;
-        QTest::newRow("sign") << QByteArray("TRACE -1\n") << u"expected a trace frame length, found \"-1\""_s;
-        QTest::newRow("too long") << QByteArray("TRACE 4294967296\n")
-                                  << u"expected a trace frame length, found \"4294967296\""_s;
         QTest::newRow("count") << QByteArray("DONE 18446744073709551616\n")
                                << u"expected a command count, found \"18446744073709551616\""_s;
         QTest::newRow("endless") << QByteArray(2000, 'x') << u"line too long"_s;

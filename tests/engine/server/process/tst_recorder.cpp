@@ -132,6 +132,62 @@ private slots:
         QCOMPARE(trace::as<trace::MessageReleased>(*released[0])->sent, sent[0]->seq);
     }
 
+    /// The peer has no gap. Its receipts must still be matched to the right messages afterward.
+    void gapKeepsConnectionsAndEndsWithTheTree() {
+        const trace::EnsembleSettings settings{Membership::ofSize(3, 0)};
+        const auto link = control::LinkName::of(Peer, 40'000);
+        TraceRecorder recorder(Self, settings, 1);
+        TraceRecorder peer(Peer, settings);
+        control::TraceCollector collector({});
+        recorder.onConnectionOpened(Peer, 1, link);
+        peer.onConnectionOpened(Self, 1, link);
+        tree::Tree tree;
+        const auto write = [&](std::uint32_t counter) {
+            recorder.updateClock();
+            recorder.onPersistSubmitted(zab::Persist{counter, zab::AppendTxn{txn(counter)}});
+            recorder.onPacketSent(Peer, 1, zab::Commit{txn(counter)->zxid});
+            recorder.onEventEmitted({trace::Applied{{}, txn(counter)->zxid}, txn(counter)});
+            tree.apply(*txn(counter));
+            peer.updateClock();
+            peer.onReceived(Self, 1, MessageKind::Commit);
+            pass(recorder, collector);
+        };
+        const auto respond = [&recorder](std::int32_t xid) {
+            recorder.onEventEmitted({trace::ClientReturn{ConnectionId{7}, {}, xid, 5, {}, {}}});
+        };
+
+        recorder.onEventEmitted({trace::ClientCall{ConnectionId{7}, {}, 1, 5, {}}});
+        write(1);
+        recorder.beginGap();
+        recorder.onEventEmitted({trace::ClientCall{ConnectionId{7}, {}, 2, 5, {}}});
+        recorder.onEventEmitted({trace::ClientConnected{ConnectionId{8}, true}});
+        respond(1);
+        respond(2);
+        write(2);
+        write(3);
+
+        trace::Batch resumption = recorder.endGap();
+        resumption.txns.front().treeAfterTxn = std::make_shared<const tree::Tree>(tree);
+        std::string sections;
+        trace::StreamWriter(sections, settings).write(resumption);
+        QCOMPARE(feed(collector, Self, sections), QString());
+        write(4);
+        QCOMPARE(feed(collector, Peer, peer.takeSections()), QString());
+
+        const trace::Batch batch = collector.takeRecords(VirtualTime::never());
+        QCOMPARE(all<trace::TraceGap>(batch).size(), std::size_t{2});
+        QCOMPARE(all<trace::ClientConnected>(batch).size(), std::size_t{1});
+        QCOMPARE(all<trace::ClientCall>(batch).size(), std::size_t{1});
+        QCOMPARE(all<trace::ClientReturn>(batch).size(), std::size_t{1});
+        QCOMPARE(all<trace::MessageSent>(batch).size(), std::size_t{2});
+        QCOMPARE(all<trace::MessageReceived>(batch).size(), std::size_t{2});
+        QCOMPARE(all<trace::MessageReceived>(batch).back()->cause, all<trace::MessageSent>(batch).back()->seq);
+
+        const trace::TxnRef last = trace::as<trace::Applied>(*all<trace::Applied>(batch).back())->txn;
+        const trace::TreePtr& before = collector.tables().treeAfter(collector.tables().previous(last));
+        QVERIFY(before && before->find("/n3"));
+    }
+
     /// A client's request is the cause of the work done for it. Requests that arrive together do not cause each other.
     void requestCausesItsEffects() {
         TraceRecorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)});
