@@ -4,11 +4,17 @@
 //   bench_daemon QUORUMSCOPE soak [SMALL [LARGE]]
 //       Makes that many writes of 100 bytes and of 1 MB, restarts the cluster, and reports the daemon's memory, the
 //       size of the history and the time for `run --cluster`. Fails unless `verify` has checked the invariants.
+//   bench_daemon QUORUMSCOPE large-tree [WRITES_PER_SECOND [SECONDS]]
+//       Overwrites a tree of 100 MB at a fixed rate with each protocol, and reports the latency without a history, with
+//       one, and with one that is too small. Then stops the daemon for 30 s. Fails after an election or a lost
+//       connection.
 #include <fcntl.h>
 
 #include <algorithm>
+#include <csignal>
 #include <cstdio>
 #include <fstream>
+#include <thread>
 
 #include "engine/base/check.h"
 #include "engine/base/rng.h"
@@ -58,7 +64,7 @@ void compareThroughput(const std::string& program, int pairs, double seconds) {
             ensemble.startAll();
             direct.push_back(perSecond(ensemble.ports(), load, seconds));
             ensemble.killAll();
-            const ManagedCluster cluster(program, "");
+            const ManagedCluster cluster(program, "--production-times");
             managed.push_back(perSecond(cluster.ports(), load, seconds));
             cluster.run("cluster status bench");  // This fails after an invariant violation.
             cluster.run("cluster remove bench");
@@ -88,14 +94,18 @@ void write(std::uint16_t port, int count, int znodes, std::size_t bytes, int win
     }
 }
 
-/// Returns a line of the daemon's /proc/PID/status, such as "VmRSS:", in MB.
-double daemonMemory(const ManagedCluster& cluster, const std::string& name) {
+pid_t daemonOf(const ManagedCluster& cluster) {
     const int file = ::open((cluster.directory() + "/daemon.lock").c_str(), O_RDONLY);
     flock holder{};
     holder.l_type = F_WRLCK;
     QS_CHECK(::fcntl(file, F_GETLK, &holder) == 0 && holder.l_type != F_UNLCK);
     ::close(file);
-    std::ifstream status(fmt::format("/proc/{}/status", holder.l_pid));
+    return holder.l_pid;
+}
+
+/// Returns a line of the daemon's /proc/PID/status, such as "VmRSS:", in MB.
+double daemonMemory(const ManagedCluster& cluster, const std::string& name) {
+    std::ifstream status(fmt::format("/proc/{}/status", daemonOf(cluster)));
     for (std::string word; status >> word && word != name;) {
     }
     double kibibytes = 0;
@@ -105,7 +115,8 @@ double daemonMemory(const ManagedCluster& cluster, const std::string& name) {
 
 double historyMiB(const ManagedCluster& cluster) {
     std::uintmax_t bytes = 0;
-    for (const fs::directory_entry& file : fs::directory_iterator(cluster.directory() + "/history"))
+    std::error_code missing;
+    for (const fs::directory_entry& file : fs::directory_iterator(cluster.directory() + "/history", missing))
         bytes += file.file_size();
     return static_cast<double>(bytes) / (1U << 20U);
 }
@@ -121,7 +132,7 @@ void report(const ManagedCluster& cluster, const std::string& moment) {
 }
 
 void soak(const std::string& program, int smallCount, int largeCount) {
-    const ManagedCluster cluster(program, "");
+    const ManagedCluster cluster(program, "--production-times");
     const std::uint16_t port = cluster.ports().front();
     std::puts("| after | daemon, MB | its peak, MB | history, MiB | run and verify, s |\n|---|---|---|---|---|");
     write(port, smallCount, 1000, 100, 100);
@@ -134,6 +145,84 @@ void soak(const std::string& program, int smallCount, int largeCount) {
     cluster.run("cluster remove bench");
 }
 
+// --- Large tree
+
+constexpr int LargeZnodes = 200;
+constexpr std::size_t LargeValueBytes = 500'000;
+
+/// Returns the sorted latencies in milliseconds. Each counts from the time at which its write was due.
+std::vector<double> writeAtFixedRate(Client& client, int perSecond, int seconds) {
+    Rng rng(2);
+    std::string data(LargeValueBytes, '\0');
+    std::ranges::generate(data, [&rng] { return static_cast<char>(rng.uniformBelow(256)); });
+
+    std::vector<double> latencies;
+    const Clock::time_point start = Clock::now();
+    for (int i = 0; i < perSecond * seconds; ++i) {
+        const Clock::time_point due = start + std::chrono::microseconds(1'000'000) * i / perSecond;
+        std::this_thread::sleep_until(due);
+        const std::string path = fmt::format("/{}-{}", LargeValueBytes, i % LargeZnodes);
+        if (client.call(tree::SetDataRequest{path, tree::Data(data), -1}) != tree::ErrorCode::Ok)
+            throw std::runtime_error("the connection was lost");
+        latencies.push_back(std::chrono::duration<double, std::milli>(Clock::now() - due).count());
+    }
+    std::ranges::sort(latencies);
+    return latencies;
+}
+
+/// Counts the lines in which a server has logged that it leads.
+int countLeaderLines(const ManagedCluster& cluster) {
+    int out = 0;
+    for (const fs::directory_entry& file : fs::recursive_directory_iterator(cluster.directory())) {
+        if (file.path().filename() != "log") continue;
+        std::ifstream log(file.path());
+        for (std::string line; std::getline(log, line);)
+            out += line.find("LEADING") != std::string::npos ? 1 : 0;
+    }
+    return out;
+}
+
+void measureLargeTree(const std::string& program, const char* protocol, int limitMiB, int perSecond, int seconds) {
+    constexpr int DefaultLimitMiB = 512;
+    constexpr int StopSeconds = 30;
+    const ManagedCluster cluster(program, fmt::format("--protocol {} --history {}", protocol, limitMiB));
+    waitUntilServing(cluster.ports());
+    const int leaderLines = countLeaderLines(cluster);
+    QS_CHECK(leaderLines > 0);
+    write(cluster.ports().front(), LargeZnodes, LargeZnodes, LargeValueBytes, 1);
+
+    Client client;
+    QS_CHECK(client.connect(cluster.ports().front(), std::chrono::seconds(10)));
+    const auto measure = [&](const std::string& history, int duration) {
+        const std::vector<double> ms = writeAtFixedRate(client, perSecond, duration);
+        std::printf("| %s | %s | %.1f | %.1f | %.0f | %.0f | %.0f |\n", protocol, history.c_str(), median(ms),
+                    ms[ms.size() * 99 / 100], ms.back(), daemonMemory(cluster, "VmHWM:"), historyMiB(cluster));
+        std::fflush(stdout);
+    };
+    measure(fmt::format("{} MiB", limitMiB), seconds);
+
+    if (limitMiB == DefaultLimitMiB) {
+        ::kill(daemonOf(cluster), SIGSTOP);
+        const std::jthread resume([daemon = daemonOf(cluster)] {
+            std::this_thread::sleep_for(std::chrono::seconds(+StopSeconds));
+            ::kill(daemon, SIGCONT);
+        });
+        measure("daemon stopped", StopSeconds + 10);
+    }
+    if (countLeaderLines(cluster) != leaderLines) throw std::runtime_error("there was an election");
+    cluster.run("cluster status bench");  // This fails after an invariant violation.
+    cluster.run("cluster remove bench");
+}
+
+void compareLargeTrees(const std::string& program, int perSecond, int seconds) {
+    std::puts(
+        "| protocol | history | median, ms | 99 %, ms | longest, ms | daemon's peak, MB | history, MiB |\n"
+        "|---|---|---|---|---|---|---|");
+    for (const char* protocol : {"zab", "multipaxos", "raft"})
+        for (const int limitMiB : {0, 512, 64})
+            measureLargeTree(program, protocol, limitMiB, perSecond, seconds);
+}
+
 }  // namespace
 
 int main(int argc, char** argv) try {
@@ -143,7 +232,13 @@ int main(int argc, char** argv) try {
     };
     if (mode == "throughput") return compareThroughput(argv[1], number(3, 5), number(4, 4)), 0;
     if (mode == "soak") return soak(argv[1], number(3, 3'000'000), number(4, 3'000)), 0;
-    throw std::runtime_error("usage: bench_daemon QUORUMSCOPE (throughput [PAIRS [SECONDS]] | soak [SMALL [LARGE]])");
+    if (mode == "large-tree") {
+        compareLargeTrees(argv[1], number(3, 20), number(4, 30));
+        return 0;
+    }
+    throw std::runtime_error(
+        "usage: bench_daemon QUORUMSCOPE (throughput [PAIRS [SECONDS]] | soak [SMALL [LARGE]] | "
+        "large-tree [WRITES_PER_SECOND [SECONDS]])");
 } catch (const std::exception& error) {
     std::fprintf(stderr, "bench_daemon: %s\n", error.what());
     return 1;

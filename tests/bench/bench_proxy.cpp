@@ -47,7 +47,7 @@ void measureDirect(double seconds, Samples& samples) {
 }
 
 void measureProxied(const std::string& program, double seconds, Samples& samples) {
-    const ManagedCluster cluster(program, "--set preAllocSize=65536 --apache");
+    const ManagedCluster cluster(program, "--production-times --set preAllocSize=65536 --apache");
     measure(cluster.ports(), seconds, samples);
     cluster.run("cluster status bench");  // This fails after an invariant violation.
     cluster.run("cluster remove bench");

@@ -15,13 +15,12 @@ namespace qs::bench {
 /// The directory on the disk under test.
 inline constexpr const char* Folder = "/var/tmp";
 
-/// Three servers with ZooKeeper's default timeouts. Every function throws std::runtime_error if a command fails.
+/// A cluster of three servers. Every function throws std::runtime_error if a command fails.
 class ManagedCluster {
 public:
     /// Creates and starts the cluster "bench". `options` are further options of `cluster create`.
     ManagedCluster(std::string program, const std::string& options) : m_program(std::move(program)) {
-        run(fmt::format("cluster create bench --port {} --production-times --start --owner {} {}", m_port, ::getpid(),
-                        options));
+        run(fmt::format("cluster create bench --port {} --start --owner {} {}", m_port, ::getpid(), options));
     }
     ManagedCluster(const ManagedCluster&) = delete;
     ManagedCluster& operator=(const ManagedCluster&) = delete;
