@@ -20,8 +20,12 @@ constexpr std::size_t MaxReplyBytes = std::size_t{64} << 20U;
 constexpr std::int32_t SaslXid = 0;
 constexpr std::int32_t AnyWatches = static_cast<std::int32_t>(tree::WatcherType::AnyWatches);
 
+tree::Data dataOf(const Request& r) {
+    return r.isDataNull ? tree::Data() : tree::Data(r.data);
+}
+
 tree::CreateRequest createOf(const Request& r, std::string path) {
-    tree::CreateRequest out{std::move(path), tree::Data(r.data), r.acl.empty() ? *tree::openAcl() : r.acl};
+    tree::CreateRequest out{std::move(path), dataOf(r), r.acl.empty() ? *tree::openAcl() : r.acl};
     using enum tree::CreateMode;
     tree::CreateMode mode = r.ephemeral ? (r.sequential ? EphemeralSequential : Ephemeral)
                                         : (r.sequential ? PersistentSequential : Persistent);
@@ -42,7 +46,7 @@ tree::MultiRequest::Part partOf(const Request& r, std::string path) {
         case Verb::Create:
             return createOf(r, std::move(path));
         case Verb::Set:
-            return tree::SetDataRequest{std::move(path), tree::Data(r.data), r.version};
+            return tree::SetDataRequest{std::move(path), dataOf(r), r.version};
         case Verb::Delete:
             return tree::DeleteRequest{std::move(path), r.version};
         default:
@@ -67,7 +71,7 @@ codec::Request toWireRequest(const Request& r, const std::string& chroot) {
         case Verb::Create:
             return createOf(r, std::move(path));
         case Verb::Set:
-            return tree::SetDataRequest{std::move(path), tree::Data(r.data), r.version};
+            return tree::SetDataRequest{std::move(path), dataOf(r), r.version};
         case Verb::Delete:
             return tree::DeleteRequest{std::move(path), r.version};
         case Verb::Get:
@@ -475,7 +479,11 @@ void Client::onReply(const std::string& payload, const codec::ReplyHeader& heade
                       body->stat,
                       false,
                       m_config.servers[m_server]};
-    if (p.request.verb == Verb::GetAcl && ok) response.data = tree::formatAcl(body->acl);
+    if (p.request.verb == Verb::Get && ok) response.isDataNull = !body->data;
+    if (p.request.verb == Verb::GetAcl && ok) {
+        response.data = tree::formatAcl(body->acl);
+        response.acl = body->acl;
+    }
     for (const codec::ReplyBody::Part& part : body->parts) {
         if (!part.failed && !part.body.path.empty())
             response.children.push_back(withoutChroot(m_config.chroot, part.body.path));

@@ -38,6 +38,7 @@ struct Request {
     std::vector<tree::Acl> acl = {};       ///< for SetAcl and Create; for Create, empty means the open ACL
     bool recursive = false;                ///< for AddWatch, also watch all descendants
     std::vector<Request> operations = {};  ///< for Multi, the creates, sets, deletes and checks
+    bool isDataNull = false;               ///< for Create and Set, send null instead of `data`
 };
 
 /// The result of one step of a SASL mechanism.
@@ -113,6 +114,8 @@ struct Response {
     tree::Stat stat;                    ///< all zeros if the reply has no stat
     bool withdrawn = false;             ///< the request was never sent and never will be
     NodeId server = {};                 ///< the current or next server at the time the request completed
+    bool isDataNull = false;            ///< for Get, the znode's data is null rather than empty
+    std::vector<tree::Acl> acl = {};    ///< for GetAcl, the entries; their text is ambiguous if an ID has a comma
 };
 struct WatchEvent {
     tree::WatchEventType type{};
