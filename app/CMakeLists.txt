@@ -77,7 +77,8 @@ qs_module(model/clients USES engine/base engine/zookeeper/tree engine/zookeeper/
           engine/client/recipes model/store model/state model/history)
 qs_module(model/recipes USES engine/zookeeper/tree engine/zookeeper/codec engine/trace/record engine/client/recipes common
           model/store model/state model/clients)
-qs_module(model/znodes USES engine/base engine/zookeeper/tree engine/trace/command model/store model/clients)
+qs_module(model/znodes USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command engine/client/session
+          common model/store model/clients)
 qs_module(model/text USES engine/base engine/trace/* common model/store model/state model/history model/clients)
 qs_module(model/run USES engine/base engine/trace/* common common/theme model/store model/state model/history
           model/clients model/text)
@@ -96,8 +97,8 @@ set(precompiled qt_widgets)
 qs_module(views/common USES engine/base engine/trace/* ui/style ui/widgets model/*)
 qs_module(views/topology USES engine/base engine/trace/command ui/* model/* views/common)
 qs_module(views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common ui/style ui/widgets model/*)
-qs_module(views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/trace/command common
-          ui/widgets model/* views/znodes/editor)
+qs_module(views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/trace/command engine/client/session
+          common ui/widgets model/* views/znodes/editor)
 qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree common ui/* model/* views/znodes/editor
           views/znodes/actions)
 qs_module(views/clients USES common ui/widgets model/* views/common)

@@ -609,14 +609,15 @@ void ArgumentParser::addOtherActions() {
 void ArgumentParser::addZnodeActions() {
     using enum ZnodeAction;
     ZnodeOptions& out = m_options.znode;
-    const cli::Command znode = addCommand("znode", "Read and write the znodes of a cluster or any other ensemble",
-                                          std::string("  quorumscope znode create demo /app hello\n"
-                                                      "  quorumscope znode ls demo / --recursive\n"
-                                                      "  quorumscope znode get 127.0.0.1:2181 /app") +
-                                              "\n\nExit codes:\n"
-                                              "  0  Success\n"
-                                              "  1  The request failed, or its outcome is unknown\n"
-                                              "  2  The input is invalid, or the output cannot be written");
+    const cli::Command znode =
+        addCommand("znode", "Read and write the znodes of a cluster or any other ensemble",
+                   std::string("  quorumscope znode create demo /app hello\n"
+                               "  quorumscope znode ls demo / --recursive\n"
+                               "  quorumscope znode get 127.0.0.1:2181 /app") +
+                       "\n\nExit codes:\n"
+                       "  0  Success\n"
+                       "  1  The request failed, its outcome is unknown, or a copy is not faithful\n"
+                       "  2  The input is invalid, or the output cannot be written");
     const auto add = [&](ZnodeAction action, const char* name, const char* help, const char* examples) {
         const cli::Command app = znode.addCommand(name, help, std::string("Examples:\n") + examples);
         m_znodeActions[app] = action;
@@ -668,15 +669,19 @@ void ArgumentParser::addZnodeActions() {
         add(Delete, "delete", "Delete a znode", "  quorumscope znode delete demo /app --recursive");
     remove.addFlag("-R,--recursive", "Also delete all its descendants", out.isRecursive).excludes(addVersion(remove));
     add(Stat, "stat", "Show the metadata of a znode", "  quorumscope znode stat demo /app --json");
-    add(Export, "export", "Save a subtree as JSON", "  quorumscope znode export demo /app app.json")
-        .addOption("FILE", "", "The file to write (default: standard output)", fileName(out.file));
+    const cli::Command save = add(Export, "export", "Save a subtree as JSON, with mode 0600",
+                                  "  quorumscope znode export demo /app app.json");
+    save.addOption("FILE", "", "The file to write (default: standard output)", fileName(out.file));
+    save.addFlag("--skip-unreadable", "Save the rest if some znodes cannot be read; the exit code is still 1",
+                 out.skipsUnreadable);
     const cli::Command load =
         add(Import, "import", "Create the znodes of an exported subtree",
             "  quorumscope znode import demo app.json /copy\n\n"
-            "Ephemeral znodes are skipped. A large import is not atomic, but it can be repeated.");
+            "Lists what it could not reproduce, such as ephemeral znodes, and then exits with 1.\n"
+            "An import is not atomic. Repeat it after an interruption.");
     load.addOption("FILE", "", "The exported subtree, or - for standard input", fileName(out.file)).required();
     load.addOption("PATH", "", "The new root of the subtree (default: the exported path)", anyText(out.path));
-    load.addFlag("--overwrite", "Replace the data of existing znodes instead of skipping them", out.overwrites);
+    load.addFlag("--overwrite", "Replace the data and ACLs of existing znodes, except ephemeral ones", out.overwrites);
 }
 
 /// Removes the arguments that CLI11 must not interpret: the program under test and the command of `cluster exec`.

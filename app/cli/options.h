@@ -53,6 +53,7 @@ struct ZnodeOptions {
     bool isSequential = false;
     bool isContainer = false;
     bool overwrites = false;
+    bool skipsUnreadable = false;
 };
 
 struct CommandLineOptions {

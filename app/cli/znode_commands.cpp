@@ -1,5 +1,9 @@
 #include "app/cli/znode_commands.h"
 
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <QCryptographicHash>
 #include <QEventLoop>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -10,9 +14,9 @@
 #include "app/backend/daemon/daemon_connection.h"
 #include "app/cli/cluster_queries.h"
 #include "app/cli/diagnostic.h"
+#include "app/cli/quit_signals.h"
 #include "app/common/plain_error.h"
-#include "app/common/save_file.h"
-#include "app/model/znodes/subtree_file.h"
+#include "app/model/znodes/subtree_import.h"
 #include "app/remote/subtree_walk.h"
 #include "engine/base/io/read_file.h"
 #include "engine/client/session/command_adapter.h"
@@ -31,6 +35,31 @@ Result<std::string> readInput(const QString& file, std::size_t maxBytes) {
 
 void printBytes(QByteArrayView bytes) {
     std::fwrite(bytes.data(), 1, static_cast<std::size_t>(bytes.size()), stdout);
+}
+
+/// Gives the file that the shell has opened for `> FILE` the mode of any other export.
+Result<void> makeRedirectedOutputPrivate() {
+    struct stat output {};
+    if (::fstat(STDOUT_FILENO, &output) != 0 || !S_ISREG(output.st_mode)) return {};
+    if (::fchmod(STDOUT_FILENO, S_IRUSR | S_IWUSR) == 0) return {};
+    return Error{"standard output", "cannot restrict the file to its owner; name another file"};
+}
+
+QJsonArray differencesJson(const ImportPlan& plan) {
+    QJsonArray out;
+    for (const auto& [key, difference] : plan.differences) {
+        out.append(QJsonObject{{u"path"_s, QString::fromStdString(difference.path)},
+                               {u"aspect"_s, QLatin1StringView(aspectKey(difference.aspect))},
+                               {u"isCertain"_s, isCertain(difference)},
+                               {u"reason"_s, causeText(difference)}});
+    }
+    return out;
+}
+
+/// Returns the digest credentials that own the temporary ACLs of an import. They depend only on the file, so a repeated
+/// import can finish an interrupted one. Whoever has the file already knows the data that those ACLs protect.
+std::string importCredentialsOf(QByteArrayView file) {
+    return "quorumscope-importer:" + QCryptographicHash::hash(file, QCryptographicHash::Sha256).toHex().toStdString();
 }
 
 /// Returns the fields of a stat, with ZooKeeper's names and in the order of its shell. JSON numbers cannot hold 64
@@ -60,18 +89,18 @@ QJsonObject statJson(const tree::Stat& stat) {
 /// What a command reads before it connects.
 struct ZnodeInput {
     std::string data;
-    std::string credentials;
-    SubtreeFile subtree;
+    std::vector<std::string> credentials = {};
+    std::shared_ptr<const SubtreeFile> subtree = {};  ///< Only for an import.
 };
 
 Result<ZnodeInput> readZnodeInput(const ZnodeOptions& options) {
     constexpr std::size_t MaxDataBytes = std::size_t{16} << 20U;
-    ZnodeInput out{options.data.value_or(QString()).toStdString(), {}, {}};
+    ZnodeInput out{options.data.value_or(QString()).toStdString()};
     if (!options.authFile.isEmpty()) {
         const auto text = readInput(options.authFile, io::MaxConfigBytes);
         if (!text) return text.error();
-        out.credentials = text->substr(0, text->find_first_of("\r\n"));
-        if (out.credentials.find(':') == std::string::npos)
+        out.credentials.push_back(text->substr(0, text->find_first_of("\r\n")));
+        if (out.credentials.back().find(':') == std::string::npos)
             return fileError(options.authFile, u"expected USER:PASSWORD"_s);
     }
     if (options.file.isEmpty() || options.action == ZnodeAction::Export) return out;
@@ -81,7 +110,11 @@ Result<ZnodeInput> readZnodeInput(const ZnodeOptions& options) {
     if (!isImport) return out.data = *bytes, out;
     auto subtree = parseSubtree(QByteArray::fromStdString(*bytes));
     if (!subtree) return fileError(options.file, QString::fromStdString(subtree.error().message()));
-    out.subtree = std::move(subtree).value();
+    out.subtree = std::make_shared<SubtreeFile>(std::move(subtree).value());
+
+    const auto isRestricted = [](const SubtreeZnode& znode) { return znode.acl != tree::openAcl(); };
+    if (options.overwrites || std::ranges::any_of(out.subtree->znodes, isRestricted))
+        out.credentials.push_back(importCredentialsOf(*bytes));
     return out;
 }
 
@@ -100,16 +133,16 @@ public:
         : m_client(ensemble),
           m_options(options),
           m_input(input),
-          m_path(options.path.isEmpty() ? input.subtree.rootPath : options.path.toStdString()),
+          m_path(options.path.isEmpty() && input.subtree ? input.subtree->rootPath : options.path.toStdString()),
           m_printsJson(printsJson) {}
 
     int run() {
-        if (!m_input.credentials.empty()) {
+        for (const std::string& credentials : m_input.credentials) {
             command::ClientRequest request = requestFor(command::ClientVerb::Auth);
-            request.data = m_input.credentials;
+            request.data = credentials;
             if (const auto response = send(request); !response) return refuse(response.error());
         }
-        if (m_options.action == ZnodeAction::Export) return exportSubtree();
+        if (m_options.action == ZnodeAction::Export) return exportZnodes();
         const Result<void> done = act();
         return done.ok() ? 0 : refuse(done.error());
     }
@@ -126,7 +159,7 @@ private:
             case ZnodeAction::Delete:
                 return remove();
             case ZnodeAction::Import:
-                return importSubtree();
+                return importZnodes();
             case ZnodeAction::Get:
                 return access(command::ClientVerb::Get);
             case ZnodeAction::Set:
@@ -147,18 +180,25 @@ private:
         return out;
     }
 
-    /// A response with the error `tolerated` counts as a success.
-    Result<client::Response> send(const command::ClientRequest& request,
-                                  tree::ErrorCode tolerated = tree::ErrorCode::Ok) {
+    EnsembleAccess ensembleAccess() const { return {.isTraced = false, .hasChroot = m_client.hasChroot()}; }
+
+    client::Response exchange(const client::Request& request) {
         QEventLoop loop;
         client::Response out;
-        m_client.sendRequest(client::requestOf(request), &loop, [&](client::Response& response) {
+        m_client.sendRequest(request, &loop, [&](client::Response& response) {
             out = std::move(response);
             loop.quit();
         });
         loop.exec();
+        return out;
+    }
+
+    /// A response with one of the `tolerated` errors counts as a success.
+    Result<client::Response> send(const command::ClientRequest& request,
+                                  std::initializer_list<tree::ErrorCode> tolerated = {}) {
+        client::Response out = exchange(client::requestOf(request));
         QString problem = failureReason(out, request);
-        if (problem.isEmpty() || (tolerated != tree::ErrorCode::Ok && out.error == tolerated)) return out;
+        if (problem.isEmpty() || std::ranges::count(tolerated, out.error) > 0) return out;
         if (out.withdrawn || m_client.isRefused()) problem += u". "_s + m_client.statusText();
         if (out.withdrawn && isClusterWithoutQuorum(m_options.ensemble))
             problem = u"cluster '%1' has no quorum, or is electing a leader; see 'quorumscope cluster status %1'"_s.arg(
@@ -181,9 +221,9 @@ private:
     }
 
     /// Reads the subtree at the command's path, which must exist.
-    Result<tree::Tree> readExistingTree(bool needsContent) {
+    Result<tree::Tree> readExistingTree(TreeDetail detail) {
         QS_TRY(send(requestFor(command::ClientVerb::Exists)));
-        auto out = readTree({m_path, {}, needsContent, needsContent});
+        auto out = readTree({m_path, {}, detail});
         if (out && !out->find(m_path)) return Error{m_path, "another client has deleted the znode"};
         return out;
     }
@@ -207,7 +247,8 @@ private:
         const auto response = send(requestFor(verb));
         if (!response) return response.error();
         QJsonObject json{{u"path"_s, QString::fromStdString(m_path)}, {u"stat"_s, statJson(response->stat)}};
-        if (verb == command::ClientVerb::Get) json.insert(u"data"_s, dataJson(tree::Data(response->data)));
+        if (verb == command::ClientVerb::Get)
+            json.insert(u"data"_s, dataJson(response->isDataNull ? tree::Data() : tree::Data(response->data)));
         printJson(QJsonDocument(json));
         if (m_printsJson) return {};
         if (verb == command::ClientVerb::Get) printBytes(response->data);
@@ -220,7 +261,7 @@ private:
     Result<void> list() {
         QStringList names;
         if (m_options.isRecursive) {
-            const auto tree = readExistingTree(false);
+            const auto tree = readExistingTree(TreeDetail::Stats);
             if (!tree) return tree.error();
             for (std::vector<std::string> pending{m_path}; !pending.empty();) {
                 const std::string path = std::move(pending.back());
@@ -241,16 +282,16 @@ private:
         return {};
     }
 
-    /// Creates the missing ancestors of the command's path. Existing ones may not allow this client to create children.
+    /// Creates the missing ancestors of the command's path. Existing ones may deny this client all access.
     Result<void> createParents() {
         for (auto end = m_path.find('/', 1); end != std::string::npos; end = m_path.find('/', end + 1)) {
             command::ClientRequest request;
             request.path = m_path.substr(0, end);
             request.verb = command::ClientVerb::Exists;
-            auto response = send(request, tree::ErrorCode::NoNode);
+            auto response = send(request, {tree::ErrorCode::NoNode, tree::ErrorCode::NoAuth});
             request.verb = command::ClientVerb::Create;
             if (response && response->error == tree::ErrorCode::NoNode)
-                response = send(request, tree::ErrorCode::NodeExists);
+                response = send(request, {tree::ErrorCode::NodeExists});
             if (!response) return response.error();
         }
         return {};
@@ -271,10 +312,10 @@ private:
     }
 
     Result<void> remove() {
-        WritePlan plan{{requestFor(command::ClientVerb::Delete)}, 0, 0, 1};
+        WritePlan plan{{requestFor(command::ClientVerb::Delete)}, 1};
         if (m_options.isRecursive) {
             if (m_path == "/" || isReservedPath(m_path)) return Error{m_path, "this znode cannot be deleted"};
-            const auto tree = readExistingTree(false);
+            const auto tree = readExistingTree(TreeDetail::Stats);
             if (!tree) return tree.error();
             plan = planDeletion(*tree, {m_path});
         }
@@ -283,32 +324,79 @@ private:
         return {};
     }
 
-    int exportSubtree() {
-        if (m_path == "/zookeeper") return refuse({m_path, "this znode belongs to the server, and cannot be exported"});
-        const auto tree = readExistingTree(true);
+    int exportZnodes() {
+        const auto tree = readExistingTree(TreeDetail::Everything);
         if (!tree) return refuse(tree.error());
-        const QByteArray bytes = serializeSubtree({m_path, tree->lastZxid(), subtreeOf(*tree, m_path)});
-        if (m_options.file.isEmpty() || m_options.file == u"-") return printBytes(bytes), 0;
-        return exitCodeOf(saveFile(m_options.file, bytes));
+        const auto subtree = exportSubtree(*tree, m_path, ensembleAccess());
+        if (!subtree) return refuse(subtree.error());
+
+        // By default, an incomplete export must not replace a complete one.
+        const bool isComplete = subtree->unreadablePaths.empty();
+        std::ranges::for_each(unreadableLines(*subtree), printDiagnostic);
+        if (!isComplete && !m_options.skipsUnreadable)
+            return failWith("nothing was exported; add --auth, or --skip-unreadable to export the rest", ExitRefused);
+
+        const auto bytes = serializeSubtree(*subtree);
+        if (!bytes) return refuse(bytes.error());
+        if (const auto error = writeExport(*bytes).failure()) return failWith(error->message());
+
+        std::ranges::for_each(uncheckedLines(*subtree), printDiagnostic);
+        if (isComplete) return 0;
+        return failWith("the export omits the znodes listed above, and their descendants", ExitRefused);
     }
 
-    Result<void> importSubtree() {
-        QS_TRY(createParents());
-        std::set<std::string> paths;
-        for (const SubtreeZnode& znode : m_input.subtree.znodes)
-            paths.insert((m_path == "/" ? "" : m_path) + znode.path);
-        const auto isImported = [&paths](const std::string& path) { return paths.contains(path); };
-        const auto tree = readTree({m_path, isImported, m_options.overwrites, false});
-        if (!tree) return tree.error();
-        const WritePlan plan = planCreation(m_input.subtree.znodes, m_path, *tree, {m_options.overwrites});
-        QS_TRY(execute(plan));
-        printJson(QJsonDocument(QJsonObject{
-            {u"created"_s, plan.createCount}, {u"updated"_s, plan.updateCount}, {u"skipped"_s, plan.skippedCount}}));
-        if (!m_printsJson)
-            printLine(u"%1 created, %2 updated, %3 skipped"_s.arg(plan.createCount)
-                          .arg(plan.updateCount)
-                          .arg(plan.skippedCount));
+    Result<void> writeExport(const QByteArray& bytes) const {
+        if (!m_options.file.isEmpty() && m_options.file != u"-") return saveExport(m_options.file, bytes);
+        QS_TRY(makeRedirectedOutputPrivate());
+        printBytes(bytes);
         return {};
+    }
+
+    Result<void> importZnodes() {
+        if (ensembleAccess().reserves(m_path)) return Error{m_path, "/zookeeper is reserved for the server"};
+        QS_TRY(createParents());
+
+        std::set<std::string_view> paths;
+        for (const SubtreeZnode& znode : m_input.subtree->znodes)
+            paths.insert(znode.path);
+        const auto isInFile = [&](const std::string& path) { return paths.contains(relativePath(m_path, path)); };
+        const auto tree = readTree({m_path, isInFile});
+        if (!tree) return tree.error();
+
+        SubtreeImport copy(m_input.subtree, *tree,
+                           {.target = m_path, .access = ensembleAccess(), .overwrites = m_options.overwrites});
+        runImport(copy);
+        printImportResult(copy);
+        if (copy.plan().differences.empty()) return {};
+        return Error{m_path, "the copy is not faithful; see the list of differences"};
+    }
+
+    /// SIGINT and SIGTERM stop the import after the current request, so that the result is still reported.
+    void runImport(SubtreeImport& copy) {
+        const QuitSignals quitSignals;
+        while (const std::optional<client::Request> request = copy.nextRequest()) {
+            copy.handleResult(exchange(*request).error);
+            if (QuitSignals::lastSignalNumber() != 0) copy.stop();
+        }
+    }
+
+    void printImportResult(const SubtreeImport& copy) const {
+        const int created = copy.createdCount();
+        const int updated = copy.updatedCount();
+        const int skipped = static_cast<int>(copy.file().znodes.size()) - created - updated;
+        const QStringList unchecked = uncheckedLines(copy.file());
+        if (m_printsJson) {
+            return printJson(QJsonDocument(QJsonObject{{u"created"_s, created},
+                                                       {u"updated"_s, updated},
+                                                       {u"skipped"_s, skipped},
+                                                       {u"differences"_s, differencesJson(copy.plan())},
+                                                       {u"notChecked"_s, QJsonArray::fromStringList(unchecked)}}));
+        }
+
+        printLine(u"%1 created, %2 updated, %3 skipped"_s.arg(created).arg(updated).arg(skipped));
+        std::ranges::for_each(unchecked, printDiagnostic);
+        for (const auto& [key, difference] : copy.plan().differences)
+            printDiagnostic(differenceText(difference));
     }
 
     RemoteClient m_client;

@@ -51,6 +51,7 @@ public:
     /// Returns the session's identities in the format used by addIdentity().
     const QStringList& identities() const { return m_identities; }
 
+    bool hasChroot() const { return !m_ensemble.chroot.empty(); }
     SessionId sessionId() const { return m_session; }
     bool isConnected() const { return m_isConnected; }
     /// Returns a sentence that names the connected server or explains why the client is not connected.

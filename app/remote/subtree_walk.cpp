@@ -7,6 +7,7 @@
 #include "app/common/async.h"
 #include "app/common/plain_error.h"
 #include "app/model/znodes/subtree.h"
+#include "engine/zookeeper/tree/acl.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::app {
@@ -22,39 +23,64 @@ public:
     TreeCollector(RemoteClient& client, TreeQuery query, QObject* context, Done done)
         : QObject(context), m_client(client), m_query(std::move(query)), m_done(std::move(done)) {
         constexpr int TypingDelayMs = 250;  // A filtered query follows the user's typing.
-        QTimer::singleShot(m_query.isWanted ? TypingDelayMs : 0, this,
-                           [this] { m_query.root == "/" ? walk() : checkParent(); });
+        QTimer::singleShot(m_query.isWanted ? TypingDelayMs : 0, this, &TreeCollector::start);
     }
 
 private:
     static constexpr std::size_t MaxDataBytes = std::size_t{256} << 20U;
 
-    void checkParent() {
-        m_client.sendRequest(
-            {client::Verb::Exists, std::string(tree::parentPath(m_query.root))}, this,
-            [this](const client::Response& response) {
-                if (response.error == tree::ErrorCode::NoNode) return finish(tree::Tree());
-                const QString problem = failureReason(response);
-                problem.isEmpty()
-                    ? walk()
-                    : finish(plainError(tr("Cannot read %1: %2.").arg(QString::fromStdString(m_query.root), problem)));
-            });
+    bool readsEverything() const { return m_query.detail == TreeDetail::Everything; }
+
+    void start() {
+        // A follower could otherwise miss acknowledged writes. It responds to the following reads after the sync. If
+        // the sync fails, then so do the reads, except on a read-only server.
+        if (readsEverything()) m_client.sendRequest({client::Verb::Sync, "/"}, this, [](const client::Response&) {});
+        if (m_query.root == "/") return walkSubtree();
+
+        const client::Request request{client::Verb::Exists, std::string(tree::parentPath(m_query.root))};
+        m_client.sendRequest(request, this, [this](const client::Response& response) {
+            if (response.error == tree::ErrorCode::NoNode) return finish(tree::Tree());
+            const QString problem = failureReason(response);
+            if (problem.isEmpty() || response.error == tree::ErrorCode::NoAuth) return walkSubtree();
+            finish(plainError(tr("Cannot read %1: %2.").arg(QString::fromStdString(m_query.root), problem)));
+        });
     }
 
-    void walk() {
-        for (std::string ancestor = m_query.root; ancestor != "/";) {
-            ancestor = tree::parentPath(ancestor);
-            m_znodes.add(ancestor, znodeOf({}));
-        }
+    void walkSubtree() {
         const auto isWanted = [this](const std::string& path) {
-            return path != "/zookeeper" && (!m_query.isWanted || m_query.isWanted(path));
+            const bool isServerRoot = path == "/zookeeper" && !m_client.hasChroot();
+            return !isServerRoot && (!m_query.isWanted || m_query.isWanted(path));
         };
-        m_walk = new SubtreeWalk(m_client, m_query.root, {m_query.needsData, false, m_query.needsAcl, isWanted}, this);
+        const SubtreeWalk::WalkOptions options{.fetchesData = readsEverything(),
+                                               .skipsProtectedZnodes = readsEverything(),
+                                               .fetchesAcl = m_query.detail != TreeDetail::Stats,
+                                               .isWanted = isWanted};
+        addAncestors(m_query.root);
+        walk(m_query.root, options, &TreeCollector::walkQuotas);
+    }
+
+    void walkQuotas() {
+        if (!readsEverything() || m_client.hasChroot() || isReservedPath(m_query.root)) return build();
+
+        const std::string root = std::string(tree::QuotaRoot) + (m_query.root == "/" ? "" : m_query.root);
+        addAncestors(root, "/");
+        walk(root, {.fetchesData = true, .skipsProtectedZnodes = true}, &TreeCollector::build);
+    }
+
+    /// Adds placeholders for the ancestors of `path`, except for the one named `known`.
+    void addAncestors(std::string path, std::string_view known = {}) {
+        while (path != "/") {
+            path = std::string(tree::parentPath(path));
+            if (path != known) m_znodes.add(path, znodeOf({}));
+        }
+    }
+
+    void walk(const std::string& root, SubtreeWalk::WalkOptions options, void (TreeCollector::*next)()) {
+        m_walk = new SubtreeWalk(m_client, root, std::move(options), this);
         connect(m_walk, &ZnodeWalk::znodeVisited, this, &TreeCollector::add);
-        connect(m_walk, &ZnodeWalk::finished, this, [this](const QString& problem) {
+        connect(m_walk, &ZnodeWalk::finished, this, [this, next](const QString& problem) {
             if (!problem.isEmpty()) return finish(plainError(problem));
-            const Result<tree::Tree> tree = std::move(m_znodes).build(m_lastZxid);
-            finish(tree);
+            (this->*next)();
         });
     }
 
@@ -62,17 +88,11 @@ private:
         m_znodes.add(path, znode);
         m_lastZxid = std::max(m_lastZxid, znode.mzxid);
         m_dataBytes += znode.data.size();
-        // Without the admin permission, a server replaces each password hash with "x". A copy would lock everyone out.
-        const auto isMasked = [](const tree::Acl& entry) {
-            return entry.scheme == "digest" && entry.id.ends_with(":x");
-        };
-        if (m_query.needsData && std::ranges::any_of(*znode.acl, isMasked)) {
-            finish(plainError(
-                tr("Cannot copy the ACL of %1 without the admin permission.").arg(QString::fromStdString(path))));
-        } else if (m_dataBytes > MaxDataBytes) {
+        if (m_dataBytes > MaxDataBytes)
             finish(plainError(tr("The subtree has more than %1 MiB of data.").arg(MaxDataBytes >> 20U)));
-        }
     }
+
+    void build() { finish(std::move(m_znodes).build(m_lastZxid)); }
 
     void finish(const Result<tree::Tree>& result) {
         if (m_walk) m_walk->stop();
@@ -115,7 +135,9 @@ tree::Znode znodeOf(const tree::Stat& stat) {
     out.mtimeMs = stat.mtimeMs;
     out.owner = stat.ephemeralOwner;
     out.version = stat.version;
-    out.cversion = (stat.cversion + stat.numChildren) / 2;  // the inverse of tree::statOf()
+    // The inverse of tree::statOf(). The stat's cversion overflows when the stored one is half as large.
+    const auto doubled = static_cast<std::uint32_t>(stat.cversion) + static_cast<std::uint32_t>(stat.numChildren);
+    out.cversion = static_cast<std::int32_t>(doubled / 2);
     out.aversion = stat.aversion;
     out.childCount = stat.numChildren;
     out.kind = stat.ephemeralOwner == SessionId{} ? tree::ZnodeKind::Persistent : tree::ZnodeKind::Ephemeral;
@@ -150,11 +172,13 @@ void SubtreeWalk::sendNextRequests() {
 /// Calls `done` unless the znode no longer exists or the walk has stopped.
 void SubtreeWalk::issueRequest(client::Verb verb, const std::string& path, RemoteClient::Callback done) {
     ++m_inFlight;
-    m_client.sendRequest({verb, path}, this, [this, path, done = std::move(done)](client::Response& response) {
+    m_client.sendRequest({verb, path}, this, [this, verb, path, done = std::move(done)](client::Response& response) {
         --m_inFlight;
         if (m_isStopped) return;
         const QString problem = failureReason(response);
-        const bool isSkipped = m_options.skipsProtectedZnodes && response.error == tree::ErrorCode::NoAuth;
+        // A denial after the data has been read means that the ACL has just changed. A copy must not ignore that.
+        const bool maySkip = m_options.skipsProtectedZnodes && (!m_options.fetchesAcl || verb == client::Verb::Get);
+        const bool isSkipped = maySkip && response.error == tree::ErrorCode::NoAuth;
         if (isSkipped) ++m_skipped;
         if (problem.isEmpty() || isSkipped) {
             done(response);
@@ -167,23 +191,22 @@ void SubtreeWalk::issueRequest(client::Verb verb, const std::string& path, Remot
 }
 
 void SubtreeWalk::readZnode(const std::string& path) {
-    issueRequest(m_options.fetchesData ? client::Verb::Get : client::Verb::Exists, path,
-                 [this, path](client::Response& response) {
-                     tree::Znode znode = znodeOf(response.stat);
-                     znode.data = tree::Data(response.data);
-                     if (!m_options.fetchesAcl) return visit(path, znode);
-                     issueRequest(client::Verb::GetAcl, path, [this, path, znode](const client::Response& acl) mutable {
-                         const std::optional<tree::Znode> withAcl = znodeWithAcl(acl);
-                         if (!withAcl) {
-                             m_isStopped = true;
-                             return emit finished(
-                                 tr("The ACL of %1 has an unsupported entry.").arg(QString::fromStdString(path)));
-                         }
-                         znode.acl = withAcl->acl;
-                         znode.aversion = withAcl->aversion;
-                         visit(path, znode);
-                     });
-                 });
+    const client::Verb verb = m_options.fetchesData ? client::Verb::Get : client::Verb::Exists;
+    issueRequest(verb, path, [this, path](client::Response& response) {
+        tree::Znode znode = znodeOf(response.stat);
+        if (response.error == tree::ErrorCode::NoAuth) {
+            znode.acl = tree::unknownAcl();
+            return visit(path, znode);
+        }
+
+        if (!response.isDataNull) znode.data = tree::Data(response.data);
+        if (!m_options.fetchesAcl) return visit(path, znode);
+        issueRequest(client::Verb::GetAcl, path, [this, path, znode](client::Response& withAcl) mutable {
+            znode.acl = tree::makeAcl(std::move(withAcl.acl));
+            znode.aversion = withAcl.stat.aversion;
+            visit(path, znode);
+        });
+    });
 }
 
 void SubtreeWalk::visit(const std::string& path, const tree::Znode& znode) {

@@ -38,7 +38,7 @@ public:
     };
 
     /// Walks the subtree at `path`. Znodes that are deleted during the walk are omitted. A znode that is skipped
-    /// because of its ACL is reported with an empty stat and no data.
+    /// because of its ACL is reported with an empty stat, no data and tree::unknownAcl().
     SubtreeWalk(RemoteClient& client, const std::string& path, WalkOptions options, QObject* parent = nullptr);
     ~SubtreeWalk() override;
 

@@ -570,13 +570,6 @@ The current branch is kept, with everything that the clients have done.</numerus
 <context>
     <name>ImportDialog</name>
     <message numerus="yes">
-        <source>Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n request(s) and stops at the first error.</source>
-        <translation>
-            <numerusform>Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n request and stops at the first error.</numerusform>
-            <numerusform>Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n requests and stops at the first error.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n znode(s) from %1</source>
         <translation>
             <numerusform>%n znode from %1</numerusform>
@@ -1062,6 +1055,16 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n more</numerusform>
             <numerusform>%n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>WriteBatch</name>
+    <message numerus="yes">
+        <source>%1: the copy has %n difference(s) from the source.</source>
+        <translation>
+            <numerusform>%1: the copy has %n difference from the source.</numerusform>
+            <numerusform>%1: the copy has %n differences from the source.</numerusform>
         </translation>
     </message>
 </context>

@@ -5674,6 +5674,118 @@ is running</source>
     </message>
 </context>
 <context>
+    <name>CopyText</name>
+    <message>
+        <source>whole znode</source>
+        <translation>整个 znode</translation>
+    </message>
+    <message>
+        <source>data</source>
+        <translation>数据</translation>
+    </message>
+    <message>
+        <source>ACL</source>
+        <translation>ACL</translation>
+    </message>
+    <message>
+        <source>type</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>sequence counter</source>
+        <translation>序号计数器</translation>
+    </message>
+    <message>
+        <source>quota</source>
+        <translation>配额</translation>
+    </message>
+    <message>
+        <source>the export could not read this znode, and omits it and its descendants</source>
+        <translation>导出时无法读取此 znode，因此文件不含它及其后代</translation>
+    </message>
+    <message>
+        <source>its parent was not imported</source>
+        <translation>其父 znode 未导入</translation>
+    </message>
+    <message>
+        <source>/zookeeper is reserved for the server</source>
+        <translation>/zookeeper 保留给服务器使用</translation>
+    </message>
+    <message>
+        <source>an ephemeral znode belongs to its session, and is not imported</source>
+        <translation>临时 znode 属于其会话，不会导入</translation>
+    </message>
+    <message>
+        <source>the source is ephemeral, and the copy is persistent</source>
+        <translation>源是临时 znode，副本是持久 znode</translation>
+    </message>
+    <message>
+        <source>the existing znode is ephemeral, and belongs to another session</source>
+        <translation>已有的 znode 是临时 znode，属于另一个会话</translation>
+    </message>
+    <message>
+        <source>not compared, because this client cannot read the existing znode or an ancestor</source>
+        <translation>未比较，因为此客户端无法读取已有的 znode 或其祖先</translation>
+    </message>
+    <message>
+        <source>the existing znode differs, and overwriting is off</source>
+        <translation>已有的 znode 不同，且未启用覆盖</translation>
+    </message>
+    <message>
+        <source>the existing ACL cannot be compared without the admin permission</source>
+        <translation>没有管理权限，无法比较已有的 ACL</translation>
+    </message>
+    <message>
+        <source>the server does not report whether the existing znode is a container or has a TTL</source>
+        <translation>服务器不会报告已有的 znode 是否为容器或带有 TTL</translation>
+    </message>
+    <message>
+        <source>the type and TTL of an existing znode cannot be changed</source>
+        <translation>无法更改已有 znode 的类型和 TTL</translation>
+    </message>
+    <message>
+        <source>the built-in client writes null as empty data; use &apos;quorumscope znode import&apos;</source>
+        <translation>内置客户端会把 null 写为空数据；请使用“quorumscope znode import”</translation>
+    </message>
+    <message>
+        <source>the built-in client cannot send this ACL; use &apos;quorumscope znode import&apos;</source>
+        <translation>内置客户端无法发送此 ACL；请使用“quorumscope znode import”</translation>
+    </message>
+    <message>
+        <source>the ACL that protects the data could not be set; sign in with the admin permission</source>
+        <translation>无法设置保护该数据的 ACL；请以具有管理权限的用户登录</translation>
+    </message>
+    <message>
+        <source>the ACL applies to the imported data, which could not be written</source>
+        <translation>该 ACL 适用于导入的数据，但数据未能写入</translation>
+    </message>
+    <message>
+        <source>the counter is too high to restore, so sequential creates may fail or reuse numbers</source>
+        <translation>计数器过高，无法还原，因此创建顺序 znode 可能失败或重复使用序号</translation>
+    </message>
+    <message>
+        <source>quotas are not imported; set this one with ZooKeeper&apos;s setquota command</source>
+        <translation>配额不会导入；请用 ZooKeeper 的 setquota 命令设置</translation>
+    </message>
+    <message>
+        <source>the connection was lost, probably because the data exceeds jute.maxbuffer</source>
+        <translation>连接已断开，可能是因为数据超过了 jute.maxbuffer</translation>
+    </message>
+    <message>
+        <source>no response arrived, so the outcome is unknown</source>
+        <translation>未收到响应，结果未知</translation>
+    </message>
+    <message>
+        <source>the import stopped early; repeat it to continue</source>
+        <translation>导入提前停止；重新导入即可继续</translation>
+    </message>
+    <message>
+        <source>%1 (%2): %3</source>
+        <comment>a path, what differs, and why</comment>
+        <translation>%1（%2）：%3</translation>
+    </message>
+</context>
+<context>
     <name>CreateZnodeDialog</name>
     <message>
         <source>Data is &amp;hexadecimal</source>
@@ -7067,6 +7179,30 @@ Select one of the last two items in the Partition menu.</source>
         <source>Use the arrow keys to step through the run.</source>
         <translation>使用方向键逐步查看运行过程。</translation>
     </message>
+    <message>
+        <source>%1 belongs to the server, and cannot be exported.</source>
+        <translation>%1 属于服务器，无法导出。</translation>
+    </message>
+    <message>
+        <source>%1 no longer exists.</source>
+        <translation>%1 已不存在。</translation>
+    </message>
+    <message>
+        <source>%1: this client cannot read the data or the complete ACL</source>
+        <translation>%1：此客户端无法读取其数据或完整的 ACL</translation>
+    </message>
+    <message>
+        <source>Not checked: servers do not report which znodes are containers or have a TTL. Any such znodes were exported as persistent.</source>
+        <translation>未检查：服务器不会报告哪些 znode 是容器或带有 TTL。这类 znode 已作为持久 znode 导出。</translation>
+    </message>
+    <message>
+        <source>Not checked: quotas cannot be read through a chroot.</source>
+        <translation>未检查：无法通过 chroot 读取配额。</translation>
+    </message>
+    <message>
+        <source>The export would exceed the limit of %1 MiB. Export smaller subtrees.</source>
+        <translation>导出内容将超过 %1 MiB 的上限。请导出较小的子树。</translation>
+    </message>
 </context>
 <context>
     <name>FaultArgument</name>
@@ -8218,10 +8354,6 @@ Select one of the last two items in the Partition menu.</source>
 <context>
     <name>ImportDialog</name>
     <message>
-        <source>&amp;Overwrite the data of existing znodes</source>
-        <translation>覆盖已有 znode 的数据(&amp;O)</translation>
-    </message>
-    <message>
         <source>Import &amp;ephemerals as persistent instead of skipping them</source>
         <translation>将临时节点导入为持久节点，而不是跳过(&amp;E)</translation>
     </message>
@@ -8258,16 +8390,30 @@ Select one of the last two items in the Partition menu.</source>
         <translation>正在扫描 znode...</translation>
     </message>
     <message numerus="yes">
-        <source>Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n request(s) and stops at the first error.</source>
-        <translation>
-            <numerusform>将创建 %1 个 znode，覆盖 %2 个，跳过 %3 个，共发送 %n 个请求。遇到错误即停止导入。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n znode(s) from %1</source>
         <translation>
             <numerusform>来自 %1 的 %n 个 znode</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Not shown: %1 more. &apos;quorumscope znode import&apos; lists all differences.</source>
+        <translation>另有 %1 项未显示。“quorumscope znode import”会列出所有差异。</translation>
+    </message>
+    <message>
+        <source>&amp;Overwrite the data and ACLs of existing znodes</source>
+        <translation>覆盖已有 znode 的数据和 ACL(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Differences</source>
+        <translation>差异(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Znodes to create: %1, to change: %2, to skip: %3.</source>
+        <translation>要创建的 znode：%1，要更改：%2，要跳过：%3。</translation>
+    </message>
+    <message>
+        <source>No differences from the source are expected.</source>
+        <translation>预计与源没有差异。</translation>
     </message>
 </context>
 <context>
@@ -17225,10 +17371,6 @@ token (czxid) %4</source>
         <translation>正在读取 znode...</translation>
     </message>
     <message>
-        <source>%1 no longer exists.</source>
-        <translation>%1 已不存在。</translation>
-    </message>
-    <message>
         <source>The ACLs under %1 were not changed. %2</source>
         <translation>%1 之下的 ACL 未被修改。%2</translation>
     </message>
@@ -17330,6 +17472,26 @@ token (czxid) %4</source>
         <source>Importing into %1</source>
         <translation>正在导入到 %1</translation>
     </message>
+    <message>
+        <source>Unreadable znodes</source>
+        <translation>无法读取的 znode</translation>
+    </message>
+    <message>
+        <source>Sign in to read these znodes, or skip them and their descendants.</source>
+        <translation>请登录以读取这些 znode，或跳过它们及其后代。</translation>
+    </message>
+    <message>
+        <source>&amp;Skip them</source>
+        <translation>跳过(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Import incomplete</source>
+        <translation>导入不完整</translation>
+    </message>
+    <message>
+        <source>The copy differs from the source.</source>
+        <translation>副本与源不同。</translation>
+    </message>
 </context>
 <context>
     <name>SubtreeWalk</name>
@@ -17340,10 +17502,6 @@ token (czxid) %4</source>
     <message>
         <source>The subtree is too large. The total size of its paths exceeds the limit of %1 MiB.</source>
         <translation>子树过大，路径总大小超过上限（%1 MiB）。</translation>
-    </message>
-    <message>
-        <source>The ACL of %1 has an unsupported entry.</source>
-        <translation>%1 的 ACL 含有不支持的条目。</translation>
     </message>
 </context>
 <context>
@@ -19730,10 +19888,6 @@ token (czxid) %4</source>
         <translation>无法读取 %1：%2。</translation>
     </message>
     <message>
-        <source>Cannot copy the ACL of %1 without the admin permission.</source>
-        <translation>没有 admin 权限，无法复制 %1 的 ACL。</translation>
-    </message>
-    <message>
         <source>The subtree has more than %1 MiB of data.</source>
         <translation>该子树的数据超过 %1 MiB。</translation>
     </message>
@@ -20187,6 +20341,12 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>%1: stopped after %2 of %3 steps. The request in flight may still be applied.</source>
         <translation>%1：已停止，完成了 %3 步中的 %2 步。已发出的请求仍可能生效。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: the copy has %n difference(s) from the source.</source>
+        <translation>
+            <numerusform>%1：副本与源有 %n 处差异。</numerusform>
+        </translation>
     </message>
 </context>
 <context>

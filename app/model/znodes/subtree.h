@@ -1,6 +1,8 @@
-// Copies subtrees, and plans the requests that import or delete them.
+// Lists the znodes of a subtree, and plans the requests that delete them or set their ACLs.
 #pragma once
 
+#include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,8 +15,31 @@ namespace qs::app {
 /// Returns the path of the child `name` of `parent`. With an empty name, returns the prefix of all descendants.
 std::string childPath(const std::string& parent, std::string_view name);
 
+/// Returns the absolute path of a znode whose SubtreeZnode::path is `below`, in a subtree at `root`.
+std::string resolvePath(const std::string& root, const std::string& below);
+/// The inverse of resolvePath(). Requires: `path` is `root` or one of its descendants.
+std::string_view relativePath(const std::string& root, std::string_view path);
+
 /// Returns true for /zookeeper and its descendants.
 bool isReservedPath(const std::string& path);
+
+/// How an ensemble is read and written. This limits what a copy can reproduce.
+struct EnsembleAccess {
+    /// True if znodes are read from a trace or a data directory, and written with commands. All details of a znode are
+    /// then visible, but a command cannot contain null data. False for a client session.
+    bool isTraced = false;
+    bool hasChroot = false;  ///< The server's /zookeeper is out of reach, and /zookeeper is an ordinary path.
+
+    bool reserves(const std::string& path) const { return !hasChroot && isReservedPath(path); }
+};
+
+/// Size limits for one multi request. They keep the request well below ZooKeeper's packet limit of 1 MiB.
+inline constexpr std::size_t MaxMultiOps = 500;
+inline constexpr std::size_t MaxMultiBytes = 500'000;
+/// Returns an upper bound on the size of a multi's operation whose path and data have `contentBytes` together.
+constexpr std::size_t multiOperationBytes(std::size_t contentBytes) {
+    return contentBytes + 64;
+}
 
 struct SubtreeZnode {
     std::string path;  ///< Relative to the subtree root: "" for the root itself, "/a/b" for a descendant.
@@ -23,6 +48,8 @@ struct SubtreeZnode {
     tree::ZnodeKind kind = tree::ZnodeKind::Persistent;
     std::int64_t ttlMs = 0;
     std::int32_t version = 0;
+    std::uint32_t sequence = 0;             ///< The number that the next sequential child gets.
+    std::optional<std::string> quota = {};  ///< The limits of the znode's quota, as ZooKeeper stores them.
 };
 
 /// Subtrees with more znodes than this are processed in the background, because copying them would block the UI.
@@ -30,28 +57,17 @@ inline constexpr std::size_t LargeSubtreeZnodeCount = 5'000;
 /// Returns true if the znode has more than LargeSubtreeZnodeCount descendants. Does not iterate over its children.
 bool isLargeSubtree(const tree::Tree& tree, const std::string& path);
 
-/// Returns the znode at `path` and its descendants, parents first, or nothing if the znode does not exist. Excludes
-/// /zookeeper, which belongs to the server.
-std::vector<SubtreeZnode> subtreeOf(const tree::Tree& tree, const std::string& path);
+/// Returns the znode at `path` and its descendants, parents first, or nothing if the znode does not exist. Omits each
+/// znode that `isOmitted` selects, with its descendants.
+std::vector<SubtreeZnode> subtreeOf(const tree::Tree& tree, const std::string& path,
+                                    const std::function<bool(const std::string&)>& isOmitted);
 
-enum class EphemeralPolicy { Skip, MakePersistent };
-struct ImportPolicy {
-    bool overwriteExisting = false;  ///< Whether to replace the data of existing znodes.
-    EphemeralPolicy ephemeralPolicy = EphemeralPolicy::Skip;
-};
 struct WritePlan {
     std::vector<command::ClientRequest> requests;
-    int createCount = 0;   ///< Number of znodes to create.
-    int updateCount = 0;   ///< Number of znodes to update.
-    int deleteCount = 0;   ///< Number of znodes to delete.
-    int skippedCount = 0;  ///< Number of znodes skipped because they already exist or are ephemeral.
+    int deleteCount = 0;  ///< Number of znodes to delete.
     /// Returns true if the plan is a single request and therefore applies atomically.
     bool isAtomic() const { return requests.size() == 1; }
 };
-/// Returns a plan that writes the subtree `znodes` rooted at `target`. `tree` is the current tree, used to check which
-/// znodes exist.
-WritePlan planCreation(const std::vector<SubtreeZnode>& znodes, const std::string& target, const tree::Tree& tree,
-                       ImportPolicy policy);
 /// Returns a plan that deletes the znodes recursively, children first. Each deletion is conditional on the znode's
 /// version in `tree`.
 WritePlan planDeletion(const tree::Tree& tree, const std::vector<std::string>& paths);

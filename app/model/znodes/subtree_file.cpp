@@ -1,10 +1,15 @@
 #include "app/model/znodes/subtree_file.h"
 
+#include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <charconv>
 #include <set>
 
+#include "app/common/plain_error.h"
+#include "app/common/save_file.h"
+#include "engine/base/io/output_file.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::app {
@@ -19,13 +24,81 @@ constexpr std::pair<tree::ZnodeKind, const char*> Kinds[] = {{tree::ZnodeKind::P
                                                              {tree::ZnodeKind::Container, "container"},
                                                              {tree::ZnodeKind::Ttl, "ttl"}};
 
+struct ExportText {
+    Q_DECLARE_TR_FUNCTIONS(ExportText)
+};
+
+/// Without the admin permission, a server replaces each password hash with "x". A copy would lock those users out.
+bool isMaskedEntry(const tree::Acl& entry) {
+    return entry.scheme == "digest" && entry.id.ends_with(":x");
+}
+
+/// Returns a sequence counter that is higher than the numbers of the children in `tree`. A client reads a znode's stat
+/// before its children, so the stat does not count the children that were created in between.
+std::uint32_t sequenceAfterChildren(const tree::Tree& tree, const std::string& path) {
+    constexpr std::size_t SuffixLength = 10;
+    const tree::Znode& parent = *tree.find(path);
+    auto out = static_cast<std::uint32_t>(parent.cversion);
+    if (parent.childCount == 0) return out;
+
+    tree.forEachChild(path, [&](std::string_view name, const tree::Znode& child) {
+        if (child.czxid <= parent.pzxid || name.size() < SuffixLength) return true;
+        const char* end = name.data() + name.size();
+        std::uint32_t number = 0;
+        const bool hasSuffix = std::from_chars(end - SuffixLength, end, number).ptr == end;
+        if (hasSuffix) out = std::max(out, number + 1);
+        return true;
+    });
+    return out;
+}
+
+/// Limits the total size of all copies of the root path. The file stores the path once, but an import repeats it in the
+/// request for every znode.
+Result<void> checkExpandedPaths(const SubtreeFile& file) {
+    constexpr std::size_t MaxRootMiB = 64;
+    const std::size_t count = file.znodes.size() + file.unreadablePaths.size();
+    if (file.rootPath.size() * count <= MaxRootMiB << 20U) return {};
+    return Error{"root", "the expanded paths exceed the limit of " + std::to_string(MaxRootMiB) + " MiB"};
+}
+
+QJsonValue aclValue(const std::vector<tree::Acl>& acl) {
+    if (hasTextForm(acl)) return QString::fromStdString(tree::formatAcl(acl));
+
+    QJsonArray entries;
+    for (const tree::Acl& entry : acl) {
+        entries.append(QJsonObject{{u"scheme"_s, QString::fromStdString(entry.scheme)},
+                                   {u"id"_s, QString::fromStdString(entry.id)},
+                                   {u"perms"_s, entry.perms}});
+    }
+    return entries;
+}
+
+/// The inverse of aclValue(). Returns nullopt if the value is malformed.
+std::optional<std::vector<tree::Acl>> aclOfValue(const QJsonValue& value) {
+    if (!value.isArray()) return tree::parseAcl(value.toString().toStdString());
+
+    std::vector<tree::Acl> out;
+    const QJsonArray entries = value.toArray();
+    for (const QJsonValue entry : entries) {
+        const QJsonValue scheme = entry["scheme"_L1];
+        const QJsonValue id = entry["id"_L1];
+        const QJsonValue perms = entry["perms"_L1];
+        if (!scheme.isString() || !id.isString() || !perms.isDouble()) return std::nullopt;
+        out.push_back({perms.toInt(), scheme.toString().toStdString(), id.toString().toStdString()});
+    }
+    if (out.empty()) return std::nullopt;
+    return out;
+}
+
 QJsonObject znodeValue(const SubtreeZnode& znode) {
     QJsonObject out{{u"path"_s, QString::fromStdString(znode.path)}, {u"data"_s, dataJson(znode.data)}};
-    if (*znode.acl != *tree::openAcl()) out[u"acl"_s] = QString::fromStdString(tree::formatAcl(*znode.acl));
+    if (*znode.acl != *tree::openAcl()) out[u"acl"_s] = aclValue(*znode.acl);
     for (const auto& [kind, name] : Kinds) {
         if (kind == znode.kind && kind != tree::ZnodeKind::Persistent) out[u"kind"_s] = QString::fromLatin1(name);
     }
     if (znode.kind == tree::ZnodeKind::Ttl) out[u"ttlMs"_s] = static_cast<qint64>(znode.ttlMs);
+    if (znode.sequence > 0) out[u"sequence"_s] = qint64{znode.sequence};
+    if (znode.quota) out[u"quota"_s] = QString::fromStdString(*znode.quota);
     return out;
 }
 
@@ -47,6 +120,8 @@ public:
         out.acl = acl();
         out.kind = kind();
         if (out.kind == tree::ZnodeKind::Ttl) out.ttlMs = ttl();
+        out.sequence = sequence();
+        out.quota = quota();
         return out;
     }
 
@@ -70,11 +145,14 @@ private:
     tree::AclList acl() {
         const QJsonValue value = m_value.value("acl"_L1);
         if (value.isUndefined()) return tree::openAcl();
-        auto parsed = tree::parseAcl(value.toString().toStdString());
+        auto parsed = aclOfValue(value);
         if (!parsed) {
             fail("expected \"acl\" in a form such as world:anyone:r");
             return tree::openAcl();
         }
+        // A server never stores this scheme. It would grant access to whoever imports the file.
+        if (std::ranges::count(*parsed, "auth", &tree::Acl::scheme) > 0)
+            fail("the ACL scheme \"auth\" names no user; use an entry such as digest:USER:HASH:cdrwa");
         return tree::makeAcl(std::move(*parsed));
     }
     tree::ZnodeKind kind() {
@@ -91,6 +169,19 @@ private:
         if (ms < 1 || ms > tree::MaxTtlMs)
             fail("expected \"ttlMs\" to be between 1 and " + std::to_string(tree::MaxTtlMs));
         return ms;
+    }
+    std::uint32_t sequence() {
+        const QJsonValue value = m_value.value("sequence"_L1);
+        const qint64 number = value.isUndefined() ? 0 : value.toInteger(-1);
+        if (number < 0 || number > UINT32_MAX)
+            fail("expected \"sequence\" to be between 0 and " + std::to_string(UINT32_MAX));
+        return static_cast<std::uint32_t>(number);
+    }
+    std::optional<std::string> quota() {
+        const QJsonValue value = m_value.value("quota"_L1);
+        if (value.isUndefined()) return std::nullopt;
+        if (!value.isString()) fail("expected \"quota\" to be a string");
+        return value.toString().toStdString();
     }
 
     QJsonObject m_value;
@@ -123,6 +214,66 @@ Result<std::vector<SubtreeZnode>> readZnodes(const QJsonArray& array) {
 
 }  // namespace
 
+Result<SubtreeFile> exportSubtree(const tree::Tree& tree, const std::string& path, EnsembleAccess access) {
+    const QString shownPath = QString::fromStdString(path);
+    if (access.reserves(path))
+        return plainError(ExportText::tr("%1 belongs to the server, and cannot be exported.").arg(shownPath));
+    if (!tree.find(path)) return plainError(ExportText::tr("%1 no longer exists.").arg(shownPath));
+
+    SubtreeFile out{.rootPath = path,
+                    .zxid = tree.lastZxid(),
+                    .znodes = {},
+                    .hasKinds = access.isTraced,
+                    .hasQuotas = !access.hasChroot};
+    out.znodes = subtreeOf(tree, path, [&](const std::string& each) {
+        if (access.reserves(each)) return true;
+        const tree::AclList& acl = tree.find(each)->acl;
+        const bool isMasked = !access.isTraced && std::ranges::any_of(*acl, isMaskedEntry);
+        const bool isUnreadable = isMasked || acl == tree::unknownAcl();
+        if (isUnreadable) out.unreadablePaths.emplace_back(relativePath(path, each));
+        return isUnreadable;
+    });
+    if (out.znodes.empty()) return plainError(unreadableLines(out).first());
+
+    for (SubtreeZnode& znode : out.znodes) {
+        const std::string absolute = resolvePath(path, znode.path);
+        if (znode.acl->empty()) znode.acl = tree::openAcl();  // Both permit everything, but only one can be set.
+        if (!access.isTraced) znode.sequence = sequenceAfterChildren(tree, absolute);
+        if (out.hasQuotas) znode.quota = quotaOf(tree, absolute);
+    }
+    return out;
+}
+
+QStringList unreadableLines(const SubtreeFile& file) {
+    QStringList out;
+    for (const std::string& path : file.unreadablePaths) {
+        out << ExportText::tr("%1: this client cannot read the data or the complete ACL")
+                   .arg(QString::fromStdString(resolvePath(file.rootPath, path)));
+    }
+    return out;
+}
+
+QStringList uncheckedLines(const SubtreeFile& file) {
+    QStringList out;
+    if (!file.hasKinds) {
+        out << ExportText::tr(
+            "Not checked: servers do not report which znodes are containers or have a TTL. "
+            "Any such znodes were exported as persistent.");
+    }
+    if (!file.hasQuotas) out << ExportText::tr("Not checked: quotas cannot be read through a chroot.");
+    return out;
+}
+
+std::optional<std::string> quotaOf(const tree::Tree& tree, const std::string& path) {
+    const tree::Znode* limits = tree.find(tree::quotaLimitsPath(path));
+    if (!limits) return std::nullopt;
+    return std::string(*limits->data);
+}
+
+bool hasTextForm(const std::vector<tree::Acl>& acl) {
+    return acl == *tree::openAcl() || tree::parseAcl(tree::formatAcl(acl)) == acl;
+}
+
 QJsonValue dataJson(const tree::Data& data) {
     if (!data) return QJsonValue::Null;
     const QByteArray bytes((*data).data(), static_cast<qsizetype>(data.size()));
@@ -131,17 +282,34 @@ QJsonValue dataJson(const tree::Data& data) {
     return isText ? QJsonObject{{u"text"_s, text}} : QJsonObject{{u"base64"_s, QString::fromLatin1(bytes.toBase64())}};
 }
 
-QByteArray serializeSubtree(const SubtreeFile& file) {
+Result<QByteArray> serializeSubtree(const SubtreeFile& file) {
+    QS_TRY(checkExpandedPaths(file));
+
     QJsonArray znodes;
     for (const SubtreeZnode& znode : file.znodes) {
         znodes.append(znodeValue(znode));
     }
+    QJsonArray unreadable;
+    for (const std::string& path : file.unreadablePaths)
+        unreadable.append(QString::fromStdString(path));
+
     const QJsonObject document{{u"format"_s, QString(FormatName)},
                                {u"version"_s, 1},
                                {u"root"_s, QString::fromStdString(file.rootPath)},
                                {u"zxid"_s, QString::fromStdString(toString(file.zxid))},
+                               {u"hasKinds"_s, file.hasKinds},
+                               {u"hasQuotas"_s, file.hasQuotas},
+                               {u"unreadable"_s, unreadable},
                                {u"znodes"_s, znodes}};
-    return QJsonDocument(document).toJson();
+    QByteArray bytes = QJsonDocument(document).toJson();
+    if (static_cast<std::size_t>(bytes.size()) <= MaxSubtreeFileBytes) return bytes;
+    return plainError(ExportText::tr("The export would exceed the limit of %1 MiB. Export smaller subtrees.")
+                          .arg(MaxSubtreeFileBytes >> 20U));
+}
+
+Result<void> saveExport(const QString& file, QByteArrayView bytes) {
+    const std::string_view content(bytes.data(), static_cast<std::size_t>(bytes.size()));
+    return io::saveFile(nativePath(file), content, io::FileAccess::OwnerOnly);
 }
 
 Result<SubtreeFile> parseSubtree(const QByteArray& bytes) {
@@ -162,11 +330,16 @@ Result<SubtreeFile> parseSubtree(const QByteArray& bytes) {
     if (!znodes) return znodes.error();
     out.znodes = std::move(znodes).value();
     if (out.znodes.empty()) return Error{"znodes", "expected at least one znode"};
-    // Limits the total size of all copies of the root path. The file stores the path once, but an import repeats it in
-    // the request for every znode.
-    constexpr std::size_t MaxRootMiB = 64;
-    if (out.rootPath.size() * out.znodes.size() > MaxRootMiB << 20U)
-        return Error{"root", "the expanded paths exceed the limit of " + std::to_string(MaxRootMiB) + " MiB"};
+
+    out.hasKinds = document.value("hasKinds"_L1).toBool(true);
+    out.hasQuotas = document.value("hasQuotas"_L1).toBool(true);
+    const QJsonArray unreadable = document.value("unreadable"_L1).toArray();
+    for (const QJsonValue value : unreadable) {
+        const std::string& path = out.unreadablePaths.emplace_back(value.toString().toStdString());
+        if (path == "/" || tree::validatePath(path)) return Error{"unreadable", "expected paths such as \"/a/b\""};
+    }
+
+    QS_TRY(checkExpandedPaths(out));
     return out;
 }
 

@@ -12,12 +12,19 @@
 
 namespace qs::app {
 
+enum class TreeDetail {
+    Stats,
+    Acls,  ///< The stats and ACLs.
+    /// What a copy needs: the stats, ACLs, data and quotas. A znode that cannot be read has tree::unknownAcl() and no
+    /// children. With less detail, such a znode fails the query.
+    Everything,
+};
+
 struct TreeQuery {
     std::string root;
     /// Selects the descendants to read. If it is null, all of them are read.
     std::function<bool(const std::string& path)> isWanted = {};
-    bool needsData = true;
-    bool needsAcl = true;
+    TreeDetail detail = TreeDetail::Everything;
 };
 
 /// Calls `done` once, possibly before it returns, unless `context` is destroyed first. The tree contains the root of
@@ -41,14 +48,13 @@ public:
         m_context.reset();
         m_result.reset();
     }
-    void start(const std::string& path, std::function<bool(const std::string&)> isWanted, bool needsData) {
+    void start(const std::string& path, std::function<bool(const std::string&)> isWanted) {
         clear();
         m_context = std::make_unique<QObject>();
-        m_reader({path, std::move(isWanted), needsData, false}, m_context.get(),
-                 [this](const Result<tree::Tree>& tree) {
-                     m_result = tree;
-                     m_changed();
-                 });
+        m_reader({path, std::move(isWanted)}, m_context.get(), [this](const Result<tree::Tree>& tree) {
+            m_result = tree;
+            m_changed();
+        });
     }
     /// Returns null until a lookup has succeeded.
     const tree::Tree* tree() const { return m_result && *m_result ? &**m_result : nullptr; }

@@ -9,8 +9,8 @@
 #include <QToolButton>
 #include <QTreeView>
 
+#include "app/common/plain_error.h"
 #include "app/common/plain_text.h"
-#include "app/common/save_file.h"
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "app/model/znodes/subtree_file.h"
@@ -28,6 +28,20 @@
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+Result<void> saveSubtree(const QString& file, const tree::Tree& tree, const std::string& path) {
+    const Result<SubtreeFile> subtree = exportSubtree(tree, path, {.isTraced = true});
+    if (!subtree) return subtree.error();
+    if (!subtree->unreadablePaths.empty()) return plainError(unreadableLines(*subtree).first());
+
+    const Result<QByteArray> bytes = serializeSubtree(*subtree);
+    if (!bytes) return bytes.error();
+    return saveExport(file, *bytes);
+}
+
+}  // namespace
 
 HistoricalTreeView::HistoricalTreeView(DirectoryContentsPtr contents, QWidget* parent)
     : QWidget(parent),
@@ -151,7 +165,7 @@ void HistoricalTreeView::promptForExport() {
 
 void HistoricalTreeView::exportTo(const QString& file) {
     const auto save = [this, file, path = m_path, tree = m_tree->source().tree()](const BackgroundTask::Progress&) {
-        const Result<void> saved = saveFile(file, serializeSubtree({path, tree.lastZxid(), subtreeOf(tree, path)}));
+        const Result<void> saved = saveSubtree(file, tree, path);
         return [this, saved] {
             if (!saved.ok()) showWarning(this, tr("Export failed"), translated(saved.error()));
         };

@@ -42,7 +42,7 @@ RemoteZnodePanel::RemoteZnodePanel(RemoteClient& client, const std::string& chro
       m_client(client),
       m_chroot(chroot),
       m_source(new ClientZnodeSource(client)),
-      m_batch([this](const command::ClientRequest& request) { sendBatchRequest(request); }),
+      m_batch(std::bind_front(&RemoteZnodePanel::sendBatchRequest, this)),
       m_pathEdit(named(new QLineEdit(this), u"attachPath"_s)),
       m_view(named(new QTreeView(this), u"attachTree"_s)),
       m_browser(new ZnodeBrowser(m_source, m_view, this)),
@@ -57,7 +57,8 @@ RemoteZnodePanel::RemoteZnodePanel(RemoteClient& client, const std::string& chro
       m_delete(named(new QAction(tr("&Delete..."), this), u"attachDelete"_s)),
       m_changeAcl(named(new QAction(tr("C&hange..."), this), u"attachChangeAcl"_s)),
       m_actions(new SubtreeActions(
-          m_batch, remoteTreeReader(client), [this] { return m_znode ? &*m_znode : nullptr; }, this)) {
+          m_batch, remoteTreeReader(client), {.hasChroot = client.hasChroot()},
+          [this] { return m_znode ? &*m_znode : nullptr; }, this)) {
     auto* parts = new QSplitter(this);
     addPanes(*parts, {{createTree(), 2}, {createDetails(), 3}});
     vbox(this, {0, 8, 0, 0}, {createToolBar(), {parts, 1}, m_unsaved, new BatchProgressBar(m_batch, this)});
@@ -467,8 +468,8 @@ void RemoteZnodePanel::showDeleteDialog() {
 }
 
 /// Sends one request of m_batch.
-void RemoteZnodePanel::sendBatchRequest(const command::ClientRequest& request) {
-    m_client.sendRequest(client::requestOf(request), this, [this, request](const client::Response& response) {
+void RemoteZnodePanel::sendBatchRequest(const command::ClientRequest& request, const client::Request& exact) {
+    m_client.sendRequest(exact, this, [this, request](const client::Response& response) {
         RequestOutcome out;
         out.client = GuiClient::ClientName;
         out.request = request;

@@ -85,7 +85,7 @@ private:
     void send(const command::ClientRequest& request, const std::optional<tree::Znode>& current);
     void reportFailure(const command::ClientRequest& request, const QString& problem, bool isKnown,
                        const std::optional<tree::Znode>& current);
-    void sendBatchRequest(const command::ClientRequest& request);
+    void sendBatchRequest(const command::ClientRequest& request, const client::Request& exact);
     QString serverPath(const std::string& path) const;
 
     RemoteClient& m_client;

@@ -63,8 +63,8 @@ private:
             {"delete", [] { return new DeleteDialog({u"/zookeeper"_s}, plan()); }},
             {"import",
              [this] {
-                 return new ImportDialog({"/app", Zxid{}, subtreeOf(m_tree, "/")}, "/app",
-                                         localTreeReader([this] { return m_tree; }));
+                 return new ImportDialog(exportSubtree(m_tree, "/", {.isTraced = true}).value(), "/app",
+                                         localTreeReader([this] { return m_tree; }), {.isTraced = true});
              }},
         };
     }

@@ -4,24 +4,50 @@
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <utility>
 
+#include "app/common/plain_text.h"
 #include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, TreeReader reader, QWidget* parent)
+QStringList differenceLines(const SubtreeImport& copy) {
+    constexpr qsizetype MaxLines = 1000;
+    constexpr qsizetype MaxLineLength = 1000;
+    const auto& differences = copy.plan().differences;
+
+    QStringList lines;
+    for (auto each = differences.begin(); each != differences.end() && lines.size() < MaxLines; ++each)
+        lines << abbreviated(differenceText(each->second), MaxLineLength);
+
+    const int omitted = static_cast<int>(std::ssize(differences) - lines.size());
+    if (omitted > 0)
+        lines << ImportDialog::tr("Not shown: %1 more. 'quorumscope znode import' lists all differences.").arg(omitted);
+    return lines + uncheckedLines(copy.file());
+}
+
+ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, TreeReader reader, EnsembleAccess access,
+                           QWidget* parent)
     : QDialog(parent),
       m_file(std::make_shared<SubtreeFile>(std::move(file))),
+      m_suggestedTarget(QString::fromStdString(target)),
+      m_access(access),
       m_destination(std::move(reader), [this] { replan(); }),
-      m_target(named(new QLineEdit(QString::fromStdString(target), this), u"importTarget"_s)),
-      m_overwrite(named(new QCheckBox(tr("&Overwrite the data of existing znodes"), this), u"importOverwrite"_s)),
+      m_target(named(new QLineEdit(m_suggestedTarget, this), u"importTarget"_s)),
+      m_overwrite(
+          named(new QCheckBox(tr("&Overwrite the data and ACLs of existing znodes"), this), u"importOverwrite"_s)),
       m_ephemerals(named(new QCheckBox(tr("Import &ephemerals as persistent instead of skipping them"), this),
                          u"importEphemerals"_s)),
-      m_summary(named(wrappingLabel(this), u"importSummary"_s)) {
+      m_summary(named(wrappingLabel(this), u"importSummary"_s)),
+      m_differences(named(new QPlainTextEdit(this), u"importDifferences"_s)) {
+    m_differences->setReadOnly(true);
+    m_differences->setTabChangesFocus(true);
+    m_differences->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+
     setWindowTitle(tr("Import znodes"));
     auto* from = wrappingLabel(tr("%n znode(s) from %1", nullptr, static_cast<int>(m_file->znodes.size()))
                                    .arg(QString::fromStdString(m_file->rootPath)),
@@ -34,11 +60,18 @@ ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, TreeRead
     form->addRow(QString(), m_overwrite);
     form->addRow(QString(), m_ephemerals);
     form->addRow(QString(), m_summary);
+    form->addRow(tr("&Differences"), m_differences);
     form->addRow(buttons);
+
+    const auto withdrawConfirmation = [this] { m_isConfirmed = false; };
+    connect(this, &QDialog::rejected, this, withdrawConfirmation);
+    connect(m_target, &QLineEdit::textChanged, this, withdrawConfirmation);
+    connect(m_overwrite, &QCheckBox::toggled, this, withdrawConfirmation);
+    connect(m_ephemerals, &QCheckBox::toggled, this, withdrawConfirmation);
     connect(m_target, &QLineEdit::textChanged, this, &ImportDialog::lookUpTarget);
     connect(m_overwrite, &QCheckBox::toggled, this, &ImportDialog::replan);
     connect(m_ephemerals, &QCheckBox::toggled, this, &ImportDialog::replan);
-    resize(520, 240);
+    resize(620, 380);
     lookUpTarget();
 }
 
@@ -47,13 +80,20 @@ ImportDialog::~ImportDialog() {
 }
 
 std::string ImportDialog::targetPath() const {
-    return m_target->text().trimmed().toStdString();
+    // The name of an exported znode may end with a space.
+    const QString text = m_target->text();
+    return (text == m_suggestedTarget ? text : text.trimmed()).toStdString();
+}
+
+void ImportDialog::accept() {
+    m_isConfirmed = true;
+    lookUpTarget();
 }
 
 QString ImportDialog::validationError() const {
     const std::string path = targetPath();
     if (const char* bad = tree::validatePath(path)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
-    if (isReservedPath(path)) return tr("/zookeeper is reserved for the server.");
+    if (m_access.reserves(path)) return tr("/zookeeper is reserved for the server.");
     if (!m_destination.tree()) return m_destination.error();
     if (path != "/" && !m_destination.tree()->find(tree::parentPath(path))) {
         return tr("The parent znode %1 does not exist.")
@@ -69,35 +109,44 @@ void ImportDialog::lookUpTarget() {
         if (m_filePaths.empty())
             for (const SubtreeZnode& znode : m_file->znodes)
                 m_filePaths.insert(znode.path);
-        return m_filePaths.contains(std::string_view(path).substr(target == "/" ? 0 : target.size()));
+        return m_filePaths.contains(relativePath(target, path));
     };
-    if (validationError().isEmpty()) m_destination.start(targetPath(), isInFile, true);
+    if (validationError().isEmpty()) m_destination.start(targetPath(), isInFile);
 }
 
 void ImportDialog::replan() {
     m_plan.clear();
     const auto ephemerals = m_ephemerals->isChecked() ? EphemeralPolicy::MakePersistent : EphemeralPolicy::Skip;
-    const ImportPolicy policy{m_overwrite->isChecked(), ephemerals};
-    if (m_destination.tree() && validationError().isEmpty()) {
-        m_plan.submit(m_file->znodes.size() > LargeSubtreeZnodeCount,
-                      [file = m_file, to = targetPath(), tree = *m_destination.tree(), policy] {
-                          return planCreation(file->znodes, to, tree, policy);
-                      });
-    }
+    const ImportOptions options{targetPath(), m_access, m_overwrite->isChecked(), ephemerals};
     showPlan();
+    if (m_destination.tree() && validationError().isEmpty()) {
+        m_plan.submit(
+            m_file->znodes.size() > LargeSubtreeZnodeCount,
+            [file = m_file, tree = *m_destination.tree(), options] { return SubtreeImport(file, tree, options); });
+    }
 }
 
 void ImportDialog::showPlan() {
-    const QString error = validationError();
-    const std::optional<WritePlan>& plan = m_plan.result();
-    m_import->setEnabled(plan && !plan->requests.empty());
-    if (!plan) return m_summary->setText(error.isEmpty() ? tr("Scanning znodes...") : error);
-    m_summary->setText(tr("Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n request(s) and "
-                          "stops at the first error.",
-                          nullptr, static_cast<int>(plan->requests.size()))
-                           .arg(plan->createCount)
-                           .arg(plan->updateCount)
-                           .arg(plan->skippedCount));
+    const std::optional<SubtreeImport>& copy = m_plan.result();
+    const bool hasWork = copy && !copy->plan().steps.empty();
+    m_import->setEnabled(hasWork);
+    if (!copy) {
+        const QString error = validationError();
+        m_differences->clear();
+        m_differences->setPlaceholderText({});
+        return m_summary->setText(error.isEmpty() ? tr("Scanning znodes...") : error);
+    }
+
+    const ImportPlan& plan = copy->plan();
+    const int skipped = static_cast<int>(m_file->znodes.size()) - plan.createCount - plan.updateCount;
+    m_summary->setText(tr("Znodes to create: %1, to change: %2, to skip: %3.")
+                           .arg(plan.createCount)
+                           .arg(plan.updateCount)
+                           .arg(skipped));
+    m_differences->setPlaceholderText(tr("No differences from the source are expected."));
+    m_differences->setPlainText(differenceLines(*copy).join(u'\n'));
+
+    if (std::exchange(m_isConfirmed, false) && hasWork) QDialog::accept();
 }
 
 }  // namespace qs::app

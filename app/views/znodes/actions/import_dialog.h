@@ -1,31 +1,39 @@
 // A dialog for importing znodes. It asks for the target path and how to handle existing and ephemeral znodes, and
-// previews how many znodes would be written.
+// previews how many znodes would be written and how the copy would differ from the source.
 #pragma once
 
 #include <QDialog>
 #include <set>
 
-#include "app/model/znodes/subtree_file.h"
+#include "app/model/znodes/subtree_import.h"
 #include "app/model/znodes/tree_reader.h"
 #include "app/views/znodes/editor/latest_async_result.h"
 
 class QCheckBox;
 class QLabel;
 class QLineEdit;
+class QPlainTextEdit;
 class QPushButton;
 
 namespace qs::app {
+
+/// Returns one line for each difference of the import, up to a limit that keeps the window responsive.
+QStringList differenceLines(const SubtreeImport& copy);
 
 class ImportDialog : public QDialog {
     Q_OBJECT
 public:
     /// `target` is the suggested path. `reader` is used to check which znodes exist.
-    ImportDialog(SubtreeFile file, const std::string& target, TreeReader reader, QWidget* parent = nullptr);
+    ImportDialog(SubtreeFile file, const std::string& target, TreeReader reader, EnsembleAccess access,
+                 QWidget* parent = nullptr);
     ~ImportDialog() override;
 
     std::string targetPath() const;
     /// Call only after the dialog has been accepted.
-    WritePlan takePlan() { return m_plan.takeResult(); }
+    std::shared_ptr<SubtreeImport> takeImport() { return std::make_shared<SubtreeImport>(m_plan.takeResult()); }
+
+    /// Reads the destination again before the dialog closes, because the preview may be out of date.
+    void accept() override;
 
 private:
     void lookUpTarget();
@@ -34,14 +42,18 @@ private:
     QString validationError() const;
 
     std::shared_ptr<const SubtreeFile> m_file;
+    const QString m_suggestedTarget;
+    const EnsembleAccess m_access;
+    bool m_isConfirmed = false;  ///< The user has clicked Import, and has changed nothing since.
     /// The relative paths of the file's znodes. Built on first use, because only a remote reader asks for them.
     std::set<std::string_view> m_filePaths;
     DestinationLookup m_destination;
-    LatestAsyncResult<WritePlan> m_plan{[this] { showPlan(); }};
+    LatestAsyncResult<SubtreeImport> m_plan{[this] { showPlan(); }};
     QLineEdit* m_target;
     QCheckBox* m_overwrite;
     QCheckBox* m_ephemerals;
     QLabel* m_summary;
+    QPlainTextEdit* m_differences;
     QPushButton* m_import = nullptr;
 };
 

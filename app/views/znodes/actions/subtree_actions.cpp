@@ -3,9 +3,11 @@
 #include <QClipboard>
 #include <QFileInfo>
 #include <QGuiApplication>
+#include <QMessageBox>
 #include <QMimeData>
+#include <QPushButton>
 
-#include "app/common/save_file.h"
+#include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"
@@ -24,20 +26,27 @@ const QString SubtreeMime = u"application/x-quorumscope-znodes"_s;
 /// Larger files are processed in the background to avoid blocking the UI.
 constexpr qsizetype LargeFileBytes = qsizetype{256} * 1024;
 
-/// Returns the contents of an export file and the number of znodes in it.
-std::pair<QByteArray, int> exportOf(const tree::Tree& tree, const std::string& path) {
-    const SubtreeFile subtree{path, tree.lastZxid(), subtreeOf(tree, path)};
-    return {serializeSubtree(subtree), static_cast<int>(subtree.znodes.size())};
+/// Returns a warning that shows the first of the lines, and has all of them in its details.
+QMessageBox* makeListBox(QWidget* parent, const QString& title, const QString& text, const QStringList& lines) {
+    constexpr qsizetype MaxShownLines = 5;
+    constexpr qsizetype MaxShownLength = 1000;
+    const QString shown = toWrappableText(lines.mid(0, MaxShownLines).join(u'\n'), MaxShownLength);
+
+    auto* box = new QMessageBox(QMessageBox::Warning, title, text + u"\n\n"_s + shown, QMessageBox::NoButton, parent);
+    box->setTextFormat(Qt::PlainText);
+    box->setDetailedText(lines.join(u'\n'));
+    return box;
 }
 
 }  // namespace
 
-SubtreeActions::SubtreeActions(WriteBatch& batch, TreeReader reader, std::function<const tree::Znode*()> selectedZnode,
-                               QWidget* window)
+SubtreeActions::SubtreeActions(WriteBatch& batch, TreeReader reader, EnsembleAccess access,
+                               std::function<const tree::Znode*()> selectedZnode, QWidget* window)
     : QObject(window),
       m_batch(batch),
       m_window(window),
       m_reader(std::move(reader)),
+      m_access(access),
       m_selectedZnode(std::move(selectedZnode)) {
     m_copyPath = add(tr("Copy &path"), u"znodeCopyPath"_s, QKeySequence::Copy,
                      [this] { QGuiApplication::clipboard()->setText(selectedPaths().join(u'\n')); });
@@ -50,6 +59,7 @@ SubtreeActions::SubtreeActions(WriteBatch& batch, TreeReader reader, std::functi
     m_readActions << add(tr("&Export subtree..."), u"znodeExport"_s, {}, [this] { promptExport(); });
     m_import = add(tr("&Import subtree..."), u"znodeImport"_s, {}, [this] { promptImport(); });
     connect(&m_batch, &WriteBatch::changed, this, &SubtreeActions::refresh);
+    connect(&m_batch, &WriteBatch::importEnded, this, &SubtreeActions::showDifferences);
     SubtreeActions::refresh();
 }
 
@@ -87,7 +97,7 @@ void SubtreeActions::updateWriteAction(QAction* action, bool possible, const QSt
 
 void SubtreeActions::refresh() {
     const bool exists = znode() != nullptr;
-    const bool isUserZnode = exists && !isReservedPath(m_path);
+    const bool isUserZnode = exists && !m_access.reserves(m_path);
     updateWriteAction(m_import, exists, tr("client you: multi create …"));
     updateWriteAction(m_pasteTree, isUserZnode, tr("Paste znodes copied from this or another ensemble"));
     updateWriteAction(m_fromFile, exists, tr("Load the file into the editor for review before saving"));
@@ -100,27 +110,57 @@ QStringList SubtreeActions::selectedPaths() const {
     return toStringList(m_paths);
 }
 
-void SubtreeActions::readSubtree(const std::string& path, const std::function<void(const tree::Tree&)>& onRead) {
+void SubtreeActions::serialize(const std::string& path, const ExportHandler& onDone) {
+    const auto onExported = [this, onDone](const Result<Export>& exported) {
+        if (!exported) return emit statusMessage(QString::fromStdString(exported.error().message()));
+        confirmOmissions(*exported, onDone);
+    };
+
     auto* dialog = new WaitDialog(tr("Reading znodes..."), m_window);
-    m_reader({path}, dialog, [this, dialog, path, onRead](const Result<tree::Tree>& tree) {
+    m_reader({path}, dialog, [this, dialog, path, onExported](const Result<tree::Tree>& tree) {
         if (!dialog->end()) return;
-        if (!tree) return emit statusMessage(QString::fromStdString(tree.error().message()));
-        if (!tree->find(path)) return emit statusMessage(tr("%1 no longer exists.").arg(QString::fromStdString(path)));
-        onRead(*tree);
+        if (!tree) return onExported(tree.error());
+        runWithProgress(m_window, isLargeSubtree(*tree, path), std::bind_front(exportOf, *tree, path, m_access),
+                        onExported);
     });
     if (!dialog->hasEnded()) dialog->open();
 }
 
-void SubtreeActions::serialize(const std::string& path, const std::function<void(const QByteArray&, int)>& onDone) {
-    readSubtree(path, [this, path, onDone](const tree::Tree& tree) {
-        runWithProgress(
-            m_window, isLargeSubtree(tree, path), [tree, path] { return exportOf(tree, path); },
-            [onDone](const std::pair<QByteArray, int>& file) { onDone(file.first, file.second); });
-    });
+Result<SubtreeActions::Export> SubtreeActions::exportOf(const tree::Tree& tree, const std::string& path,
+                                                        EnsembleAccess access) {
+    const Result<SubtreeFile> subtree = exportSubtree(tree, path, access);
+    if (!subtree) return subtree.error();
+    const Result<QByteArray> bytes = serializeSubtree(*subtree);
+    if (!bytes) return bytes.error();
+    return Export{.bytes = *bytes,
+                  .znodeCount = static_cast<int>(subtree->znodes.size()),
+                  .unreadable = unreadableLines(*subtree),
+                  .unchecked = uncheckedLines(*subtree)};
+}
+
+void SubtreeActions::confirmOmissions(const Export& exported, const ExportHandler& onDone) {
+    if (exported.unreadable.isEmpty()) return onDone(exported);
+
+    QMessageBox* box =
+        makeListBox(m_window, tr("Unreadable znodes"),
+                    tr("Sign in to read these znodes, or skip them and their descendants."), exported.unreadable);
+    box->addButton(QMessageBox::Cancel);
+    QPushButton* skip = named(box->addButton(tr("&Skip them"), QMessageBox::AcceptRole), u"exportSkip"_s);
+    connect(skip, &QPushButton::clicked, this, [exported, onDone] { onDone(exported); });
+    openConfirmation(box);
+}
+
+void SubtreeActions::showDifferences(const SubtreeImport& copy) {
+    if (copy.plan().differences.empty()) return;
+
+    QMessageBox* box =
+        makeListBox(m_window, tr("Import incomplete"), tr("The copy differs from the source."), differenceLines(copy));
+    box->addButton(QMessageBox::Ok);
+    openDialog(named(box, u"importResult"_s));
 }
 
 void SubtreeActions::applyAclBelow(const std::string& path, const std::string& acl) {
-    m_reader({.root = path, .needsData = false}, this, [this, path, acl](const Result<tree::Tree>& tree) {
+    m_reader({.root = path, .detail = TreeDetail::Acls}, this, [this, path, acl](const Result<tree::Tree>& tree) {
         if (!tree)
             return emit statusMessage(
                 tr("The ACLs under %1 were not changed. %2")
@@ -164,7 +204,7 @@ void SubtreeActions::writeDataFile() {
         const tree::Znode* node = znode();
         if (!node || path != m_path) return;
         const std::string_view bytes = *node->data;
-        if (const auto error = saveFile(file, bytes).failure())
+        if (const auto error = saveExport(file, bytes).failure())
             return showWarning(m_window, tr("Save failed"), translated(*error));
         emit statusMessage(tr("%n byte(s) saved to %1.", nullptr, static_cast<int>(bytes.size())).arg(file));
     });
@@ -182,12 +222,12 @@ void SubtreeActions::readDataFile() {
 
 /// Copies the subtree to the clipboard in export format, so that it can be pasted into another ensemble.
 void SubtreeActions::copySubtree() {
-    serialize(m_path, [this](const QByteArray& bytes, int count) {
-        if (count == 0) return;
+    serialize(m_path, [this](const Export& exported) {
         auto* mime = new QMimeData;
-        mime->setData(SubtreeMime, bytes);
+        mime->setData(SubtreeMime, exported.bytes);
         QGuiApplication::clipboard()->setMimeData(mime);
-        emit statusMessage(tr("Copied %n znode(s) to the clipboard for pasting into any ensemble.", nullptr, count));
+        emit statusMessage(
+            tr("Copied %n znode(s) to the clipboard for pasting into any ensemble.", nullptr, exported.znodeCount));
     });
 }
 
@@ -213,13 +253,16 @@ void SubtreeActions::promptExport() {
 }
 
 void SubtreeActions::exportTo(const QString& file) {
-    serialize(m_path, [this, file](const QByteArray& bytes, int count) {
-        const auto report = [this, file, count](const Result<void>& saved) {
-            if (!saved.ok()) return showWarning(m_window, tr("Export failed"), translated(saved.error()));
-            emit statusMessage(tr("%n znode(s) exported to %1.", nullptr, count).arg(file));
-        };
+    serialize(m_path, [this, file](const Export& exported) {
+        const QString done = tr("%n znode(s) exported to %1.", nullptr, exported.znodeCount).arg(file);
+        const auto report =
+            [this, message = joinSentences(QStringList{done} + exported.unchecked)](const Result<void>& saved) {
+                if (!saved.ok()) return showWarning(m_window, tr("Export failed"), translated(saved.error()));
+                emit statusMessage(message);
+            };
         runWithProgress(
-            m_window, bytes.size() > LargeFileBytes, [file, bytes] { return saveFile(file, bytes); }, report,
+            m_window, exported.bytes.size() > LargeFileBytes,
+            [file, bytes = exported.bytes] { return saveExport(file, bytes); }, report,
             [this, file] {
                 emit statusMessage(tr("Export canceled, but the file %1 may still be written.").arg(file));
             });
@@ -247,11 +290,10 @@ void SubtreeActions::importFrom(const QString& file) {
 }
 
 void SubtreeActions::importInto(const std::string& target, SubtreeFile subtree) {
-    auto* dialog = new ImportDialog(std::move(subtree), target, m_reader, m_window);
+    auto* dialog = new ImportDialog(std::move(subtree), target, m_reader, m_access, m_window);
     openDialog(dialog, [this, dialog] {
         emit aboutToCreate(dialog->targetPath());
-        m_batch.start(tr("Importing into %1").arg(QString::fromStdString(dialog->targetPath())),
-                      dialog->takePlan().requests);
+        m_batch.start(tr("Importing into %1").arg(QString::fromStdString(dialog->targetPath())), dialog->takeImport());
     });
 }
 

@@ -20,8 +20,8 @@ class SubtreeActions : public QObject {
     Q_OBJECT
 public:
     /// `selectedZnode` returns the state of the current znode, or null. Dialogs are shown on top of `window`.
-    SubtreeActions(WriteBatch& batch, TreeReader reader, std::function<const tree::Znode*()> selectedZnode,
-                   QWidget* window);
+    SubtreeActions(WriteBatch& batch, TreeReader reader, EnsembleAccess access,
+                   std::function<const tree::Znode*()> selectedZnode, QWidget* window);
 
     /// `path` is the current znode, or empty if there is none. `all` lists the selected znodes.
     void setSelection(const std::string& path, std::vector<std::string> all);
@@ -61,10 +61,21 @@ protected:
     QList<QAction*> m_all;
 
 private:
-    /// Reads the subtree behind a progress dialog. Calls `onRead` unless the user cancels or an error is reported.
-    void readSubtree(const std::string& path, const std::function<void(const tree::Tree&)>& onRead);
-    /// Like readSubtree(), but passes the contents of an export file and the number of znodes in it.
-    void serialize(const std::string& path, const std::function<void(const QByteArray&, int count)>& onDone);
+    /// The contents of an export file.
+    struct Export {
+        QByteArray bytes;
+        int znodeCount = 0;
+        QStringList unreadable;  ///< See unreadableLines().
+        QStringList unchecked;   ///< See uncheckedLines().
+    };
+    using ExportHandler = std::function<void(const Export&)>;
+
+    /// Exports the subtree behind a progress dialog. Calls `onDone` unless the user cancels or an error is reported.
+    void serialize(const std::string& path, const ExportHandler& onDone);
+    static Result<Export> exportOf(const tree::Tree& tree, const std::string& path, EnsembleAccess access);
+    /// Calls `onDone` if the export is complete, or if the user accepts that it omits the unreadable znodes.
+    void confirmOmissions(const Export& exported, const ExportHandler& onDone);
+    void showDifferences(const SubtreeImport& copy);
     void startRecursiveAcl();
     void copyData();
     void writeDataFile();
@@ -76,6 +87,7 @@ private:
     void promptImport();
 
     const TreeReader m_reader;
+    const EnsembleAccess m_access;
     const std::function<const tree::Znode*()> m_selectedZnode;
     /// A path and the requests that apply its ACL to its descendants.
     LatestAsyncResult<std::pair<std::string, std::vector<command::ClientRequest>>> m_recursiveAcl{

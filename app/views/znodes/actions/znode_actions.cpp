@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 ZnodeActions::ZnodeActions(GuiClient& client, const RequestTracker& requests, WriteBatch& batch,
                            std::function<const tree::Tree&()> tree, QWidget* window)
     : SubtreeActions(
-          batch, localTreeReader(tree), [this] { return m_tree().find(m_path); }, window),
+          batch, localTreeReader(tree), {.isTraced = true}, [this] { return m_tree().find(m_path); }, window),
       m_client(client),
       m_requests(requests),
       m_tree(std::move(tree)),

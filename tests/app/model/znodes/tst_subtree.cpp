@@ -1,7 +1,7 @@
 // Tests subtree operations: the requests that delete or import a subtree, and the export file format.
 #include <QTest>
 
-#include "app/model/znodes/subtree_file.h"
+#include "app/model/znodes/subtree_import.h"
 #include "tests/support/small_ensemble.h"
 
 namespace tst_subtree {
@@ -24,6 +24,34 @@ SubtreeFile read(const QByteArray& bytes) {
 QByteArray fileWith(const QByteArray& znodes) {
     return "{\"format\":\"quorumscope-znodes\",\"version\":1,\"root\":\"/a\",\"zxid\":\"1:2\",\n\"znodes\":[" + znodes +
            "]}";
+}
+
+/// Plans an import to /a through the GUI's client.
+SubtreeImport importOf(const QByteArray& znodes, const tree::Tree& tree, bool overwrites = false,
+                       EphemeralPolicy ephemerals = EphemeralPolicy::Skip) {
+    return {std::make_shared<SubtreeFile>(read(fileWith(znodes))),
+            tree,
+            {"/a", {.isTraced = true}, overwrites, ephemerals}};
+}
+
+/// Runs the import against a session without an identity, and returns the commands that succeeded.
+QStringList runAnonymously(SubtreeImport& copy) {
+    QStringList out;
+    while (const auto request = copy.nextRequest()) {
+        const bool usesAuth = std::ranges::count(request->acl, "auth", &tree::Acl::scheme) > 0;
+        if (!usesAuth) out << QString::fromStdString(text(commandOf(*request))).section(u' ', 2);
+        copy.handleResult(usesAuth ? tree::ErrorCode::InvalidAcl : tree::ErrorCode::Ok);
+    }
+    return out;
+}
+
+using Causes = std::vector<std::pair<std::string, CopyDifference::Cause>>;
+
+Causes causesOf(const SubtreeImport& copy) {
+    Causes out;
+    for (const auto& [key, difference] : copy.plan().differences)
+        out.emplace_back(difference.path, difference.cause);
+    return out;
 }
 
 }  // namespace
@@ -76,10 +104,10 @@ private slots:
         e.create("/a/box", "", tree::ZnodeKind::Container);
         e.create("/a/ttl", "", tree::ZnodeKind::Ttl);
         e.apply(tree::CreateTxn{"/a/null", nullptr, tree::openAcl(), tree::ZnodeKind::Persistent, 4});
-        const auto acl = tree::makeAcl({{1, "world", "anyone"}});
+        const auto acl = tree::makeAcl({{1, "sasl", "bob:r,world:anyone"}});
         e.apply(tree::SetAclTxn{"/a", acl, 1});
-        const SubtreeFile before{"/a", Zxid::of(Epoch{1}, 7), subtreeOf(e.tree(), "/a")};
-        const SubtreeFile after = read(serializeSubtree(before));
+        const SubtreeFile before = exportSubtree(e.tree(), "/a", {.isTraced = true}).value();
+        const SubtreeFile after = read(serializeSubtree(before).value());
         QCOMPARE(after.rootPath, before.rootPath);
         QVERIFY(after.zxid == before.zxid);
         QCOMPARE(after.znodes.size(), before.znodes.size());
@@ -92,27 +120,75 @@ private slots:
             QVERIFY(*a.acl == *b.acl);
             QCOMPARE(int(a.kind), int(b.kind));
             QCOMPARE(a.ttlMs, b.ttlMs);
+            QCOMPARE(a.sequence, b.sequence);
         }
     }
 
+    void exportCountsChildrenCreatedDuringTheWalk() {
+        tree::Znode znode;
+        znode.acl = tree::openAcl();
+        tree::Tree::Builder builder;
+        builder.add("/", znode);
+        builder.add("/a", znode);
+        znode.czxid = Zxid::of(Epoch{1}, 1);
+        builder.add("/a/item-0000000007", znode);
+        QCOMPARE(exportSubtree(std::move(builder).build({}).value(), "/a", {})->znodes[0].sequence, 8U);
+    }
+
     void importSkipsExistingZnodesUnlessOverwriting() {
+        using enum CopyDifference::Cause;
         test::SmallEnsemble e;
         e.create("/a", "old");
-        const auto file =
-            read(fileWith("{\"path\":\"\",\"data\":{\"text\":\"new\"}},"
-                          "{\"path\":\"/e\",\"data\":null,\"kind\":\"ephemeral\"},"
-                          "{\"path\":\"/r\",\"data\":null,\"acl\":\"world:anyone:r\"},"
-                          "{\"path\":\"/p\",\"data\":{\"base64\":\"AP8=\"}}"));
-        const WritePlan kept = planCreation(file.znodes, "/a", e.tree(), {});
-        QCOMPARE(kept.createCount, 2);
-        QCOMPARE(kept.skippedCount, 2);
-        QCOMPARE(kept.requests.size(), std::size_t{2});
-        QCOMPARE(text(kept.requests[0]), std::string("client you: create /a/r \"\" world:anyone:r"));
-        QCOMPARE(text(kept.requests[1]), std::string("client you: multi create /a/p \"\\x00\\xff\""));
-        const WritePlan all = planCreation(file.znodes, "/a", e.tree(), {true, EphemeralPolicy::MakePersistent});
-        QCOMPARE(all.updateCount, 1);
-        QCOMPARE(all.createCount, 3);
-        QCOMPARE(all.requests[0].parts[0].version, 0);
+        const QByteArray znodes =
+            "{\"path\":\"\",\"data\":{\"text\":\"new\"}},"
+            "{\"path\":\"/e\",\"data\":{\"text\":\"\"},\"kind\":\"ephemeral\"},"
+            "{\"path\":\"/r\",\"data\":null,\"acl\":\"world:anyone:r\"},"
+            "{\"path\":\"/p\",\"data\":{\"base64\":\"AP8=\"}}";
+
+        SubtreeImport kept = importOf(znodes, e.tree());
+        QCOMPARE(runAnonymously(kept).join(u'|').toStdString(),
+                 std::string("create /a/r \"\" world:anyone:r|multi create /a/p \"\\x00\\xff\""));
+        QVERIFY(causesOf(kept) == Causes({{"/a", NotOverwritten}, {"/a/e", EphemeralSource}, {"/a/r", NullInCommand}}));
+
+        SubtreeImport all = importOf(znodes, e.tree(), true, EphemeralPolicy::MakePersistent);
+        QCOMPARE(all.nextRequest()->operations[0].version, 0);
+        all.handleResult(tree::ErrorCode::Ok);
+        runAnonymously(all);
+        QCOMPARE(all.updatedCount(), 1);
+        QCOMPARE(all.createdCount(), 3);
+        QVERIFY(causesOf(all) == Causes({{"/a/e", MadePersistent}, {"/a/r", NullInCommand}}));
+    }
+
+    void anonymousImportUnlocksOnlyPublicZnodes() {
+        const QByteArray child = ",{\"path\":\"/b\",\"data\":{\"text\":\"y\"}}";
+        SubtreeImport open =
+            importOf("{\"path\":\"\",\"data\":{\"text\":\"x\"},\"acl\":\"world:anyone:r\"}" + child, {});
+        const QStringList commands = runAnonymously(open);
+        QCOMPARE(commands.size(), 3);
+        QVERIFY(commands.first().contains(u"world:anyone:cdrwa"));
+        QVERIFY(commands.last().endsWith(u"/a world:anyone:r 0"));
+        QVERIFY(causesOf(open).empty());
+
+        SubtreeImport secret =
+            importOf("{\"path\":\"\",\"data\":{\"text\":\"x\"},\"acl\":\"digest:me:hash:r\"}" + child, {});
+        QVERIFY(!runAnonymously(secret).join(u'|').contains(u"world"));
+    }
+
+    void anonymousImportKeepsSecretOutOfOpenZnode() {
+        using enum CopyDifference::Cause;
+        test::SmallEnsemble e;
+        e.create("/a", "old");
+        SubtreeImport copy =
+            importOf("{\"path\":\"\",\"data\":{\"text\":\"x\"},\"acl\":\"digest:me:hash:r\"}", e.tree(), true);
+        QCOMPARE(runAnonymously(copy), QStringList());
+        QVERIFY(causesOf(copy) == Causes({{"/a", WouldExposeNewData}, {"/a", WouldExposeOldData}}));
+    }
+
+    void importListsAclThatCommandWouldMisread() {
+        SubtreeImport copy =
+            importOf("{\"path\":\"\",\"acl\":[{\"scheme\":\"sasl\",\"id\":\"bob:r,world:anyone\",\"perms\":1}]}", {});
+        QCOMPARE(runAnonymously(copy), QStringList());
+        QVERIFY(causesOf(copy) == Causes({{"/a", CopyDifference::Cause::AclInCommand}}));
     }
 
     void rejectsInvalidFileWithLocation_data() {
@@ -129,6 +205,7 @@ private slots:
         QTest::newRow("bad base64") << fileWith("{\"path\":\"\",\"data\":{\"base64\":\"?\"}}")
                                     << QByteArray("znodes[0]");
         QTest::newRow("bad acl") << fileWith("{\"path\":\"\",\"acl\":\"me\"}") << QByteArray("znodes[0]");
+        QTest::newRow("bad sequence") << fileWith("{\"path\":\"\",\"sequence\":-1}") << QByteArray("znodes[0]");
         QTest::newRow("bad kind") << fileWith("{\"path\":\"\",\"kind\":\"odd\"}") << QByteArray("znodes[0]");
         QTest::newRow("no ttl") << fileWith("{\"path\":\"\",\"kind\":\"ttl\"}") << QByteArray("znodes[0]");
         QByteArray many = "{\"path\":\"\"}";

@@ -663,6 +663,7 @@ private slots:
         auto* actions = b.panel.findChild<ZnodeActions*>();
         actions->exportTo(file);
         QVERIFY2(b.lastNotice().contains(u"2 znode"_s), qPrintable(b.lastNotice()));
+        QVERIFY(!(QFile::permissions(file) & (QFile::ReadGroup | QFile::ReadOther)));
         actions->importFrom(file);
         QWidget& d = *QApplication::activeModalWidget();
         auto* target = in<QLineEdit>(d, "importTarget");
@@ -673,6 +674,37 @@ private slots:
         b.settle();
         QCOMPARE(*b.e.tree().find("/copy")->data, std::string("\0\xff", 2));
         QCOMPARE(*b.e.tree().find("/copy/b")->data, std::string("text"));
+    }
+
+    void importSparesEphemeralCreatedAfterPreview() {
+        Fixture b;
+        b.e.create("/a");
+        b.e.create("/a/lock", "exported");
+        b.e.create("/a/other");
+        b.settle();
+        b.select("/a");
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"znodes.json"_s);
+        auto* actions = b.panel.findChild<ZnodeActions*>();
+        actions->exportTo(file);
+        b.e.set("/a/lock", "changed");
+        b.e.remove("/a/other");
+        b.settle();
+
+        actions->importFrom(file);
+        QWidget& d = *QApplication::activeModalWidget();
+        QVERIFY(in<QPlainTextEdit>(d, "importDifferences")->toPlainText().startsWith(u"/a/lock "));
+        in<QAbstractButton>(d, "importOverwrite")->click();
+        QCOMPARE(in<QPlainTextEdit>(d, "importDifferences")->toPlainText(), QString());
+
+        b.e.remove("/a/lock");
+        b.e.create("/a/lock", "live", tree::ZnodeKind::Ephemeral, b.e.sessionOf("ada"));
+        b.settle();
+        in<QPushButton>(d, "importConfirm")->click();
+        b.settle();
+        QCOMPARE(*b.e.tree().find("/a/lock")->data, std::string("live"));
+        QVERIFY(b.e.tree().find("/a/other"));
+        QVERIFY(b.find<QMessageBox>("importResult")->detailedText().startsWith(u"/a/lock "));
     }
 
     void dataRoundTripsThroughFile() {
