@@ -1,7 +1,6 @@
 #include <map>
 
 #include "engine/base/phrases.h"
-#include "engine/invariants/preexisting_txns.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/txn_list.h"
 #include "engine/trace/record/membership_tracker.h"
@@ -17,7 +16,7 @@ public:
     explicit LogBeforeApply(const Membership& membership)
         : Checker("Z-14", "Log before apply",
                   "A voter applies only transactions that it has appended to its own log or received in a snapshot.",
-                  trace::EventTypeSet::of<trace::TxnLogged, trace::Applied>() | PreexistingTxns::eventTypes() |
+                  trace::EventTypeSet::of<trace::TxnLogged, trace::Persisted, trace::Applied>() |
                       trace::MembershipTracker::eventTypes()),
           m_membership(membership) {}
 
@@ -25,8 +24,9 @@ public:
         if (m_membership.apply(r)) return;
         if (const auto* logged = trace::as<trace::TxnLogged>(r)) {
             m_accepted[r.node].insert(logged->txn);
-        } else if (const trace::TxnRef before = m_initialDisk.observe(r)) {
-            m_accepted[r.node].insert(before);
+        } else if (const auto* durable = trace::as<trace::Persisted>(r)) {
+            // A starting server reports what its log had before the trace began, or what an operator has copied there.
+            if (durable->what == trace::PersistedKind::Txn) m_accepted[r.node].insert(durable->txn);
         } else if (const auto* applied = trace::as<trace::Applied>(r)) {
             if (!m_membership.configurationOf(r.node).voters().contains(r.node)) return;
             recordEvaluation(true);
@@ -36,7 +36,6 @@ public:
     }
 
 private:
-    PreexistingTxns m_initialDisk;
     trace::MembershipTracker m_membership;
     std::map<NodeId, TxnSet> m_accepted;  ///< transactions that each node has logged
 };

@@ -11,11 +11,15 @@ void SlotHistory::advance(const trace::Record& record) {
         findOrAdd(proposed->slot, proposed->ballot, proposed->entry);
         if (m_slots.size() > RetainedSlots) m_slots.erase(m_firstSlot++);
     } else if (const auto* accepted = trace::as<trace::SlotAccepted>(record)) {
-        if (Proposal* proposal = findOrAdd(accepted->slot, accepted->ballot, accepted->entry))
+        if (Proposal* proposal = findOrAdd(accepted->slot, accepted->ballot, accepted->entry)) {
             proposal->acceptors.insert(record.node);
-        m_promises[record.node] = std::max(promiseOf(record.node), accepted->ballot);
+            proposal->holders.insert(record.node);
+        }
+        promise(record.node, accepted->ballot);
     } else if (const auto* promised = trace::as<trace::BallotPromised>(record)) {
-        m_promises[record.node] = std::max(promiseOf(record.node), promised->ballot);
+        promise(record.node, promised->ballot);
+    } else if (trace::as<trace::DiskLost>(record)) {
+        loseDisk(record.node);
     } else if (const auto* read = trace::as<trace::DiskRead>(record)) {
         // The trace of a real cluster can begin with snapshots, whose slots were chosen by votes that it never saw.
         const std::uint64_t last = read->snapshot.value;
@@ -27,6 +31,22 @@ void SlotHistory::advance(const trace::Record& record) {
             if (slot <= last) m_slots.erase(slot);
         });
     }
+}
+
+void SlotHistory::promise(NodeId node, Ballot ballot) {
+    Promise& known = m_promises[node];
+    known.highest = std::max(known.highest, ballot);
+    known.onDisk = std::max(known.onDisk, ballot);
+}
+
+/// What the node helped to choose stays chosen, so that P-01 and P-06 still detect a write that is really lost.
+void SlotHistory::loseDisk(NodeId node) {
+    m_promises[node].onDisk = {};
+    const PersistentMap<std::uint64_t, Proposals> before = m_slots;
+    before.forEach([&](std::uint64_t slot, const Proposals&) {
+        for (Proposal& proposal : *m_slots.findForWrite(slot))
+            proposal.holders.erase(node);
+    });
 }
 
 /// Returns null if the slot is no longer retained.
@@ -47,20 +67,20 @@ const SlotHistory::Proposals& SlotHistory::proposalsIn(std::uint64_t slot) const
 
 Ballot SlotHistory::promiseOf(NodeId node) const {
     const auto found = m_promises.find(node);
-    return found == m_promises.end() ? Ballot{} : found->second;
+    return found == m_promises.end() ? Ballot{} : found->second.onDisk;
 }
 
 NodeSet SlotHistory::promisersOf(Ballot ballot) const {
     NodeSet out;
     for (const auto& [node, promised] : m_promises)
-        if (promised >= ballot) out.insert(node);
+        if (promised.highest >= ballot) out.insert(node);
     return out;
 }
 
 std::size_t SlotHistory::voteCountOf(NodeId node, std::uint64_t first, Ballot ballot) const {
     std::size_t out = 0;
     m_slots.forEachFrom(first, [&](std::uint64_t, const Proposals& proposals) {
-        const auto isVote = [&](const Proposal& p) { return p.ballot < ballot && p.acceptors.contains(node); };
+        const auto isVote = [&](const Proposal& p) { return p.ballot < ballot && p.holders.contains(node); };
         if (std::ranges::any_of(proposals, isVote)) ++out;
         return true;
     });

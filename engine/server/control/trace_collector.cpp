@@ -33,7 +33,19 @@ bool isIncomplete(const trace::TxnEntry& entry, bool hasBegun) {
 }
 
 bool isVoteOrPromise(const Record& record) {
-    return trace::as<trace::SlotAccepted>(record) || trace::as<trace::BallotPromised>(record);
+    return trace::as<trace::SlotAccepted>(record) || trace::as<trace::BallotPromised>(record) ||
+           trace::as<trace::VoteSaved>(record);
+}
+
+bool hasNewEntries(VoteTracker known, const std::vector<Record>& found) {
+    const auto isNewEntry = [&known](const Record& r) { return trace::as<trace::SlotAccepted>(r) && known.apply(r); };
+    return std::ranges::any_of(found, isNewEntry);
+}
+
+/// Returns the promise on a disk. A server ends the report of its disk with the record that has the highest ballot.
+Event promiseIn(const Record& last) {
+    const auto* vote = trace::as<trace::SlotAccepted>(last);
+    return vote ? Event{trace::BallotPromised{vote->ballot}} : last.event;
 }
 
 }  // namespace
@@ -338,7 +350,9 @@ void TraceCollector::internNext(Run& run) {
         known != m_txnsByZxid.end()
             ? known->second
             : m_journal.internTxn(entry.txn, run.txns.at(entry.previous.index), entry.treeAfterTxn);
-    if (entry.treeAfterTxn && m_journal.tables().treeAfter(txn)) m_txnsByZxid.emplace(zxid, txn);
+    // Changed files may hold a snapshot of another ensemble, whose zxid this one will use for another transaction.
+    const bool isOwnSnapshot = entry.treeAfterTxn && !m_damaged.contains(run.node);
+    if (isOwnSnapshot && m_journal.tables().treeAfter(txn)) m_txnsByZxid.emplace(zxid, txn);
     run.txns.push_back(txn);
     run.entries.pop_front();
 }
@@ -431,9 +445,12 @@ void TraceCollector::finishDiskReport(Run& run) {
     VoteTracker onDisk;
     for (const Record& vote : run.foundVotes)
         onDisk.apply(vote);
-    if (isDamaged && onDisk.isBehind(known, run.lastFoundSlot)) {
+    if (isDamaged && (onDisk.isBehind(known, run.lastFoundSlot) || hasNewEntries(known, run.foundVotes))) {
         writeEvent(run.node, trace::DiskLost{m_journal.internText(makeText<Phrase::DiskLostVotes>())});
-        known = {};
+        // The entries are left out, because the server did not vote for them if they come from another ensemble.
+        if (!run.foundVotes.empty()) writeEvent(run.node, promiseIn(run.foundVotes.back()));
+        known = onDisk;
+        run.foundVotes.clear();
     }
     for (const Record& vote : std::exchange(run.foundVotes, {}))
         if (known.apply(vote)) writeEvent(run.node, vote.event);

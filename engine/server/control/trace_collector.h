@@ -42,6 +42,9 @@ public:
     /// process reports that it is running. The trace begins only after all initial processes have reported their disk
     /// contents, because one server's log may contain transactions that another has only in a snapshot.
     void onProcessStarting(VirtualTime at, NodeId server, std::uint64_t cause);
+    /// Call this before starting a server whose files somebody else has changed. If the server then finds less than it
+    /// had persisted, the trace gets a DiskLost record.
+    void onFilesChanged(NodeId server) { m_damaged.insert(server); }
     /// Omits the records that refer to any other node, such as a vote for a server that an outdated configuration
     /// lists. Call this before adding an event about a new server.
     void setKnownServers(NodeSet servers) { m_knownServers = servers; }
@@ -99,8 +102,8 @@ private:
         /// Maps the process's sequence numbers to those of the merged trace. An omitted record maps to 0.
         std::vector<std::uint64_t> seqs{0};
         std::optional<trace::RecoveredState> found;  ///< the process's disk contents, while they are being reported
-        std::uint64_t lastFoundSlot = 0;             ///< for Multi-Paxos, the last slot on that disk
-        std::vector<trace::Record> foundVotes;       ///< for Multi-Paxos, the votes and the promise on that disk
+        std::uint64_t lastFoundSlot = 0;             ///< for a request log, the last slot on that disk
+        std::vector<trace::Record> foundVotes;       ///< for a request log, the votes and the promise on that disk
         int awaited = 0;  ///< number of takeRecords() calls that have waited for this process since its last output
         bool ended = false;
         bool isInferred = false;  ///< the records come from a proxy (trace::Coverage)

@@ -5,6 +5,11 @@
 namespace qs::control {
 
 bool VoteTracker::apply(const trace::Record& record) {
+    if (const auto* saved = trace::as<trace::VoteSaved>(record)) {
+        m_promised = std::max(m_promised, Ballot::of(saved->term, {}));
+        return true;
+    }
+
     const auto* vote = trace::as<trace::SlotAccepted>(record);
     const Ballot ballot = vote ? vote->ballot : std::get<trace::BallotPromised>(record.event).ballot;
     const bool isHigher = ballot > m_promised;

@@ -10,7 +10,8 @@ namespace qs::control {
 
 class VoteTracker {
 public:
-    /// Applies a BallotPromised or SlotAccepted record. Returns false if the tracked state already implies it.
+    /// Applies a BallotPromised, SlotAccepted or VoteSaved record. Returns false if the tracked state already implies
+    /// it. A saved Raft term counts as a promise, and is never implied, because its vote is not tracked.
     bool apply(const trace::Record& record);
     /// Whether `other` has a higher promise, or a vote in a slot after `lastSlot`.
     bool isBehind(const VoteTracker& other, std::uint64_t lastSlot) const;

@@ -18,7 +18,10 @@ void LogTerms::recover(std::uint64_t snapshot, std::uint64_t last) {
 
 void RaftDisk::apply(const Record& r) {
     if (const auto* e = as<VoteSaved>(r)) vote = *e;
-    if (as<DiskLost>(r)) vote = {};
+    if (as<DiskLost>(r)) {
+        vote = {};
+        log.replaceFrom(1, log.lastIndex(), 0);  // The remaining entries may be from other terms.
+    }
     if (const auto* e = as<SlotAccepted>(r)) log.replaceFrom(e->slot, e->slot, e->ballot.round());
     if (const auto* e = as<SnapshotInstalled>(r)) log.replaceFrom(1, e->lastIndex, 0);
     if (const auto* e = as<DiskRead>(r)) log.recover(e->snapshot.value, e->last.value);

@@ -546,6 +546,27 @@ private slots:
         QCOMPARE(all<trace::DiskLost>(batch).size(), std::size_t{1});
     }
 
+    /// Without a DiskLost record, the checkers see a server that has truncated its own log.
+    void excusesDataLossOnlyIfFilesWereChanged() {
+        for (const bool wereChanged : {false, true}) {
+            TraceCollector collector(Origin);
+            Process before(One);
+            before.starts(1);
+            before.recovers(1, 0, 3);
+            submit(collector, One, before);
+            collector.onProcessExited(at(3), One, 0);
+            collector.takeRecords(at(4));
+
+            if (wereChanged) collector.onFilesChanged(One);
+            Process after(One);
+            after.starts(5);
+            after.recovers(5, 0, 0);
+            submit(collector, One, after);
+            const trace::Batch batch = collector.takeRecords(at(50));
+            QCOMPARE(all<trace::DiskLost>(batch).size(), std::size_t{wereChanged});
+        }
+    }
+
     /// The ensemble predates the trace, so the first transaction in the trace carries the tree at that point.
     void includesTreeOfPreexistingEnsemble() {
         TraceCollector collector(Origin);
