@@ -7,6 +7,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
+#include "engine/base/phrases.h"
 #include "engine/server/files/log.h"
 #include "engine/server/files/start_state.h"
 #include "engine/server/process/environment.h"
@@ -253,9 +254,14 @@ void Server::execute(replica::Effect& effect) {
                effect);
 }
 
-void Server::logEvent(const trace::EmittedEvent& emitted) const {
+void Server::logEvent(const trace::EmittedEvent& emitted) {
     const auto info = [](const std::string& line) { logLine(LogLevel::Info, line); };
-    if (std::holds_alternative<trace::Notice>(emitted.event)) info(emitted.text->english);
+    if (std::holds_alternative<trace::Notice>(emitted.event)) {
+        // The protocol's own notices, such as the reason for an election, are all logged.
+        const Phrase phrase = emitted.text->phrase;
+        const bool isAboutClient = phrase == Phrase::None || phrase == Phrase::MalformedRequest;
+        if (!isAboutClient || m_clientNotices.admits(emitted.text->english)) info(emitted.text->english);
+    }
     if (const auto* sync = std::get_if<trace::SyncChosen>(&emitted.event))
         info(fmt::format("synchronizing server {} with {}", sync->learner, sync->mode));
     // Clients decide how many of the following lines there are, so they require a supervisor that rotates the log.

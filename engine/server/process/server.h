@@ -16,6 +16,7 @@
 #include "engine/server/net/replica_timers.h"
 #include "engine/server/net/time_slicer.h"
 #include "engine/server/process/disk_thread.h"
+#include "engine/server/process/log_throttle.h"
 #include "engine/server/process/monitoring.h"
 #include "engine/server/process/trace_sender.h"
 
@@ -123,7 +124,7 @@ private:
     virtual void flushProtocol() = 0;
 
     void execute(replica::Effect& effect);
-    void logEvent(const trace::EmittedEvent& emitted) const;
+    void logEvent(const trace::EmittedEvent& emitted);
     replica::ProcessEnvironment processEnvironment();
     HttpServer::Handler httpHandler(std::optional<HttpResponse> (*respond)(std::string_view, const MonitoredServer&));
     void replyWithEnvironment(const replica::EnvironmentRequest& request);
@@ -148,6 +149,7 @@ private:
     bool m_isPaused = false;  ///< a trigger has matched, and the supervisor has not resumed the server yet
     control::Status m_status;
     std::string m_failure;
+    LogThrottle m_clientNotices;
     replica::Effects m_effects;  ///< empty buffer, reused to avoid allocations
 };
 

@@ -28,6 +28,11 @@ const char* operationNameOf(const PendingRequest& r) {
                                                                                     : operationName(r.frame.opcode);
 }
 
+/// A TLS connection starts with a handshake record (22) of major version 3. As a length prefix, that exceeds 350 MB.
+bool startsTlsHandshake(std::string_view bytes) {
+    return bytes.starts_with("\x16\x03");
+}
+
 }  // namespace
 
 void PendingRequest::setReply(const codec::ReplyHeader& header, const codec::ReplyBody& body) {
@@ -131,6 +136,11 @@ void ClientConnections::receive(ConnectionId id, const std::string& bytes, StepC
         return;
     }
     c->frameReader.feed(bytes);
+    if (c->stage == Stage::New && startsTlsHandshake(c->frameReader.bufferedBytes())) {
+        const Text reason("this server does not support TLS");
+        ctx.emitEvent(trace::Notice{}, Text("refusing client " + c->address + ": " + reason.english));
+        return close(id, reason, ctx);
+    }
     if (c->stage == Stage::New && codec::isFourLetterWord(c->frameReader.bufferedBytes().substr(0, 4)))
         return ctx.adminCommands.handle(*c, ctx);
     readFrames(id, ctx);

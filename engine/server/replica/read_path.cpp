@@ -81,6 +81,8 @@ struct SimpleRead {
     /// processed.
     ErrorCode operator()(const OneOf<codec::PingRequest, codec::SetWatchesRequest> auto&) { return ErrorCode::Ok; }
     ErrorCode operator()(const codec::SaslRequest&) {
+        ctx.emitEvent(trace::Notice{},
+                      Text("refusing to authenticate client " + c.address + ": this server does not support SASL"));
         header.zxid = {};
         return ErrorCode::Ok;
     }
