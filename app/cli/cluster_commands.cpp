@@ -101,8 +101,22 @@ private:
         return plainError(tr("cluster '%1' has no leader").arg(m_cluster.name()));
     }
 
+    void warnOfIgnoredJvmFlags() const {
+        const QString setting = inheritedJvmFlags();
+        const auto set = m_cluster.servers();
+        if (setting.isEmpty() || !set || !set->isApache()) return;
+
+        const auto entries = readConfigEntries(*set);
+        const auto isIt = [&setting](const ConfigEntry& each) { return each.key + u'=' + each.value == setting; };
+        if (!entries || std::ranges::any_of(*entries, isIt)) return;
+        printDiagnostic(tr("SERVER_JVMFLAGS applies only when a cluster is created. To change the Java options, run "
+                           "'quorumscope cluster config %1 jvmFlags=OPTIONS'.")
+                            .arg(m_cluster.name()));
+    }
+
     /// Handles `create --start`, `start` and `restart`, and prints the connect string.
     int start(ClusterLifecycle& lifecycle) const {
+        warnOfIgnoredJvmFlags();
         const bool restarts = m_options.clusterAction == ClusterAction::Restart;
         const auto started = m_options.isRolling ? lifecycle.restartRolling()
                              : m_server

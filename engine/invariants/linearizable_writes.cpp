@@ -34,7 +34,8 @@ public:
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             if (!opcode::isWrite(response->opcode)) return;
             const auto before = takeOldest(m_calls, {response->connection, response->xid});
-            if (before && !m_readOnly.contains(r.node)) verify(r, *response, *before, tables);
+            if (before && !m_readOnly.contains(r.node) && !wasTurnedAway(*response))
+                verify(r, *response, *before, tables);
         } else if (const auto* proposed = trace::as<trace::Proposed>(r)) {
             m_proposed = std::max(m_proposed, proposed->zxid);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
@@ -48,6 +49,13 @@ private:
         Zxid completed;  ///< highest zxid of the writes that completed before the call
         Zxid proposed;   ///< highest zxid proposed before the call
     };
+
+    /// Returns true if the server rejected the write before it had a place in the order. Apache ZooKeeper does that to
+    /// a client that has not authenticated or is throttled. S-05 checks that such a write never takes effect.
+    static bool wasTurnedAway(const trace::ClientReturn& response) {
+        const bool hasNoZxid = response.zxid == Zxid{} || response.zxid == Zxid{UINT64_MAX};
+        return response.error == tree::ErrorCode::Throttled || (response.error != tree::ErrorCode::Ok && hasNoZxid);
+    }
 
     void verify(const trace::Record& r, const trace::ClientReturn& response, const Call& before,
                 const trace::Tables& tables) {

@@ -3640,6 +3640,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>Cluster &apos;%1&apos; is already stopped.</source>
         <translation>集群“%1”已处于停止状态。</translation>
     </message>
+    <message>
+        <source>SERVER_JVMFLAGS applies only when a cluster is created. To change the Java options, run &apos;quorumscope cluster config %1 jvmFlags=OPTIONS&apos;.</source>
+        <translation>SERVER_JVMFLAGS 仅在创建集群时生效。如需更改 Java 选项，请运行“quorumscope cluster config %1 jvmFlags=OPTIONS”。</translation>
+    </message>
 </context>
 <context>
     <name>ClusterConfig</name>
@@ -3662,6 +3666,18 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>an Apache cluster does not support %1</source>
         <translation>Apache 集群不支持 %1</translation>
+    </message>
+    <message>
+        <source>port %1 is in use; set %2 to another port</source>
+        <translation>端口 %1 已被占用；请将 %2 设为其他端口</translation>
+    </message>
+    <message>
+        <source>%1 must consist of ASCII characters without backslashes</source>
+        <translation>%1 只能包含 ASCII 字符，且不能包含反斜杠</translation>
+    </message>
+    <message>
+        <source>%1: &apos;%2&apos; is not a readable file</source>
+        <translation>%1：“%2”不是可读的文件</translation>
     </message>
 </context>
 <context>

@@ -291,10 +291,11 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
     if (isApache) marker.insert(u"apache"_s, apacheHome);
     QS_TRY(saveJson(m_directory + NewMarkerName, marker));
     QStringList settings = plan.settings;
+    if (isApache && !inheritedJvmFlags().isEmpty()) settings.prepend(inheritedJvmFlags());
     if (traitsOf(plan.protocol).hasReconfiguration && paths.size() > 1) settings.prepend(u"reconfigEnabled=true"_s);
     QS_TRY(writeServerFiles(m_directory,
                             {members, {}, *ports, plan.protocol, settings, plan.listenAddress.toString(), isApache}));
-    const auto written = readServerSet(m_directory, paths);
+    const auto written = readServerSet(m_directory, paths, apacheHome);
     if (!written) return written.error();
     for (const auto& [id, server] : written->servers)
         if (plan.restoredTree) QS_TRY(writeInitialSnapshot(server.dataDir, *plan.restoredTree));
@@ -412,10 +413,10 @@ Result<ServerSet> Cluster::servers() const {
             m_directory + MarkerName,
             tr("the cluster was created in %1; move it back, or correct the paths in this file and in each zoo.cfg")
                 .arg(original));
-    auto read = inspectServerSet(marker->value(u"workingDirectory").toString(), configPathsOf(*marker));
+    auto read = inspectServerSet(marker->value(u"workingDirectory").toString(), configPathsOf(*marker),
+                                 marker->value(u"apache").toString());
     if (!read) return read.error();
     ServerSet out = std::move(read).value();
-    out.apacheHome = marker->value(u"apache").toString();
     out.logPathOf = [cluster = *this](NodeId server) { return cluster.serverLogPath(server); };
     out.ownsData = true;
     for (auto& [id, server] : out.servers) {

@@ -11,6 +11,7 @@
 #include "app/common/plain_error.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/output_file.h"
+#include "engine/server/control/apache_installation.h"
 #include "engine/zookeeper/config/properties.h"
 
 namespace qs::app {
@@ -64,8 +65,8 @@ QString withLine(const QString& text, const QString& key, QString line) {
 /// Returns an error if the server would reject the text or warn about something that `before` did not contain.
 Result<void> checkEdit(const QString& before, const QString& after, bool isApache,
                        const config::ConfigFileReader& read) {
-    const auto old = config::parseZooConfig(before.toStdString(), {}, read);
-    const auto edited = config::parseZooConfig(after.toStdString(), {}, read);
+    const auto old = config::parseZooConfig(before.toStdString(), {}, read, isApache);
+    const auto edited = config::parseZooConfig(after.toStdString(), {}, read, isApache);
     if (!edited) return Error{{}, edited.error().text};
     if (isApache) return {};  // The warnings describe quorumscope-replica.
     for (const config::ConfigWarning& warning : edited->warnings)
@@ -78,17 +79,38 @@ Result<void> checkEdit(const QString& before, const QString& after, bool isApach
 /// Returns an error if the server could not restart with the edited configuration.
 Result<void> checkRestart(const ServerSet& set, const ServerEntry& server, const QString& text,
                           const config::ConfigFileReader& read) {
-    const auto edited = config::parseZooConfig(text.toStdString(), {}, read);
+    const auto edited = config::parseZooConfig(text.toStdString(), {}, read, set.isApache());
     if (!edited) return edited.error();
     if (!edited->reconfigEnabled && server.listVersion < set.newestList.version)
         return fileError(server.configPath, ClusterConfig::tr("this server has missed a membership change; start it "
                                                               "before you disable reconfiguration"));
     for (const auto& address : {edited->adminAddress, edited->metricsAddress}) {
         if (!address || address->port == 0 || server.usedPorts().contains(address->port)) continue;
-        if (const PortBlockResult block = probePortBlock(address->port, 1); block.busyPort != 0)
-            return Error{{}, portInUseText(block, 1)};
+        if (probePortBlock(address->port, 1).busyPort == 0) continue;
+        const QLatin1String key = address == edited->adminAddress ? AdminPortKey : MetricsPortKey;
+        return plainError(ClusterConfig::tr("port %1 is in use; set %2 to another port").arg(address->port).arg(key));
     }
     return {};
+}
+
+/// Returns the value to store for a setting of an Apache cluster.
+Result<QString> checkedApacheValue(const QString& key, const QString& value) {
+    const auto startsKey = [&key](std::string_view start) { return key.toStdString().starts_with(start); };
+    if (std::ranges::any_of(UnsupportedApacheKeys, startsKey))
+        return plainError(ClusterConfig::tr("an Apache cluster does not support %1").arg(key));
+
+    const bool isJaasFile = key == QLatin1String(control::JaasFileKey);
+    if (!isJaasFile && key != QLatin1String(control::JvmFlagsKey)) return value;
+
+    // The servers run in another directory. They rewrite zoo.cfg without escaping, and read it as Latin-1.
+    const QFileInfo file(value);
+    const QString out = isJaasFile ? file.absoluteFilePath() : value;
+    static const QRegularExpression unsupported(uR"([^ -~]|\\)"_s);
+    if (out.contains(unsupported))
+        return plainError(ClusterConfig::tr("%1 must consist of ASCII characters without backslashes").arg(key));
+    if (isJaasFile && !(file.isFile() && file.isReadable()))
+        return plainError(ClusterConfig::tr("%1: '%2' is not a readable file").arg(key, out));
+    return out;
 }
 
 }  // namespace
@@ -110,6 +132,10 @@ Result<QString> editedConfig(const QString& text, const ConfigChange& change, in
     // A port alone would have no effect, because the generated files disable the admin server.
     if (!settings.filter(AdminPortKey).isEmpty() && settings.filter(u"admin.enableServer").isEmpty())
         settings << u"admin.enableServer=true"_s;
+    // Without this provider, Apache ZooKeeper can neither require SASL nor accept ACLs with the scheme "sasl".
+    const bool setsJaasFile = isApache && !settings.filter(QLatin1String(control::JaasFileKey)).isEmpty();
+    if (setsJaasFile && !all.contains(u"SASLAuthenticationProvider"))
+        settings << u"authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider"_s;
     QString out = text;
     for (const QString& key : change.removedKeys) {
         if (!isEditableKey(key)) return fixedKeyError(key);
@@ -121,12 +147,11 @@ Result<QString> editedConfig(const QString& text, const ConfigChange& change, in
             return plainError(ClusterConfig::tr("expected KEY=VALUE, found '%1'").arg(setting));
         const QString key = bareKey(match.captured(1).toStdString());
         if (!isEditableKey(key)) return fixedKeyError(key);
-        const auto startsKey = [&key](std::string_view start) { return key.toStdString().starts_with(start); };
-        if (isApache && std::ranges::any_of(UnsupportedApacheKeys, startsKey))
-            return plainError(ClusterConfig::tr("an Apache cluster does not support %1").arg(key));
+        const auto value = isApache ? checkedApacheValue(key, match.captured(2)) : match.captured(2);
+        if (!value) return value.error();
         const int port = key == AdminPortKey || key == MetricsPortKey ? match.captured(2).toUShort() : 0;
         // Apache ZooKeeper adds the prefix "zookeeper." itself.
-        const QString line = isApache ? key + u'=' + match.captured(2) : setting;
+        const QString line = isApache ? key + u'=' + *value : setting;
         out = withLine(out, key, port == 0 ? line : key + u'=' + QString::number(port + serverIndex));
     }
     QS_TRY(checkEdit(text, out, isApache, read));
@@ -153,7 +178,7 @@ Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
         QS_TRY(checkRestart(set, server, *after, read));
         texts[server.configPath] = after->toLatin1().toStdString();
     }
-    const auto edited = inspectServerSet(set.directory, set.configPaths(), texts);
+    const auto edited = inspectServerSet(set.directory, set.configPaths(), set.apacheHome, texts);
     QS_TRY(edited ? edited->checkServers(set.startableServers()) : edited.error());
     std::list<io::OutputFile> files;
     for (const auto& [path, text] : texts) {
@@ -223,6 +248,12 @@ bool isSecretSetting(const QString& setting) {
     static const QRegularExpression secretKey(uR"(^\s*[\w.]*(?:secret|password|digest)\s*(?:[=:\s]|$))"_s,
                                               QRegularExpression::CaseInsensitiveOption);
     return setting.contains(secretKey);
+}
+
+QString inheritedJvmFlags() {
+    const QString flags = qEnvironmentVariable("SERVER_JVMFLAGS").simplified();
+    if (flags.isEmpty()) return {};
+    return QLatin1String(control::JvmFlagsKey) + u'=' + flags;
 }
 
 QStringList productionTimeouts() {

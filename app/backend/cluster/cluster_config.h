@@ -51,6 +51,8 @@ bool isEditableKey(const QString& key);
 /// Returns true if the text starts with a key whose value must not appear in a command line or a log.
 bool isSecretSetting(const QString& setting);
 
+/// Returns the zoo.cfg line that preserves $SERVER_JVMFLAGS, or an empty string if that variable is empty.
+QString inheritedJvmFlags();
 /// Returns the production timeout settings as zoo.cfg lines. They match Apache's zoo_sample.cfg (sessions of 4 to 40 s)
 /// and the failover time of Apache ZooKeeper after a leader crash (zookeeper-protocol.md, section 4).
 QStringList productionTimeouts();

@@ -79,11 +79,11 @@ QString resolvedPath(const QDir& directory, const std::string& path) {
     return QDir::cleanPath(directory.absoluteFilePath(QString::fromStdString(path)));
 }
 
-Result<ParsedServer> parseServer(const QDir& directory, const QString& path, const Result<std::string>& text) {
+Result<ParsedServer> parseServer(const QDir& directory, const QString& path, const Result<std::string>& text,
+                                 bool isApache) {
     if (!text) return text.error();
-    auto config = config::parseZooConfig(*text, path.toStdString(), [&](const std::string& other) {
-        return readConfigFile(resolvedPath(directory, other));
-    });
+    const auto read = [&](const std::string& other) { return readConfigFile(resolvedPath(directory, other)); };
+    auto config = config::parseZooConfig(*text, path.toStdString(), read, isApache);
     if (!config) return config.error();
     ParsedServer out{NodeId{1}, std::move(config).value(), {path, {}, {}, {}}};
     out.entry.dataDir = resolvedPath(directory, out.config.dataDir);
@@ -226,11 +226,12 @@ void addServer(ServerSet& set, ParsedServer server, const config::ZooConfig& com
     set.servers.emplace(server.id, entry);
 }
 
-Result<ServerSet> buildServerSet(const QString& directory, std::vector<ParsedServer> all) {
+Result<ServerSet> buildServerSet(const QString& directory, const QString& apacheHome, std::vector<ParsedServer> all) {
     QS_TRY(checkDistinct(all));
     const config::ZooConfig& common = findCommonConfig(all);
     ServerSet out;
     out.directory = directory;
+    out.apacheHome = apacheHome;
     out.isReconfigEnabled =
         common.reconfigEnabled && common.isEnsemble() && traitsOf(common.protocol).hasReconfiguration;
     if (out.isReconfigEnabled) out.newestList = common.ensemble;
@@ -367,15 +368,15 @@ QStringList findConfigFiles(const QString& directory) {
     return out;
 }
 
-Result<ServerSet> inspectServerSet(const QString& directory, const QStringList& configPaths,
+Result<ServerSet> inspectServerSet(const QString& directory, const QStringList& configPaths, const QString& apacheHome,
                                    const std::map<QString, std::string>& editedTexts) {
     if (configPaths.isEmpty()) return fileError(directory, u"no ZooKeeper configuration files found"_s);
     std::vector<ParsedServer> all;
     std::vector<Error> errors;
     for (const QString& path : configPaths) {
         const auto edited = editedTexts.find(path);
-        auto one = parseServer(
-            directory, path, edited == editedTexts.end() ? readConfigFile(path) : Result<std::string>(edited->second));
+        const auto text = edited == editedTexts.end() ? readConfigFile(path) : Result<std::string>(edited->second);
+        auto one = parseServer(directory, path, text, !apacheHome.isEmpty());
         if (one) {
             all.push_back(std::move(one).value());
             continue;
@@ -387,13 +388,13 @@ Result<ServerSet> inspectServerSet(const QString& directory, const QStringList& 
         all.back().entry.problem = errors.emplace_back(one.error());
     }
     if (errors.size() == all.size()) return errors.front();
-    auto out = buildServerSet(QDir(directory).absolutePath(), std::move(all));
+    auto out = buildServerSet(QDir(directory).absolutePath(), apacheHome, std::move(all));
     if (!out && !errors.empty()) return errors.front();
     return out;
 }
 
-Result<ServerSet> readServerSet(const QString& directory, const QStringList& configPaths) {
-    auto out = inspectServerSet(directory, configPaths);
+Result<ServerSet> readServerSet(const QString& directory, const QStringList& configPaths, const QString& apacheHome) {
+    auto out = inspectServerSet(directory, configPaths, apacheHome);
     if (!out) return out;
     for (const auto& [id, server] : out->servers)
         QS_TRY(server.problem ? server.problem : checkRelativeDataDirectories(directory, server.configPath));

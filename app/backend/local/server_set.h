@@ -96,7 +96,7 @@ Result<std::string> readConfigFile(const QString& path);
 /// directories.
 QStringList findConfigFiles(const QString& directory);
 /// Reads the configuration files of one ensemble, and leaves ServerEntry::logPath empty. `editedTexts` replaces the
-/// contents of some files, by path.
+/// contents of some files, by path. See ServerSet::apacheHome for `apacheHome`.
 ///
 /// One bad server must not block the commands that repair it, so a server gets a ServerEntry::problem if:
 /// - its files are unreadable or invalid, or another user can modify them,
@@ -106,11 +106,12 @@ QStringList findConfigFiles(const QString& directory);
 ///
 /// Returns an error that includes the path if no server is usable, if two servers have the same ID or data directory,
 /// or if a member has no configuration. A server whose ID cannot be read must have its file at `directory`/ID/zoo.cfg.
-Result<ServerSet> inspectServerSet(const QString& directory, const QStringList& configPaths,
+Result<ServerSet> inspectServerSet(const QString& directory, const QStringList& configPaths, const QString& apacheHome,
                                    const std::map<QString, std::string>& editedTexts = {});
 /// Reads files that Quorumscope has not used before. Like inspectServerSet(), but any problem is an error. It is also
 /// an error if a relative data directory may not be the one that the server has used so far.
-Result<ServerSet> readServerSet(const QString& directory, const QStringList& configPaths);
+Result<ServerSet> readServerSet(const QString& directory, const QStringList& configPaths,
+                                const QString& apacheHome = {});
 /// Returns an error message if a port of a server is in use, or an empty text otherwise.
 Text findBusyPort(const ServerSet& set);
 /// Returns true if servers of both sets can run together, so that one set can replace the other in a rolling restart.

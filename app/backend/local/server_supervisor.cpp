@@ -180,7 +180,7 @@ std::string ServerSupervisor::statusText() const {
 ServersReport ServerSupervisor::report() const {
     constexpr qint64 MaxNormalPauseMs = 1'000;  // A longer pause means that the trigger's owner has been suspended.
     ServersReport out{m_set.protocol, advertisedHost(m_set.listenAddress), {}};
-    const auto edited = inspectServerSet(m_set.directory, m_set.configPaths());
+    const auto edited = inspectServerSet(m_set.directory, m_set.configPaths(), m_set.apacheHome);
     NodeSet healthy;
     for (const auto& [server, s] : m_servers) {
         ServerStatus& status = out.servers.emplaceBack(ServerStatus{server, clientPort(server)});
@@ -216,7 +216,7 @@ std::map<std::string, std::string> ServerSupervisor::readConfig(NodeId server) c
 }
 
 Result<ServerSet> ServerSupervisor::rereadFiles() {
-    auto edited = inspectServerSet(m_set.directory, m_set.configPaths());
+    auto edited = inspectServerSet(m_set.directory, m_set.configPaths(), m_set.apacheHome);
     if (!edited) return edited;
     if (!areCompatible(m_set, *edited))
         return plainError(tr("the ports, members or timeouts have changed, so the whole cluster must be restarted"));

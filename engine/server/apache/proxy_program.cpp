@@ -54,19 +54,32 @@ int runProxy(const config::ZooConfig& config, NodeId self, Result<storage::Recov
     return 0;
 }
 
+/// Returns only the variables that Java needs to start, to find Kerberos and to log the local time. Others would change
+/// how the server works. JAVA_TOOL_OPTIONS could redirect its connections, and in an Arabic locale, it writes ports
+/// that it cannot read again.
+std::vector<std::string> serverEnvironment() {
+    std::vector<std::string> out{"LC_ALL=C.UTF-8"};
+    for (const char* name : {"PATH", "HOME", "JAVA_HOME", "LD_LIBRARY_PATH", "KRB5_CONFIG", "TZ"})
+        if (const char* value = std::getenv(name)) out.push_back(std::string(name) + '=' + value);
+    return out;
+}
+
+/// Returns the null-terminated array that execve() takes. It points into `words`.
+std::vector<char*> pointersTo(std::vector<std::string>& words) {
+    std::vector<char*> out;
+    out.reserve(words.size() + 1);
+    for (std::string& each : words)
+        out.push_back(each.data());
+    out.push_back(nullptr);
+    return out;
+}
+
 /// Returns only on failure.
 int becomeServer(std::vector<std::string> command, int controlDescriptor) {
     ::close(controlDescriptor);
     ::dup2(STDERR_FILENO, STDOUT_FILENO);  // Java reports some startup errors on standard output.
-    // These apply to every Java program of the user, and could redirect the server's connections. See SERVER_JVMFLAGS.
-    for (const char* name : {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
-        ::unsetenv(name);
-    std::vector<char*> arguments;
-    arguments.reserve(command.size() + 1);
-    for (std::string& each : command)
-        arguments.push_back(each.data());
-    arguments.push_back(nullptr);
-    ::execv(arguments.front(), arguments.data());
+    std::vector<std::string> environment = serverEnvironment();
+    ::execve(command.front().c_str(), pointersTo(command).data(), pointersTo(environment).data());
     return failStartup({command.front(), std::strerror(errno)});
 }
 
@@ -77,7 +90,7 @@ int launch(const std::string& home, const std::string& file) {
     if (!installation) return failStartup(installation.error());
     const auto readText = [](const std::string& path) { return io::readFile(path, io::MaxConfigBytes); };
     const auto text = readText(file);
-    const auto parsed = text ? config::parseZooConfig(*text, file, readText) : text.error();
+    const auto parsed = text ? config::parseZooConfig(*text, file, readText, true) : text.error();
     const auto self = parsed ? server::readServerId(*parsed) : parsed.error();
     const auto config = self ? withCheckedAddresses(*parsed, *self) : self.error();
     if (!config) return failStartup(config.error());

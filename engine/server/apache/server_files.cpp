@@ -133,11 +133,13 @@ Result<std::vector<std::string>> prepareServerCommand(const control::ApacheInsta
                                  "-Djava.net.preferIPv4Stack=true",
                                  "-Djdk.net.hosts.file=" + (directory / "hosts").string(),
                                  "-Dzookeeper.admin.serverAddress=127.0.0.1"};
-    // The server turns an unknown key of zoo.cfg into the system property zookeeper.KEY, which is wrong for this one.
-    for (const config::Property& each : config::readProperties(configText))
-        if (each.key == "jute.maxbuffer") out.push_back(fmt::format("-D{}={}", each.key, each.value));
-    const char* flags = std::getenv("SERVER_JVMFLAGS");
-    std::istringstream words(flags ? flags : "");
+    std::istringstream words;
+    for (const config::Property& each : config::readProperties(configText)) {
+        // The server turns an unknown key of zoo.cfg into the system property zookeeper.KEY, which is wrong for these.
+        const bool hasNoPrefix = each.key.starts_with("jute.") || each.key.starts_with("java.security.");
+        if (hasNoPrefix) out.push_back(fmt::format("-D{}={}", each.key, each.value));
+        if (each.key == control::JvmFlagsKey) words.str(each.value);
+    }
     for (std::string word; words >> word;)
         out.push_back(word);
     out.insert(out.end(), {"-cp", directory.string() + ':' + installation.classPath,

@@ -14,7 +14,7 @@ namespace qs::apache {
 /// Fails if the server would have connections that bypass the proxy. See addresses.h.
 Result<config::ZooConfig> withCheckedAddresses(config::ZooConfig config, NodeId self);
 /// Writes a hosts file and the logging configuration into a directory inside dataDir, and returns the command line of
-/// the server. `configText` is the content of zoo.cfg. $SERVER_JVMFLAGS can override the Java options.
+/// the server. `configText` is the content of zoo.cfg. Its key jvmFlags can override the Java options.
 Result<std::vector<std::string>> prepareServerCommand(const control::ApacheInstallation& installation,
                                                       const config::ZooConfig& config, std::string_view configText,
                                                       NodeId self);

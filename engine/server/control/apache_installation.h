@@ -21,6 +21,10 @@ Result<ApacheInstallation> findApacheInstallation(const std::string& home);
 
 /// The name of the directory inside dataDir that holds the files which the proxy generates for the Java runtime.
 inline constexpr const char* ProxyDirectoryName = "proxy";
+/// The zoo.cfg key whose value is added to the server's Java options, like $SERVER_JVMFLAGS in zkServer.sh.
+inline constexpr const char* JvmFlagsKey = "jvmFlags";
+/// The zoo.cfg key, and the Java property, that names the JAAS file for SASL.
+inline constexpr const char* JaasFileKey = "java.security.auth.login.config";
 /// The host name of server N in the zoo.cfg of an Apache cluster is this prefix followed by N.
 inline constexpr const char* ApacheHostPrefix = "zk";
 

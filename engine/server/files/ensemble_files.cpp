@@ -43,7 +43,7 @@ std::string fallbackHeader(const config::ZooConfig& config) {
 /// Reads zoo.cfg again, because saveEnsemble() may have changed it.
 Result<config::ZooConfig> reread(const config::ZooConfig& config) {
     const auto read = [](const std::string& path) -> Result<std::string> { return readFileOrEmpty(path); };
-    return config::parseZooConfig(readFileOrEmpty(config.filePath), config.filePath, read);
+    return config::parseZooConfig(readFileOrEmpty(config.filePath), config.filePath, read, config.isApache);
 }
 
 /// The contents of the configVersions file.

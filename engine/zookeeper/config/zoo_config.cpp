@@ -40,13 +40,13 @@ constexpr std::string_view IgnoredKeys[] = {
 
 /// Settings that require authentication or encryption, which this server does not support. If one is enabled, the
 /// server refuses to start rather than run unprotected without the operator's knowledge.
-constexpr std::string_view SecurityKeys[] = {
+constexpr std::string_view ClientSecurityKeys[] = {"enforce.auth.enabled", "sessionRequireClientSASLAuth"};
+/// The same for the links between servers. An Apache cluster refuses these too, because its proxies decode those links.
+constexpr std::string_view PeerSecurityKeys[] = {
     "sslQuorum",
     "quorum.auth.enableSasl",
     "quorum.auth.learnerRequireSasl",
     "quorum.auth.serverRequireSasl",
-    "enforce.auth.enabled",
-    "sessionRequireClientSASLAuth",
 };
 
 /// Java's hash algorithm names, in lowercase and without hyphens.
@@ -118,7 +118,9 @@ std::optional<std::int64_t> decodeJavaInteger(std::string_view text) {
 
 class Parser {
 public:
-    Parser(std::string file, const ConfigFileReader& read) : m_file(std::move(file)), m_read(read) {}
+    Parser(std::string file, const ConfigFileReader& read, bool isApache) : m_file(std::move(file)), m_read(read) {
+        m_out.isApache = isApache;
+    }
 
     Result<ZooConfig> parse(std::string_view text) {
         for (const Property& property : readProperties(text)) {
@@ -192,8 +194,13 @@ private:
         if (parseTimeSetting(key, p) || parseStorageSetting(key, p) || parseClientSetting(key, p) ||
             parseHttpSetting(key, p) || parseBoolSetting(key, p))
             return;
-        const bool isSecurityKey = std::ranges::find(SecurityKeys, key) != std::end(SecurityKeys);
-        if (isSecurityKey && toLowerAscii(p.value) == "true")
+
+        const bool securesPeers = std::ranges::count(PeerSecurityKeys, key) > 0;
+        const bool isSecurityKey = securesPeers || std::ranges::count(ClientSecurityKeys, key) > 0;
+        const bool isEnabled = toLowerAscii(p.value) == "true";
+        if (m_out.isApache && securesPeers && isEnabled)
+            return fail(p.key + ": an Apache cluster does not support SASL or TLS between its servers");
+        if (!m_out.isApache && isSecurityKey && isEnabled)
             return fail(p.key + ": SASL and TLS are not supported; remove this setting to run without that protection");
         const bool ignored = isSecurityKey || std::ranges::find(IgnoredKeys, key) != std::end(IgnoredKeys);
         warn(ignored ? p.key + " is not supported and is ignored" : p.key + " is an unknown key and is ignored");
@@ -294,7 +301,7 @@ private:
             m_out.superDigest = p.value;
         } else if (key == "sessionSecret") {
             m_out.sessionSecret = p.value;
-        } else if (key == "DigestAuthenticationProvider.digestAlg") {
+        } else if (key == "DigestAuthenticationProvider.digestAlg" && !m_out.isApache) {
             parsePasswordHash(p);
         } else {
             return false;
@@ -416,8 +423,9 @@ private:
 
 }  // namespace
 
-Result<ZooConfig> parseZooConfig(std::string_view text, const std::string& file, const ConfigFileReader& read) {
-    return Parser(file, read).parse(text);
+Result<ZooConfig> parseZooConfig(std::string_view text, const std::string& file, const ConfigFileReader& read,
+                                 bool isApache) {
+    return Parser(file, read, isApache).parse(text);
 }
 
 std::string_view stripZooKeeperPrefix(std::string_view key) {

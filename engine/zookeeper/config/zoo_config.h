@@ -33,6 +33,7 @@ inline constexpr std::uint16_t DefaultMetricsPort = 7000;
 
 struct ZooConfig {
     std::string filePath;
+    bool isApache = false;  ///< Apache ZooKeeper runs with this file, behind quorumscope-proxy.
     /// The replication protocol, which has ProtocolTraits::hasLeader. Its key, "consensus", is a Quorumscope extension.
     Protocol protocol = DefaultProtocol;
     VirtualTime tickTime = VirtualTime::ofMs(3000);
@@ -104,8 +105,10 @@ std::string_view stripZooKeeperPrefix(std::string_view key);
 
 /// Parses zoo.cfg. `file` is used in error locations ("FILE:LINE"). `read` loads the dynamicConfigFile; if `read` is
 /// empty, that setting is an error. Fails on an invalid value, a missing setting, conflicting servers or an unreadable
-/// dynamicConfigFile. An unknown key produces only a warning.
-Result<ZooConfig> parseZooConfig(std::string_view text, const std::string& file, const ConfigFileReader& read = {});
+/// dynamicConfigFile. An unknown key produces only a warning. Unless `isApache` is true, it also fails if clients
+/// must authenticate in a way that quorumscope-replica lacks.
+Result<ZooConfig> parseZooConfig(std::string_view text, const std::string& file, const ConfigFileReader& read = {},
+                                 bool isApache = false);
 
 struct ParsedMyId {
     NodeId id;
