@@ -16106,6 +16106,10 @@ token (czxid) %4</source>
         <source>the ports, members or timeouts have changed, so the whole cluster must be restarted</source>
         <translation>端口、成员或超时设置已更改，因此必须重启整个集群</translation>
     </message>
+    <message>
+        <source>the data files of server %1 were changed outside Quorumscope</source>
+        <translation>服务器 %1 的数据文件在 Quorumscope 之外被改动过</translation>
+    </message>
 </context>
 <context>
     <name>ServerTableModel</name>

@@ -96,12 +96,15 @@ set(znode_copy ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_znode_copy.py $<TARGET
 qs_add_test(interop_znode_copy interop ${znode_copy} OurServers)
 qs_add_test(interop_apache_znode_copy "interop;zookeeper" ${znode_copy} ApacheServer)
 
+qs_interop_tests("interop;full" quorumscope changed_files changed_files_multipaxos changed_files_raft apache_changed_files
+                 apache_settings)
+
 # These tests use only the subcommands "run", "fault-test", "cluster" and "znode".
 set(headless harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
              cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes
              apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers
-             recorder apache_recorder znode_copy apache_znode_copy)
+             recorder apache_recorder znode_copy apache_znode_copy changed_files apache_changed_files apache_settings)
 list(JOIN headless "|" headless)
 get_property(tests DIRECTORY PROPERTY TESTS)
 foreach(test ${tests})

@@ -93,6 +93,7 @@ Result<ParsedServer> parseServer(const QDir& directory, const QString& path, con
     // server overwrite arbitrary files.
     const QString logDir =
         out.config.dataLogDir.empty() ? out.entry.dataDir : resolvedPath(directory, out.config.dataLogDir);
+    out.entry.dataLogDir = logDir;
     for (const QString& used : {QFileInfo(path).absolutePath(), path, out.entry.dataDir, logDir,
                                 out.entry.dataDir + u"/version-2"_s, logDir + u"/version-2"_s})
         QS_TRY(io::checkTrustedPath(nativePath(used)));

@@ -33,6 +33,7 @@ struct ServerEntry {
     QString dataDir;     ///< path of the server's dataDir
     QString logPath;     ///< path of the file that receives the server's standard error
     ServerPorts ports;
+    QString dataLogDir = {};        ///< the same as `dataDir` unless the configuration sets it
     QUrl adminUrl = {};             ///< empty if the admin server is disabled
     QUrl metricsUrl = {};           ///< empty if the Prometheus endpoint is disabled
     config::ServerLine line = {};   ///< the server's entry in a server list; unset for a standalone server

@@ -247,6 +247,11 @@ Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::Contro
             if (!entry.problem && !m_servers.at(id).claims.claim(port, PortReservation::Claim::Running))
                 return Error{{}, makeText<Phrase::ServerPortInUse>(entry.configPath.toStdString(), port, id)};
     if (m_set.ownsData) QS_TRY(m_set.provisioner.prepare(server));
+    if (s.dataFiles.onStarting({m_set.servers.at(server).dataDir, m_set.servers.at(server).dataLogDir})) {
+        m_trace.collector().onFilesChanged(server);
+        emit messageLogged(
+            tr("the data files of server %1 were changed outside Quorumscope").arg(server.value).toStdString());
+    }
     s.config = readConfig(server);
     s.uptime.start();
     s.pausedFor.invalidate();
@@ -282,13 +287,14 @@ void ServerSupervisor::stop(NodeId server) {
     m_exitKind = trace::ExitKind::Crash;
 }
 
-Result<void> ServerSupervisor::wipe(NodeId server) const {
+Result<void> ServerSupervisor::wipe(NodeId server) {
     const std::filesystem::path data = nativePath(m_set.servers.at(server).dataDir);
     std::error_code error;
     // A symbolic link may have been added since the cluster started.
     QS_TRY(io::checkDirectoryTreeOwnership(data));
     std::filesystem::remove_all(data / "version-2", error);
     if (error) return Error{(data / "version-2").string(), error.message()};
+    m_servers.at(server).dataFiles.acceptChanges();  // The caller records this change.
     return {};
 }
 
@@ -385,6 +391,7 @@ void ServerSupervisor::readReports() {
 void ServerSupervisor::onStatus(NodeId server) {
     Server& s = m_servers.at(server);
     const bool alive = s.process->status().role != trace::Role::Down;
+    if (s.process->status().serving) s.dataFiles.onServing();
     if (!alive) {
         onExited(server);
         m_responses.stopWaitingFor(server);
@@ -399,6 +406,7 @@ void ServerSupervisor::onStatus(NodeId server) {
 /// Reserves the server's ports, so that another cluster cannot take them before the server restarts.
 void ServerSupervisor::onExited(NodeId server) {
     m_trace.onServerEnded(server, m_killedAt.value_or(monotonicNow()), m_exitKind);
+    m_servers.at(server).dataFiles.onExited();
     const ServerPorts& ports = m_set.servers.at(server).ports;
     m_servers.at(server).ports.blockPorts({ports.clientPort, ports.quorumPort, ports.electionPort});
 }

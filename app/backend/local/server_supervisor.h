@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 
+#include "app/backend/local/data_file_monitor.h"
 #include "app/backend/local/local_trace_source.h"
 #include "app/backend/local/process_monitor.h"
 #include "app/backend/local/response_queue.h"
@@ -56,7 +57,7 @@ public:
     /// Sends SIGTERM and waits for the server to exit. Kills a server that is frozen or takes too long.
     void stop(NodeId server);
     /// Deletes all of a stopped server's data except myid.
-    Result<void> wipe(NodeId server) const;
+    Result<void> wipe(NodeId server);
     void freeze(NodeId server);
     void thaw(NodeId server);
     /// Treats a server as frozen while another program has stopped it with a signal. Also runs once per second.
@@ -102,6 +103,7 @@ private:
         QElapsedTimer pausedFor;                    ///< valid while a trigger has paused the server
         QElapsedTimer uptime;
         bool isStoppedExternally = false;
+        DataFileMonitor dataFiles;
     };
 
     void createServer(NodeId server);
