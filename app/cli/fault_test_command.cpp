@@ -437,11 +437,11 @@ void FaultTest::publish(const FaultRun& run) {
 }  // namespace
 
 int runFaultTest(const CommandLineOptions& options, JunitFile& junit) {
-    const QTemporaryDir directory(QDir(temporaryRoot(options)).absoluteFilePath(u"quorumscope-XXXXXX"_s));
-    if (!directory.isValid())
-        return failWith(QString(temporaryRoot(options) + u": "_s + directory.errorString()).toStdString());
-    const CleanupProcess cleanup(directory.path());
-    return FaultTest(options, directory.path()).exec(junit);
+    const auto directory = createTemporaryDirectory(options);
+    if (!directory) return failWith(directory.error().message());
+    const QString path = (*directory)->path();
+    const CleanupProcess cleanup(path);
+    return FaultTest(options, path).exec(junit);
 }
 
 }  // namespace qs::app

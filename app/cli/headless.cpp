@@ -14,6 +14,7 @@
 #include "app/cli/cluster_commands.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/headless_run.h"
+#include "app/common/temporary_directory.h"
 #include "engine/base/format.h"
 
 namespace qs::app {
@@ -132,10 +133,12 @@ void printEndsOfLogs(const ServerSet& servers) {
 /// Runs one ensemble. If `play` is set, plays that scenario and stores its outcome in `result`.
 int runOnce(const CommandLineOptions& options, const std::optional<scenario::Scenario>& play,
             std::optional<scenario::ScenarioResult>& result) {
-    std::optional<QTemporaryDir> directory;
-    const QString root = temporaryRoot(options);
-    if (options.usesTemporaryCluster && !directory.emplace(root + QStringLiteral("/quorumscope-XXXXXX")).isValid())
-        return exitCodeOf(fileError(root, directory->errorString()));
+    std::unique_ptr<QTemporaryDir> directory;
+    if (options.usesTemporaryCluster) {
+        auto created = createTemporaryDirectory(options);
+        if (!created) return failWith(created.error().message());
+        directory = std::move(created).value();
+    }
     const QString path = directory ? directory->path() : QString();
     std::optional<CleanupProcess> cleanup;
     if (directory || !options.program.isEmpty()) cleanup.emplace(path);
@@ -201,13 +204,19 @@ std::string checkBranches(const CommandLineOptions& options, const std::vector<s
 
 }  // namespace
 
-QString temporaryRoot(const CommandLineOptions& options) {
+Result<std::unique_ptr<QTemporaryDir>> createTemporaryDirectory(const CommandLineOptions& options) {
     constexpr qint64 MinFreeBytes = qint64{2} << 30U;
-    if (!qEnvironmentVariableIsEmpty(TemporaryRootEnvVar)) return qEnvironmentVariable(TemporaryRootEnvVar);
     const QString memory = QStringLiteral("/dev/shm");
     const bool usesMemory = programUnderTest(options).root != 0 && qEnvironmentVariableIsEmpty("TMPDIR") &&
-                            QFileInfo(memory).isWritable() && QStorageInfo(memory).bytesAvailable() >= MinFreeBytes;
-    return usesMemory ? memory : QDir::tempPath();
+                            QStorageInfo(memory).bytesAvailable() >= MinFreeBytes;
+    const auto root =
+        findTrustedTemporaryRoot(qEnvironmentVariable(TemporaryRootEnvVar, usesMemory ? memory : QString()));
+    if (!root) return root.error();
+
+    auto out = std::make_unique<QTemporaryDir>(*root + QStringLiteral("/quorumscope-XXXXXX"));
+    if (!out->isValid())
+        return fileError(*root, out->errorString() + QStringLiteral("; set TMPDIR to another directory"));
+    return out;
 }
 
 SimulatorBackendOptions simulatorOptions(const CommandLineOptions& options, quint16 clientPort) {

@@ -1,6 +1,9 @@
 // Implements `quorumscope run`, which plays a scenario or the statements on standard input without a GUI.
 #pragma once
 
+#include <QTemporaryDir>
+#include <memory>
+
 #include "app/backend/simulator/simulator_backend.h"
 #include "app/cli/junit_file.h"
 #include "app/cli/options.h"
@@ -16,10 +19,10 @@ SimulatorBackendOptions simulatorOptions(const CommandLineOptions& options, quin
 /// Requires a QCoreApplication whose event loop is not running, and exclusive use of standard input and output.
 int runHeadless(const CommandLineOptions& options, JunitFile& junit);
 
-/// Overrides temporaryRoot(), so that a fault test can delete the clusters of its runs even if it has to kill them.
+/// Overrides TMPDIR, so that a fault test can delete the clusters of its runs even if it has to kill them.
 inline constexpr const char* TemporaryRootEnvVar = "QUORUMSCOPE_TMPDIR";
-/// Returns the parent directory of a temporary cluster. The test of a program prefers memory, because its data need not
+/// Creates a directory for temporary clusters. The test of a program prefers memory, because its data need not
 /// survive a reboot, and a busy disk takes most of the start-up time.
-QString temporaryRoot(const CommandLineOptions& options);
+Result<std::unique_ptr<QTemporaryDir>> createTemporaryDirectory(const CommandLineOptions& options);
 
 }  // namespace qs::app

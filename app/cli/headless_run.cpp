@@ -12,6 +12,7 @@
 #include "app/backend/recording/recording_files.h"
 #include "app/cli/diagnostic.h"
 #include "app/common/monotonic_clock.h"
+#include "app/common/temporary_directory.h"
 #include "app/fault_test/program_history.h"
 #include "engine/base/format.h"
 
@@ -535,7 +536,7 @@ void HeadlessRun::awaitTrace(const std::function<void()>& next) {
 
 void HeadlessRun::startRecording(const std::shared_ptr<trace::Recording>& recording) {
     m_recording = recording;
-    recording->setFileFactory(temporaryRecordingFiles(QDir::tempPath()));
+    recording->setFileFactory(temporaryRecordingFiles(findScratchDirectory()));
     recording->setMaxDiskBytes(m_trace                               ? m_trace->retainedBytes()
                                : m_localRunner || m_options.isTest() ? RecentTraceBytes
                                                                      : 0);

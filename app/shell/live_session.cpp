@@ -1,9 +1,11 @@
 #include "app/shell/live_session.h"
 
 #include <QApplication>
+#include <QDir>
 #include <QStandardPaths>
 #include <utility>
 
+#include "app/common/temporary_directory.h"
 #include "app/model/run/branch_comparison.h"
 #include "engine/base/phrases.h"
 
@@ -24,9 +26,11 @@ namespace {
 
 HistoryPagerOptions pagerOptionsOf(const AnyBackendOptions& backendOptions) {
     const Capabilities capabilities = capabilitiesOf(backendOptions);
+    const QString cache = QStandardPaths::writableLocation(QStandardPaths::CacheLocation);
+    QDir().mkpath(cache);
     return {{settingsOf(backendOptions), 0, capabilities.tracesAllReads},
             capabilities.hasTimeControl,
-            QStandardPaths::writableLocation(QStandardPaths::CacheLocation),
+            findScratchDirectory(cache),
             Preferences().historyLimits()};
 }
 

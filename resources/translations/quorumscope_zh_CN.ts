@@ -3552,12 +3552,16 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>没有空闲端口</translation>
     </message>
     <message>
-        <source>Apache ZooKeeper needs a path of ASCII characters without colons and backslashes; set QUORUMSCOPE_HOME to such a directory</source>
-        <translation>Apache ZooKeeper 要求路径仅包含 ASCII 字符，且不含冒号和反斜杠；请将 QUORUMSCOPE_HOME 设为这样的目录</translation>
-    </message>
-    <message>
         <source>server %1 is a quorum by itself, but every quorum of an Apache cluster needs at least 2 voters</source>
         <translation>服务器 %1 单独即构成多数派，但 Apache 集群的每个多数派至少需要 2 个投票节点</translation>
+    </message>
+    <message>
+        <source>%1; to store clusters elsewhere, set QUORUMSCOPE_HOME to a directory that only you can write to</source>
+        <translation>%1；如需将集群保存在其他位置，请将 QUORUMSCOPE_HOME 设为只有你能写入的目录</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper needs a path of ASCII characters without colons and backslashes; set %1 to such a directory</source>
+        <translation>Apache ZooKeeper 要求路径仅包含 ASCII 字符，且不含冒号和反斜杠；请将 %1 设为这样的目录</translation>
     </message>
 </context>
 <context>

@@ -42,6 +42,45 @@ class Environment(ClusterCase):
     def test_special_characters_in_the_home_directory(self):
         self.lives(Cluster(os.path.join(self.home, "a\\tb c=%1#é*"), "demo"))
 
+    def environment_with(self, **variables):
+        """A value of None removes the variable."""
+        merged = dict(os.environ, QUORUMSCOPE_HOME=None, XDG_DATA_HOME=None) | variables
+        return {name: value for name, value in merged.items() if value is not None}
+
+    def shared_directory(self):
+        shared = os.path.join(self.home, "shared")
+        os.mkdir(shared)
+        os.chmod(shared, 0o777)
+        return shared
+
+    def test_run_needs_neither_tmpdir_nor_home(self):
+        shared = self.shared_directory()
+        for directory, home in (shared, shared), (self.home + "/missing", None), ("/proc/sys", "/proc/sys"):
+            with self.subTest(directory):
+                done = self.run_program('echo "$TMPDIR"', env=self.environment_with(TMPDIR=directory, HOME=home))
+                self.assertEqual(done.returncode, 0, done.stderr)
+                self.assertIn(directory, done.stdout)
+        self.assertEqual(os.listdir(shared), [])
+
+    def test_fault_test_with_shared_tmpdir(self):
+        done = subprocess.run([PROGRAM, "fault-test", "--max-runs", "1", "--faults", "request-lost", "--allow-errors", "--", "sh", "-c",
+                               '"$0" znode ls "$ZOOKEEPER_HOSTS" /', PROGRAM], cwd=self.home, text=True, capture_output=True,
+                              env=self.environment_with(TMPDIR=self.shared_directory()), timeout=DEADLINE, check=False)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def test_unusable_home_names_the_variable(self):
+        shared = self.shared_directory()
+        cases = [{"HOME": shared}, {"HOME": "/proc/sys"}, {"HOME": "/proc/missing"}, {"XDG_DATA_HOME": shared}]
+        if os.geteuid() == 0:
+            foreign = os.path.join(self.home, "foreign")
+            os.mkdir(foreign)
+            os.chown(foreign, 12345, 12345)
+            cases.append({"HOME": foreign})
+        for variables in cases:
+            self.cluster.environment = self.environment_with(**variables)
+            self.refused(2, "set QUORUMSCOPE_HOME", "create")
+        self.refused(2, "set QUORUMSCOPE_HOME", "status")
+
     def test_relative_home_directory(self):
         cluster = Cluster(os.path.join(self.home, "relative"), "demo")
         self.addCleanup(cluster, "stop", cwd=self.home)

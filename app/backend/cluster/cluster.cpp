@@ -1,6 +1,8 @@
 #include "app/backend/cluster/cluster.h"
 
+#include <pwd.h>
 #include <sys/stat.h>
+#include <unistd.h>
 #include <csignal>
 
 #include <QDir>
@@ -170,12 +172,36 @@ Result<std::vector<ServerPorts>> choosePorts(const ClusterPlan& plan, PortReserv
     return out;
 }
 
+/// Without HOME, Qt would use the root directory, so a service would not find the clusters of its user's shell.
+QString userDataDirectory() {
+    const bool isDefined = !qEnvironmentVariableIsEmpty("HOME") || !qEnvironmentVariableIsEmpty("XDG_DATA_HOME");
+    const passwd* user = isDefined ? nullptr : ::getpwuid(::geteuid());
+    if (user) return QFile::decodeName(user->pw_dir) + u"/.local/share"_s;
+    return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation);
+}
+
+/// Clusters never fall back to another directory. Their data must last, and every later command must find them.
+Error withHomeAdvice(const Error& error) {
+    return plainError(QCoreApplication::translate("Cluster",
+                                                  "%1; to store clusters elsewhere, set QUORUMSCOPE_HOME to a "
+                                                  "directory that only you can write to")
+                          .arg(QString::fromStdString(error.message())));
+}
+
+Result<void> prepareRoot(const QString& root) {
+    QS_TRY(io::checkTrustedPath(nativePath(root)));
+    QS_TRY(makePrivateDirectory(root));
+    // Check again, because another user may have created part of the path since the first check.
+    QS_TRY(io::checkTrustedPath(nativePath(root)));
+    if (::access(nativePath(root).c_str(), W_OK) != 0) return fileError(root, qt_error_string(errno));
+    return {};
+}
+
 }  // namespace
 
 QString Cluster::rootDirectory() {
     QString home = qEnvironmentVariable("QUORUMSCOPE_HOME");
-    if (home.isEmpty())
-        home = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + u"/quorumscope"_s;
+    if (home.isEmpty()) home = userDataDirectory() + u"/quorumscope"_s;
     return QDir::cleanPath(QDir(home).absoluteFilePath(u"clusters"_s));
 }
 
@@ -201,7 +227,7 @@ quint16 Cluster::suggestPort(int count, quint16 from, const std::set<quint16>& c
 Result<Cluster> Cluster::open(const QString& name) {
     if (const QString problem = nameError(name); !problem.isEmpty()) return plainError(problem);
     const Cluster out(rootDirectory() + u'/' + name);
-    QS_TRY(io::checkTrustedPath(nativePath(out.directory())));
+    if (const auto error = io::checkTrustedPath(nativePath(out.directory())).failure()) return withHomeAdvice(*error);
     const QStringList known = names();
     if (known.contains(name)) return out;
     if (known.isEmpty())
@@ -211,10 +237,7 @@ Result<Cluster> Cluster::open(const QString& name) {
 
 Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, const QString& root) {
     if (const QString problem = nameError(name); !problem.isEmpty()) return plainError(problem);
-    QS_TRY(io::checkTrustedPath(nativePath(root)));
-    QS_TRY(makePrivateDirectory(root));
-    // Check again, because another user may have created part of the path since the first check.
-    QS_TRY(io::checkTrustedPath(nativePath(root)));
+    if (const auto error = prepareRoot(root).failure()) return withHomeAdvice(*error);
     const auto lock = FileLock::acquire(root + u"/.lock"_s, true);  // Concurrent calls must choose different ports.
     if (!lock) return lock.error();
     Cluster out(root + u'/' + name);
@@ -279,7 +302,8 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
         static const QRegularExpression unsupported(uR"([^ -~]|[:\\])"_s);
         if (QFileInfo(m_directory).canonicalFilePath().contains(unsupported))
             return fileError(m_directory, tr("Apache ZooKeeper needs a path of ASCII characters without colons and "
-                                             "backslashes; set QUORUMSCOPE_HOME to such a directory"));
+                                             "backslashes; set %1 to such a directory")
+                                              .arg(plan.isTemporary ? u"TMPDIR"_s : u"QUORUMSCOPE_HOME"_s));
         QS_TRY(control::findApacheInstallation(apacheHome.toStdString()));
     }
     const auto ports = choosePorts(plan, *m_ports);

@@ -1,7 +1,8 @@
 #include "app/backend/simulator/spooled_text.h"
 
-#include <QDir>
 #include <algorithm>
+
+#include "app/common/temporary_directory.h"
 
 namespace qs::app {
 
@@ -18,7 +19,7 @@ void SpooledText::truncate(std::size_t size) {
 void SpooledText::spool() {
     if (m_failed) return;
     if (!m_file) {
-        m_file = std::make_unique<QTemporaryFile>(QDir::tempPath() + QStringLiteral("/quorumscope-run-XXXXXX"));
+        m_file = std::make_unique<QTemporaryFile>(findScratchDirectory() + QStringLiteral("/quorumscope-run-XXXXXX"));
         m_failed = !m_file->open();
         if (m_failed) return;
         QFile::remove(m_file->fileName());
