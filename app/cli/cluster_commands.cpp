@@ -185,7 +185,7 @@ private:
         logToCluster(m_cluster, LogEntry::Level::Info, u"changed the configuration: "_s + keys.join(u", "));
         const ClusterStatus status = readClusterStatus(m_cluster, DaemonConnection::DefaultTimeoutMs);
         if (status.state != Cluster::State::Running) return succeed(tr("Saved. The change applies at the next start."));
-        const bool canRoll = !status.report.needsClusterRestart && set->membership.voters.size() >= 3;
+        const bool canRoll = allowsRollingRestart(status.report, set->membership);
         return succeed(tr("Saved. To apply the change, run 'quorumscope cluster restart %1'.")
                            .arg(m_cluster.name() + (canRoll ? u" --rolling"_s : QString())));
     }

@@ -113,7 +113,8 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
     const auto add = [&summary](const QString& label, const QStringList& values) {
         if (!values.isEmpty()) summary << QStringList{label, values.join(u' ')};
     };
-    if (const auto set = cluster.servers()) {
+    const auto set = cluster.servers();
+    if (set) {
         if (set->isApache()) {
             const auto found = control::findApacheInstallation(set->apacheHome.toStdString());
             add(u"Servers:"_s,
@@ -150,14 +151,19 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
         if (!server.problem.isEmpty())
             printLine(u"Server %1 cannot start: %2"_s.arg(server.id.value).arg(server.problem));
         if (server.isMember) continue;
+        if (!set || !set->fixedMembershipReason().empty()) {
+            printLine(u"Server %1 is not a member."_s.arg(server.id.value));
+            continue;
+        }
         printLine(u"Server %1 is not a member. To delete it, run 'quorumscope cluster remove-server %2 %1'."_s
                       .arg(server.id.value)
                       .arg(status.name));
     }
     if (!report.needsClusterRestart && std::ranges::none_of(report.servers, &ServerStatus::needsRestart)) return;
     printLine({});
+    const bool canRoll = set && allowsRollingRestart(report, set->membership);
     printLine(u"The configuration has changed. To apply it, run 'quorumscope cluster restart %1%2'."_s.arg(
-        status.name, report.needsClusterRestart || report.servers.size() < 3 ? QString() : u" --rolling"_s));
+        status.name, canRoll ? u" --rolling"_s : QString()));
 }
 
 }  // namespace

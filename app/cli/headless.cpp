@@ -63,9 +63,11 @@ Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const st
                                      cluster->name().toStdString(), toString(servers->protocol), members.voters.size(),
                                      members.observers.size())};
         if (play && !hasQuorumsOf(play->config, members))
-            return Error{play->file,
-                         fmt::format("cluster '{}' lacks the scenario's weights or groups; use --backend local instead",
-                                     cluster->name().toStdString())};
+            return Error{
+                play->file,
+                fmt::format(
+                    "cluster '{}' lacks the scenario's weights or groups; replace --cluster with --backend local",
+                    cluster->name().toStdString())};
         return AnyBackendOptions(DaemonBackendOptions{.cluster = *cluster, .servers = *servers, .readsHistory = false});
     }
     if (!options.usesTemporaryCluster) {
@@ -187,8 +189,8 @@ std::string checkBranches(const CommandLineOptions& options, const std::vector<s
         for (const scenario::Scenario& branch : branches)
             for (const scenario::ScenarioStep& step : branch.steps)
                 if (isOneOf<scenario::ExpectLogLine>(step.action))
-                    return fmt::format("{}:{}: only server processes have a log; use --backend local or --apache", file,
-                                       step.line);
+                    return fmt::format("{}:{}: only server processes have a log{}", file, step.line,
+                                       traitsOf(branch.config.protocol).hasLeader ? "; use --backend local" : "");
         return {};
     }
     trace::Coverage coverage = options.apacheHome.isEmpty() ? trace::Coverage() : trace::ProxyCoverage;
@@ -196,9 +198,12 @@ std::string checkBranches(const CommandLineOptions& options, const std::vector<s
         const auto cluster = Cluster::open(options.clusterName);
         if (const auto servers = cluster ? cluster->servers() : cluster.error()) coverage = servers->coverage();
     }
+    const bool needsProcesses = !options.clusterName.isEmpty() || !options.apacheHome.isEmpty() ||
+                                !options.settings.isEmpty() || options.usesProductionTimeouts;
+    const bool suggestsSimulator = !options.program.isEmpty() && !needsProcesses;
     for (const scenario::Scenario& branch : branches)
         if (const auto problem = LocalScenarioRunner::validate(branch, coverage).failure())
-            return problem->message() + (options.program.isEmpty() ? "" : " (--backend sim selects the simulator)");
+            return problem->message() + (suggestsSimulator ? " (--backend sim selects the simulator)" : "");
     return {};
 }
 

@@ -5,9 +5,12 @@ import os
 import pathlib
 import shutil
 import signal
+import socket
+import ssl
 import urllib.request
 
-from harness import Cluster, free_block, main, require, servers_of
+import wire
+from harness import DEADLINE, Cluster, free_block, main, require, servers_of
 from named_cluster import ClusterCase
 
 
@@ -73,6 +76,31 @@ class Settings(ClusterCase):
         self.refused(2, "twice", "create", "--set", "admin.serverPort=9001", "--set", "metricsProvider.httpPort=9001",
                      cluster=Cluster(self.home, "other"))
         self.cluster.start()
+
+    def test_busy_port_names_the_setting(self):
+        self.cluster.ok("create", "--port", self.port)
+        with socket.create_server(("127.0.0.1", free_block(3, self.port + 20))) as busy:
+            self.refused(2, "set admin.serverPort to another port", "config", "admin.serverPort=%d" % busy.getsockname()[1])
+
+    def test_rolling_restart_is_recommended_only_if_it_works(self):
+        self.create("--observers", 1)
+        self.assertIn("--rolling", self.cluster.ok("config", "snapCount=500"))
+        self.cluster.ok("stop", self.cluster.leader()["id"] % 3 + 1)
+        self.assertIn("restart demo'", self.cluster.ok("config", "snapCount=600"))
+        self.assertIn("restart demo'", self.cluster("status").stdout)
+
+
+class RefusedClients(ClusterCase):
+    def test_reasons_are_logged_once(self):
+        self.create("--servers", 1)
+        for _ in range(5):
+            with socket.create_connection(("127.0.0.1", self.port), DEADLINE) as plain:
+                self.assertRaises(OSError, ssl.create_default_context().wrap_socket, plain, server_hostname="localhost")
+            session = wire.Session(self.port)
+            session.ask("sasl", 102, wire.buffer(b""))
+            session.close()
+        log = self.cluster.ok("logs")
+        self.assertEqual((log.count("does not support TLS"), log.count("does not support SASL")), (1, 1))
 
 
 class Repair(ClusterCase):

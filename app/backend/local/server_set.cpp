@@ -424,4 +424,13 @@ bool areCompatible(const ServerSet& one, const ServerSet& other) {
            std::ranges::equal(one.servers, other.servers, isSameServer);
 }
 
+bool allowsRollingRestart(const ServersReport& report, const Membership& members) {
+    NodeSet serving;
+    for (const ServerStatus& server : report.servers)
+        if (server.isHealthy()) serving.insert(server.id);
+
+    const auto isDispensable = [&](NodeId id) { return members.isQuorum(serving.without(NodeSet::of(id))); };
+    return !serving.empty() && std::ranges::all_of(serving.nodes(), isDispensable) && !report.needsClusterRestart;
+}
+
 }  // namespace qs::app

@@ -10,6 +10,7 @@
 #include <optional>
 #include <set>
 
+#include "app/common/server_status.h"
 #include "engine/base/membership.h"
 #include "engine/base/protocol.h"
 #include "engine/base/result.h"
@@ -117,5 +118,7 @@ Result<ServerSet> readServerSet(const QString& directory, const QStringList& con
 Text findBusyPort(const ServerSet& set);
 /// Returns true if servers of both sets can run together, so that one set can replace the other in a rolling restart.
 bool areCompatible(const ServerSet& one, const ServerSet& other);
+/// Returns true if a rolling restart can apply the current configuration, and keeps a quorum of `members` throughout.
+bool allowsRollingRestart(const ServersReport& report, const Membership& members);
 
 }  // namespace qs::app

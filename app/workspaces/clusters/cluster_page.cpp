@@ -139,13 +139,7 @@ void ClusterPage::request(const QString& action, const QStringList& arguments) {
 }
 
 bool ClusterPage::canRestartRolling() const {
-    const ServersReport& report = m_details.status.report;
-    const Membership& members = m_details.servers.membership;
-    NodeSet serving;
-    for (const ServerStatus& server : report.servers)
-        if (server.isHealthy()) serving.insert(server.id);
-    const auto isDispensable = [&](NodeId id) { return members.isQuorum(serving.without(NodeSet::of(id))); };
-    return !serving.empty() && std::ranges::all_of(serving.nodes(), isDispensable) && !report.needsClusterRestart;
+    return allowsRollingRestart(m_details.status.report, m_details.servers.membership);
 }
 
 void ClusterPage::setRunsInBackground(bool on) {

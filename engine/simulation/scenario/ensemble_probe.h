@@ -39,7 +39,7 @@ public:
     }
     /// Returns the servers that have logged the text during the run.
     virtual Result<NodeSet> serversThatLogged(const std::string&) const {
-        return Error{{}, "only server processes have a log; use `quorumscope run` with --backend local or --apache"};
+        return Error{{}, "only server processes have a log; use `quorumscope run` with --backend local"};
     }
 };
 
