@@ -199,7 +199,11 @@ private:
         client::Response out = exchange(client::requestOf(request));
         QString problem = failureReason(out, request);
         if (problem.isEmpty() || std::ranges::count(tolerated, out.error) > 0) return out;
-        if (out.withdrawn || m_client.isRefused()) problem += u". "_s + m_client.statusText();
+        if (m_client.isRefused()) {
+            problem += u"; only the window supports SASL, so use 'quorumscope connect ADDRESS'"_s;
+        } else if (out.withdrawn) {
+            problem += u". "_s + m_client.statusText();
+        }
         if (out.withdrawn && isClusterWithoutQuorum(m_options.ensemble))
             problem = u"cluster '%1' has no quorum, or is electing a leader; see 'quorumscope cluster status %1'"_s.arg(
                 m_options.ensemble);

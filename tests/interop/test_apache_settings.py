@@ -36,7 +36,7 @@ class Settings(ApacheCase):
         self.cluster.ok("restart")
         self.assertIn("Created /own", self.as_bob("create /own data sasl:bob:cdrwa"))
 
-        self.assertEqual(self.cluster.znode("create", "/rejected").returncode, 1)
+        self.assertIn(b"use 'quorumscope connect", self.cluster.znode("create", "/rejected").stderr)
         with socket.create_connection(("127.0.0.1", self.port), DEADLINE) as link:
             create = struct.pack(">ii", 1, 1) + wire.create("/rejected")
             link.sendall(wire.text(struct.pack(">iqiq", 0, 0, 10000, 0) + wire.text(bytes(16)) + b"\0"))
