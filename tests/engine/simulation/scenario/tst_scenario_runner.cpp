@@ -426,6 +426,26 @@ private slots:
         QCOMPARE(o.exitCode, 0);
         QVERIFY(o.transcript.find("similar records omitted") != std::string::npos);
         QVERIFY(std::count(o.transcript.begin(), o.transcript.end(), '\n') < 150);
+        QVERIFY2(o.transcript.find("committed") < o.transcript.rfind("/n-0000000299"), "the last write is missing");
+    }
+
+    void transcriptKeepsElectionsAndErrors() {
+        const auto count = [](const ScenarioOutcome& outcome, const char* text) {
+            return QString::fromStdString(outcome.transcript).count(QLatin1String(text));
+        };
+
+        const ScenarioOutcome raft = run(scenario::parse("ensemble raft replicas=5\nwait 5s\n", "raft").value());
+        QCOMPARE(count(raft, "was elected"), 1);
+        QCOMPARE(count(raft, "is following"), 4);
+
+        const ScenarioOutcome errors =
+            run(read("expect leader as A\n"
+                     "client x at A\n"
+                     "repeat 30 client x: exists /\n"
+                     "client x: get /missing\n"
+                     "repeat 30 client x: exists /\n"
+                     "wait 1s\n"));
+        QCOMPARE(count(errors, "NoNode"), 1);
     }
 };
 
