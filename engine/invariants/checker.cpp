@@ -109,7 +109,8 @@ void addPaxosCheckers(const trace::EnsembleSettings& settings, Checkers& out) {
     out.push_back(makeSoleProposerProgressChecker(settings));
 }
 
-void addServiceCheckers(trace::Evidence state, Checkers& out) {
+void addServiceCheckers(const trace::EnsembleSettings& settings, Checkers& out) {
+    const trace::Evidence state = settings.coverage.state;
     out.push_back(makeLinearizableWritesChecker());
     out.push_back(makeSingleSystemImageChecker());
     out.push_back(makeConsistentPrefixReadsChecker(state == trace::Evidence::Recorded));
@@ -126,6 +127,7 @@ void addServiceCheckers(trace::Evidence state, Checkers& out) {
     out.push_back(needing(state, makeLostEventChecker()));
     out.push_back(needing(state, makeEventPermissionChecker()));
     out.push_back(needing(state, makeAccessControlChecker()));
+    out.push_back(needing(settings.coverage.timers, makeActiveSessionsChecker(settings.timeLimits)));
 }
 
 }  // namespace
@@ -151,7 +153,7 @@ std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings
             addStoreResponseCheckers(settings, out);
             return out;  // The AP store does not provide ZooKeeper's guarantees.
     }
-    addServiceCheckers(settings.coverage.state, out);
+    addServiceCheckers(settings, out);
     for (const auto& check : out)
         check->setSharedState(shared);
     return out;

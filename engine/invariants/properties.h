@@ -52,6 +52,8 @@ std::unique_ptr<Checker> makeZnodeVersionsChecker();
 std::unique_ptr<Checker> makeSequentialNamesChecker();
 /// S-08: a session is created once. After its closeSession, only error transactions are committed for that session.
 std::unique_ptr<Checker> makeSessionLifetimeChecker();
+/// S-20: a session does not expire while its client uses a node that has timely, two-way links to the leader.
+std::unique_ptr<Checker> makeActiveSessionsChecker(const TimeLimits& limits);
 /// S-09: closeSession deletes exactly the session's ephemeral znodes, in the same transaction, on every replica.
 std::unique_ptr<Checker> makeEphemeralCleanupChecker();
 /// S-10: a one-shot watch fires at most once. The watch checkers S-10 to S-13 skip events that setWatches replays and

@@ -3340,6 +3340,14 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>Every replica computes the same transaction for an entry, and skips none while it serves clients.</source>
         <translation>每个副本对同一日志项计算出相同的事务，且在服务客户端期间不跳过任何一项。</translation>
     </message>
+    <message>
+        <source>Active sessions survive</source>
+        <translation>活跃会话不会过期</translation>
+    </message>
+    <message>
+        <source>A session does not expire while its client uses a node that has timely, two-way links to the leader.</source>
+        <translation>只要客户端所用的节点与 Leader 之间有及时的双向链路，会话就不会过期。</translation>
+    </message>
 </context>
 <context>
     <name>ChoiceButton</name>
@@ -13505,6 +13513,10 @@ token (czxid) %4</source>
     <message>
         <source>server %1 has stopped tracing; restart the server to see its activity again</source>
         <translation>服务器 %1 已停止追踪；重启该服务器即可再次看到它的活动</translation>
+    </message>
+    <message>
+        <source>session %1 expired within its timeout, although node %2 had received a request from it at %3</source>
+        <translation>会话 %1 未到超时时间就已过期，而节点 %2 在 %3 还收到过它的请求</translation>
     </message>
 </context>
 <context>

@@ -309,7 +309,7 @@ class CommandLine(unittest.TestCase):
         for key in ("committed", "operations", "records", "simulatedHours", "cpuSeconds"):
             self.assertGreater(report[key], 0, key)
         self.assertEqual(sorted(report["checks"]), ["M-01", "M-05", "S-01", "S-02", "S-03", "S-04", "S-05", "S-06", "S-07", "S-08",
-                                                    "S-09", "S-10", "S-11", "S-12", "S-13", "S-14", "S-16", "S-18",
+                                                    "S-09", "S-10", "S-11", "S-12", "S-13", "S-14", "S-16", "S-18", "S-20",
                                                     "Z-01", "Z-02", "Z-03", "Z-05", "Z-06", "Z-07", "Z-08", "Z-09",
                                                     "Z-10", "Z-11", "Z-12", "Z-13", "Z-14", "Z-15", "Z-16", "Z-17",
                                                     "Z-18", "Z-19", "Z-20", "Z-21", "Z-22", "Z-23"])

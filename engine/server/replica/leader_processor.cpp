@@ -235,7 +235,14 @@ void LeaderProcessor::drainQueue(ZabContext& ctx) {
 }
 
 void LeaderProcessor::closeSessions(const std::vector<SessionId>& expired, ZabContext& ctx) {
-    m_expired.insert(m_expired.end(), expired.begin(), expired.end());
+    if (!ctx.zab.peer().canPropose()) return;
+
+    // The trace shows when the decision was made, even if the proposal has to wait for a later time slice. (S-20)
+    for (const SessionId session : expired) {
+        ++ctx.statistics.staleSessionsExpired;
+        ctx.emitEvent(trace::SessionExpired{session});
+        m_expired.push_back(session);
+    }
     drainExpired(ctx);
 }
 
@@ -244,8 +251,6 @@ void LeaderProcessor::drainExpired(ZabContext& ctx) {
         const SessionId session = m_expired.front();
         m_expired.pop_front();
         if (!ctx.zab.peer().canPropose()) continue;
-        ++ctx.statistics.staleSessionsExpired;
-        ctx.emitEvent(trace::SessionExpired{session});
         propose(session, 0, prepareClose(session, ctx.config.maxTxnBytes()), ctx);
     }
 }

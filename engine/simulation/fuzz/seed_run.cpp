@@ -11,6 +11,7 @@
 #include "engine/simulation/fuzz/fault_injection_run.h"
 #include "engine/simulation/fuzz/fault_plan.h"
 #include "engine/simulation/fuzz/malformed_requests.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::fuzz {
 
@@ -36,6 +37,9 @@ constexpr const char* IdleClient = "idle";
 constexpr const char* BulkClient = "bulk";
 /// The number of large writes in the burst. It exceeds the number that a replica admits at once.
 constexpr int BurstWrites = 20;
+
+/// A syncLimit that leaves room for a disk stall which outlasts a session.
+constexpr int LongSyncLimit = 2 * simulator::SessionTimeoutTicks;
 
 /// Returns true if leadership can move permanently: no voter is a quorum by itself or belongs to every quorum.
 bool canChangeLeader(const Membership& membership) {
@@ -105,6 +109,8 @@ simulator::SimulatorConfig drawConfig(const SeedOptions& options, Rng& rng) {
     Rng settingsRng(options.seed * 0x9e3779b97f4a7c15ULL + 9);
     drawServerSettings(c, options, settingsRng);
     drawBandwidth(c, settingsRng);
+    // The bandwidth is relative to syncLimit, and a slower link would make the clients time out.
+    if (c.bandwidth == 0 && settingsRng.withProbability(1, 6)) c.initLimit = c.syncLimit = LongSyncLimit;
     return c;
 }
 
@@ -358,6 +364,26 @@ private:
         }
     }
 
+    /// Stalls a disk under load for longer than a session timeout, but not for syncLimit. No session may expire because
+    /// of that. (S-20)
+    void stallDisk() {
+        const std::vector<NodeId> nodes = m_simulator.membership().allMembers().nodes();
+        const NodeId node = nodes[m_rng.uniformBelow(nodes.size())];
+        if (!execute(fmt::format("disk {} hold", node))) return;
+        ++m_result.totals.faultCommandCount;
+
+        const std::int64_t ticks = m_rng.uniformBetween(simulator::SessionTimeoutTicks + 2, LongSyncLimit - 2);
+        const VirtualTime end = m_simulator.now() + VirtualTime{ticks * m_config.tickTime.us};
+        loadUntil([&] { return m_simulator.now() >= end; });
+        execute(fmt::format("disk {} ok", node));
+    }
+
+    void injectNextFault() {
+        if (m_interruptsLeaders && m_rng.withProbability(1, 8)) return interruptLeaders();
+        if (m_config.syncLimit == LongSyncLimit && m_rng.withProbability(1, 4)) return stallDisk();
+        injectFault();
+    }
+
     void runFaultPhase() {
         if (hasFailed()) return;
         startClients();
@@ -369,7 +395,7 @@ private:
                 damageDisk();
             if (m_hostileClients && m_rng.withProbability(1, 40)) sendMalformedRequests();
             if (m_simulator.now() >= nextFault) {
-                m_interruptsLeaders&& m_rng.withProbability(1, 8) ? interruptLeaders() : injectFault();
+                injectNextFault();
                 nextFault = m_simulator.now() + VirtualTime::ofMs(m_rng.uniformBetween(100, 2500));
             }
             advance(StepDuration);

@@ -6,6 +6,7 @@
 #include "engine/simulation/simulator/client_network.h"
 #include "engine/simulation/simulator/network.h"
 #include "engine/simulation/simulator/node_manager.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
 #include "engine/trace/record/fields.h"
 
 namespace qs::simulator {
@@ -33,7 +34,8 @@ const SimClient* SimClients::find(const std::string& name) const {
 // --- Commands ------------------------------------------------------------------------------------------------------
 
 void SimClients::start(const command::StartClient& start, std::vector<NodeId> servers) {
-    auto config = client::configOf(start, servers, static_cast<std::int32_t>(m_nodes->config().tickTime.ms() * 8));
+    const auto timeoutMs = static_cast<std::int32_t>(m_nodes->config().tickTime.ms() * SessionTimeoutTicks);
+    auto config = client::configOf(start, servers, timeoutMs);
     if (start.misbehaving) config.reconnectBackoff = MisbehavingBackoff;
     const auto [it, isNew] =
         m_clients.emplace(start.name, SimClient{client::Client(config), start, std::move(servers)});

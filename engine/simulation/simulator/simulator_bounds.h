@@ -15,6 +15,9 @@ struct Bounds {
     constexpr bool contains(T value) const { return value >= min && value <= max; }
 };
 
+/// The session timeout of the built-in clients.
+inline constexpr int SessionTimeoutTicks = 8;
+
 namespace bounds {
 
 inline constexpr Bounds<int> VoterCountRange{1, 9};

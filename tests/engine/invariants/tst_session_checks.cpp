@@ -1,5 +1,5 @@
-// Tests invariants S-02, S-08 and S-09 (verification.md 2) on handwritten traces. Each checker must accept correct
-// traces and detect violations.
+// Tests invariants S-02, S-08, S-09 and S-20 (verification.md 2) on handwritten traces. Each checker must accept
+// correct traces and detect violations.
 #include <QTest>
 
 #include "engine/invariants/properties.h"
@@ -37,6 +37,39 @@ private:
     trace::TxnRef m_last;
     std::uint32_t m_counter = 0;
 };
+
+/// What happens between a request to follower 2 and the expiry of its session, which has a timeout of 8 ticks.
+struct Expiry {
+    bool reachesHeartbeat = true;
+    bool sendsReport = false;
+    bool receivesReport = false;
+    int tickCount = 4;
+    VirtualTime at = VirtualTime::ofMs(2000);
+    bool isCommanded = false;
+};
+
+bool violatesActiveSessions(const Expiry& expiry) {
+    History h;
+    h.add(2, trace::RoleChanged{trace::Role::Following, trace::Phase::Broadcast, node(1), Epoch{1}, {}});
+    h.add(2, trace::SessionOpened{ConnectionId{1}, A, 4000, false});
+    h.add(2, trace::ClientCall{ConnectionId{1}, A, 1, 3, {}});
+    if (expiry.reachesHeartbeat)
+        h.add(2, trace::MessageReceived{0, node(1), MessageKind::Ping, trace::Channel::Quorum});
+
+    trace::MessageSent report{};
+    report.to = node(1);
+    report.kind = MessageKind::Ping;
+    const std::uint64_t sent = expiry.sendsReport ? h.add(2, report) : 0;
+    if (expiry.receivesReport) h.add(1, trace::MessageReceived{sent, node(2), report.kind, report.channel});
+
+    h.at(expiry.at);
+    std::uint64_t cause = 0;
+    for (int i = 0; i < expiry.tickCount; ++i)
+        cause = h.add(1, trace::TimerFired{TimerKind::SessionTick});
+    if (expiry.isCommanded) cause = h.add(0, trace::CommandIssued{trace::CommandSource::User, h.text("expire")});
+    h.add(1, trace::SessionExpired{A}, cause);
+    return !h.evaluate(makeActiveSessionsChecker({})).violations.empty();
+}
 
 /// One response on a new connection.
 struct Reply {
@@ -118,6 +151,19 @@ private slots:
         const auto other =
             Commits().ephemeral(B, "/b").txn(A, tree::CloseSessionTxn{{"/b"}}).evaluate(makeEphemeralCleanupChecker());
         QCOMPARE(other.violations.size(), std::size_t{1});
+    }
+
+    void activeSessionMustNotExpire() {
+        QVERIFY(violatesActiveSessions({}));
+        QVERIFY(violatesActiveSessions({.sendsReport = true, .receivesReport = true}));
+    }
+
+    void expiryOnSlowMachineOrByCommandIsLegal() {
+        QVERIFY(!violatesActiveSessions({.reachesHeartbeat = false}));
+        QVERIFY(!violatesActiveSessions({.sendsReport = true}));
+        QVERIFY(!violatesActiveSessions({.tickCount = 9}));
+        QVERIFY(!violatesActiveSessions({.at = VirtualTime::ofMs(4500)}));
+        QVERIFY(!violatesActiveSessions({.isCommanded = true}));
     }
 
     void countsEphemeralsOfSuccessfulMultiOnly() {
