@@ -27,6 +27,7 @@ const std::vector<Mutant>& mutants() {
         {"StaleServerAccepts", "a server accepts a client whose last seen zxid is newer than the server's", "S-02"},
         {"ClosedSessionWrites", "the leader accepts writes from a closed session", "S-08"},
         {"SessionIdReused", "a server assigns the same ID to every new session", "S-08"},
+        {"ReportsWaitForDisk", "a session report waits behind the acknowledgments that wait for the disk", "S-20"},
         {"CloseLeavesEphemeral", "closing a session does not delete its last ephemeral znode", "S-09"},
         {"WatchStays", "a one-time watch is not removed when it fires", "S-10"},
         {"AnswersByXid", "a resubmitted write gets the result of an earlier write with the same xid", "S-01"},

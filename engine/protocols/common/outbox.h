@@ -1,11 +1,14 @@
-// Holds outgoing messages until the disk write they depend on is durable. Each connection is FIFO, so a held message
-// also blocks the messages behind it. Every driver of a protocol state machine uses this class.
+// Holds outgoing messages until the disk write they depend on is durable. Such messages keep their order on each
+// connection. A message that depends on no write overtakes them, so that a stalled disk does not delay session reports,
+// forwarded requests or a leader's heartbeats. In ZooKeeper, the thread that syncs the log sends the ACKs, with the
+// same result. Every driver of a protocol state machine uses this class.
 #pragma once
 
 #include <deque>
 #include <map>
 #include <utility>
 
+#include "engine/base/mutant.h"
 #include "engine/protocols/common/step.h"
 
 namespace qs::protocols {
@@ -19,6 +22,8 @@ public:
     /// Passes `send` to `transmit` if it can be sent now, and queues it otherwise.
     template <class Transmit>
     void send(Send<Message>&& send, const Transmit& transmit) {
+        if (send.afterPersistId == 0 && !QS_MUTANT(ReportsWaitForDisk)) return transmit(send);
+
         const auto queue = m_waiting.find({send.to, send.connection});
         if (queue != m_waiting.end()) {
             queue->second.push_back(std::move(send));

@@ -54,8 +54,8 @@ struct ClientClosed {
 
 // --- Effects -------------------------------------------------------------------------------------------------------
 
-/// Sends a message. Each connection is FIFO. If `afterPersistId` is set, the message is held until the disk write with
-/// that ID is durable, and it blocks later messages on the connection (see outbox.h).
+/// Sends a message. If `afterPersistId` is set, the message is held until the disk write with that ID is durable.
+/// Messages without that ID overtake it. Otherwise, each connection is FIFO (see outbox.h).
 template <class Message>
 struct Send {
     NodeId to;

@@ -9,7 +9,6 @@ namespace qs::multipaxos {
 
 struct Consensus : ConsensusModule<Peer, Message, DurableOp, DurableState> {
     static constexpr const Formats& FileAndWireFormats = MultiPaxosFormats;
-    using SessionReport = HeartbeatReply;
 
     /// Returns the term that the peer leads, follows or supports.
     static Term termOf(const Peer& peer) { return peer.ballot(); }

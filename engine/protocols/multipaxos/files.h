@@ -20,7 +20,7 @@ namespace qs::multipaxos {
 
 inline constexpr Formats MultiPaxosFormats{.protocol = Protocol::MultiPaxos,
                                            .wireMagic = "QSMPAXOS",
-                                           .rulesVersion = 2,
+                                           .rulesVersion = 3,
                                            .logFile = "log.paxos",
                                            .snapshotFile = "snapshot.paxos",
                                            .snapshotMagic = "QSPXSNP1"};

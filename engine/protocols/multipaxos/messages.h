@@ -82,7 +82,6 @@ struct Heartbeat {
 };
 struct HeartbeatReply {
     Ballot ballot;
-    std::vector<protocols::SessionTouch> touchedSessions;
     VirtualTime sentAt = {};
     VirtualTime echo = {};  ///< The `sentAt` of the latest Heartbeat.
 };
@@ -100,7 +99,7 @@ struct Entries {
 };
 
 struct Message : std::variant<PreVote, Prepare, Promise, PromiseKeepAlive, Reject, Forward, Accept, Accepted, Chosen,
-                              Heartbeat, HeartbeatReply, Ask, Entries, Snapshot> {
+                              Heartbeat, HeartbeatReply, Ask, Entries, Snapshot, SessionReport> {
     using variant::variant;
     QS_DECLARE_SPECIAL_MEMBERS(Message);
 };

@@ -99,7 +99,7 @@ void Peer::setBallot(Ballot ballot, const Step& step) {
     m_forwardedTo = {};
     m_clients.forwarder().restart();
     m_echoes.clear();
-    m_lastReply = {ballot, {}, step.now};
+    m_lastReply = {ballot, step.now};
     m_responsive = m_heardSinceHeartbeat = m_heardSinceQuorum = {};
     m_ballot = ballot;
     m_highestBallot = std::max(m_highestBallot, ballot);
@@ -300,7 +300,7 @@ void Peer::onFollowerMessage(NodeId from, const Step& step) {
 void Peer::onHeartbeatTimer(const Step& step) {
     step.out.push_back(protocols::SetTimer{TimerKind::Heartbeat, m_config.heartbeatInterval()});
     if (!m_ballot) return sendPreVotes(step);
-    // The reply keeps the sessions of this peer's clients alive, so it must not wait for a heartbeat that is queued.
+    // This peer stops serving unless the leader echoes a recent reply, so it must not wait for a queued heartbeat.
     if (m_hasLeader && step.now - m_lastReply.sentAt > m_config.heartbeatInterval() + m_config.reorderingMargin())
         sendHeartbeatReply(step);
     if (!m_proposer) return;
@@ -329,10 +329,10 @@ void Peer::on(NodeId from, const Heartbeat& m, const Step& step) {
     sendHeartbeatReply(step);
 }
 
-/// The driver's outbox keeps the reply behind the ACCEPTED messages that wait for the disk.
+/// The reply stays behind the ACCEPTED messages that wait for the disk. The leader would otherwise take them for lost.
 void Peer::sendHeartbeatReply(const Step& step) {
     m_lastReply.sentAt = step.now;
-    step.send(m_ballot.proposer(), m_lastReply);
+    step.send(m_ballot.proposer(), m_lastReply, m_acceptor.lastPersistId());
 }
 
 void Peer::on(NodeId from, const HeartbeatReply& m, const Step& step) {

@@ -49,6 +49,7 @@ private:
     void on(NodeId from, const Chosen& m, const Step& step);
     void on(NodeId from, const Heartbeat& m, const Step& step);
     void on(NodeId from, const HeartbeatReply& m, const Step& step);
+    void on(NodeId, const SessionReport&, const Step&) {}  ///< The replica tracks the sessions.
     void on(NodeId from, const Ask& m, const Step& step);
     void on(NodeId from, const Entries& m, const Step& step);
     void on(NodeId from, const Snapshot& m, const Step& step);

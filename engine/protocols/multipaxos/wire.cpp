@@ -18,10 +18,11 @@ enum class FrameType : std::int32_t {
     Accepted = 7,           ///< i64 ballot, i64 slot
     Chosen = 8,             ///< i64 ballot, i64 slot, i64 contact age, i64 echo or -1; times are in microseconds
     Heartbeat = 9,          ///< as Chosen, then i64 time, request ID
-    HeartbeatReply = 10,    ///< i64 ballot, i64 time, i64 echo, vector of { i64 session, i32 timeout }
+    HeartbeatReply = 10,    ///< i64 ballot, i64 time, i64 echo
     Ask = 11,               ///< i64 slot
     Entries = 12,           ///< i64 slot, vector of entries
     PromiseKeepAlive = 15,  ///< i64 ballot, i64 slot
+    SessionReport = 16,     ///< see writeSessionReport()
 };
 
 /// Starts a payload with its type and its leading i64 members.
@@ -85,11 +86,10 @@ codec::JuteWriter payloadOf(const Message& message) {
             w = startPayload(Type::HeartbeatReply, {m.ballot.value});
             w.writeInt64(m.sentAt.us);
             w.writeInt64(m.echo.us);
-            w.writeInt32(static_cast<std::int32_t>(m.touchedSessions.size()));
-            for (const protocols::SessionTouch& touch : m.touchedSessions) {
-                w.writeInt64(touch.session.value);
-                w.writeInt32(touch.timeoutMs);
-            }
+        },
+        [&](const SessionReport& m) {
+            w = startPayload(Type::SessionReport);
+            writeSessionReport(w, m);
         },
         [&](const Ask& m) { w = startPayload(Type::Ask, {m.firstOpen}); },
         [&](const Entries& m) {
@@ -155,11 +155,10 @@ Message readMessage(FrameType type, NodeId sender, codec::JuteReader& r) {
             return progress();
         case FrameType::Heartbeat:
             return Heartbeat{progress(), microseconds(), readRequestId(r)};
-        case FrameType::HeartbeatReply: {
-            HeartbeatReply out{ballot(), {}, microseconds(), microseconds()};
-            forEachElement([&] { out.touchedSessions.push_back({SessionId{r.readInt64()}, r.readInt32()}); });
-            return out;
-        }
+        case FrameType::HeartbeatReply:
+            return HeartbeatReply{ballot(), microseconds(), microseconds()};
+        case FrameType::SessionReport:
+            return readSessionReport(r);
         case FrameType::Ask:
             return Ask{slot()};
         case FrameType::Entries: {

@@ -8,7 +8,6 @@ namespace qs::raft {
 
 struct Consensus : ConsensusModule<Peer, Message, DurableOp, DurableState> {
     static constexpr const Formats& FileAndWireFormats = RaftFormats;
-    using SessionReport = AppendEntriesReply;
 
     static Ballot termOf(const Peer& peer) { return Ballot::of(peer.currentTerm(), peer.leaderId()); }
     /// The log file always continues the snapshot file.

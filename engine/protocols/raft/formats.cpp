@@ -9,7 +9,14 @@ namespace qs::raft {
 namespace {
 
 constexpr std::string_view LogMagic = "QSRFLOG1";
-enum FrameType : std::int32_t { VoteFrame = 1, VoteReplyFrame, AppendFrame, AppendReplyFrame, ForwardFrame };
+enum FrameType : std::int32_t {
+    VoteFrame = 1,
+    VoteReplyFrame,
+    AppendFrame,
+    AppendReplyFrame,
+    ForwardFrame,
+    ReportFrame
+};
 enum RecordType : std::int32_t { HeaderRecord, VoteRecord, EntryRecord };
 
 /// Writes each value according to its type.
@@ -19,7 +26,7 @@ void writeAll(codec::JuteWriter& w, const auto&... values) {
         [&w](OneOf<Term, std::int32_t, FrameType, RecordType> auto value) {
             w.writeInt32(static_cast<std::int32_t>(value));
         },
-        [&w](OneOf<Index, std::int64_t> auto value) { w.writeInt64(static_cast<std::int64_t>(value)); },
+        [&w](Index value) { w.writeInt64(static_cast<std::int64_t>(value)); },
         [&w](VirtualTime time) { w.writeInt64(time.us); },
         [&w](const RequestId& id) { writeRequestId(w, id); },
         [&w](const EntryPtr& entry) { writeEntry(w, *entry); },
@@ -63,13 +70,11 @@ Message readMessage(codec::JuteReader& r) {
             return RequestVoteReply{readTerm(r), r.readBool(), r.readBool()};
         case AppendFrame:
             return readAppendEntries(r);
-        case AppendReplyFrame: {
-            AppendEntriesReply out{readTerm(r),  r.readBool(), readIndex(r), readTerm(r),
-                                   readIndex(r), r.readBool(), readTime(r),  readTime(r)};
-            for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left)
-                out.touchedSessions.push_back({SessionId{r.readInt64()}, r.readInt32()});
-            return out;
-        }
+        case AppendReplyFrame:
+            return AppendEntriesReply{readTerm(r),  r.readBool(), readIndex(r), readTerm(r),
+                                      readIndex(r), r.readBool(), readTime(r),  readTime(r)};
+        case ReportFrame:
+            return readSessionReport(r);
         case ForwardFrame:
             return Forward{readRequest(r)};
         default:
@@ -137,9 +142,11 @@ std::string encodeFrame(const Message& message) {
         },
         [&w](const AppendEntriesReply& m) {
             writeAll(w, AppendReplyFrame, m.term, m.success, m.index, m.conflictTerm, m.conflictIndex, m.isHeartbeat,
-                     m.sentAt, m.echo, static_cast<std::int32_t>(m.touchedSessions.size()));
-            for (const protocols::SessionTouch& touch : m.touchedSessions)
-                writeAll(w, touch.session.value, touch.timeoutMs);
+                     m.sentAt, m.echo);
+        },
+        [&w](const SessionReport& m) {
+            writeAll(w, ReportFrame);
+            writeSessionReport(w, m);
         },
         [&w](const Forward& m) {
             writeAll(w, ForwardFrame);

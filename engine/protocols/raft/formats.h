@@ -7,9 +7,9 @@
 //           | i32 2, term, bool voteGranted, bool isPreVote
 //           | i32 3, term, prevLogIndex, prevLogTerm, leaderCommit, bool isHeartbeat, sentAt, quorumAge, request ID,
 //                    echo or -1, vector of entries
-//           | i32 4, term, bool success, index, conflictTerm, conflictIndex, bool isHeartbeat, sentAt, echo,
-//                    vector of { i64 session, i32 timeout }
+//           | i32 4, term, bool success, index, conflictTerm, conflictIndex, bool isHeartbeat, sentAt, echo
 //           | i32 5, ustring request
+//           | i32 6, vector of { i64 session, i32 timeout }
 //
 // The log has the magic "QSRFLOG1", whose last character is the version, and the layout of common/record_log.h:
 //
@@ -27,7 +27,7 @@ namespace qs::raft {
 
 inline constexpr Formats RaftFormats{.protocol = Protocol::Raft,
                                      .wireMagic = "QSRAFTPR",
-                                     .rulesVersion = 1,
+                                     .rulesVersion = 2,
                                      .logFile = "log.raft",
                                      .snapshotFile = "snapshot.raft",
                                      .snapshotMagic = "QSRFSNP1"};

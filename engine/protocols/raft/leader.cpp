@@ -117,7 +117,25 @@ void Leader::sendHeartbeats(const Log& log, Index commitIndex, const Step& step)
         AppendEntries heartbeat = makeAppend(id, p.nextIndex, log, commitIndex, step.now);
         heartbeat.isHeartbeat = true;
         step.send(id, std::move(heartbeat));
+        continueWithoutReply(id, log, commitIndex, step);
     }
+}
+
+/// A follower that reports sessions but does not reply is waiting for its disk. It still gets the new entries and the
+/// commitIndex, as far as the window allows, because it must apply its clients' writes in order to respond to them.
+void Leader::continueWithoutReply(NodeId to, const Log& log, Index commitIndex, const Step& step) {
+    Progress& p = m_followers.at(to);
+    const bool isOverdue = !p.inFlight.empty() && step.now >= p.lostAfter;
+    const bool isWaitingForDisk = isOverdue && p.reportedAt > p.heardAt;
+    const bool logsMatch = p.matchIndex + 1 == p.nextIndex && p.nextIndex > log.baseIndex();
+    if (!isWaitingForDisk || !logsMatch) return;
+
+    sendBatch(to, p.inFlight.rbegin()->first + 1, log, commitIndex, step);
+
+    const Index sent = p.inFlight.rbegin()->first;
+    if (p.sentCommit >= std::min(commitIndex, sent)) return;
+    p.sentCommit = commitIndex;
+    step.send(to, makeAppend(to, sent + 1, log, commitIndex, step.now));
 }
 
 // --- Replies -------------------------------------------------------------------------------------------------------

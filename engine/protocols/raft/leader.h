@@ -33,6 +33,7 @@ public:
     void sendHeartbeats(const Log& log, Index commitIndex, const Step& step);
     /// Requires: the reply is from this leader's term.
     void onReply(NodeId from, const AppendEntriesReply& reply, const Log& log, const Step& step);
+    void onSessionReport(NodeId from, VirtualTime now) { m_followers.at(from).reportedAt = now; }
     void onConnectionChanged(NodeId peer, bool isUp);
     /// Records that the leader's next entry will be durable with the disk write `persistId`.
     void onAppended(std::uint64_t persistId) { m_unsyncedIds.push_back(persistId); }
@@ -48,6 +49,7 @@ private:
         VirtualTime lostAfter = {};  ///< They are lost if a message sent after this time is answered first.
         Index sentCommit = 0;        ///< The latest leaderCommit.
         VirtualTime heardAt = {};
+        VirtualTime reportedAt = {};                           ///< When the last SessionReport arrived.
         std::optional<VirtualTime> echo = {};                  ///< See LeaderContact::echo.
         std::shared_ptr<const ReplicatedState> snapshot = {};  ///< The snapshot that the follower is being sent.
     };
@@ -57,6 +59,7 @@ private:
     AppendEntries makeAppend(NodeId to, Index next, const Log& log, Index commitIndex, VirtualTime now) const;
     /// Sends the entries from `next` on, as far as they have one term and fit into the window.
     void sendBatch(NodeId to, Index next, const Log& log, Index commitIndex, const Step& step);
+    void continueWithoutReply(NodeId to, const Log& log, Index commitIndex, const Step& step);
     void sendSnapshot(NodeId to, const Log& log, const ReplicatedState& state, const Step& step);
     void updateQuorumContact(VirtualTime now);
 

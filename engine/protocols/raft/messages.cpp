@@ -56,6 +56,7 @@ trace::EmittedEvent describe(const Message& message) {
                         makeText<Phrase::TermAndLastEntry>(m.term, last, lastIncludedTerm(*m.state)), last);
         },
         [](const Forward& m) { return sent(Kind::Forward, 0, m.request->label()); },
+        [](const SessionReport& m) { return sent(Kind::Heartbeat, 0, {}, 0, m.touchedSessions.size()); },
     };
     return std::visit(toEvent, message);
 }

@@ -56,15 +56,14 @@ struct AppendEntriesReply {
     bool isHeartbeat = false;  ///< The request had no entries.
     VirtualTime sentAt = {};
     VirtualTime echo = {};  ///< The `sentAt` of the request.
-    std::vector<protocols::SessionTouch> touchedSessions = {};
     Text reason = {};
 };
 
 /// The driver sends it in chunks, between which other messages may pass.
 using InstallSnapshot = Snapshot;
 
-struct Message
-    : std::variant<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, InstallSnapshot, Forward> {
+struct Message : std::variant<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, InstallSnapshot,
+                              Forward, SessionReport> {
     using variant::variant;
     QS_DECLARE_SPECIAL_MEMBERS(Message);
 };

@@ -306,6 +306,10 @@ void Peer::on(NodeId, const Forward& m, const Step& step) {
     if (m_leader) m_leader->requests().add(m.request, [&](const RequestPtr& next) { appendAsLeader(next, step); });
 }
 
+void Peer::on(NodeId from, const SessionReport&, const Step& step) {
+    if (m_leader) m_leader->onSessionReport(from, step.now);
+}
+
 void Peer::on(NodeId from, const AppendEntriesReply& m, const Step& step) {
     observeTerm(m.term, step);
     // A reply from an earlier term describes a log that may have been overwritten since. (5.1)

@@ -38,6 +38,7 @@ private:
     void on(NodeId from, const AppendEntriesReply& m, const Step& step);
     void on(NodeId from, const InstallSnapshot& m, const Step& step);
     void on(NodeId from, const Forward& m, const Step& step);
+    void on(NodeId from, const SessionReport& m, const Step& step);
     void onConnectionChanged(NodeId peer, bool isUp, const Step& step);
     void onPersisted(std::uint64_t id, const Step& step);
     void onHeartbeatTimer(const Step& step);

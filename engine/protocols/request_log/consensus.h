@@ -57,6 +57,11 @@ struct Formats {
 struct Forward {
     RequestPtr request;
 };
+/// Lists the sessions that have been active since the sender's last report. It is not part of a heartbeat reply, which
+/// waits for the sender's disk. For the same reason, it does not count as contact with the sender. (S-20)
+struct SessionReport {
+    std::vector<protocols::SessionTouch> touchedSessions;
+};
 /// Replaces the state of a replica that lacks entries which the sender no longer has.
 struct Snapshot {
     std::shared_ptr<const ReplicatedState> state;
@@ -128,15 +133,15 @@ struct StepOf {
 /// adds the following static members. multipaxos/consensus.h is an example, and documents the functions.
 ///
 ///   FileAndWireFormats   the Formats of the protocol
-///   SessionReport        the message whose `touchedSessions` tell the leader which sessions are alive
 ///   termOf(), firstRecoverableSlot(), DecodeMessage() and DecodeLog()
 ///
 /// The functions describe(), entryOf() and encodeFrame() for a Message, describeDurable() and entryOf() for a
-/// DurableOp, encodeRecords() and encodeLog() are found in the namespace of their argument.
+/// DurableOp, encodeRecords() and encodeLog() are found in the namespace of their argument. The Peer must keep the
+/// timer TimerKind::Heartbeat running in every role, because the replica sends its SessionReport on that timer.
 template <class PeerType, class MessageType, class DurableOpType, class DurableStateType>
 struct ConsensusModule {
     using Peer = PeerType;
-    using Message = MessageType;  ///< A variant that includes Forward and Snapshot.
+    using Message = MessageType;  ///< A variant that includes Forward, SessionReport and Snapshot.
     using DurableOp = DurableOpType;
     using DurableState = DurableStateType;
     using Received = protocols::Received<Message>;

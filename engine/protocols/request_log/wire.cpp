@@ -27,6 +27,21 @@ std::string describeMembers(const Membership& membership) {
     return out;
 }
 
+void writeSessionReport(codec::JuteWriter& w, const SessionReport& report) {
+    w.writeInt32(static_cast<std::int32_t>(report.touchedSessions.size()));
+    for (const protocols::SessionTouch& touch : report.touchedSessions) {
+        w.writeInt64(touch.session.value);
+        w.writeInt32(touch.timeoutMs);
+    }
+}
+
+SessionReport readSessionReport(codec::JuteReader& r) {
+    SessionReport out;
+    for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left)
+        out.touchedSessions.push_back({SessionId{r.readInt64()}, r.readInt32()});
+    return out;
+}
+
 std::string encodeHello(const Hello& hello, const Formats& formats) {
     codec::JuteWriter w;
     w.writeInt32(HelloFrame);

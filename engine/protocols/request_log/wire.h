@@ -25,6 +25,10 @@ struct Hello {
 /// Returns the voters, and their weights and groups if there are any, such as "voters 1,2,3".
 std::string describeMembers(const Membership& membership);
 
+/// Writes the members of a report in Jute: vector of { i64 session, i32 timeout }.
+void writeSessionReport(codec::JuteWriter& w, const SessionReport& report);
+SessionReport readSessionReport(codec::JuteReader& r);
+
 std::string encodeHello(const Hello& hello, const Formats& formats);
 
 /// Produces the frames of a Snapshot one at a time.

@@ -132,8 +132,7 @@ void Leader::onPacket(Core& core, NodeId from, std::uint32_t connection, const Q
         m_learners.erase(it);
         return;
     }
-    it->second.lastContact = now;
-    if (isOneOf<Ack, Request>(packet)) it->second.lastWorkAt = now;
+    it->second.recordContact(packet, now);
     const auto passUp = [&](const auto& m) { out.push_back(PacketForReplica{from, m}); };
     std::visit(overload{
                    [&](const LearnerInfo& m) { onLearnerInfo(core, from, m, out); },
@@ -146,6 +145,20 @@ void Leader::onPacket(Core& core, NodeId from, std::uint32_t connection, const Q
                    [](const trace::InFamily<SentByLeader> auto&) {},
                },
                packet);
+}
+
+/// A packet that has overtaken an ACK does not count as contact, so a follower whose disk stalls for syncLimit times
+/// out (LearnerHandler.SyncLimitCheck). Its unwritten proposals would otherwise accumulate without bound.
+void Leader::LearnerState::recordContact(const QuorumPacket& packet, VirtualTime now) {
+    const auto* ack = std::get_if<Ack>(&packet);
+    if (ack) ackedZxid = std::max(ackedZxid, ack->zxid);
+    if (const auto* ping = std::get_if<Ping>(&packet)) receivedZxid = std::max(receivedZxid, ping->zxid);
+
+    const bool hasOvertakenAck = !ack && !observer && receivedZxid > ackedZxid;
+    if (hasOvertakenAck) return;
+
+    lastContact = now;
+    if (isOneOf<Ack, Request>(packet)) lastWorkAt = now;
 }
 
 /// Returns true if a learner may send `packet` in its current stage. Leader-only packets are never expected.
@@ -447,6 +460,8 @@ void Leader::onNewLeaderAck(Core& core, NodeId from, VirtualTime now, Effects& o
     if (isVoter && learner.id && (!learner.id->agreed || learner.id->value == m_id.value)) m_idHolders.insert(from);
     if (m_stage == Stage::Broadcast) {
         checkIdAgreement(core, out);
+        // An Apache follower does not acknowledge every proposal that it receives before UPTODATE.
+        learner.ackedZxid = lastProposedZxid();
         sendTo(from, learner, UpToDate{learner.id && m_id.agreed}, out);
         return;
     }
@@ -477,6 +492,7 @@ void Leader::establish(Core& core, VirtualTime now, Effects& out) {
     emitEvent(out, trace::ServingStarted{m_epoch, {}, core.appliedZxid(), core.tree().digest()}, core.lastAppliedTxn());
     for (auto& [node, learner] : m_learners) {
         learner.lastContact = now;
+        learner.ackedZxid = lastProposedZxid();
         if (learner.stage == LearnerStage::Synced) sendTo(node, learner, UpToDate{learner.id && m_id.agreed}, out);
     }
     out.push_back(ServiceUp{true});
@@ -657,8 +673,8 @@ void Leader::tick(Core& core, VirtualTime now, Effects& out) {
 }
 
 /// Disconnects learners that have timed out or have not acknowledged a proposal within syncLimit (LearnerHandler.ping).
-/// An Apache follower with a stalled disk still responds to heartbeats. Without the second condition, it would count
-/// toward the quorum in tick() even if nothing can commit.
+/// Without the second condition, a follower that only sends heartbeats could count toward the quorum in tick() even if
+/// nothing can commit.
 ///
 /// Unlike ZooKeeper, the leader waits for as long as the follower sends ACKs or requests. The ACK is then queued behind
 /// them on a busy link, and dropping the follower could cost the quorum although nothing has failed.

@@ -67,6 +67,10 @@ private:
         Zxid lastZxid;
         VirtualTime lastContact;
         VirtualTime lastWorkAt;  ///< when the last ACK or REQUEST arrived
+        Zxid receivedZxid;       ///< the last proposal that the learner's PINGs show it has received
+        Zxid ackedZxid;          ///< the learner has no ACK to send for this proposal or any earlier one
+
+        void recordContact(const QuorumPacket& packet, VirtualTime now);
     };
     struct Outstanding {
         tree::TxnPtr txn;

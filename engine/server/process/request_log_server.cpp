@@ -126,8 +126,14 @@ void RequestLogServer<Consensus>::feedPeerInput(Input&& input) {
     feed(replica::Input{std::move(input)});
 }
 
+/// While its disk is behind, a leader reads no session reports, so it must not expire sessions. The late tick then
+/// extends their timeouts, as after any stall.
 template <class Consensus>
 void RequestLogServer<Consensus>::onTimerFired(TimerKind timer) {
+    if (timer == TimerKind::SessionTick) {
+        m_isSessionTickHeld = isDiskBehind();
+        if (m_isSessionTickHeld) return;
+    }
     feed(Input{protocols::TimerFired{timer}});
 }
 
@@ -207,6 +213,7 @@ bool RequestLogServer<Consensus>::reportDurable() {
     }
     m_outbox.onPersisted(m_durable, [this](const Send& send) { transmit(send); });
     feed(Input{protocols::Persisted{m_durable}});
+    if (m_isSessionTickHeld) onTimerFired(TimerKind::SessionTick);
     return false;
 }
 

@@ -48,7 +48,8 @@ private:
     protocols::Outbox<Message> m_outbox;
     std::deque<std::size_t> m_unsyncedSizes;  ///< The size in bytes of each write after Outbox::lastDurableId().
     std::size_t m_unsyncedBytes = 0;          ///< The sum of m_unsyncedSizes.
-    request_log::Slot m_snapshotSlot = 0;     ///< The last slot of the newest snapshot, which may still be in progress.
+    bool m_isSessionTickHeld = false;
+    request_log::Slot m_snapshotSlot = 0;  ///< The last slot of the newest snapshot, which may still be in progress.
     std::size_t m_bytesSinceSnapshot = 0;
 };
 

@@ -67,9 +67,10 @@ void RequestLogReplication<Consensus>::step(const Input& input, StepContext& ctx
     if (const auto* fired = std::get_if<protocols::TimerFired>(&input)) {
         if (fired->timer == TimerKind::SessionTick) return ctx.sessions.onTick(ctx);
         if (fired->timer == TimerKind::ContainerTick) return onContainerTick(ctx);
+        if (fired->timer == TimerKind::Heartbeat) reportSessions(ctx);
     } else if (const auto* received = std::get_if<typename Consensus::Received>(&input)) {
-        if (const auto* reply = std::get_if<typename Consensus::SessionReport>(&received->message))
-            ctx.sessions.touch(reply->touchedSessions, ctx.now);
+        if (const auto* report = std::get_if<request_log::SessionReport>(&received->message))
+            ctx.sessions.touch(report->touchedSessions, ctx.now);
         if (const auto* forward = std::get_if<request_log::Forward>(&received->message))
             touchResumed(*forward->request, ctx);
     }
@@ -102,6 +103,15 @@ void RequestLogReplication<Consensus>::closeSessions(const std::vector<SessionId
     handleEffects(ctx);
 }
 
+template <class Consensus>
+void RequestLogReplication<Consensus>::reportSessions(StepContext& ctx) {
+    const NodeId leader = Consensus::termOf(m_peer).proposer();
+    if (!leader || leader == m_peer.config().self) return;
+
+    request_log::SessionReport report{ctx.sessions.takeTouched()};
+    if (!report.touchedSessions.empty()) nextStep(ctx).send(leader, std::move(report));
+}
+
 /// A new leader gives each TTL znode its full TTL, because the previous leader's clock may have been behind.
 template <class Consensus>
 void RequestLogReplication<Consensus>::onContainerTick(StepContext& ctx) {
@@ -122,14 +132,8 @@ template <class Consensus>
 void RequestLogReplication<Consensus>::handleEffects(StepContext& ctx) {
     if (std::exchange(m_isHandlingEffects, true)) return;
     const overload handle{
-        [&](typename Consensus::Send& e) {
-            if (auto* reply = std::get_if<typename Consensus::SessionReport>(&e.message))
-                reply->touchedSessions = ctx.sessions.takeTouched();
-            ctx.out.emplace_back(std::move(e));
-        },
-        [&](OneOf<typename Consensus::Persist, protocols::SetTimer, protocols::CancelTimer> auto& e) {
-            ctx.out.emplace_back(std::move(e));
-        },
+        [&](OneOf<typename Consensus::Send, typename Consensus::Persist, protocols::SetTimer,
+                  protocols::CancelTimer> auto& e) { ctx.out.emplace_back(std::move(e)); },
         [&](protocols::Emit& e) { passEvent(std::move(e), ctx); },
         [&](request_log::Executed& e) { onExecuted(e, ctx); },
         [&](request_log::ServingChanged& e) { onServingChanged(e.isServing, ctx); },

@@ -35,6 +35,7 @@ private:
     void onExecuted(request_log::Executed& executed, StepContext& ctx);
     void onServingChanged(bool isServing, StepContext& ctx);
     void onLeadershipChanged(bool isLeader, StepContext& ctx);
+    void reportSessions(StepContext& ctx);
     void onContainerTick(StepContext& ctx);
 
     typename Consensus::Peer m_peer;

@@ -156,6 +156,8 @@ void ModelNode::send(zab::Send& send, NodeOutputs& out) {
     }
     const auto end = m_ends.find(send.to);
     if (end == m_ends.end() || end->second.number != send.connection) return;
+    if (send.afterPersistId == 0) return transmit(send, out);
+
     auto& waiting = end->second.waiting;
     waiting.push_back(std::move(send));
     if (waiting.size() == 1) flush(out);

@@ -42,13 +42,20 @@ private slots:
     }
 
     void preservesPerConnectionOrder() {
+        persisted(1);
+        send(1, 1, 2, 10);
+        send(1, 1, 1, 11);
+        send(1, 2, 1, 20);
+        send(2, 3, 1, 30);
+        QCOMPARE(sent(), (Sends{{1, 20}, {2, 30}}));
+        persisted(2);
+        QCOMPARE(sent(), (Sends{{1, 10}, {1, 11}}));
+    }
+
+    void messageThatNeedsNoPersistOvertakes() {
         send(1, 1, 1, 10);
         send(1, 1, 0, 11);
-        send(1, 2, 0, 20);
-        send(2, 3, 0, 30);
-        QCOMPARE(sent(), (Sends{{1, 20}, {2, 30}}));
-        persisted(1);
-        QCOMPARE(sent(), (Sends{{1, 10}, {1, 11}}));
+        QCOMPARE(sent(), (Sends{{1, 11}}));
     }
 
     void dropsMessagesQueuedForClosedConnection() {

@@ -105,10 +105,11 @@ inline std::vector<Message> messages() {
             Accepted{Second, 5},
             Chosen{First, 6},
             Heartbeat{{First, 6, VirtualTime{250}, VirtualTime{700}}, VirtualTime{900}, {Two, 1, 4}},
-            HeartbeatReply{Second, {{Session, 4000}}, VirtualTime{800}, VirtualTime{900}},
+            HeartbeatReply{Second, VirtualTime{800}, VirtualTime{900}},
             Ask{4},
             Entries{5, {entry, votes.at(6).entry}},
-            PromiseKeepAlive{Second, 3}};
+            PromiseKeepAlive{Second, 3},
+            SessionReport{{{Session, 4000}}}};
 }
 
 }  // namespace qs::multipaxos::samples

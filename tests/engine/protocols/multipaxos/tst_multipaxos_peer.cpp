@@ -63,7 +63,7 @@ private slots:
         QVERIFY(s.out.all<protocols::Emit>().at(0).event.text->english.starts_with("closing client connections"));
     }
 
-    void followerReportsSessionsWhileHeartbeatsAreQueued() {
+    void followerRepliesWhileHeartbeatsAreQueued() {
         Server s;
         s.follow();
         s.step(protocols::TimerFired{TimerKind::Heartbeat}, 250);
@@ -87,10 +87,10 @@ private slots:
         Server s;
         s.startBallot();
         s.receive(One, Promise{s.peer.ballot(), 1, {}});
-        s.receive(One, HeartbeatReply{s.peer.ballot(), {}, {}, VirtualTime{}}, 1000);
+        s.receive(One, HeartbeatReply{s.peer.ballot(), {}, VirtualTime{}}, 1000);
         s.step(protocols::TimerFired{TimerKind::Heartbeat}, 1000);
         QVERIFY(s.out.sent<Accept>(One).empty());
-        s.receive(One, HeartbeatReply{s.peer.ballot(), {}, {}, VirtualTime::ofMs(1000)}, 1010);
+        s.receive(One, HeartbeatReply{s.peer.ballot(), {}, VirtualTime::ofMs(1000)}, 1010);
         QCOMPARE(s.out.sent<Accept>(One).size(), std::size_t{1});
     }
 

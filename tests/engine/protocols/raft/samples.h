@@ -36,9 +36,11 @@ inline DurableState withSnapshot(const std::vector<Term>& terms) {
 /// Returns one message of each type that has a frame.
 inline std::vector<Message> messages() {
     const LeaderContact contact{VirtualTime{7}, VirtualTime{8}, {Two, 1, 9}, VirtualTime{10}};
-    return {RequestVote{3, 4, 2, true}, RequestVoteReply{3, true, false},
+    return {RequestVote{3, 4, 2, true},
+            RequestVoteReply{3, true, false},
             AppendEntries{4, 2, 1, 3, false, contact, {noOp(3), noOp(3)}},
-            AppendEntriesReply{3, false, 5, 2, 4, true, VirtualTime{6}, VirtualTime{7}, {{SessionId{8}, 9}}},
+            AppendEntriesReply{3, false, 5, 2, 4, true, VirtualTime{6}, VirtualTime{7}},
+            SessionReport{{{SessionId{8}, 9}}},
             Forward{multipaxos::samples::request({One, 1, 2})}};
 }
 
