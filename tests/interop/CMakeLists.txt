@@ -90,6 +90,7 @@ qs_interop_tests("interop;zookeeper" quorumscope-replica request_log_raft)
 qs_interop_tests("interop;full" quorumscope code_raft lock_raft recipes_raft oracle_raft faults_raft clusters_raft run_raft
                  cluster_history_raft inject_raft)
 qs_interop_tests("interop;full" quorumscope-replica kazoo_suite_raft burst_raft)
+qs_interop_tests(interop quorumscope-replica sessions sessions_multipaxos sessions_raft)
 
 # One script tests copies on both kinds of server. It claims any free range of ports.
 set(znode_copy ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_znode_copy.py $<TARGET_FILE:quorumscope>)

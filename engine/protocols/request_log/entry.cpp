@@ -38,7 +38,9 @@ RequestPtr decodeClientRequest(std::string encoded) {
     codec::JuteReader r(encoded);
     ClientRequest out{readRequestId(r), SessionId{r.readInt64()}, r.readInt32(), {}, r.readIdentities()};
     if (r.readBool()) {
-        out.op = ResumeSession{r.readInt32()};
+        ResumeSession resume{r.readInt32()};
+        if (r.remaining() > 0) resume.knownSlot = static_cast<Slot>(r.readInt64());
+        out.op = resume;
     } else {
         auto op = protocols::decodeForwardedOp(std::string_view(encoded).substr(r.offset()));
         if (!op) return nullptr;
@@ -73,7 +75,10 @@ RequestPtr makeRequest(ClientRequest request) {
     w.writeInt32(request.cxid);
     w.writeIdentities(request.identities);
     w.writeBool(std::holds_alternative<ResumeSession>(request.op));
-    std::visit(overload{[&](const ResumeSession& op) { w.writeInt32(op.timeoutMs); },
+    std::visit(overload{[&](const ResumeSession& op) {
+                            w.writeInt32(op.timeoutMs);
+                            w.writeInt64(static_cast<std::int64_t>(op.knownSlot));
+                        },
                         [&](const protocols::ForwardedOp& op) { protocols::writeForwardedOp(w, op); }},
                request.op);
     request.encoded = w.take();

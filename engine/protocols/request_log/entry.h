@@ -33,6 +33,9 @@ struct RequestId {
 /// Binds an existing session to the server that forwards this operation.
 struct ResumeSession {
     std::int32_t timeoutMs = 0;
+    /// The last slot that the server had executed when it made this request. See ReplicatedState::lastResumptions.
+    /// Logs of version 1.0 lack it, and their resumptions are never outdated.
+    Slot knownSlot = INT64_MAX;
 };
 
 struct ClientRequest {
@@ -91,7 +94,7 @@ using EntryPtr = std::shared_ptr<const Entry>;
 ///             ustring result (usually empty)
 ///   body    = nothing (no-op, leads) | ustring request | i64 session (expiry) | ustring path (cleanup)
 ///   request = i32 server, i32 boot, i64 number, i64 session, i32 cxid, vector identities, bool resumes,
-///             (i32 timeout if it resumes, otherwise the output of protocols::writeForwardedOp())
+///             (i32 timeout and i64 known slot if it resumes, otherwise the output of protocols::writeForwardedOp())
 void writeEntry(codec::JuteWriter& w, const Entry& entry);
 /// Reads the output of writeEntry(). If the entry is invalid, sets an error in `r` and returns null.
 EntryPtr readEntry(codec::JuteReader& r);

@@ -13,6 +13,7 @@ struct Executor {
     ReplicatedState& state;
     const Entry& entry;
     tree::Txn& txn;
+    bool& isResumptionOutdated;
 
     bool operator()(const NoOp&) const { return true; }
 
@@ -33,7 +34,7 @@ struct Executor {
         const auto* op = std::get_if<protocols::ForwardedOp>(&request->op);
         const auto* write = std::get_if<tree::WriteRequest>(op);
         const NodeId* owner = state.sessionOwners.find(request->session);
-        if (!op && owner) state.sessionOwners.insertOrAssign(request->session, server);
+        if (!op && owner) resume(*request, *owner);
         if (!write) return true;
         txn.session = request->session;
         txn.cxid = request->cxid;
@@ -64,6 +65,19 @@ struct Executor {
         return true;
     }
 
+    /// A partition can delay a resumption until its client has given up and resumed the session on another server.
+    /// Taking the session back would make that client's next write fail. The delayed request may already be on the
+    /// link, so its server cannot withdraw it.
+    void resume(const ClientRequest& request, NodeId owner) const {
+        const Slot* last = state.lastResumptions.find(request.session);
+        const bool missedLast = last && *last > std::get<ResumeSession>(request.op).knownSlot;
+        isResumptionOutdated = missedLast && owner != request.id.server;
+        if (isResumptionOutdated) return;
+
+        state.sessionOwners.insertOrAssign(request.session, request.id.server);
+        state.lastResumptions.insertOrAssign(request.session, state.firstOpenSlot());
+    }
+
     /// A later leader has restarted the timeouts since, and clients rely on that.
     bool isFromReplacedLeader() const { return entry.origin < state.leader && !QS_MUTANT(MultiPaxosOldExpiryCounts); }
 };
@@ -81,12 +95,16 @@ Execution execute(ReplicatedState& state, const Entry& entry) {
     if (state.ensembleId == 0) state.ensembleId = entry.fingerprint() | 1U;
     txn->timeMs = entry.timeMs;
     txn->body = tree::MultiTxn{};
-    const bool hasEffect = std::visit(Executor{state, entry, *txn}, entry.command);
+    bool isResumptionOutdated = false;
+    const bool hasEffect = std::visit(Executor{state, entry, *txn, isResumptionOutdated}, entry.command);
     tree::ApplyOutcome outcome = state.tree.apply(*txn);
-    if (std::holds_alternative<tree::CloseSessionTxn>(txn->body)) state.sessionOwners.erase(txn->session);
+    if (std::holds_alternative<tree::CloseSessionTxn>(txn->body)) {
+        state.sessionOwners.erase(txn->session);
+        state.lastResumptions.erase(txn->session);
+    }
     if (!std::holds_alternative<tree::ErrorTxn>(txn->body)) txn->treeDigest = state.tree.digest();
     state.lastTxn = txn;
-    return {txn, std::move(outcome), hasEffect};
+    return {txn, std::move(outcome), hasEffect, isResumptionOutdated};
 }
 
 void writeStateWithoutTree(codec::JuteWriter& w, const ReplicatedState& state) {
@@ -100,6 +118,11 @@ void writeStateWithoutTree(codec::JuteWriter& w, const ReplicatedState& state) {
     state.sessionOwners.forEach([&w](SessionId session, NodeId owner) {
         w.writeInt64(session.value);
         w.writeInt32(owner.value);
+    });
+    w.writeInt32(static_cast<std::int32_t>(state.lastResumptions.size()));
+    state.lastResumptions.forEach([&w](SessionId session, Slot slot) {
+        w.writeInt64(session.value);
+        w.writeInt64(static_cast<std::int64_t>(slot));
     });
 }
 
@@ -117,6 +140,12 @@ ReplicatedState readStateWithoutTree(codec::JuteReader& r) {
     for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left) {
         const SessionId session{r.readInt64()};
         out.sessionOwners.insertOrAssign(session, readServerId(r));
+    }
+    if (r.remaining() == 0) return out;
+
+    for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left) {
+        const SessionId session{r.readInt64()};
+        out.lastResumptions.insertOrAssign(session, static_cast<Slot>(r.readInt64()));
     }
     return out;
 }

@@ -17,6 +17,8 @@ struct ReplicatedState {
     Term leader = {};                                     ///< The highest term whose Leads entry has been executed.
     std::map<NodeId, RequestId> lastRequests = {};        ///< The last request of each server that took effect.
     PersistentMap<SessionId, NodeId> sessionOwners = {};  ///< The server that opened or last resumed each session.
+    /// The slot in which each session was last resumed. A server that did not know that slot cannot take the session.
+    PersistentMap<SessionId, Slot> lastResumptions = {};
 
     /// Distinguishes the data of different ensembles. It is derived from the entry in slot 1, and 0 before that.
     std::uint64_t ensembleId = 0;
@@ -33,6 +35,8 @@ struct Execution {
     /// False if the entry was skipped: a request that is a duplicate or out of order, a decision of a leader that has
     /// been replaced, or the deletion of a znode that is in use again.
     bool hasEffect = false;
+    /// The entry is a ResumeSession that has left the session with another server.
+    bool isResumptionOutdated = false;
 };
 
 /// Executes `entry` in the state's first open slot.
@@ -40,10 +44,11 @@ Execution execute(ReplicatedState& state, const Entry& entry);
 
 /// Writes everything except the tree in Jute:
 ///
-///   state = i64 last slot, i64 ensemble ID, i64 leader, vector of request IDs, vector of { i64 session, i32 server }
+///   state = i64 last slot, i64 ensemble ID, i64 leader, vector of request IDs, vector of { i64 session, i32 server },
+///           vector of { i64 session, i64 slot } (missing in snapshots of version 1.0)
 void writeStateWithoutTree(codec::JuteWriter& w, const ReplicatedState& state);
 /// Reads the output of writeStateWithoutTree(). Sets an error in `r` if it is invalid. The caller must add the tree,
-/// whose last zxid is that of `lastTxn`.
+/// whose last zxid is that of `lastTxn`. Requires: nothing follows the state in `r`.
 ReplicatedState readStateWithoutTree(codec::JuteReader& r);
 
 }  // namespace qs::request_log

@@ -58,8 +58,8 @@ std::string SnapshotEncoder::nextFrame() {
     if (std::exchange(m_hasBegun, true)) {
         m_isDone = !m_tree.writeNextChunk(w);
     } else {
+        w.writeInt64(static_cast<std::int64_t>(m_snapshot.term.value));
         writeStateWithoutTree(w, *m_snapshot.state);
-        if (m_snapshot.term) w.writeInt64(static_cast<std::int64_t>(m_snapshot.term.value));
     }
     return protocols::encodeRecordBatch(w.bytes());
 }
@@ -117,8 +117,8 @@ std::optional<WireDecoder::Item> WireDecoder::decodeOwnFrame(std::int32_t type, 
     }
     if (!m_sender) r.setError("expected a hello");
     if (type == SnapshotChunkFrame) return readSnapshotChunk(r);
+    m_snapshotTerm = Term{static_cast<std::uint64_t>(r.readInt64())};
     m_snapshot = readStateWithoutTree(r);
-    m_snapshotTerm = Term{r.remaining() > 0 ? static_cast<std::uint64_t>(r.readInt64()) : 0};
     m_tree.emplace(m_snapshot.lastTxn->zxid, true);
     return std::nullopt;
 }

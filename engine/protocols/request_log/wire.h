@@ -14,7 +14,7 @@
 namespace qs::request_log {
 
 constexpr std::int32_t HelloFrame = 0;           ///< i32 rules version, i32 sender, ustring members, i64 ensemble ID
-constexpr std::int32_t SnapshotStartFrame = 13;  ///< the state without its tree, i64 term if there is one
+constexpr std::int32_t SnapshotStartFrame = 13;  ///< i64 term or 0, the state without its tree
 constexpr std::int32_t SnapshotChunkFrame = 14;  ///< whole items from codec::TreeWriter
 
 struct Hello {

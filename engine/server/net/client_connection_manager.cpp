@@ -195,6 +195,7 @@ bool ClientConnectionManager::inspectConnectRequest(ConnectionId connection, Lin
     if (link.handshake.size() < End) return false;
     const SessionId session{codec::JuteReader(std::string_view(link.handshake).substr(Begin)).readInt64()};
     link.awaitsAdmission = m_requiresAdmission && !session && m_recorderState != control::RecorderState::Stalled;
+    link.resumesSession = static_cast<bool>(session);
     if (link.awaitsAdmission) m_admissionRequests.push_back(connection);
     const auto fault = m_faults.find(session);
     if (fault == m_faults.end()) return false;
@@ -228,7 +229,10 @@ void ClientConnectionManager::onClientData(ConnectionId connection, std::string_
         bytes = bytes.substr(0, allowed);
         resumeLater(connection);
     }
-    passToReplica(connection, replica::ClientReceived{connection, std::string(bytes)});
+
+    // A client that has given up on this server may have resumed its session elsewhere, and must keep it there.
+    const bool isAbandoned = link.resumesSession && !link.handshakeDone && link.stream->hasPeerClosed();
+    if (!isAbandoned) passToReplica(connection, replica::ClientReceived{connection, std::string(bytes)});
 }
 
 /// Passes client input to the replica, and throttles the client if the server is overloaded or the recorder is behind.

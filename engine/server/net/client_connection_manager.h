@@ -87,7 +87,8 @@ private:
         std::string handshake = {};  ///< first bytes of a connection whose session is not known yet
         bool isCut = false;          ///< the link to the client is cut, so its requests are held
         bool awaitsAdmission = false;
-        Time slowSince = {};  ///< when the client was last throttled for not reading its responses
+        bool resumesSession = false;  ///< the connect request names a session
+        Time slowSince = {};          ///< when the client was last throttled for not reading its responses
         /// Moving average of the replica's processing time per input from this client. The initial value is high enough
         /// to queue a new client behind clients whose requests are known to be cheap.
         std::chrono::nanoseconds averageCost = std::chrono::microseconds(64);

@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <sys/ioctl.h>
+#include <sys/socket.h>
 
 #include <algorithm>
 #include <array>
@@ -10,6 +11,7 @@
 #include <asio/error.hpp>
 #include <asio/ip/v6_only.hpp>
 #include <asio/post.hpp>
+#include <cerrno>
 #include <system_error>
 #include <utility>
 
@@ -166,6 +168,12 @@ void Stream::releaseDelayed() {
         m_writeDelay->late.pop_front();
     }
     send();
+}
+
+bool Stream::hasPeerClosed() {
+    char next = 0;
+    const ssize_t count = ::recv(descriptor(), &next, 1, MSG_PEEK | MSG_DONTWAIT);
+    return count == 0 || (count < 0 && errno != EAGAIN && errno != EINTR);
 }
 
 void Stream::setLinkCut(bool on) {

@@ -59,6 +59,8 @@ public:
     void closeGracefully() override;
 
     const std::string& peerAddress() const override { return m_address; }
+    /// Returns true if the peer has closed its end, and all its data has been read from the socket.
+    bool hasPeerClosed();
     /// Returns the socket's file descriptor.
     int descriptor() { return m_socket.native_handle(); }
     std::uint16_t peerPort() const override { return m_port; }

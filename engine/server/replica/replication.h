@@ -34,8 +34,8 @@ public:
     /// Passes a write or sync to the leader, which may be this server. The results reach WritePath in the order of
     /// submission, unless the server stops serving first. Requires: isServing().
     virtual void submit(protocols::Request&& request, StepContext& ctx) = 0;
-    /// Makes this server the owner of the connection's session. The result reaches SessionManager::onResumed().
-    /// Requires: isServing().
+    /// Makes this server the owner of the connection's session. The result reaches SessionManager::onResumed() or
+    /// onResumptionOutdated(). Requires: isServing().
     virtual void resumeSession(ClientConnection& c, StepContext& ctx) = 0;
     /// On the leader, closes sessions that have timed out.
     virtual void closeSessions(const std::vector<SessionId>& expired, StepContext& ctx) = 0;

@@ -87,7 +87,8 @@ void RequestLogReplication<Consensus>::submit(protocols::Request&& request, Step
 
 template <class Consensus>
 void RequestLogReplication<Consensus>::resumeSession(ClientConnection& c, StepContext& ctx) {
-    request_log::ClientRequest request{{}, c.session, 0, request_log::ResumeSession{c.timeoutMs}, {}};
+    request_log::ClientRequest request{
+        {}, c.session, 0, request_log::ResumeSession{c.timeoutMs, latestZxid().value}, {}};
     touchResumed(request, ctx);
     m_peer.submit(std::move(request), nextStep(ctx));
     handleEffects(ctx);
@@ -155,7 +156,9 @@ void RequestLogReplication<Consensus>::onExecuted(request_log::Executed& execute
     const bool isAwaited =
         request && request->id.server == own.server && request->id.boot == own.boot && request->id > m_lastOrphaned;
     deliver(executed.execution.txn, std::move(executed.execution.outcome), std::move(executed.tree), isAwaited, ctx);
-    if (request && touchResumed(*request, ctx)) {
+    if (executed.execution.isResumptionOutdated) {
+        if (isAwaited) ctx.sessions.onResumptionOutdated(request->session, ctx);
+    } else if (request && touchResumed(*request, ctx)) {
         if (isAwaited) ctx.sessions.onResumed(request->session, tree().sessions().find(request->session), ctx);
     } else if (isAwaited &&
                std::holds_alternative<protocols::SyncRequest>(std::get<protocols::ForwardedOp>(request->op))) {

@@ -63,6 +63,10 @@ void SessionManager::resume(ClientConnection& c, const codec::ConnectRequest& re
         ctx.connections.close(previous, makeText<Phrase::SessionReconnected>(), ctx);
     m_connections[c.session] = id;
     c.stage = Stage::Revalidating;
+    requestResumption(c, ctx);
+}
+
+void SessionManager::requestResumption(ClientConnection& c, StepContext& ctx) {
     m_resumptions.insert(c.session);
     ctx.replication.resumeSession(c, ctx);
 }
@@ -70,11 +74,30 @@ void SessionManager::resume(ClientConnection& c, const codec::ConnectRequest& re
 /// Only the result of the session's last resumption counts, whereas ZooKeeper accepts the first. If an earlier result
 /// admitted the client, the client could send a write and then move to another server. The last resumption would then
 /// take the session back, and the write queued behind it would be applied out of order.
-void SessionManager::onResumed(SessionId session, bool isValid, StepContext& ctx) {
+ClientConnection* SessionManager::endResumption(SessionId session, StepContext& ctx) {
     m_resumptions.extract(session);
-    if (m_resumptions.contains(session)) return;
+    if (m_resumptions.contains(session)) return nullptr;
+
     ClientConnection* c = ctx.connections.find(connectionOf(session));
-    if (c && c->stage == Stage::Revalidating) finishHandshake(*c, isValid, true, ctx);
+    return c && c->stage == Stage::Revalidating ? c : nullptr;
+}
+
+void SessionManager::onResumed(SessionId session, bool isValid, StepContext& ctx) {
+    if (ClientConnection* c = endResumption(session, ctx)) finishHandshake(*c, isValid, true, ctx);
+}
+
+/// Either the client has moved on, or this server had not executed the client's previous resumption yet. An open
+/// connection does not rule out the first case, because a partition can delay its close. However, a client waits for
+/// its session timeout divided by the number of servers, so it has not given up within half of that time.
+void SessionManager::onResumptionOutdated(SessionId session, StepContext& ctx) {
+    ClientConnection* c = endResumption(session, ctx);
+    if (!c) return;
+
+    const std::int64_t attemptMs = c->timeoutMs / ctx.config.peer.membership.allMembers().size();
+    const bool isClientWaiting = ctx.now - c->handshakeTime < VirtualTime::ofMs(attemptMs / 2);
+    if (isClientWaiting) return requestResumption(*c, ctx);
+
+    ctx.connections.close(c->id, makeText<Phrase::SessionMoved>(), ctx);
 }
 
 /// Opens or resumes a local session. A global session cannot be resumed in read-only mode, because only a leader knows

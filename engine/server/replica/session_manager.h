@@ -34,6 +34,8 @@ public:
     void onSessionClosed(SessionId session, ConnectionId connection, StepContext& ctx);
     /// Completes the handshake after Replication::resumeSession(). `isValid` is false if the session has ended.
     void onResumed(SessionId session, bool isValid, StepContext& ctx);
+    /// Handles a Replication::resumeSession() that failed because another server had resumed the session meanwhile.
+    void onResumptionOutdated(SessionId session, StepContext& ctx);
 
     /// Takes over all sessions of the ensemble. Each gets its full timeout.
     void startLeading(StepContext& ctx);
@@ -51,6 +53,9 @@ public:
 private:
     SessionId nextId();
     void resume(ClientConnection& c, const codec::ConnectRequest& request, StepContext& ctx);
+    void requestResumption(ClientConnection& c, StepContext& ctx);
+    /// Ends the session's oldest resumption. Returns the connection that awaits its result, or null if there is none.
+    ClientConnection* endResumption(SessionId session, StepContext& ctx);
     void openLocal(ClientConnection& c, const codec::ConnectRequest& request, StepContext& ctx);
     void finishHandshake(ClientConnection& c, bool valid, bool resumed, StepContext& ctx);
     void scheduleTick(StepContext& ctx);

@@ -68,6 +68,7 @@ private slots:
         ReplicatedState state = withSession();
         for (std::uint64_t number = 2; number < 5000; ++number)
             execute(state, write({One, 1, number}, create("/n", tree::CreateMode::PersistentSequential)));
+        execute(state, resume({Two, 1, 1}));
         std::string stream = greeting();
         std::size_t frames = 0;
         for (SnapshotEncoder encoder({std::make_shared<const ReplicatedState>(state)}); !encoder.isDone(); ++frames)
@@ -81,6 +82,7 @@ private slots:
         QCOMPARE(received.ensembleId, state.ensembleId);
         QVERIFY(received.leader == First && received.lastRequests == state.lastRequests);
         QVERIFY(received.sessionOwners.find(Session));
+        QCOMPARE(*received.lastResumptions.find(Session), state.firstOpenSlot() - 1);
     }
 
     void flippedBitNeverYieldsMessage() {

@@ -41,6 +41,35 @@ private slots:
         QVERIFY(execute(state, write({Two, 1, 6}, create("/b"))).outcome.code == ErrorCode::SessionExpired);
     }
 
+    void resumptionThatMissedAnotherLeavesTheSession() {
+        ReplicatedState state = withSession();
+        const auto isOutdated = [&state](RequestId id, Slot knownSlot) {
+            const RequestPtr resumption = makeRequest({id, Session, 0, ResumeSession{4000, knownSlot}, {}});
+            return execute(state, entryOf(resumption)).isResumptionOutdated;
+        };
+
+        QVERIFY(!isOutdated({Two, 1, 1}, 0));  // Opening a session is not a resumption.
+        QVERIFY(!isOutdated({Two, 1, 2}, 0));  // The server already owns the session.
+        QVERIFY(isOutdated({One, 1, 2}, 3));
+        QVERIFY(execute(state, write({Two, 1, 3}, create("/a"))).outcome.code == ErrorCode::Ok);
+        QVERIFY(!isOutdated({One, 1, 3}, 4));
+    }
+
+    void readsResumptionsAndStatesOfVersion1() {
+        codec::JuteWriter oldRequest;
+        const std::string encoded = request({Two, 1, 1})->encoded;
+        oldRequest.writeString(encoded.substr(0, encoded.size() - sizeof(Slot)));
+        codec::JuteReader requestReader(oldRequest.bytes());
+        QCOMPARE(std::get<ResumeSession>(readRequest(requestReader)->op).knownSlot, ResumeSession().knownSlot);
+
+        codec::JuteWriter w;
+        writeStateWithoutTree(w, withSession());
+        const std::string_view state = w.bytes();
+        codec::JuteReader stateReader(state.substr(0, state.size() - sizeof(std::int32_t)));
+        QVERIFY(readStateWithoutTree(stateReader).sessionOwners.find(Session));
+        QVERIFY(stateReader.ok());
+    }
+
     void ignoresExpiryOfReplacedLeader() {
         ReplicatedState state = withSession();
         execute(state, write({One, 1, 2}, create("/lock", tree::CreateMode::Ephemeral)));
