@@ -27,6 +27,8 @@ struct SeedOptions {
     /// Use only the settings of a server process. Otherwise, some seeds have smaller limits or the settings of a
     /// lesson.
     bool isProductionOnly = false;
+    /// If false, a run of a protocol with a leader has only the crashes that force its leader to change.
+    bool injectsRandomFaults = true;
 };
 
 /// Totals for one seed or a whole campaign. The field comments describe ZAB runs. Some fields differ in other

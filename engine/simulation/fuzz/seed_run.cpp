@@ -120,7 +120,8 @@ public:
     // unaffected.
     explicit SeedRun(const SeedOptions& options)
         : FuzzRun(options, 1, drawConfig),
-          m_misbehavingClients(Rng(options.seed * 0x9e3779b97f4a7c15ULL + 2).withProbability(1, 2)) {}
+          m_misbehavingClients(Rng(options.seed * 0x9e3779b97f4a7c15ULL + 2).withProbability(1, 2)),
+          m_injectsRandomFaults(options.injectsRandomFaults) {}
 
     SeedResult run() {
         SeedResult out = runChecked([this] {
@@ -394,7 +395,7 @@ private:
             if (m_allowCorruption && m_rng.withProbability(1, m_outOfModelFaults.isIgnoringFsync() ? 20 : 60))
                 damageDisk();
             if (m_hostileClients && m_rng.withProbability(1, 40)) sendMalformedRequests();
-            if (m_simulator.now() >= nextFault) {
+            if (m_injectsRandomFaults && m_simulator.now() >= nextFault) {
                 injectNextFault();
                 nextFault = m_simulator.now() + VirtualTime::ofMs(m_rng.uniformBetween(100, 2500));
             }
@@ -585,6 +586,7 @@ private:
     const bool m_hostileClients = m_rng.withProbability(1, 4);
     const bool m_interruptsLeaders = m_config.protocol == Protocol::Raft && m_rng.withProbability(1, 2);
     const bool m_misbehavingClients;
+    const bool m_injectsRandomFaults;
     const bool m_hasLargeWrites = m_config.bandwidth != 0 || m_config.sliceBudget < replica::WorkBudget::DefaultSlice;
     bool m_isInBurst = false;
     int m_pendingBulkRequests = 0;

@@ -120,9 +120,9 @@ private slots:
         QVERIFY(r.totals.faultCommandCount > 0);
     }
 
-    /// With this seed, the leader survives the whole fault phase, so the campaign must force a leader change.
+    /// Without faults, the leader survives the whole fault phase, so the campaign must force a leader change.
     void forcesLeaderChangeIfFaultsCauseNone() {
-        const SeedResult r = fuzzWithSeed({24445, 3});
+        const SeedResult r = fuzzWithSeed({.seed = 1, .injectsRandomFaults = false});
         QCOMPARE(r.violatedCheckId, std::string());
         QVERIFY(r.totals.simulatedTime > VirtualTime::ofMs(120000));
         QVERIFY(r.totals.leaderChanges >= 1);
