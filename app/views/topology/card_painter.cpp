@@ -24,8 +24,10 @@ constexpr qreal MaxCardWidth = 290;  ///< Width limit for a card that is widened
 constexpr std::array<qreal, 4> CardWidths{210, 190, 170, 150};
 /// A narrower card is preferred if its distance to the node is less than this fraction of the wider card's distance.
 constexpr qreal NarrowerCardDistanceRatio = 0.8;
-/// Minimum distance from a card to nodes, labels, other cards and the frame of its partition side.
+/// Usual distance from a card to nodes, labels, other cards and the frame of its partition side.
 constexpr qreal CardGap = 8;
+constexpr qreal TightCardGap = 2;  ///< Replaces CardGap if the only other positions are much worse.
+constexpr qreal TightGapCost = 250;
 constexpr qreal CardStep = 12;  ///< Distance between candidate positions.
 /// Penalty for a card position that covers a link, in pixels of extra distance from the node.
 constexpr qreal LinkCost = 2000;
@@ -36,6 +38,8 @@ constexpr qreal InsideRingCost = 300;
 constexpr qreal CrowdingCost = 150;
 /// Penalty for a card position that is closer to another node, whose own client may need it later.
 constexpr qreal ForeignPlaceCost = 200;
+/// Penalty for a card above a node at the side of a diamond. The tally leaves the top node only one corner.
+constexpr qreal UpperCornerCost = 200;
 constexpr QSizeF NotificationSpace(150, 34);
 constexpr qreal MessageHalfWidth = 18;  ///< Half the width of a message, including its arrow.
 constexpr qreal CardPadding = 8;
@@ -77,7 +81,8 @@ public:
 
     struct Candidate {
         QRectF rect;
-        bool isOnLink = false;  ///< True if the card would cover a link and hide the messages on it.
+        bool isOnLink = false;     ///< True if the card would cover a link and hide the messages on it.
+        bool crossesLink = false;  ///< True if the line to the node would cross a link or another card's line.
     };
     /// Returns the best position within `bounds`, or nullopt if the card does not fit.
     std::optional<Candidate> search(const QRectF& bounds, QSizeF size) {
@@ -92,11 +97,11 @@ public:
 private:
     void tryPosition(const QRectF& rect) {
         const qreal gap = CardGap * m_layout.scale;
-        const QRectF wide = rect.adjusted(-gap, -gap, gap, gap);
         const QPointF offset = rect.center() - m_center;
         qreal cost = std::hypot(offset.x(), offset.y());
         if (m_best && cost >= m_cost) return;
-        if (overlapsAny(wide, m_occupied)) return;
+        if (overlapsAny(rect + (QMarginsF() + TightCardGap * m_layout.scale), m_occupied)) return;
+        if (overlapsAny(rect + (QMarginsF() + gap), m_occupied)) cost += TightGapCost * m_layout.scale;
         // Reject the position if the line from the card to its node crosses another node. The card would appear to
         // belong to the wrong node.
         const QLineF connector(m_center, rect.center());
@@ -121,16 +126,19 @@ private:
             return QLineF(other.second, rect.center()).length() < connector.length();
         };
         if (std::ranges::any_of(m_layout.nodeCenters, isCloser)) cost += ForeignPlaceCost * m_layout.scale;
+        const bool isLevelWithCenter = m_layout.sides.size() == 1 && std::abs(m_center.y() - m_ringCenter.y()) < 1;
+        if (isLevelWithCenter && offset.y() < 0) cost += UpperCornerCost * m_layout.scale;
         if (isOnLink) cost += LinkCost * m_layout.scale;
         const auto isCrossed = [&](const QLineF& link) {
             const bool isOwn = link.p1() == m_center || link.p2() == m_center;
             return !isOwn && link.intersects(connector) == QLineF::BoundedIntersection;
         };
-        if (std::ranges::any_of(m_links, isCrossed)) cost += LinkCrossingCost * m_layout.scale;
+        const bool crossesLink = std::ranges::any_of(m_links, isCrossed);
+        if (crossesLink) cost += LinkCrossingCost * m_layout.scale;
         for (const QRectF& box : m_occupied)
             if (!box.contains(m_center) && lineIntersectsBox(connector, box)) cost += LabelCost * m_layout.scale;
         if (m_best && cost >= m_cost) return;
-        m_best = {rect, isOnLink};
+        m_best = {rect, isOnLink, crossesLink};
         m_cost = cost;
     }
 
@@ -181,17 +189,22 @@ void drawCardLine(QPainter& p, const QRectF& line, const QString& text, const QF
     drawTextLine(p, line, text, elision);
 }
 
-/// Wraps `text` from `line` onto the line below it.
-void drawTwoCardLines(QPainter& p, const QRectF& line, const QString& text, const QFont& font, const QColor& color) {
+/// Wraps the response from `line` onto the line below it.
+void drawWrappedResponse(QPainter& p, const QRectF& line, const ClientCard& card, const QFont& font,
+                         const QColor& color) {
     // The only words that can exceed a line are event types such as NodeChildrenChanged, which break at a capital.
     static const QRegularExpression lastBreak(QStringLiteral(R"(^.+(?= |\p{Han})|^.+(?=\p{Lu}))"));
     const QFontMetricsF metrics(font);
-    QString head = text;
+    QString head = card.responseText;
     while (!head.isEmpty() && metrics.horizontalAdvance(head) > line.width() + 1)
         head = lastBreak.match(head).captured();
 
+    const QString tail = card.responseText.mid(head.size()).trimmed();
+    if (metrics.horizontalAdvance(tail) > line.width() + 1 && !card.showsWatch && !card.shortResponseText.isEmpty())
+        return drawCardLine(p, line, card.shortResponseText, font, color);
+
     drawCardLine(p, line, head, font, color);
-    drawCardLine(p, line.translated(0, line.height()), text.mid(head.size()).trimmed(), font, color, Qt::ElideRight);
+    drawCardLine(p, line.translated(0, line.height()), tail, font, color, Qt::ElideRight);
 }
 
 /// Paints the request and the response in the two rows of `body`. A response that needs both rows replaces the request.
@@ -213,7 +226,7 @@ void paintCardBody(QPainter& p, const ClientCard& card, const QRectF& body, qrea
     const QColor color = card.showsWatch ? theme.request : statusColor(card.status, theme);
     paintIcon(p, iconOf(card), {row.left(), row.center().y() - iconSize / 2, iconSize, iconSize}, color);
     row.setLeft(row.left() + indent);
-    if (wraps) return drawTwoCardLines(p, row, card.responseText, bold, color);
+    if (wraps) return drawWrappedResponse(p, row, card, bold, color);
     drawCardLine(p, row, card.responseText, bold, color);
 
     const qreal latencyStart = row.width() - QFontMetricsF(plain).horizontalAdvance(card.latencyText) - 1;
@@ -267,11 +280,19 @@ std::optional<QRectF> findPosition(const ClientCard& card, const TopologyLayout&
         if (!best || avoidsLink || distance(found->rect) < NarrowerCardDistanceRatio * distance(best->rect))
             best = found;
     }
-    // Side by side, the messages matter more than the card.
+    if (!best) return std::nullopt;
+    if (layout.sides.size() > 1) return best->rect;
+
+    // Side by side and in a large ring, the messages matter more than the card.
     constexpr qreal NarrowCanvasWidth = 660;
-    const bool hidesMessages =
-        best && best->isOnLink && layout.sides.size() == 1 && bounds.width() < NarrowCanvasWidth * layout.scale;
-    return best && !hidesMessages ? std::optional(best->rect) : std::nullopt;
+    constexpr std::size_t MinLargeRing = 7;
+    const bool isCrowded =
+        bounds.width() < NarrowCanvasWidth * layout.scale || layout.nodeCenters.size() >= MinLargeRing;
+    if (best->isOnLink && isCrowded) return std::nullopt;
+
+    // A watcher's card never collapses. Far from its node, it would keep the place of another node's client.
+    if (best->crossesLink && card.showsWatch && isCrowded) return std::nullopt;
+    return best->rect;
 }
 
 }  // namespace
@@ -308,6 +329,29 @@ void paintCardConnectors(QPainter& p, const std::vector<ClientCard>& cards, cons
     }
 }
 
+QRectF clientMessageBox(const ClientMessage& message, qreal progress, NodeId node, const ClientCardPositions& positions,
+                        const TopologyLayout& layout) {
+    const QRectF card = positions.at(node);
+    const QRectF server = nodeRect(layout, node);
+    QRectF pill({}, pillSize(message.label));
+    const QLineF path = pathBetween(server, card, pill.size() + QSizeF(6, 6));
+    pill.moveCenter(path.pointAt(message.kind == ClientMessage::Kind::Request ? 1 - progress : progress));
+    if (!pill.intersects(server) && !pill.intersects(card)) return pill;
+
+    const PartitionSideRegion& side = layout.sideOf(node);
+    std::vector<QRectF> obstacles = nodeObstacles(layout, side.nodes);
+    obstacles.push_back(side.tallyBox);
+    for (const auto& [owner, box] : positions)
+        obstacles.push_back(box);
+
+    const QRectF frame = side.box.isNull() ? QRectF({}, layout.size) : side.box;
+    std::vector<QRectF> places = boxesAround(card, pill.size(), 3);
+    std::erase_if(places, [&](const QRectF& box) { return overlapsAny(box, obstacles) || !frame.contains(box); });
+    if (places.empty()) return {};
+    return std::ranges::min(places, {},
+                            [&](const QRectF& box) { return QLineF(box.center(), path.center()).length(); });
+}
+
 void paintClientMessages(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
                          const TopologyLayout& layout, VirtualTime now, const Theme& theme) {
     for (const ClientCard& card : cards) {
@@ -317,13 +361,18 @@ void paintClientMessages(QPainter& p, const std::vector<ClientCard>& cards, cons
         QRectF from = nodeRect(layout, card.node);
         QRectF to = rect->second;
         if (message.kind == ClientMessage::Kind::Request) std::swap(from, to);
-        QRectF pill({}, pillSize(message.label));
-        const qreal progress = static_cast<qreal>((now - message.sentAt).us) /
-                               static_cast<qreal>((message.arrivesAt() - message.sentAt).us);
-        pill.moveCenter(pathBetween(from, to, pill.size() + QSizeF(6, 6)).pointAt(std::clamp(progress, 0.0, 1.0)));
-        if (progress >= 1 && (pill.intersects(from) || pill.intersects(to))) continue;
-        const QPointF direction = to.center() - from.center();
-        paintPill(p, pill, message.label, std::atan2(direction.y(), direction.x()), theme.request, false, theme);
+        const qreal progress = std::clamp(
+            static_cast<qreal>((now - message.sentAt).us) / static_cast<qreal>(message.duration.us), 0.0, 1.0);
+
+        // A label beside the card could hide other messages, so it does not stay after the arrival.
+        const QRectF pill = clientMessageBox(message, progress, card.node, positions, layout);
+        const QLineF line(from.center(), to.center());
+        const bool isOnLine = !pill.isNull() && distanceToSegment(pill.center(), line) < 1;
+        if (!isOnLine && progress >= 1) continue;
+
+        if (!isOnLine) drawCircle(p, Qt::NoPen, theme.request, pathBetween(from, to, {0, 0}).pointAt(progress), 4.5);
+        if (!pill.isNull())
+            paintPill(p, pill, message.label, std::atan2(line.dy(), line.dx()), theme.request, false, theme);
     }
 }
 

@@ -37,6 +37,11 @@ bool wasNotified(const PlacedClient& client) {
     return client.watches.lastEvent && client.watches.lastEvent->at >= lastResponseAt(client);
 }
 
+/// Returns true if a watch notification is on the line to the client's card, or has only just arrived.
+bool hasFreshNotification(const PlacedClient& client, VirtualTime now) {
+    return client.watches.lastEvent && now - client.watches.lastEvent->at < NotificationDuration;
+}
+
 VirtualTime lastActivityAt(const PlacedClient& client) {
     return wasNotified(client) ? client.watches.lastEvent->at : lastResponseAt(client);
 }
@@ -81,6 +86,11 @@ QString readResultText(const ReadResult& read) {
 bool isWrite(command::ClientVerb verb) {
     using enum command::ClientVerb;
     return verb == Create || verb == Set || verb == Delete || verb == Multi || verb == SetAcl;
+}
+
+bool hasWrittenRecently(const PlacedClient& client, VirtualTime now) {
+    const std::optional<RequestOutcome>& last = client.lastRequest;
+    return last && isWrite(last->request.verb) && now - last->respondedAt < RecentDuration;
 }
 
 /// Returns true if the client was refused, and its service has been restored since.
@@ -180,6 +190,7 @@ ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) 
     }
     out.responseText = responseText(client, context.isPaused);
     out.status = hasRecovered(client) ? CardResponseStatus::Outdated : statusOf(*client.lastRequest);
+    if (last.error != tree::ErrorCode::Ok && !last.cancelReason) out.shortResponseText = toQString(last.error);
     if (out.status != CardResponseStatus::Success) return out;
     const VirtualTime start =
         last.receivedAt - last.requestedAt > UsualConnectDuration ? last.requestedAt : last.receivedAt;
@@ -227,14 +238,12 @@ void markPastResponse(ClientCard& card, const PlacedClient& client, VirtualTime 
 void showWatches(ClientCard& card, const PlacedClient& client, VirtualTime now) {
     const ClientWatches& watches = client.watches;
     const QString type = watches.lastEvent ? toQString(watches.lastEvent->type) : QString();
-    if (watches.lastEvent && now - watches.lastEvent->at < NotificationDuration)
-        card.message = {ClientMessage::Kind::Notification, type, watches.lastEvent->at};
     if (client.sessionLostAt || client.isFrozen) return;
     const std::optional<RequestOutcome>& last = client.lastRequest;
     const bool isMissing = last && hasFoundNoZnode(*last);
     const bool isRefreshed = card.status == CardResponseStatus::StaleRead && wasNotified(client);
     const bool hasSucceeded = !last || card.status == CardResponseStatus::Success || isRefreshed || isMissing;
-    const bool isRecentWrite = last && isWrite(last->request.verb) && now - last->respondedAt < RecentDuration;
+    const bool isRecentWrite = hasWrittenRecently(client, now);
     if (!hasSucceeded || (!wasNotified(client) && (watches.newestPath.empty() || isRecentWrite))) return;
     if (last && last->getResult && last->getResult->data)
         card.requestText += QStringLiteral(" → ") + readDataText(*last->getResult);
@@ -265,6 +274,14 @@ std::optional<ClientMessage> messageInFlight(const PlacedClient& client, Virtual
     return out.sentAt <= now && now < out.arrivesAt() ? std::optional(out) : std::nullopt;
 }
 
+/// Returns the watch notification on the line to a connected client, if any.
+std::optional<ClientMessage> notificationOf(const PlacedClient& client, VirtualTime now) {
+    if (!client.connection || !hasFreshNotification(client, now)) return {};
+
+    const WatchEvent& event = *client.watches.lastEvent;
+    return ClientMessage{ClientMessage::Kind::Notification, toQString(event.type), event.at};
+}
+
 /// Returns true if the client was active recently enough to get a card. An error does not keep an external client's
 /// card open, because external clients handle errors themselves.
 bool hasRecentActivity(const PlacedClient& client, VirtualTime now) {
@@ -284,14 +301,22 @@ bool hasRecentActivity(const PlacedClient& client, VirtualTime now) {
 }
 
 /// Returns true if `a` rather than `b` gets the card of their node.
-bool hasCardPrecedence(const PlacedClient& a, const PlacedClient& b) {
+bool hasCardPrecedence(const PlacedClient& a, const PlacedClient& b, VirtualTime now) {
     const auto hasStaleRead = [](const PlacedClient& reader, const PlacedClient& other) {
         const std::optional<RequestOutcome>& last = reader.lastRequest;
         return last && last->getResult && last->getResult->unappliedWriteCount > 0 && other.lastRequest &&
                other.lastRequest->requestedAt <= last->respondedAt &&
                last->requestedAt <= other.lastRequest->respondedAt && !wasNotified(other);
     };
-    return hasStaleRead(a, b) != hasStaleRead(b, a) ? hasStaleRead(a, b) : lastActivityAt(b) < lastActivityAt(a);
+    if (hasStaleRead(a, b) != hasStaleRead(b, a)) return hasStaleRead(a, b);
+
+    const auto outlastsNotification = [now](const PlacedClient& writer, const PlacedClient& watcher) {
+        return isGuiClient(writer.name) && hasWrittenRecently(writer, now) && wasNotified(watcher) &&
+               !hasFreshNotification(watcher, now);
+    };
+    if (outlastsNotification(a, b) != outlastsNotification(b, a)) return outlastsNotification(a, b);
+
+    return lastActivityAt(b) < lastActivityAt(a);
 }
 
 enum class ReplayPart { None, Waiting, HasMessageInFlight };
@@ -312,12 +337,21 @@ ClientCard cardWithMessage(PlacedClient client, const ClientCardContext& context
     if (message && message->kind != ClientMessage::Kind::Notification && client.lastRequest)
         client.lastRequest->respondedAt = VirtualTime::never();
 
+    // Likewise, the client is still watching until the notification has arrived.
+    const auto notification = context.replayed ? std::nullopt : notificationOf(client, context.now);
+    const bool isNotifying = notification ? context.now < notification->arrivesAt()
+                                          : message && message->kind == ClientMessage::Kind::Notification;
+    if (isNotifying) {
+        client.watches.lastEvent.reset();
+        if (client.watches.newestPath.empty()) client.watches.newestPath = client.watches.lastEventPath;
+    }
+
     ClientCard card = cardOf(client, context);
     showWatches(card, client, context.now);
     markPastResponse(card, client, context.now);
 
-    const bool isNotifying = card.message && context.now < card.message->arrivesAt();
-    if (context.replayed || (message && !isNotifying)) card.message = message;
+    card.message = message;
+    if (notification && (isNotifying || !message)) card.message = notification;
     return card;
 }
 
@@ -341,7 +375,7 @@ std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, c
         ++count[client.node];
         std::size_t& best = chosen.try_emplace(client.node, i).first->second;
         const ReplayPart bestPart = replayPartOf(clients[best], context);
-        if (part > bestPart || (part == bestPart && hasCardPrecedence(client, clients[best]))) best = i;
+        if (part > bestPart || (part == bestPart && hasCardPrecedence(client, clients[best], context.now))) best = i;
     }
     std::vector<ClientCard> out;
     for (const auto& [node, i] : chosen) {

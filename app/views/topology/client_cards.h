@@ -57,7 +57,8 @@ struct ClientCard {
     /// True if `responseText` describes a watch or its notification instead of a response.
     bool showsWatch = false;
     std::optional<ClientMessage> message;
-    QString shortTitle = {};  ///< Replaces a title that does not fit. For example, "client ada".
+    QString shortTitle = {};         ///< Replaces a title that does not fit. For example, "client ada".
+    QString shortResponseText = {};  ///< Replaces an error that does not fit on two lines. For example, "NoAuth".
     bool operator==(const ClientCard&) const = default;
 };
 
@@ -76,6 +77,7 @@ struct ClientCardContext {
 
 /// Creates at most one card per node, for its most recently active client, and removes those clients from `clients`. An
 /// inactive client gets a card only if its node is `selected`. A stale read takes precedence over concurrent requests.
+/// The user's own write gets the card back once a watcher has shown its notification.
 ///
 /// A card normally disappears a few seconds after the response. A refusal stays visible until shortly after the client
 /// is served again. A write with an unknown outcome stays visible until the client's next request. A client that
@@ -96,6 +98,10 @@ void paintClientCards(QPainter& p, const std::vector<ClientCard>& cards, const C
 /// Paints the lines that connect cards to their nodes. The line of a disconnected client is dotted.
 void paintCardConnectors(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
                          const TopologyLayout& layout, const Theme& theme);
+/// Returns the box of a message's label after the fraction `progress` of its way between `node` and its card. If the
+/// line has no space for the label, the box is beside the card. Returns a null box if there is no space there either.
+QRectF clientMessageBox(const ClientMessage& message, qreal progress, NodeId node, const ClientCardPositions& positions,
+                        const TopologyLayout& layout);
 /// Paints the message on the line between each card and its node. A watch notification that has arrived stays
 /// beside the card if there is space.
 void paintClientMessages(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,

@@ -27,6 +27,16 @@ PlacedClient client(const std::string& name, VirtualTime respondedAt = Now) {
     return out;
 }
 
+/// Returns a client on node 4 whose one-time watch on /hello fired at `firedAt`.
+PlacedClient watcher(VirtualTime firedAt) {
+    PlacedClient out{NodeId{4}, "zoe", ConnectionId{3}};
+    out.watches.lastEvent.emplace();
+    out.watches.lastEvent->type = tree::WatchEventType::NodeDataChanged;
+    out.watches.lastEvent->at = firedAt;
+    out.watches.lastEventPath = "/hello";
+    return out;
+}
+
 std::vector<ClientCard> cardsOf(std::vector<PlacedClient> clients, NodeId selected = {}) {
     return extractClientCards(clients, {Now}, selected);
 }
@@ -188,6 +198,34 @@ private slots:
         QCOMPARE(cards[0].title, u"client bob, on node 4"_s);
         QCOMPARE(cards[0].otherClientCount, 1);
         QCOMPARE(clients.size(), std::size_t{2});  // the others keep their symbols
+    }
+
+    void showsNotificationOnlyAfterItsArrival() {
+        const ClientCard waiting = cardsOf({watcher(Now)}).at(0);
+        QVERIFY(waiting.message);
+        QCOMPARE(waiting.responseText, u"watching /hello"_s);
+        QCOMPARE(cardsOf({watcher(Now - VirtualTime::ofMs(1))}).at(0).responseText, u"NodeDataChanged /hello"_s);
+    }
+
+    void disconnectedClientHasNoNotificationOnItsLine() {
+        PlacedClient zoe = watcher(Now - VirtualTime::ofMs(200));
+        zoe.connection = {};
+        QVERIFY(!cardsOf({zoe}).at(0).message);
+    }
+
+    void writeOfUserFollowsNotificationOnSameNode() {
+        const auto responseAfter = [](int millis) {
+            const VirtualTime at = Now - VirtualTime::ofMs(millis);
+            return cardsOf({watcher(at), client("you", at)}).at(0).responseText;
+        };
+        QCOMPARE(responseAfter(200), u"NodeDataChanged /hello"_s);
+        QCOMPARE(responseAfter(2000), u"written"_s);
+    }
+
+    void longErrorHasShortName() {
+        PlacedClient ada = client("ada");
+        ada.lastRequest->error = tree::ErrorCode::Unimplemented;
+        QCOMPARE(cardsOf({ada}).at(0).shortResponseText, u"Unimplemented"_s);
     }
 
     void cardsDoNotOverlapNodesOrEachOther_data() {
