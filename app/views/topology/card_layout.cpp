@@ -13,14 +13,17 @@ namespace {
 
 // The following lengths are in pixels at a font scale of 1.
 constexpr qreal NodeCardWidths[] = {208, 176};  ///< In order of preference.
-constexpr QSizeF QuorumTallySize(172, 64);
+constexpr QSizeF QuorumTallySize(172, 58);
 constexpr QSizeF TypicalClientCardSize(190, ClientCardHeight);
 /// Two cards need this horizontal or this vertical distance, so that a message label fits between them.
 constexpr QSizeF MinNodeCardDistance(116, 28);
 constexpr QSizeF ProcessLabelSize(156, 14);
-constexpr qreal ProcessLabelGap = 7;  ///< Leaves space for the halo of a selected card.
+constexpr qreal ProcessLabelGap = 1;
 constexpr qreal LayoutGap = 10;
 constexpr qreal SearchStep = 12;
+constexpr qreal LabelMargin = 4;  ///< The text of a circle's label does not fill the space that is reserved for it.
+
+constexpr qreal CrownToRadiusRatio = 0.6;
 
 QRectF inflated(const QRectF& box, qreal margin) {
     return box.adjusted(-margin, -margin, margin, margin);
@@ -81,43 +84,112 @@ std::optional<QRectF> findTallySpace(const TopologyLayout& layout, NodeSet nodes
 /// Returns the box of the side's tally, or a null box. In a crowded partition side, the tally shares the title's row.
 QRectF tallyBoxOf(const TopologyLayout& layout, const PartitionSideRegion& side) {
     constexpr qreal MinTitleWidth = 190;
-    constexpr qreal FlatTallyHeight = 58;
     const QRectF area = usableArea(side, layout.size, layout.scale);
     const QRectF belowTitle = findTallySpace(layout, side.nodes, area).value_or(QRectF());
     if (!belowTitle.isNull() && !overlapsAnyLink(layout, belowTitle)) return belowTitle;
 
-    QRectF besideTitle({}, QSizeF(QuorumTallySize.width(), FlatTallyHeight) * layout.scale);
+    QRectF besideTitle({}, QuorumTallySize * layout.scale);
     besideTitle.moveTopRight(side.box.topRight() + QPointF(-5, 5));
     const bool leavesTitle = besideTitle.left() - side.box.left() >= MinTitleWidth * layout.scale;
     const bool isFree = !overlapsAny(besideTitle, nodeObstacles(layout, side.nodes));
     return leavesTitle && isFree ? besideTitle : belowTitle;
 }
 
-/// Flattens an unpartitioned ring of circles if that frees the corner for a tally that would otherwise cover links.
-void lowerRingBelowTally(TopologyLayout& layout, const Membership& membership) {
-    const auto hasClearTally = [](const TopologyLayout& each) {
-        const QRectF tally = tallyBoxOf(each, each.sides.front());
-        return !tally.isNull() && !overlapsAnyLink(each, tally);
-    };
-    if (hasClearTally(layout)) return;
-
-    const QPointF shift(0, QuorumTallySize.height() / 2 * layout.scale);
-    TopologyLayout lowered = computeLayout(membership, {}, layout.size - QSizeF(0, shift.y()), layout.scale);
-    lowered.size = layout.size;
-    lowered.sides.front().center += shift;
-    for (auto& [node, center] : lowered.nodeCenters)
+/// Returns an unpartitioned ring of circles, flattened to leave `height` free above it.
+TopologyLayout loweredRing(const TopologyLayout& layout, const Membership& membership, qreal height) {
+    const QPointF shift(0, height * layout.scale);
+    TopologyLayout out =
+        computeLayout(membership, {}, layout.size - QSizeF(0, shift.y()), layout.scale, layout.hasProcessLabels);
+    out.size = layout.size;
+    out.sides.front().center += shift;
+    for (auto& [node, center] : out.nodeCenters)
         center += shift;
-    if (hasClearTally(lowered)) layout = std::move(lowered);
+    return out;
+}
+
+/// Flattens an unpartitioned ring of circles if that frees a corner for a tally that would otherwise cover links.
+void lowerRingBelowTally(TopologyLayout& layout, const Membership& membership) {
+    struct Attempt {
+        qreal height;
+        bool needsUsualCorner;
+    };
+    constexpr Attempt Attempts[] = {{0, true}, {32, true}, {0, false}, {32, false}, {44, false}, {58, false}};
+
+    const QPointF corner = usableArea(layout.sides.front(), layout.size, layout.scale).topRight();
+    for (const Attempt& attempt : Attempts) {
+        TopologyLayout lowered = loweredRing(layout, membership, attempt.height);
+        const QRectF tally = tallyBoxOf(lowered, lowered.sides.front());
+        if (tally.isNull() || overlapsAnyLink(lowered, tally)) continue;
+        if (attempt.needsUsualCorner && tally.topRight() != corner) continue;
+
+        layout = std::move(lowered);
+        return;
+    }
+}
+
+/// Returns the space for the label of a circle.
+QRectF labelSpaceOf(const TopologyLayout& layout, NodeId node) {
+    const QRectF circle = nodeRect(layout, node);
+    QRectF label(0, 0, NodeLabelWidth * layout.scale, layout.labelHeight());
+    label.moveCenter(circle.center());
+
+    const LabelSide side = layout.labelSides.at(node);
+    if (side == LabelSide::Right) label.moveLeft(circle.right());
+    if (side == LabelSide::Left) label.moveRight(circle.left());
+    if (side == LabelSide::Below) label.moveTop(circle.bottom());
+    if (side == LabelSide::Above) label.moveBottom(circle.top() - CrownToRadiusRatio * layout.nodeRadius);
+    return label;
+}
+
+/// Returns true if every circle has the full space for its label, and a side with a quorum also for its tally.
+bool hasSpaceForLabels(const TopologyLayout& layout, const Membership& membership) {
+    for (const PartitionSideRegion& side : layout.sides)
+        if (membership.isQuorum(side.nodes) && tallyBoxOf(layout, side).isNull()) return false;
+
+    std::vector<QRectF> labels;
+    for (const auto& [node, center] : layout.nodeCenters) {
+        const QRectF label = inflated(labelSpaceOf(layout, node), -LabelMargin * layout.scale);
+        const QRectF& side = layout.sideOf(node).box;
+        const QRectF frame = side.isNull() ? QRectF({}, layout.size) : side;
+        if (!frame.contains(label) || overlapsAnyNode(layout, label) || overlapsAny(label, labels)) return false;
+
+        labels.push_back(label);
+    }
+    return true;
+}
+
+/// Returns a layout of circles whose labels are as complete as the space allows.
+TopologyLayout computeCircleLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size,
+                                   qreal scale, bool hasProcessLabels) {
+    TopologyLayout out = computeLayout(membership, sides, size, scale, hasProcessLabels);
+    out.size = size;
+    if (sides.empty()) lowerRingBelowTally(out, membership);
+    if (hasProcessLabels && !hasSpaceForLabels(out, membership))
+        return computeCircleLayout(membership, sides, size, scale, false);
+
+    const auto isCrowded = [scale](const PartitionSideRegion& side) {
+        // In a large ring, the labels of the top and bottom nodes are level with those of their neighbors.
+        const int widthInLabels = side.nodes.size() >= 7 ? 5 : 3;
+        return side.nodes.size() >= 4 && side.box.width() < widthInLabels * NodeLabelWidth * scale;
+    };
+    if (!sides.empty() && std::ranges::any_of(out.sides, isCrowded)) {
+        out = computeCompactLayout(membership, sides, size, 0, scale);
+        out.isCompact = out.hasLabels = false;
+        out.size = size;
+    }
+    return out;
 }
 
 /// Returns `count` points of a regular polygon in clockwise order, stretched to fill the square from -1 to 1. Two
-/// points form a row, or a column if `isUpright` is true.
+/// points form a row and four a square. If `isUpright` is true, they form a column and a diamond.
 std::vector<QPointF> unitRing(std::size_t count, bool isUpright) {
     if (count == 1) return {{0, 0}};
     if (count == 2) return isUpright ? std::vector<QPointF>{{0, -1}, {0, 1}} : std::vector<QPointF>{{-1, 0}, {1, 0}};
     const qreal step = 2 * M_PI / static_cast<qreal>(count);
     // A triangle starts at the bottom left, as in the layout of circles. An even ring has a flat top to save height.
-    const qreal first = count == 3 ? -step : count % 2 == 0 ? -step / 2 : 0;
+    qreal first = count % 2 == 0 ? -step / 2 : 0;
+    if (count == 3 || isUpright) first = -step;
+
     QPolygonF points;
     for (std::size_t i = 0; i < count; ++i) {
         const qreal angle = first + step * static_cast<qreal>(i);
@@ -180,7 +252,9 @@ void arrangeRing(TopologyLayout& layout, PartitionSideRegion& side, const RingAr
                  const QRectF& area) {
     const std::vector<NodeId> nodes = side.nodes.nodes();
     const auto count = static_cast<qreal>(nodes.size());
-    const std::vector<QPointF> ring = unitRing(nodes.size(), arrangement.isUpright);
+    // A diamond leaves a corner beside each node to client cards. A partition side is too narrow for it.
+    const bool isDiamond = nodes.size() == 4 && side.box.isNull();
+    const std::vector<QPointF> ring = unitRing(nodes.size(), arrangement.isUpright || isDiamond);
     const QRectF extent = QPolygonF(QList<QPointF>(ring.begin(), ring.end())).boundingRect();
 
     // The distance from the center of the ring to the outermost card centers.
@@ -196,6 +270,10 @@ void arrangeRing(TopologyLayout& layout, PartitionSideRegion& side, const RingAr
         // Keep the bottom pair of five nodes close together, which leaves the corners to client cards.
         const qreal halfPitch = (layout.cardSize.width() + MinNodeCardDistance.width() * layout.scale) / 2 + 1;
         if (nodes.size() == 5 && (i == 2 || i == 3)) offset.setX(std::clamp(offset.x(), -halfPitch, halfPitch));
+        // Lower the outer pair of five nodes, so that their process labels leave the top corners free.
+        const qreal lowest = reachY - layout.cardSize.height() - MinNodeCardDistance.height() * layout.scale - 0.5;
+        if (nodes.size() == 5 && (i == 1 || i == 4) && layout.hasProcessLabels)
+            offset.setY(std::clamp(lowest, offset.y(), offset.y() + LayoutGap * layout.scale));
         layout.nodeCenters[nodes[i]] = (side.center + offset).toPoint();
     }
 }
@@ -206,7 +284,7 @@ bool placeNodeCards(TopologyLayout& layout, PartitionSideRegion& side, const Mem
                     const QRectF& area) {
     // Process labels may extend into the margin around the area.
     const qreal labelReach = (ProcessLabelSize.height() + ProcessLabelGap) * layout.scale;
-    const qreal inset = layout.hasProcessLabels ? labelReach - LayoutGap + 2 : 0;
+    const qreal inset = layout.hasProcessLabels ? labelReach - LayoutGap + 1 : 0;
     const QRectF ringArea = area.adjusted(0, inset, 0, -inset);
     if (!(ringArea.size() - layout.cardSize).isValid()) return false;
 
@@ -226,7 +304,7 @@ bool placeNodeCards(TopologyLayout& layout, PartitionSideRegion& side, const Mem
 }  // namespace
 
 QRectF processLabelBox(const TopologyLayout& layout, NodeId node) {
-    if (!layout.hasProcessLabels) return {};
+    if (!layout.hasProcessLabels || !layout.hasCards()) return {};
 
     const QRectF card = nodeRect(layout, node);
     QRectF label({}, ProcessLabelSize * layout.scale);
@@ -240,19 +318,13 @@ std::vector<QRectF> nodeObstacles(const TopologyLayout& layout, NodeSet nodes) {
     std::vector<QRectF> out;
     for (const NodeId node : nodes.nodes()) {
         const QRectF rect = nodeRect(layout, node);
-        out.push_back(layout.hasCards() ? rect : rect.adjusted(0, -0.6 * layout.nodeRadius, 0, 0));
-        if (layout.hasProcessLabels) out.push_back(processLabelBox(layout, node));
+        out.push_back(layout.hasCards() ? rect : rect.adjusted(0, -CrownToRadiusRatio * layout.nodeRadius, 0, 0));
+        if (const QRectF process = processLabelBox(layout, node); !process.isNull()) out.push_back(process);
         if (layout.hasCards() || !layout.hasLabels) continue;
-        QRectF label(0, 0, NodeLabelWidth * layout.scale, NodeLabelHeight * layout.scale);
-        label.moveCenter(rect.center());
-        const LabelSide side = layout.labelSides.at(node);
+
         constexpr qreal ClientSymbolReach = 22;
-        if (side == LabelSide::Above) out.back().adjust(0, 0, 0, ClientSymbolReach);
-        if (side == LabelSide::Right) label.moveLeft(rect.right());
-        if (side == LabelSide::Left) label.moveRight(rect.left());
-        if (side == LabelSide::Below) label.moveTop(rect.bottom());
-        if (side == LabelSide::Above) label.moveBottom(out.back().top());
-        out.push_back(label);
+        if (layout.labelSides.at(node) == LabelSide::Above) out.back().adjust(0, 0, 0, ClientSymbolReach);
+        out.push_back(labelSpaceOf(layout, node));
     }
     return out;
 }
@@ -264,17 +336,7 @@ QRectF usableArea(const PartitionSideRegion& side, QSizeF canvas, qreal scale) {
 
 TopologyLayout computeCardLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size,
                                  qreal scale, bool hasProcessLabels) {
-    TopologyLayout out = computeLayout(membership, sides, size, scale);
-    const auto isCrowded = [scale](const PartitionSideRegion& side) {
-        // In a large ring, the labels of the top and bottom nodes are level with those of their neighbors.
-        const int widthInLabels = side.nodes.size() >= 7 ? 5 : 3;
-        return side.nodes.size() >= 4 && side.box.width() < widthInLabels * NodeLabelWidth * scale;
-    };
-    if (!sides.empty() && std::ranges::any_of(out.sides, isCrowded)) {
-        out = computeCompactLayout(membership, sides, size, 0, scale);
-        out.isCompact = out.hasLabels = false;
-    }
-    out.size = size;
+    TopologyLayout out = computeCircleLayout(membership, sides, size, scale, hasProcessLabels);
     for (const qreal width : NodeCardWidths) {
         TopologyLayout cards = out;
         cards.cardSize = QSizeF(width, NodeCardHeight) * scale;
@@ -287,7 +349,6 @@ TopologyLayout computeCardLayout(const Membership& membership, const std::vector
         out = std::move(cards);
         break;
     }
-    if (sides.empty() && !out.hasCards()) lowerRingBelowTally(out, membership);
     for (PartitionSideRegion& side : out.sides)
         side.tallyBox = tallyBoxOf(out, side);
     return out;

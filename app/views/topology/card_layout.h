@@ -17,7 +17,7 @@ TopologyLayout computeCardLayout(const Membership& membership, const std::vector
                                  qreal scale = 1, bool hasProcessLabels = false);
 
 /// Returns the box above or below a node's card that names its process. The box is null if the layout has no such
-/// labels.
+/// labels. A circle names its process in its own label.
 QRectF processLabelBox(const TopologyLayout& layout, NodeId node);
 
 /// Returns the part of a canvas of the given size in which client cards and tallies of the side may be placed.

@@ -57,8 +57,7 @@ void placeNodeNotes(TopologyScene& scene, const TopologyLayout& layout, const Cl
 
 void paintNodeNotes(QPainter& p, const NodeItem& node, const TopologyLayout& layout, const Theme& theme,
                     const QColor& background) {
-    if (layout.hasProcessLabels && !node.processText.isEmpty()) {
-        const QRectF box = processLabelBox(layout, node.id);
+    if (const QRectF box = processLabelBox(layout, node.id); !box.isNull() && !node.processText.isEmpty()) {
         p.fillRect(box, background);
         drawText(p, uiFont(FontSize::Small), theme.mutedText, box, Qt::AlignCenter | Qt::TextDontClip,
                  node.processText);

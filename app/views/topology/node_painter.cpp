@@ -3,6 +3,7 @@
 #include <QtMath>
 #include <algorithm>
 #include <cmath>
+#include <functional>
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
@@ -47,7 +48,7 @@ void paintShape(QPainter& p, const NodeItem& node, QPointF c, qreal r) {
     }
 }
 
-/// The label beside a node. It shows the role, the epoch and each fault on separate lines.
+/// The label beside a node. It shows the role, the epoch, each fault, the PID and the port on separate lines.
 class NodeLabel {
 public:
     NodeLabel(const NodeItem& node, const TopologyLayout& layout) : m_maxWidth(availableWidth(node.id, layout)) {
@@ -63,7 +64,23 @@ public:
         node.candidacy ? addCandidacy(*node.candidacy) : add(node.detailText, uiFont(FontSize::Body), false);
         for (const QString& fault : node.faultDescriptions)
             add(fault, uiFont(FontSize::Small), true);
+        // Faults take the space of the process.
+        if (layout.hasProcessLabels && node.faultDescriptions.isEmpty())
+            for (const QString& part : node.processText.split(QStringLiteral(" · ")))
+                add(part, uiFont(FontSize::Small), false);
+
         place(node, layout);
+
+        // In a crowded ring, drop the details rather than let a neighbor cover them.
+        const std::vector<QRectF> neighbors = labelsOfInnerNeighbors(node.id, layout);
+        while (!moveClearOfNeighbors(node, layout, neighbors)) {
+            const auto detail = std::find_if_not(m_lines.rbegin(), m_lines.rend() - static_cast<int>(m_details),
+                                                 std::mem_fn(&Line::fault));
+            if (detail == m_lines.rend() - static_cast<int>(m_details)) return;
+
+            m_lines.erase(std::prev(detail.base()));
+            place(node, layout);
+        }
     }
 
     QRectF box() const { return m_box.marginsAdded(Padding); }
@@ -166,6 +183,46 @@ private:
         const qreal width = metrics.horizontalAdvance(text);
         m_box = QRectF(c.x() - width / 2, c.y() + layout.nodeRadius + 4, width, metrics.height());
         if (!text.isEmpty()) m_lines.push_back({text, font, false, m_box});
+    }
+
+    /// Estimates the labels on the same side of the ring that are nearer to its middle, assuming that they have the
+    /// size of this one.
+    std::vector<QRectF> labelsOfInnerNeighbors(NodeId node, const TopologyLayout& layout) const {
+        const PartitionSideRegion& side = layout.sideOf(node);
+        const QPointF own = layout.nodeCenters.at(node);
+        std::vector<QRectF> out;
+        for (const auto& [other, center] : layout.nodeCenters) {
+            const bool isAlike =
+                side.nodes.contains(other) && layout.labelSides.at(other) == layout.labelSides.at(node);
+            const bool isInner = std::abs(center.y() - side.center.y()) < std::abs(own.y() - side.center.y()) - 1;
+            if (isAlike && isInner) out.push_back(m_box.translated(center - own).adjusted(0, 2, 0, -2));
+        }
+        return out;
+    }
+
+    /// Moves a label beside its node away from the middle of the ring until it covers no neighbor. Returns false, and
+    /// leaves the label in its usual place, if that is impossible.
+    bool moveClearOfNeighbors(const NodeItem& node, const TopologyLayout& layout,
+                              const std::vector<QRectF>& neighbors) {
+        const auto isClear = [&](const QRectF& box) {
+            return !overlapsAnyNode(layout, box) && !overlapsAny(box, neighbors);
+        };
+        if (isClear(m_box)) return true;
+
+        const PartitionSideRegion& side = layout.sideOf(node.id);
+        const QRectF area = usableArea(side, layout.size, layout.scale);
+        const qreal outward = layout.nodeCenters.at(node.id).y() < side.center.y() ? -1 : 1;
+        for (int distance = 2; distance <= layout.nodeRadius; distance += 2) {
+            const QRectF moved = m_box.translated(0, outward * distance);
+            const bool isInside = moved.top() >= area.top() && moved.bottom() <= area.bottom();
+            if (!isInside || moved.intersects(side.tallyBox) || !isClear(moved)) continue;
+
+            m_box = moved;
+            for (Line& line : m_lines)
+                line.box.translate(0, outward * distance);
+            return true;
+        }
+        return false;
     }
 
     void place(const NodeItem& node, const TopologyLayout& layout) {
@@ -325,9 +382,13 @@ void paintNodeCircle(QPainter& p, const NodeItem& node, const TopologyLayout& la
 /// Client symbols are drawn below their node. If the node's label is there, they are drawn on the node's outer side
 /// instead. On a card, they lie along the bottom edge, from right to left.
 QPointF clientSymbolCenter(const TopologyLayout& layout, const NodeItem& node, std::size_t i) {
-    if (layout.hasCards())
-        return nodeRect(layout, node.id).bottomRight() +
-               QPointF(-(ClientSymbolStep + 2) * static_cast<qreal>(i + 1), 2);
+    if (layout.hasCards()) {
+        const QRectF card = nodeRect(layout, node.id);
+        const bool hasLabelBelow = processLabelBox(layout, node.id).top() > card.bottom();
+        return card.bottomRight() +
+               QPointF(-(ClientSymbolStep + 2) * static_cast<qreal>(i + 1), hasLabelBelow ? -4 : 2);
+    }
+
     const QPointF c = layout.nodeCenters.at(node.id);
     const qreal r = layout.nodeRadius + ClientSymbolGap;
     const bool aside = layout.labelSides.at(node.id) == LabelSide::Below;
@@ -357,7 +418,7 @@ std::vector<QRectF> labelBoxes(const TopologyScene& scene, const TopologyLayout&
     std::vector<QRectF> out;
     for (const NodeItem& node : scene.nodes) {
         if (!node.noteBox.isNull()) out.push_back(node.noteBox);
-        if (layout.hasProcessLabels) out.push_back(processLabelBox(layout, node.id));
+        if (const QRectF process = processLabelBox(layout, node.id); !process.isNull()) out.push_back(process);
         if (layout.hasCards()) continue;
         out.push_back(NodeLabel(node, layout).box());
         if (isCrowned(node)) out.push_back(crownBox(layout.nodeCenters.at(node.id), layout.nodeRadius));
@@ -384,15 +445,16 @@ void paintNodes(QPainter& p, const TopologyScene& scene, const TopologyLayout& l
     for (const NodeItem& node : scene.nodes) {
         if (!within.intersects(nodeBox(node, layout).toAlignedRect())) continue;
         const QColor background = nodeBackgroundColor(scene, node.id, theme);
-        paintNodeNotes(p, node, layout, theme, background);
         if (layout.hasCards()) {
             // A node that has the keyboard focus looks selected.
             NodeItem card = node;
             card.isSelected = node.isSelected || node.id == scene.focusedNode;
             paintNodeCard(p, card, layout, theme);
+            paintNodeNotes(p, node, layout, theme, background);
             paintClients(p, node, layout, theme);
             continue;
         }
+        paintNodeNotes(p, node, layout, theme, background);
         paintClients(p, node, layout, theme);
         paintNodeCircle(p, node, layout, theme, background);
         NodeLabel(node, layout).paint(p, node, theme, background);

@@ -24,6 +24,8 @@ constexpr qreal SideGap = 52;  ///< Space between two sides of a partition, wher
 /// The part of a partition side's width that is independent of its node count.
 constexpr qreal SideBaseWidth = 104;
 constexpr qreal Margin = 12;
+constexpr qreal NodeLabelHeight = 48;
+constexpr qreal ProcessLinesHeight = 32;  ///< A circle's label shows the PID and the port on two more lines.
 
 struct NodeSlot {
     QPointF center;
@@ -39,7 +41,11 @@ struct Group {
 /// Positions a group of nodes in an area, leaving space for the leader's crown and for all labels.
 class Placer {
 public:
-    Placer(qreal radius, qreal scale) : m_nodeRadius(radius), m_scale(scale) {}
+    explicit Placer(const TopologyLayout& layout)
+        : m_nodeRadius(layout.nodeRadius),
+          m_scale(layout.scale),
+          m_labelHeight(layout.labelHeight()),
+          m_hasProcessLabels(layout.hasProcessLabels) {}
 
     Group place(std::size_t count, const QRectF& area) const {
         if (count <= 2) return row(count, area);
@@ -65,7 +71,7 @@ public:
                 const std::vector<NodeSlot> nodeSlots = observersAt(count, area, fraction, 1 + 0.25 * spread);
                 const bool isInside = std::ranges::all_of(nodeSlots, [&](const NodeSlot& slot) {
                     return slot.center.y() - m_nodeRadius >= area.top() &&
-                           slot.center.y() + m_nodeRadius + NodeLabelHeight * m_scale <= area.bottom();
+                           slot.center.y() + m_nodeRadius + m_labelHeight <= area.bottom();
                 });
                 const std::pair cost{crossings(voters, nodeSlots), std::abs(fraction - preferred) + 0.025 * spread};
                 if (!isInside || cost >= minimum) continue;
@@ -77,7 +83,7 @@ public:
     }
 
 private:
-    qreal observerStep() const { return 2 * m_nodeRadius + NodeLabelHeight * m_scale + Margin; }
+    qreal observerStep() const { return 2 * m_nodeRadius + m_labelHeight + Margin; }
     std::size_t columnsOf(std::size_t count, const QRectF& area) const {
         const auto fit =
             static_cast<std::size_t>(std::clamp(area.height() / observerStep(), 1.0, static_cast<qreal>(count)));
@@ -90,7 +96,7 @@ private:
         const std::size_t columns = columnsOf(count, area);
         const std::size_t rows = (count + columns - 1) / columns;
         const qreal width = observersWidth(count, area) / static_cast<qreal>(columns);
-        const qreal middle = area.top() + area.height() * fraction - NodeLabelHeight * m_scale / 2;
+        const qreal middle = area.top() + area.height() * fraction - m_labelHeight / 2;
         std::vector<NodeSlot> out;
         for (std::size_t i = 0; i < count; ++i) {
             const std::size_t columnIndex = i / rows;
@@ -124,8 +130,7 @@ private:
     }
 
     Group row(std::size_t count, const QRectF& area) const {
-        const qreal y =
-            area.top() + std::max(area.height() * 0.42, m_nodeRadius + crownHeight() + NodeLabelHeight * m_scale);
+        const qreal y = area.top() + std::max(area.height() * 0.42, m_nodeRadius + crownHeight() + m_labelHeight);
         const qreal offset = count == 1 ? 0 : std::clamp(area.width() * 0.225, m_nodeRadius * 1.3, m_nodeRadius * 3.4);
         Group out;
         for (std::size_t i = 0; i < count; ++i)
@@ -135,19 +140,21 @@ private:
     }
 
     Group triangle(const QRectF& area) const {
-        const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - NodeLabelHeight * m_scale;
+        const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - m_labelHeight;
         const qreal high = std::clamp(free, m_nodeRadius, m_nodeRadius * 6);
         const qreal top = area.top() + m_nodeRadius + crownHeight() + (free - high) / 2;
         const qreal offset = std::min(area.width() * 0.286, std::max(high * 0.95, m_nodeRadius * 4.5));
         const qreal x = area.center().x();
+        // On the right, a tall label would take the tally's place.
+        const LabelSide topLabel = m_hasProcessLabels ? LabelSide::Left : LabelSide::Right;
         return {{{{x - offset, top + high}, LabelSide::Below},
-                 {{x, top}, LabelSide::Right},
+                 {{x, top}, topLabel},
                  {{x + offset, top + high}, LabelSide::Below}},
                 {x, top + high * 0.55}};
     }
 
     Group diamond(const QRectF& area) const {
-        const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - NodeLabelHeight * m_scale;
+        const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - m_labelHeight;
         const qreal half = std::clamp(free, m_nodeRadius * 2, m_nodeRadius * 7) / 2;
         const QPointF middle(area.center().x(), area.top() + m_nodeRadius + crownHeight() + free / 2);
         const qreal offset = std::min(std::max({half * 1.45, m_nodeRadius * 5, 1.8 * NodeLabelWidth * m_scale}),
@@ -185,11 +192,13 @@ private:
 
     qreal m_nodeRadius;
     qreal m_scale;
+    qreal m_labelHeight;
+    bool m_hasProcessLabels;
 };
 
 /// Positions the nodes in the area and returns the center of the voters.
 QPointF placeNodes(TopologyLayout& out, NodeSet nodes, const Membership& membership, const QRectF& area) {
-    const Placer placer(out.nodeRadius, out.scale);
+    const Placer placer(out);
     std::vector<NodeId> voters = nodes.intersect(membership.voters).nodes();
     std::vector<NodeId> observers = nodes.intersect(membership.observers).nodes();
     if (voters.empty()) voters.swap(observers);
@@ -258,6 +267,10 @@ qreal radiusFor(const Membership& membership, const std::vector<NodeSet>& sides,
 
 }  // namespace
 
+qreal TopologyLayout::labelHeight() const {
+    return (NodeLabelHeight + (hasProcessLabels ? ProcessLinesHeight : 0)) * scale;
+}
+
 const PartitionSideRegion& TopologyLayout::sideOf(NodeId node) const {
     const auto it = std::find_if(sides.begin(), sides.end(),
                                  [node](const PartitionSideRegion& i) { return i.nodes.contains(node); });
@@ -275,8 +288,8 @@ std::vector<QRectF> partitionGaps(const TopologyLayout& layout) {
     return out;
 }
 
-TopologyLayout computeLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size,
-                             qreal scale) {
+TopologyLayout computeLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size, qreal scale,
+                             bool hasProcessLabels) {
     const qreal extent = std::min(size.height(), size.width());
     const qreal margin = std::clamp(extent * 0.053, 8.0, 32 * scale);
     const QRectF area = QRectF({}, size).adjusted(margin, margin, -margin, -margin);
@@ -286,9 +299,10 @@ TopologyLayout computeLayout(const Membership& membership, const std::vector<Nod
     };
     TopologyLayout out;
     out.scale = scale;
+    out.hasProcessLabels = hasProcessLabels;
     out.nodeRadius = radiusFor(membership, sides, extent, scale);
     for (const QRectF& box : boxes)
-        out.nodeRadius = std::clamp((inside(box).height() - NodeLabelHeight * scale) / 2.8, 1.0, out.nodeRadius);
+        out.nodeRadius = std::clamp((inside(box).height() - out.labelHeight()) / 2.8, 1.0, out.nodeRadius);
     if (sides.empty())
         out.sides.push_back({membership.allMembers(), {}, placeNodes(out, membership.allMembers(), membership, area)});
     for (std::size_t i = 0; i < sides.size(); ++i)

@@ -34,11 +34,13 @@ struct TopologyLayout {
     QRectF tallyArea;                       ///< Area for the ballot tallies. Null if there are none.
     bool isCompact = false;                 ///< Whether the only label of a node is NodeItem::clientsText.
     bool hasLabels = true;          ///< False if the sides of a partition are too narrow for the labels of their nodes.
-    bool hasProcessLabels = false;  ///< Whether each card has space beside it for NodeItem::processText.
+    bool hasProcessLabels = false;  ///< Whether each node has space beside it for NodeItem::processText.
     qreal nodeRadius = 0;
     qreal scale = 1;  ///< Font scale relative to the default size.
 
     bool hasCards() const { return !cardSize.isEmpty(); }
+    /// Returns the height of the space for a circle's label, including the gap.
+    qreal labelHeight() const;
     const PartitionSideRegion& sideOf(NodeId node) const;
 };
 
@@ -48,15 +50,14 @@ std::vector<QRectF> partitionGaps(const TopologyLayout& layout);
 /// Height of the title above each side of a partition, in pixels at a font scale of 1.
 constexpr qreal PartitionTitleHeight = 42;
 
-/// Space for the label of a node that is drawn as a circle, including the gap, in pixels at a font scale of 1.
+/// Width for the label of a node that is drawn as a circle, including the gap, in pixels at a font scale of 1.
 constexpr qreal NodeLabelWidth = 110;
-constexpr qreal NodeLabelHeight = 48;
 
 /// Computes a layout of circles. Three voters form a triangle, four a diamond, and five or more a ring. Observers form
 /// columns on the right. Each partition side in `sides` gets its own region, which is laid out by the same rules.
 /// `sides` is empty if there is no partition.
 TopologyLayout computeLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size,
-                             qreal scale = 1);
+                             qreal scale = 1, bool hasProcessLabels = false);
 
 /// Interpolates between two layouts. `progress` ranges from 0 to 1.
 TopologyLayout interpolateLayouts(const TopologyLayout& from, const TopologyLayout& to, qreal progress);

@@ -53,7 +53,7 @@ protected:
     virtual void relayout();
     /// Moves the nodes if the partition sides of m_scene or the members have changed.
     void updateLayout(const Membership& members, bool animate);
-    /// Leaves space beside the cards for NodeItem::processText from now on.
+    /// Leaves space beside the nodes for NodeItem::processText from now on.
     void reserveProcessLabels();
     QSizeF sceneSize() const { return QSizeF(contentsRect().size()) / m_fitScale; }
     Theme theme() const { return m_theme ? *m_theme : themeOf(palette()); }

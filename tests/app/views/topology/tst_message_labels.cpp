@@ -67,6 +67,70 @@ private slots:
         }
     }
 
+    /// The sizes are those of a 1280x720 window with an open panel.
+    void clientCardsStayNearTheirNodes() {
+        for (const QSize size : {QSize(820, 300), QSize(820, 323)}) {
+            for (const int voters : {4, 5}) {
+                const TopologyLayout layout = computeCardLayout(Membership::ofSize(voters, 0), {}, size, 1, true);
+                QVERIFY(layout.hasCards());
+
+                std::vector<QRectF> occupied = nodeObstacles(layout, layout.sides.front().nodes);
+                occupied.push_back(layout.sides.front().tallyBox);
+                ClientCard card;
+                card.node = NodeId{1};
+                ClientCardPositions places;
+                placeCards(places, {card}, layout, size, occupied);
+                // The top node needs the top left corner. In a diamond, that is node 2.
+                const QPointF center = places.at(card.node).center();
+                QVERIFY(center.x() < size.width() / 2);
+                QCOMPARE(center.y() < size.height() / 2, voters == 5);
+            }
+        }
+    }
+
+    void notificationCoversNoCard() {
+        const TopologyLayout layout = computeCardLayout(Membership::ofSize(3, 0), {}, {820, 323});
+        const QRectF node = nodeRect(layout, NodeId{2});
+        const ClientMessage message{ClientMessage::Kind::Notification, QStringLiteral("NodeChildrenChanged"), {}};
+        for (const qreal distance : {12, 160}) {
+            const QRectF card(node.left() - distance - 130, node.top(), 130, ClientCardHeight);
+            for (const qreal progress : {0.0, 0.5, 1.0}) {
+                const QRectF pill = clientMessageBox(message, progress, NodeId{2}, {{NodeId{2}, card}}, layout);
+                QVERIFY(!pill.isNull() && !pill.intersects(card) && !pill.intersects(node));
+            }
+        }
+    }
+
+    void nineNodesCoverNothing_data() {
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<bool>("isPartitioned");
+        QTest::newRow("beside a panel") << QSize(820, 323) << false;
+        QTest::newRow("partitioned") << QSize(820, 323) << true;
+        QTest::newRow("side by side") << QSize(600, 270) << false;
+        QTest::newRow("side by side above a tall log") << QSize(600, 247) << false;
+        QTest::newRow("side by side in presenter mode") << QSize(640, 410) << false;
+    }
+    void nineNodesCoverNothing() {
+        QFETCH(QSize, size);
+        QFETCH(bool, isPartitioned);
+        SimulatorFixture bench(9);
+        std::vector<NodeSet> sides;
+        if (isPartitioned) sides = {NodeSet(0b1011111000), NodeSet(0b0100000110)};
+        const TopologyLayout layout = computeCardLayout(bench.index.membership(), sides, size);
+        QVERIFY(!overlapsAnyLink(layout, layout.sides.front().tallyBox));
+
+        TopologyScene scene = buildScene(bench.index, bench.view, {});
+        for (NodeItem& node : scene.nodes)
+            node.role = trace::Role::Following;  // labelBoxes() would include a crown.
+        std::vector<QRectF> taken{layout.sides.front().tallyBox};
+        for (const QRectF& padded : labelBoxes(scene, layout)) {
+            const QRectF label = padded.adjusted(3, 3, -3, -3);
+            QVERIFY(!overlapsAnyNode(layout, label));
+            QVERIFY(!overlapsAny(label, taken));
+            taken.push_back(label);
+        }
+    }
+
     void labelsDoNotOverlap_data() {
         QTest::addColumn<int>("voters");
         QTest::addColumn<QSize>("size");
