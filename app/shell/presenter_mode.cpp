@@ -67,6 +67,9 @@ bool PresenterMode::eventFilter(QObject* watched, QEvent* event) {
         const QPoint position = static_cast<QMouseEvent*>(event)->globalPosition().toPoint();
         if (std::exchange(m_pointer, position) != position) m_frame.trackPointer(m_frame.mapFromGlobal(position));
     }
+    // The pointer rests on the caption after it has reached the bottom edge. A tooltip would cover the caption.
+    if (event->type() == QEvent::ToolTip && qobject_cast<CaptionBar*>(watched)) return true;
+
     const bool press = event->type() == QEvent::KeyPress;
     if (!press && event->type() != QEvent::ShortcutOverride) return QObject::eventFilter(watched, event);
     auto* key = static_cast<QKeyEvent*>(event);

@@ -44,8 +44,12 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWid
     m_tabs->setAutoFillBackground(true);
     keepSpaceWhenHidden(*m_tabs);
     m_revealTimer.setSingleShot(true);
-    connect(&m_revealTimer, &QTimer::timeout, this,
-            [this] { QApplication::activePopupWidget() ? revealBars() : updateBarVisibility(); });
+    connect(&m_revealTimer, &QTimer::timeout, this, [this] {
+        if (QApplication::activePopupWidget()) return revealBars(m_revealedEdges);
+
+        m_revealedEdges = {};
+        updateBarVisibility();
+    });
     vbox(m_buttonArea, NoMargins, {});
     vbox(this, NoMargins, {m_tabs, {m_body, 1}, m_captionBar, m_lowerBars})->setSpacing(0);
     connect(m_tabs, &TabStrip::currentChanged, this, [this](int tab) { open(tab); });
@@ -147,12 +151,13 @@ void WindowFrame::updateBarVisibility() {
     // navigation buttons.
     constexpr int ShortWindowHeight = 640;
     const bool isTight = m_presenterMode && !shown.showsEnsemble && window()->height() < scaled(ShortWindowHeight);
-    const bool showsBars = !m_presenterMode || m_revealTimer.isActive();
+    const bool showsTabs = !m_presenterMode || m_revealedEdges.testFlag(Qt::TopEdge);
+    const bool showsLowerBars = !m_presenterMode || m_revealedEdges.testFlag(Qt::BottomEdge);
     // Hiding the focused widget would act like the Tab key, and draw a focus ring.
-    if (!showsBars && (m_tabs->isAncestorOf(focusWidget()) || m_lowerBars->isAncestorOf(focusWidget())))
-        currentView()->setFocus();
-    m_tabs->setVisible(showsBars);
-    m_lowerBars->setVisible((showsBars || !shown.allowsOverlays) && shown.hasTimeBar && !isTight);
+    if (!showsTabs && m_tabs->isAncestorOf(focusWidget())) currentView()->setFocus();
+    if (!showsLowerBars && m_lowerBars->isAncestorOf(focusWidget())) currentView()->setFocus();
+    m_tabs->setVisible(showsTabs);
+    m_lowerBars->setVisible((showsLowerBars || !shown.allowsOverlays) && shown.hasTimeBar && !isTight);
 
     auto* column = static_cast<QBoxLayout*>(layout());
     column->removeWidget(m_tabs);
@@ -172,23 +177,22 @@ void WindowFrame::placeOverlays() {
     m_lowerBars->raise();
 }
 
-void WindowFrame::revealBars() {
+void WindowFrame::revealBars(Qt::Edges edges) {
     const int durationMs = m_tabs->underMouse() || m_lowerBars->underMouse() ? 6000 : 2000;
     if (!m_presenterMode) return;
     m_revealTimer.start(durationMs);
-    if (m_tabs->isHidden()) updateBarVisibility();
+    if (std::exchange(m_revealedEdges, edges) != edges) updateBarVisibility();
 }
 
 void WindowFrame::trackPointer(QPoint position) {
     constexpr int EdgeHeight = 8;
     int top = scaled(EdgeHeight);
     int bottom = height() - scaled(EdgeHeight);
-    if (m_revealTimer.isActive()) {
-        top = m_tabs->height();
-        if (m_lowerBars->isVisible()) bottom = m_lowerBars->y();
-    }
+    if (m_revealedEdges.testFlag(Qt::TopEdge)) top = m_tabs->height();
+    if (m_revealedEdges.testFlag(Qt::BottomEdge) && m_lowerBars->isVisible()) bottom = m_lowerBars->y();
 
-    if (position.y() < top || position.y() >= bottom) revealBars();
+    if (position.y() < top) revealBars(Qt::TopEdge);
+    if (position.y() >= bottom) revealBars(Qt::BottomEdge);
 }
 
 void WindowFrame::setPresenterMode(bool on) {
@@ -201,7 +205,8 @@ void WindowFrame::setPresenterMode(bool on) {
 
 void WindowFrame::setNotice(const QString& message) {
     m_tabs->noticeBar().setNotice(message);
-    if (!message.isEmpty() && m_captionBar->isHidden()) revealBars();  // Otherwise, the caption shows the notice.
+    // A visible caption shows the notice itself.
+    if (!message.isEmpty() && m_captionBar->isHidden()) revealBars(Qt::TopEdge);
 }
 
 /// Sets the heights of the bars below the main view. The heights depend only on the font size.

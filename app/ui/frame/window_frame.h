@@ -54,9 +54,9 @@ public:
 
     /// Turns presenter mode on or off. Presenter mode hides everything but the main view and the caption.
     void setPresenterMode(bool on);
-    /// In presenter mode, shows the tabs, the controls and the time bar for a few seconds.
-    void revealBars();
-    /// Reveals the bars if the pointer is at the top or bottom edge, and keeps them visible while it moves over them.
+    /// In presenter mode, shows the tabs at the top, or the controls and the time bar at the bottom, for a few seconds.
+    void revealBars(Qt::Edges edges = Qt::TopEdge | Qt::BottomEdge);
+    /// Reveals the bars of the edge that the pointer reaches, and keeps them visible while it moves over them.
     void trackPointer(QPoint position);
     /// Shows a notice that is unrelated to the events of the run. An empty string clears it.
     void setNotice(const QString& message);
@@ -87,7 +87,8 @@ private:
     QWidget* m_timeBar;
     QWidget* m_upperBar = nullptr;
     QWidget* m_lowerBars;  ///< The control bar and the time bar.
-    QTimer m_revealTimer;  ///< Active while the bars are revealed.
+    QTimer m_revealTimer;  ///< Hides the revealed bars.
+    Qt::Edges m_revealedEdges;
     QList<Workspace> m_workspaces;
     QList<QWidget*> m_views;
     /// The button row of each workspace. An entry is null if the workspace has no row or its row has not been created

@@ -22,6 +22,7 @@
 #include <QTest>
 #include <QTimer>
 #include <QToolButton>
+#include <QToolTip>
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
@@ -811,7 +812,17 @@ private slots:
         QVERIFY(!tabs->isVisible());
 
         QTest::mouseMove(m_window->windowHandle(), QPoint(100, m_window->height() - 1));
-        QVERIFY(tabs->isVisible());
+        const auto* timeline = m_window->findChild<QWidget*>(u"timeBand"_s);
+        QVERIFY(timeline->isVisible() && !tabs->isVisible());
+
+        auto* caption = m_window->findChild<CaptionBar*>(u"sentenceBar"_s);
+        const QPoint at = caption->textRect().center();
+        QHelpEvent hover(QEvent::ToolTip, at, caption->mapToGlobal(at));
+        QApplication::sendEvent(caption, &hover);
+        QVERIFY(!QToolTip::isVisible());
+
+        QTest::mouseMove(m_window->windowHandle(), QPoint(100, 1));
+        QVERIFY(tabs->isVisible() && !timeline->isVisible());
     }
 
     /// saveLayout() leaves presenter mode first, so it saves the normal layout.
