@@ -6551,7 +6551,7 @@ Select one of the last two items in the Partition menu.</source>
         <translation>恢复</translation>
     </message>
     <message>
-        <source>Viewing history. The servers are still running.</source>
+        <source>Viewing history. The servers keep running.</source>
         <translation>正在查看历史。服务器仍在运行。</translation>
     </message>
     <message>

@@ -16,6 +16,7 @@ ButtonRow::ButtonRow(QWidget* parent)
     m_row->setSpacing(6);
     m_statusLabel->setObjectName(QStringLiteral("rowWords"));
     m_statusLabel->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_statusLabel->setContentsMargins(8, 0, 4, 0);
     m_statusLabel->setFont(uiFont(FontSize::Body));
     m_row->addWidget(m_statusLabel, 1);
     onFontChange(this, [this] { m_statusLabel->setFont(uiFont(FontSize::Body)); });

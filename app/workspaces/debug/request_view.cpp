@@ -80,8 +80,9 @@ public:
             const int used = draw(verb, foreground);
             font.setBold(false);
             textRect.setLeft(textRect.left() + used);
-            // Eliding the middle of a multi would join two different operations.
-            draw(text.mid(verb.size()), foreground, verb.startsWith(u"multi") ? Qt::ElideRight : Qt::ElideMiddle);
+            // Eliding the middle of a multi or of a sentence would join two unrelated parts.
+            const bool isOnePath = text.contains(u'/') && !verb.startsWith(u"multi");
+            draw(text.mid(verb.size()), foreground, isOnePath ? Qt::ElideMiddle : Qt::ElideRight);
         } else if (index.column() == RequestModel::Result) {
             const auto sign = static_cast<CardResponseStatus>(index.data(RequestModel::StatusRole).toInt());
             const auto [color, icon] = styleOf(sign, theme);

@@ -81,7 +81,7 @@ void EnsembleButtonRow::finishSetup() {
 QString EnsembleButtonRow::historyStatusText() const {
     if (m_context.live.capabilities().isReadOnly) return tr("This is a recording. It cannot be changed.");
     if (m_context.live.hasClusterStopped()) return m_context.sink.disabledReason(command::HealAll{});
-    if (!m_context.live.capabilities().hasTimeControl) return tr("Viewing history. The servers are still running.");
+    if (!m_context.live.capabilities().hasTimeControl) return tr("Viewing history. The servers keep running.");
     return m_context.live.speedSetting().paused ? tr("Viewing history. The simulation is paused.")
                                                 : tr("Viewing history. The simulation is still running.");
 }

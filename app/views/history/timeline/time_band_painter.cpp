@@ -18,6 +18,21 @@ namespace {
 constexpr int SymbolSize = 16;    ///< Diameter of a fault symbol.
 constexpr int DiamondRadius = 7;  ///< Half the width of the symbol of a chosen value.
 constexpr double MinLaneBarWidth = 4.5;
+constexpr int PlayheadWing = 7;  ///< Half the width of the playhead's triangle.
+
+double playheadX(const TraceIndex& index, const TimeBandGeometry& geometry) {
+    if (index.isLive()) return geometry.toWidgetX(geometry.band.totalWidth());
+    return geometry.pixelOf(index.now(), index.shownState().seq());
+}
+
+/// Returns the parts of `space` that are at least `distance` to the left and to the right of `x`.
+std::vector<QRectF> partsBeside(const QRectF& space, double x, double distance) {
+    QRectF left = space;
+    left.setRight(std::min(space.right(), x - distance));
+    QRectF right = space;
+    right.setLeft(std::max(space.left(), x + distance));
+    return {left, right};
+}
 
 /// Returns the fill for a shape outlined in `line`: the same hue, with a lightness close to the surface color.
 QColor fillOf(const QColor& line, const Theme& theme) {
@@ -207,7 +222,8 @@ void TimeBandPainter::paintHolders(QPainter& p, const std::vector<LockHolderBar>
 void TimeBandPainter::paintLabeledBar(QPainter& p, QRectF span, const BarStyle& style,
                                       const QStringList& labels) const {
     span &= QRectF({}, m_geometry.size).adjusted(-4, 0, 4, 0);
-    paintBarLabel(p, labels, {paintBar(p, span, style).adjusted(scaled(7), 0, -4, 0)});
+    const QRectF space = paintBar(p, span, style).adjusted(scaled(7), 0, -4, 0);
+    paintBarLabel(p, labels, partsBeside(space, playheadX(m_index, m_geometry), 4));
 }
 
 void TimeBandPainter::paintThinBar(QPainter& p, int lane, double left, double right, const QColor& color,
@@ -228,7 +244,9 @@ void TimeBandPainter::paintMarks(QPainter& p) const {
         paintSymbol(p, *event, x);
         const QRectF space(x + half + 4, m_geometry.markCenterY() - half, next - x - 2 * half - 6, 2 * half);
         p.setPen(m_theme.text);
-        if (space.isValid()) paintBarLabel(p, {m_text.markLabel(*event), m_text.markLabel(*event, true)}, {space});
+        if (space.isValid())
+            paintBarLabel(p, {m_text.markLabel(*event), m_text.markLabel(*event, true)},
+                          partsBeside(space, playheadX(m_index, m_geometry), scaled(PlayheadWing)));
         next = x;
     }
 }
@@ -263,8 +281,8 @@ void TimeBandPainter::paintPlayhead(QPainter& p) const {
         p.setPen(QPen(m_theme.controlBorder, 1));
         p.drawLine(QPointF(liveX, 4), QPointF(liveX, bottom));
     }
-    const double x = m_index.isLive() ? liveX : m_geometry.pixelOf(m_index.now(), m_index.shownState().seq());
-    const double wing = scaled(7);
+    const double x = playheadX(m_index, m_geometry);
+    const double wing = scaled(PlayheadWing);
     p.setPen(QPen(m_theme.accent, 2));
     p.drawLine(QPointF(x, 4), QPointF(x, bottom));
     drawPolygon(p, Qt::NoPen, m_theme.accent,

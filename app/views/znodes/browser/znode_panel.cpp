@@ -471,9 +471,11 @@ void ZnodePanel::showPosition() {
         position =
             at == Zxid{} ? tr("No writes yet.") : format.arg(txnIdPhrase(at, presenterOf(m_index).txnNotation()));
     }
-    if (!m_readOnly.isEmpty()) position = tr("%1 %2").arg(position, asSentence(m_readOnly));
+    // In history, the control bar has the read-only notice. Here it would push the tree down.
+    const QString notice = m_index.isLive() ? m_readOnly : QString();
+    if (!notice.isEmpty()) position = tr("%1 %2").arg(position, asSentence(notice));
     // If no tree is shown, the tree's placeholder already explains why, so show only the read-only notice.
-    m_position->setText(m_shown ? position : m_readOnly);
+    m_position->setText(m_shown ? position : notice);
     showDifferences();
 }
 

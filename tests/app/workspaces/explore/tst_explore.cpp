@@ -194,7 +194,7 @@ private slots:
         b.live.setSpeedSetting({true, true, 1});
         QCOMPARE(realStatus->text(), u"Viewing history. The simulation is paused."_s);
         b.live.setCapabilities({});
-        QCOMPARE(realStatus->text(), u"Viewing history. The servers are still running."_s);
+        QCOMPARE(realStatus->text(), u"Viewing history. The servers keep running."_s);
     }
 };
 

@@ -10,6 +10,7 @@
 #include "app/views/history/timeline/time_axis.h"
 #include "app/views/history/timeline/time_band.h"
 #include "engine/simulation/simulator/simulator.h"
+#include "tests/support/painted_text.h"
 #include "tests/support/sliced_work.h"
 
 namespace tst_time_band {
@@ -82,6 +83,20 @@ struct Fixture {
 class TestTimeBand : public QObject {
     Q_OBJECT
 private slots:
+    void labelsAvoidPlayhead() {
+        Fixture b;
+        b.execute("kill leader");
+        b.runFor(3000);
+        for (int millis = 0; millis < 6000; millis += 50) {
+            b.index.seekToTime(VirtualTime::ofMs(millis));
+            const TimeBandGeometry geometry = b.band.bandGeometry();
+            const double x = geometry.pixelOf(b.index.now(), b.index.shownState().seq());
+            const QRectF playhead(x - 1, 0, 2, geometry.barRowRect().bottom());
+            for (const test::PaintedText& each : QList(test::TextRecorder(b.band).texts))
+                QVERIFY2(!each.ink.intersects(playhead), qPrintable(each.text));
+        }
+    }
+
     void offersResetWhileZoomed() {
         Fixture f;
         auto* reset = f.band.findChild<QToolButton*>(QStringLiteral("resetTimelineZoom"));

@@ -1118,6 +1118,16 @@ private slots:
         QVERIFY(b.action("znodeCreate")->isEnabled());
     }
 
+    void noteStaysShortInHistory() {
+        Fixture b;
+        b.e.create("/a", "x");
+        b.settle();
+        b.e.index.seekToRecord(1);
+        b.panel.setReadOnly(u"You are viewing history."_s);
+        b.panel.refreshNow();
+        QVERIFY(!b.find<QLabel>("znodePosition")->text().contains(u"history"_s));
+    }
+
     void layoutAdaptsToWidth() {
         Fixture b;
         b.settle();
