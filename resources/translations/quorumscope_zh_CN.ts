@@ -18168,6 +18168,10 @@ token (czxid) %4</source>
         <source>Set a watch through a client of this node</source>
         <translation>通过该节点的客户端设置 Watch</translation>
     </message>
+    <message>
+        <source>Heal</source>
+        <translation>恢复</translation>
+    </message>
 </context>
 <context>
     <name>TopologyText</name>

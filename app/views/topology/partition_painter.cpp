@@ -98,13 +98,6 @@ void paintTitle(QPainter& p, const PartitionSideItem& side, const QRectF& box, c
     drawText(p, font, color, box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, title);
 }
 
-/// Returns the box of the scissors icon in the middle of the gap between two partition sides. The partition's duration
-/// appears below the icon.
-QRectF scissorsBox(const QRectF& gap, qreal scale) {
-    const qreal size = 24 * scale;
-    return {gap.center().x() - size / 2, gap.center().y() - size - 2 * scale, size, size};
-}
-
 void paintGap(QPainter& p, const QRectF& gap, qreal scale, const Theme& theme) {
     const QRectF scissors = scissorsBox(gap, scale);
     const qreal x = gap.center().x();
@@ -157,6 +150,11 @@ QRectF connectivityNoteBox(const TopologyScene& scene, const TopologyLayout& lay
         if (!overlapsAny(corner, obstacles)) return corner;
     }
     return {};
+}
+
+QRectF scissorsBox(const QRectF& gap, qreal scale) {
+    const qreal size = 24 * scale;
+    return {gap.center().x() - size / 2, gap.center().y() - size - 2 * scale, size, size};
 }
 
 QRectF partitionAgeBox(const QRectF& gap, qreal scale) {

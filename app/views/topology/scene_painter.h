@@ -15,6 +15,9 @@ void paintPartitionSides(QPainter& p, const TopologyScene& scene, const Topology
 /// Returns the box of the note that is shown when links are cut but the network is not partitioned. Returns a null box
 /// if there is no such note, or if no corner has space for it.
 QRectF connectivityNoteBox(const TopologyScene& scene, const TopologyLayout& layout);
+/// Returns the box of the scissors icon in the middle of the gap between two partition sides. The partition's duration
+/// appears below the icon.
+QRectF scissorsBox(const QRectF& gap, qreal scale);
 /// Returns the box that shows how long the partition has lasted, within the gap between two sides.
 QRectF partitionAgeBox(const QRectF& gap, qreal scale);
 /// Paints the partition's duration in each gap between two sides.

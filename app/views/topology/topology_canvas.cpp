@@ -262,7 +262,7 @@ SpotlightCircle TopologyCanvas::spot() const {
 /// Returns true if a button is visible or may have to appear.
 bool TopologyCanvas::needsControls() const {
     const auto hasButton = [](const LinkItem& link) { return link.hasHalo || link.isCut(); };
-    return !m_controls.boxes().empty() || m_state.selectedNode() || isZoomed() ||
+    return !m_controls.boxes().empty() || m_state.selectedNode() || isZoomed() || !m_scene.sides.empty() ||
            std::ranges::any_of(m_scene.links, hasButton);
 }
 

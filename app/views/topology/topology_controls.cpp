@@ -74,6 +74,33 @@ std::vector<QRectF> boxesClearOfNodes(const TopologyView& view, NodeId node, QSi
     return {boxWithMinOverlap(boxesAround(anchor, size, 0), view.rect(), nodes)};
 }
 
+/// Returns a box on the scissors in `gap`. The box is wider than the gap, so it moves to an end if a node is in the
+/// way.
+QRectF partitionButtonBox(const TopologyView& view, const QRectF& gap, QSizeF size) {
+    const TopologyLayout& layout = view.nodeLayout();
+    std::vector<QRectF> obstacles;
+    for (const PartitionSideRegion& side : layout.sides) {
+        obstacles.push_back(side.tallyBox);
+        for (const QRectF& part : nodeObstacles(layout, side.nodes))
+            obstacles.push_back(part - (QMarginsF() + CanvasButtonGap));
+    }
+    for (QRectF& box : obstacles)
+        box = view.camera().transform().mapRect(box);
+
+    const QRectF shown = view.camera().transform().mapRect(gap);
+    const QRectF usual = boxCenteredAt(view.camera().toView(scissorsBox(gap, layout.scale).center()), size);
+    const QRectF atBottom = usual.translated(0, shown.bottom() - usual.bottom());
+    const QRectF atTop = usual.translated(0, shown.top() - usual.top());
+    return boxWithMinOverlap({usual, atBottom, atTop}, view.rect(), obstacles);
+}
+
+command::NodeSelection selectionOfSide(const PartitionSideRegion& side) {
+    command::NodeSelection out;
+    for (const NodeId node : side.nodes.nodes())
+        out.set.push_back(command::NodeSelector::of(node));
+    return out;
+}
+
 }  // namespace
 
 TopologyControls::TopologyControls(TopologyView& view, const TraceIndex& index, CommandSink& sink)
@@ -90,6 +117,7 @@ TopologyControls::TopologyControls(TopologyView& view, const TraceIndex& index, 
       m_heals{addButton(u"healLink"_s, lineIcon(Icon::Heal), tr("Heal link"))},
       m_linkMenu(addMenuButton(u"linkMenu"_s, lineIcon(Icon::DropDown), tr("Cut one direction, or delay messages"),
                                m_linkRow)),
+      m_partitionHeals{addButton(u"healPartition"_s, {}, tr("Heal"))},
       m_resetZoom(addButton(u"resetZoom"_s, lineIcon(Icon::Search), tr("Reset zoom"))) {
     m_nodeMenu->setText(u"···"_s);
     m_linkMenu->setProperty(JoinedEdgesProperty, QVariant::fromValue(Qt::Edges(Qt::LeftEdge)));
@@ -118,14 +146,14 @@ QPushButton* TopologyControls::addMenuButton(const QString& name, const QIcon& i
     return button;
 }
 
-QPushButton* TopologyControls::unusedHealButton() {
-    for (QPushButton* button : std::as_const(m_heals))
+QPushButton* TopologyControls::unusedButton(QList<QPushButton*>& pool) {
+    for (QPushButton* button : std::as_const(pool))
         if (!m_placed.contains(button)) return button;
 
-    const QPushButton* first = m_heals.first();
-    m_heals << addButton(first->objectName(), first->icon(), first->text());
-    QWidget::setTabOrder(m_linkMenu, m_heals.last());
-    return m_heals.last();
+    const QPushButton* first = pool.first();
+    pool << addButton(first->objectName(), first->icon(), first->text());
+    QWidget::setTabOrder(m_linkMenu, pool.last());
+    return pool.last();
 }
 
 void TopologyControls::setCommand(QPushButton* button, const command::Command& command) {
@@ -141,10 +169,13 @@ void TopologyControls::showFor(NodeId node, DirectedLink link, std::vector<QRect
 
     if (m_view.isZoomed()) place(m_resetZoom, {QPointF(2, 2) * scaled(CanvasButtonGap), canvasButtonSize(m_resetZoom)});
     if (!m_view.nodeLayout().isCompact) {
+        for (const QRectF& gap : partitionGaps(m_view.nodeLayout()))
+            obstacles.push_back(m_view.camera().transform().mapRect(gap));
         placeNodeButtons(node, obstacles);
         obstacles.insert(obstacles.end(), m_boxes.begin(), m_boxes.end());
         placeLinkButtons(link, obstacles);
         placeOtherHealButtons();
+        placePartitionButtons();
     }
 
     hideUnplacedButtons();
@@ -243,7 +274,7 @@ void TopologyControls::placeLinkButtons(DirectedLink link, const std::vector<QRe
         m_linkRow = {ends, anchor, boxWithMinOverlap(candidates, m_view.rect(), obstacles)};
     }
 
-    QPushButton* button = drawn->isCut() ? unusedHealButton() : m_cut;
+    QPushButton* button = drawn->isCut() ? unusedButton(m_heals) : m_cut;
     setCommand(button, drawn->isCut() ? healCommand(ends) : cutCommand(ends));
     button->setProperty(JoinedEdgesProperty, QVariant::fromValue(Qt::Edges(Qt::RightEdge)));
     place(button, m_linkRow.box.adjusted(0, 0, -menuWidth, 0));
@@ -262,9 +293,37 @@ void TopologyControls::placeOtherHealButtons() {
             overlapsAny(box, m_boxes) || overlapsAnyNode(m_view.nodeLayout(), m_view.camera().toScene(box));
         if (isCovering || !QRectF(m_view.rect()).contains(box)) continue;
 
-        QPushButton* button = unusedHealButton();
+        QPushButton* button = unusedButton(m_heals);
         setCommand(button, healCommand(ends));
         button->setProperty(JoinedEdgesProperty, {});
+        place(button, box);
+    }
+}
+
+/// The cut links of a partition are not drawn. One button on the scissors between two sides heals all their links.
+void TopologyControls::placePartitionButtons() {
+    const TopologyLayout& layout = m_view.nodeLayout();
+    for (const QRectF& gap : partitionGaps(layout)) {
+        const auto isLeftOfGap = [&gap](const PartitionSideRegion& side) {
+            return side.box.topRight() == gap.topLeft();
+        };
+        const auto left = std::ranges::find_if(layout.sides, isLeftOfGap);
+        const auto joinsSides = [&left](const DirectedLink& cut) {
+            return left->nodes.contains(cut.first) && std::next(left)->nodes.contains(cut.second);
+        };
+        if (std::ranges::none_of(m_index.cutLinks(), joinsSides))
+            continue;  // Stopped nodes can form a group of their own.
+
+        const command::Command heal =
+            command::clear(FaultKind::Cut, selectionOfSide(*left), selectionOfSide(*std::next(left)), true);
+        if (!m_sink.disabledReason(heal).isEmpty()) continue;
+
+        QPushButton* button = unusedButton(m_partitionHeals);
+        const QSizeF size(button->sizeHint().width(), scaled(CanvasButtonHeight));
+        const QRectF box = partitionButtonBox(m_view, gap, size);
+        if (overlapsAny(box, m_boxes) || !m_view.camera().toScene(box).intersects(gap)) continue;
+
+        setCommand(button, heal);
         place(button, box);
     }
 }

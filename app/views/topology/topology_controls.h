@@ -1,4 +1,4 @@
-// The buttons on the topology canvas: the faults of the selected node, Cut link and Heal link, and Reset zoom.
+// The buttons on the topology canvas: the faults of the selected node, Cut link, Heal link, Heal and Reset zoom.
 #pragma once
 
 #include <QObject>
@@ -19,8 +19,9 @@ public:
     /// Creates the buttons as hidden children of `view`.
     TopologyControls(TopologyView& view, const TraceIndex& index, CommandSink& sink);
 
-    /// Shows the buttons of `node`, of `link` and of the cut links, and hides all others. `node` and `link` may be
-    /// null. Buttons avoid `obstacles` when they appear, and then stay in place until their node or link moves.
+    /// Shows the buttons of `node`, of `link`, of the cut links and of a partition, and hides all others. `node` and
+    /// `link` may be null. Buttons avoid `obstacles` when they appear, and then stay in place until their node or link
+    /// moves.
     void showFor(NodeId node, DirectedLink link, std::vector<QRectF> obstacles);
     /// Returns the boxes of the visible buttons.
     const std::vector<QRectF>& boxes() const { return m_boxes; }
@@ -43,13 +44,15 @@ private:
 
     QPushButton* addButton(const QString& name, const QIcon& icon, const QString& text);
     QPushButton* addMenuButton(const QString& name, const QIcon& icon, const QString& description, const Row& row);
-    QPushButton* unusedHealButton();
+    /// Returns a button of `pool` that is not placed yet. Adds a copy of the first one if necessary.
+    QPushButton* unusedButton(QList<QPushButton*>& pool);
     /// Makes the button submit `command`, or disables it with the reason.
     void setCommand(QPushButton* button, const command::Command& command);
     void place(QPushButton* button, const QRectF& box);
     void placeNodeButtons(NodeId node, const std::vector<QRectF>& obstacles);
     void placeLinkButtons(DirectedLink link, const std::vector<QRectF>& obstacles);
     void placeOtherHealButtons();
+    void placePartitionButtons();
     QRectF boxOnCutMark(DirectedLink link) const;
     void hideUnplacedButtons();
 
@@ -73,6 +76,7 @@ private:
     QPushButton* m_cut;
     QList<QPushButton*> m_heals;  ///< Grows with the number of cut links.
     QPushButton* m_linkMenu;
+    QList<QPushButton*> m_partitionHeals;  ///< Grows with the number of gaps between partition sides.
     QPushButton* m_resetZoom;
 };
 

@@ -574,6 +574,17 @@ private slots:
         QCOMPARE(f.sink.texts, (QStringList{u"cut 1<->3"_s, u"heal 1<->3"_s}));
     }
 
+    void partitionOffersHeal() {
+        Fixture f;
+        for (const NodeId other : {NodeId{1}, NodeId{2}}) {
+            f.cut(NodeId{3}, other);
+            f.cut(other, NodeId{3});
+        }
+
+        f.click(u"healPartition"_s);
+        QCOMPARE(f.sink.texts, QStringList{u"heal 1,2<->3"_s});
+    }
+
     void linkMenuOffersEachDirection() {
         Fixture f;
         f.cut(NodeId{3}, NodeId{1});
@@ -705,6 +716,37 @@ private slots:
 
         f.index.seekToTime(VirtualTime::ofMs(1));
         QVERIFY(!isPainted(u"restarted"_s) && isPainted(u"original"_s));
+    }
+
+    void everyNodeNamesItsProcess_data() {
+        QTest::addColumn<int>("voters");
+        QTest::addColumn<bool>("isPartitioned");
+        QTest::addColumn<QSize>("size");
+        QTest::newRow("cards above a tall log") << 5 << false << QSize(820, 300);
+        QTest::newRow("circles in a partition") << 5 << true << QSize(820, 300);
+        QTest::newRow("a ring of circles") << 9 << false << QSize(1460, 560);
+    }
+    void everyNodeNamesItsProcess() {
+        QFETCH(int, voters);
+        QFETCH(bool, isPartitioned);
+        QFETCH(QSize, size);
+        SimulatorFixture bench(voters);
+        if (isPartitioned) bench.executeCommand("cut 1,2,3<->4,5");
+
+        TopologyCanvas canvas(bench.index, bench.view, bench);
+        std::map<NodeId, QString> labels;
+        for (const NodeId node : bench.index.membership().voters.nodes())
+            labels[node] = u"PID 29406 · port 2181"_s;
+        canvas.setProcessLabels(labels);
+        canvas.resize(size);
+        canvas.grab();
+
+        QString painted;
+        for (const test::PaintedText& each : QList(test::TextRecorder(canvas).texts))
+            painted += each.text;
+        QCOMPARE(painted.count(u"PID 29406"_s), voters);
+        QCOMPARE(painted.count(u"port 2181"_s), voters);
+        QVERIFY(!canvas.nodeLayout().sides.front().tallyBox.isNull());
     }
 
     void returnKeyTooltipUpdatesLive() {
