@@ -381,7 +381,10 @@ private:
 
     void injectNextFault() {
         if (m_interruptsLeaders && m_rng.withProbability(1, 8)) return interruptLeaders();
-        if (m_config.syncLimit == LongSyncLimit && m_rng.withProbability(1, 4)) return stallDisk();
+
+        // In overtime, the run lacks activity, and a stall would only delay the commands that clear faults.
+        const bool mayStall = m_config.syncLimit == LongSyncLimit && m_simulator.now() < FaultPhase;
+        if (mayStall && m_rng.withProbability(1, 4)) return stallDisk();
         injectFault();
     }
 
