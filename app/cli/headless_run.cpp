@@ -473,6 +473,8 @@ void HeadlessRun::conclude() {
 
 void HeadlessRun::report(RunOutcome outcome) {
     outcome.verdict.faults = m_audit->faults();
+    outcome.areInvariantsChecked =
+        m_checks.empty() || std::ranges::any_of(m_checks, &trace::CheckerStatus::isObservable);
     const int exitCode = outcome.exitCode;
     const bool keepsRecording = exitCode != 0 && m_options.isTest();
     if (keepsRecording) m_recording->setVerdict(outcome.verdict);

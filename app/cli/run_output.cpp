@@ -36,6 +36,9 @@ void RunOutput::printFault(VirtualTime time, const std::string& command, bool pr
 }
 
 void RunOutput::printOutcome(const RunOutcome& outcome, const std::optional<scenario::ScenarioResult>& result) {
+    if (!outcome.areInvariantsChecked)
+        printDiagnostic(u"warning: the invariants were not checked, because the cluster's trace is incomplete"_s);
+
     const bool isKept = !outcome.recording.isEmpty();
     if (m_options.printsJson) {
         QJsonArray faults;
@@ -46,6 +49,7 @@ void RunOutput::printOutcome(const RunOutcome& outcome, const std::optional<scen
                                  {u"faults"_s, faults},
                                  {u"programFailed"_s, outcome.hasProgramFailed},
                                  {u"failedStep"_s, QString::fromStdString(outcome.failedStep)},
+                                 {u"invariantsChecked"_s, outcome.areInvariantsChecked},
                                  {u"recording"_s, isKept ? QJsonValue(QFileInfo(outcome.recording).absoluteFilePath())
                                                          : QJsonValue()}});
     }

@@ -15,6 +15,7 @@ struct RunOutcome {
     QString recording = {};         ///< The file that was kept of a failed run, if any.
     bool hasProgramFailed = false;  ///< The program has failed, or has exited despite --terminate.
     std::string failedStep = {};
+    bool areInvariantsChecked = true;  ///< False if the checkers have stopped, as they do at a gap in the trace.
 };
 
 class RunOutput {

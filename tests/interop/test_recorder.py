@@ -7,7 +7,7 @@ import pathlib
 import re
 import signal
 
-from harness import main, require
+from harness import PROGRAM, main, require
 from kazoo_clients import fresh, wait_for_quorum
 from test_cluster_history import MIB, SIMULATOR, HistoryCase, run
 
@@ -106,6 +106,9 @@ class Recorder(HistoryCase):
         # The trace has the whole tree again, and follows later changes.
         self.play("expect present path=/in-gap on all", "client a at 1", "client a: create /after",
                   "expect committed path=/after", "expect present path=/after on all", "expect converged")
+        done = run(PROGRAM, "run", "-", "--cluster", "demo", "--json", input="wait 100ms\n", env=self.cluster.environment)
+        self.assertIn("the invariants were not checked", done.stderr)
+        self.assertFalse(json.loads(done.stdout.splitlines()[-1])["invariantsChecked"])
         saved = self.record()
         self.assertRegex(self.simulator("trace", saved), r"stopped tracing[\s\S]*resumed tracing[\s\S]*/after")
         self.assertNotIn("\nok: ", run(SIMULATOR, "check", saved).stdout)
