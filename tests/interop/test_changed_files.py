@@ -102,6 +102,17 @@ class ChangedFiles(ClusterCase):
             shutil.rmtree(self.data(server))
         self.assert_nothing_lost(server)
 
+    def test_log_file_deleted_while_running(self):
+        server = self.follower()
+        require(lambda: list(self.data(server).glob("log.*")), "the server has a log")
+        for log in self.data(server).glob("log.*"):
+            log.unlink()
+        self.write()
+        self.cluster.ok("stop", server)
+        if self.cluster("start", server).returncode != 0:
+            shutil.rmtree(self.data(server))
+        self.assert_nothing_lost(server)
+
     def test_directory_of_the_leader(self):
         """Only ZAB accepts the data of another member."""
         leader, server = self.cluster.leader()["id"], self.follower()

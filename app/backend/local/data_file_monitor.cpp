@@ -22,14 +22,23 @@ bool DataFileMonitor::onStarting(const QStringList& dataDirs) {
 
     const bool lostDirectory = std::ranges::any_of(std::exchange(m_whileServing, {}), isGone);
     const bool changedWhileDown = m_atExit && now != *m_atExit;
-    return lostDirectory || changedWhileDown;
+    return std::exchange(m_wasOpenLogDeleted, false) || lostDirectory || changedWhileDown;
 }
 
 void DataFileMonitor::onServing() {
     if (m_whileServing.empty()) m_whileServing = scan();
 }
 
+void DataFileMonitor::onStopping(qint64 pid) {
+    const QDir descriptors(QStringLiteral("/proc/%1/fd").arg(pid));
+    for (const QFileInfo& descriptor : descriptors.entryInfoList(QDir::Files | QDir::System)) {
+        const QString target = descriptor.symLinkTarget();
+        if (target.contains(u"/version-2/log.") && target.endsWith(u" (deleted)")) m_wasOpenLogDeleted = true;
+    }
+}
+
 void DataFileMonitor::acceptChanges() {
+    m_wasOpenLogDeleted = false;
     m_whileServing.clear();
     m_atExit = scan();
 }

@@ -12,10 +12,12 @@ namespace qs::app {
 class DataFileMonitor {
 public:
     /// Call this before each start, with the server's dataDir and dataLogDir. Returns true if any file has changed
-    /// since onExited(), or if a version-2 directory has been deleted, replaced or emptied since onServing(). A running
-    /// server changes its files, but never does the latter.
+    /// since onExited(), if a version-2 directory has been deleted, replaced or emptied since onServing(), or if the
+    /// server's open log had been deleted at onStopping(). A running server changes its files, but does neither.
     bool onStarting(const QStringList& dataDirs);
     void onServing();
+    /// Call this before the process `pid` is stopped or killed.
+    void onStopping(qint64 pid);
     void onExited() { m_atExit = scan(); }
     /// Accepts the current files of a stopped server.
     void acceptChanges();
@@ -41,6 +43,7 @@ private:
     QStringList m_dataDirs;
     Directories m_whileServing;           ///< Empty until the latest process has served.
     std::optional<Directories> m_atExit;  ///< Unset until a process has exited.
+    bool m_wasOpenLogDeleted = false;
 };
 
 }  // namespace qs::app

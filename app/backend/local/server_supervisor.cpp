@@ -270,13 +270,16 @@ Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::Contro
 /// Kills the server. The trace records the crash at the time SIGKILL was sent, because other servers notice the crash
 /// before ServerProcess reports the exit.
 void ServerSupervisor::kill(NodeId server) {
+    Server& s = m_servers.at(server);
+    s.dataFiles.onStopping(s.process->pid());
     m_killedAt = monotonicNow();
-    m_servers.at(server).process->kill();
+    s.process->kill();
     m_killedAt.reset();
 }
 
 void ServerSupervisor::stop(NodeId server) {
     ServerProcess& child = *m_servers.at(server).process;
+    m_servers.at(server).dataFiles.onStopping(child.pid());
     m_killedAt = monotonicNow();
     m_exitKind = trace::ExitKind::Shutdown;
     child.sendCommand(control::SetTrigger{});
