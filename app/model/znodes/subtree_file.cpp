@@ -4,8 +4,9 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <charconv>
-#include <set>
+#include <map>
 
 #include "app/common/plain_error.h"
 #include "app/common/save_file.h"
@@ -192,21 +193,36 @@ Error znodeError(qsizetype index, const std::string& text) {
     return {"znodes[" + std::to_string(index) + "]", text};
 }
 
+/// Returns the counter that a parent needs to continue after this child, or 0 if the child does not look sequential.
+/// A larger suffix is more likely a timestamp.
+std::uint32_t sequenceAfter(const std::string& childPath) {
+    static const QRegularExpression suffix(uR"(0000\d{6}\z)"_s);
+    const auto match = suffix.match(QString::fromStdString(childPath));
+    return match.hasMatch() ? match.captured().toUInt() + 1 : 0;
+}
+
 /// Parses the "znodes" field. Fails if a znode is malformed, the first znode is not the root, a child precedes its
 /// parent, or a path is duplicated.
 Result<std::vector<SubtreeZnode>> readZnodes(const QJsonArray& array) {
     std::vector<SubtreeZnode> out;
-    std::set<std::string> seen;
+    std::map<std::string, qsizetype> indexByPath;
     for (qsizetype i = 0; i < array.size(); ++i) {
         ZnodeReader reader(array[i]);
         SubtreeZnode znode = reader.read();
         if (!reader.problem().empty()) return znodeError(i, reader.problem());
         if (i == 0 && !znode.path.empty()) return znodeError(i, "the first znode must be the root, with path \"\"");
-        const auto slash = znode.path.rfind('/');
-        if (i > 0 && (slash == std::string::npos || !seen.contains(znode.path.substr(0, slash)))) {
-            return znodeError(i, "the parent must be listed before its children");
+        if (i > 0) {
+            const auto slash = znode.path.rfind('/');
+            const auto parent = indexByPath.find(znode.path.substr(0, slash));
+            if (slash == std::string::npos || parent == indexByPath.end())
+                return znodeError(i, "the parent must be listed before its children");
+
+            // Files of earlier releases and of other programs have no counters.
+            std::uint32_t& sequence = out[static_cast<std::size_t>(parent->second)].sequence;
+            if (array[parent->second]["sequence"_L1].isUndefined())
+                sequence = std::max(sequence, sequenceAfter(znode.path));
         }
-        if (!seen.insert(znode.path).second) return znodeError(i, "duplicate path");
+        if (!indexByPath.emplace(znode.path, i).second) return znodeError(i, "duplicate path");
         out.push_back(std::move(znode));
     }
     return out;

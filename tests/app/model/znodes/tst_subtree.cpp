@@ -191,6 +191,11 @@ private slots:
         QVERIFY(causesOf(copy) == Causes({{"/a", CopyDifference::Cause::AclInCommand}}));
     }
 
+    void fileWithoutCounterContinuesAfterLastItem() {
+        const QByteArray items = "{\"path\":\"/item-0000000007\"},{\"path\":\"/time-1700000000\"}";
+        QCOMPARE(read(fileWith("{\"path\":\"\"}," + items)).znodes.front().sequence, 8U);
+        QCOMPARE(read(fileWith("{\"path\":\"\",\"sequence\":2}," + items)).znodes.front().sequence, 2U);
+    }
     void rejectsInvalidFileWithLocation_data() {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QByteArray>("location");
