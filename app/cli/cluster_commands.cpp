@@ -107,8 +107,10 @@ private:
         if (setting.isEmpty() || !set || !set->isApache()) return;
 
         const auto entries = readConfigEntries(*set);
-        const auto isIt = [&setting](const ConfigEntry& each) { return each.key + u'=' + each.value == setting; };
-        if (!entries || std::ranges::any_of(*entries, isIt)) return;
+        const auto hasFlags = [&setting](const ConfigEntry& each) {
+            return QString(each.key + u'=' + each.value).startsWith(setting);
+        };
+        if (!entries || std::ranges::any_of(*entries, hasFlags)) return;
         printDiagnostic(tr("SERVER_JVMFLAGS applies only when a cluster is created. To change the Java options, run "
                            "'quorumscope cluster config %1 jvmFlags=OPTIONS'.")
                             .arg(m_cluster.name()));

@@ -55,7 +55,7 @@ class Settings(ApacheCase):
                                         SERVER_JVMFLAGS=usual["SERVER_JVMFLAGS"] + " -Duser.name=flagged")
         self.create("--servers", 2)
 
-        self.cluster.environment = usual
+        self.cluster.environment = dict(usual, SERVER_JVMFLAGS="-Duser.name=ignored")
         done = self.cluster("restart")
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn("jvmFlags=OPTIONS", done.stderr)
@@ -64,11 +64,18 @@ class Settings(ApacheCase):
     def test_invalid_settings(self):
         self.cluster.ok("create", "--port", self.port, "--apache")
         for setting, reason in ((JAAS_KEY + "=missing.conf", "is not a readable file"),
-                                ("quorum.auth.enableSasl=true", "between its servers"), ("jvmFlags=-Da=\u00e9", "ASCII")):
+                                ("quorum.auth.enableSasl=true", "between its servers"), ("jvmFlags=-Da=\u00e9", "ASCII"),
+                                ("jvmFlags=-Xmx2g -Dreadonlymode.enabled=true", "does not support readonlymode")):
             done = self.cluster("config", setting)
             self.assertEqual(done.returncode, 2, setting)
             self.assertIn(reason, done.stderr)
         self.cluster.ok("config", "enforce.auth.enabled=true", "DigestAuthenticationProvider.digestAlg=SHA3-256")
+
+    def test_java_options_are_combined_and_become_settings(self):
+        self.cluster.ok("create", "--port", self.port, "--apache", "--set", "jvmFlags=-Djute.maxbuffer=8000000")
+        settings = self.cluster.ok("config")
+        self.assertIn(self.cluster.environment["SERVER_JVMFLAGS"] + " -Djute.maxbuffer=8000000", settings)
+        self.assertRegex(settings, r"(?m)^jute.maxbuffer\W+8000000")
 
 
 if __name__ == "__main__":

@@ -315,7 +315,12 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
     if (isApache) marker.insert(u"apache"_s, apacheHome);
     QS_TRY(saveJson(m_directory + NewMarkerName, marker));
     QStringList settings = plan.settings;
-    if (isApache && !inheritedJvmFlags().isEmpty()) settings.prepend(inheritedJvmFlags());
+    if (const QString inherited = inheritedJvmFlags(); isApache && !inherited.isEmpty()) {
+        const QString prefix = QLatin1String(control::JvmFlagsKey) + u'=';
+        for (QString& setting : settings)
+            if (setting.startsWith(prefix)) setting = inherited + u' ' + setting.sliced(prefix.size());
+        settings.prepend(inherited);
+    }
     if (traitsOf(plan.protocol).hasReconfiguration && paths.size() > 1) settings.prepend(u"reconfigEnabled=true"_s);
     QS_TRY(writeServerFiles(m_directory,
                             {members, {}, *ports, plan.protocol, settings, plan.listenAddress.toString(), isApache}));

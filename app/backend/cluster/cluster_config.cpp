@@ -93,10 +93,14 @@ Result<void> checkRestart(const ServerSet& set, const ServerEntry& server, const
     return {};
 }
 
+bool isUnsupportedApacheKey(const QString& key) {
+    const auto startsKey = [&key](std::string_view start) { return key.toStdString().starts_with(start); };
+    return std::ranges::any_of(UnsupportedApacheKeys, startsKey);
+}
+
 /// Returns the value to store for a setting of an Apache cluster.
 Result<QString> checkedApacheValue(const QString& key, const QString& value) {
-    const auto startsKey = [&key](std::string_view start) { return key.toStdString().starts_with(start); };
-    if (std::ranges::any_of(UnsupportedApacheKeys, startsKey))
+    if (isUnsupportedApacheKey(key))
         return plainError(ClusterConfig::tr("an Apache cluster does not support %1").arg(key));
 
     const bool isJaasFile = key == QLatin1String(control::JaasFileKey);
@@ -113,6 +117,22 @@ Result<QString> checkedApacheValue(const QString& key, const QString& value) {
     return out;
 }
 
+/// Returns the Java properties in a jvmFlags setting that must pass checkedApacheValue(), or that the proxies must
+/// know.
+QStringList settingsInJvmFlags(const QStringList& settings) {
+    static const QRegularExpression property(uR"([= ]-D(([\w.-]+)=\S*))"_s);
+    QStringList out;
+    for (const QString& setting : settings) {
+        if (!setting.startsWith(QLatin1String(control::JvmFlagsKey) + u'=')) continue;
+        for (const QRegularExpressionMatch& match : property.globalMatch(setting)) {
+            const QString key = bareKey(match.captured(2).toStdString());
+            if (isUnsupportedApacheKey(key) || key == u"jute.maxbuffer" || key == QLatin1String(control::JaasFileKey))
+                out << match.captured(1);
+        }
+    }
+    return out;
+}
+
 }  // namespace
 
 Result<QString> editedConfig(const QString& text, const ConfigChange& change, int serverIndex, bool isApache,
@@ -122,7 +142,7 @@ Result<QString> editedConfig(const QString& text, const ConfigChange& change, in
         return plainError(
             ClusterConfig::tr("%1 cannot be set this way, because it defines the cluster's layout").arg(key));
     };
-    QStringList settings = change.settings;
+    QStringList settings = isApache ? settingsInJvmFlags(change.settings) + change.settings : change.settings;
     // Set the ports explicitly, because all servers would otherwise use the same default port.
     const QString all = text + u'\n' + settings.join(u'\n');
     if (settings.contains(u"admin.enableServer=true") && !all.contains(u'\n' + AdminPortKey))

@@ -133,15 +133,18 @@ Result<std::vector<std::string>> prepareServerCommand(const control::ApacheInsta
                                  "-Djava.net.preferIPv4Stack=true",
                                  "-Djdk.net.hosts.file=" + (directory / "hosts").string(),
                                  "-Dzookeeper.admin.serverAddress=127.0.0.1"};
-    std::istringstream words;
-    for (const config::Property& each : config::readProperties(configText)) {
-        // The server turns an unknown key of zoo.cfg into the system property zookeeper.KEY, which is wrong for these.
+    const auto properties = config::readProperties(configText);
+    for (const config::Property& each : properties) {
+        std::istringstream words(each.key == control::JvmFlagsKey ? each.value : "");
+        for (std::string word; words >> word;)
+            out.push_back(word);
+    }
+    // The server turns an unknown key of zoo.cfg into the system property zookeeper.KEY, which is wrong for these.
+    // They follow jvmFlags, so that they take precedence.
+    for (const config::Property& each : properties) {
         const bool hasNoPrefix = each.key.starts_with("jute.") || each.key.starts_with("java.security.");
         if (hasNoPrefix) out.push_back(fmt::format("-D{}={}", each.key, each.value));
-        if (each.key == control::JvmFlagsKey) words.str(each.value);
     }
-    for (std::string word; words >> word;)
-        out.push_back(word);
     out.insert(out.end(), {"-cp", directory.string() + ':' + installation.classPath,
                            "org.apache.zookeeper.server.quorum.QuorumPeerMain", config.filePath});
     return out;
