@@ -184,7 +184,7 @@ void Peer::on(NodeId from, const Prepare& m, const Step& step) {
     // The candidate repeats its PREPARE at each heartbeat. A slow link could not carry the votes that often.
     const bool isRepeated = std::exchange(m_reportedBallot, m.ballot) == m.ballot;
     if (isRepeated && !m.lacksVotes && !promise.votes.empty())
-        return step.send(from, PromiseKeepAlive{m.ballot, promise.firstOpen});
+        return step.send(from, PromiseKeepAlive{m.ballot, promise.firstOpen}, m_acceptor.lastPersistId());
     // The candidate relies on the promise, so it must survive a crash. (Paxos Made Simple, 2.5; P-03)
     step.send(from, std::move(promise), QS_MUTANT(MultiPaxosPromisesEarly) ? 0 : m_acceptor.lastPersistId());
 }
