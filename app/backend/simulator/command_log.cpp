@@ -1,9 +1,9 @@
 #include "app/backend/simulator/command_log.h"
 
-#include <QDir>
 #include <QTemporaryFile>
 #include <algorithm>
 
+#include "app/common/temporary_directory.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/simulation/scenario/keywords.h"
 
@@ -68,7 +68,7 @@ std::string CommandLog::toScenarioText(const BilingualText& name, const scenario
 }
 
 QString CommandLog::writeFailureReport(const std::string& headline) const {
-    QTemporaryFile file(QDir::tempPath() + QStringLiteral("/quorumscope-failed-XXXXXX.scenario"));
+    QTemporaryFile file(findScratchDirectory() + QStringLiteral("/quorumscope-failed-XXXXXX.scenario"));
     if (!file.open()) return {};
     const std::string content = "# " + oneLine(headline) + "\n" + textWithEnd({"failed"}, {});
     const bool complete =
