@@ -8725,6 +8725,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>The checks use inferred state.</source>
         <translation>检查依据的是推断的状态。</translation>
     </message>
+    <message>
+        <source>The checks have stopped, because the trace is incomplete.</source>
+        <translation>跟踪不完整，检查已停止。</translation>
+    </message>
 </context>
 <context>
     <name>Judge</name>
@@ -20517,6 +20521,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Commit point</source>
         <translation>提交点</translation>
+    </message>
+    <message>
+        <source>Node %1 received this transaction during a gap in the recording.</source>
+        <translation>节点 %1 在记录的缺口期间收到了这个事务。</translation>
     </message>
 </context>
 <context>

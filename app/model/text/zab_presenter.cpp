@@ -76,8 +76,10 @@ public:
         if (!leader || !index.node(leader).isServing || index.node(leader).term <= zxid.epoch().value) return false;
         const trace::Tables& tables = index.tables();
         trace::TxnRef at = index.node(leader).lastAppliedTxn;
-        for (int i = 0; at && tables.zxid(at) > zxid; at = tables.previous(at))
-            if (++i > MaxLookback) return false;
+        for (int i = 0; at && tables.zxid(at) > zxid; at = tables.previous(at)) {
+            const bool isEarlierHistoryUnknown = tables.treeAfter(at) != nullptr;
+            if (++i > MaxLookback || isEarlierHistoryUnknown) return false;
+        }
         return tables.zxid(at) != zxid;
     }
 

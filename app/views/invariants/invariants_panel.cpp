@@ -137,6 +137,8 @@ void InvariantsPanel::updateSummary() {
     QString counts = parts.join(u" · "_s);
     if (m_index && m_index->settings().coverage.state == trace::Evidence::Inferred)
         counts += u"<br>"_s + tr("The checks use inferred state.");
+    if (unobservable > 0 && unobservable + violated == std::ssize(m_rows))
+        counts += u"<br>"_s + tr("The checks have stopped, because the trace is incomplete.");
     m_summary->setText(m_viewingHistory ? tr("Entire run: %1").arg(counts) : counts);
     QPalette colored = palette();
     colored.setColor(QPalette::WindowText, theme.mutedText);

@@ -202,6 +202,8 @@ void TxnLogIndex::applyToTree(Replica& row, const trace::Record& r) {
         setLastApplied(row, reset->txn, seq, true);
     } else if (trace::as<trace::NodeKilled>(r)) {
         setLastApplied(row, {}, seq, true);
+    } else if (trace::as<trace::TraceGap>(r) && row.firstGapSeq == 0) {
+        row.firstGapSeq = seq;
     }
 }
 
@@ -318,11 +320,22 @@ bool TxnLogIndex::hasCommitted(std::size_t row, TxnRef txn, std::uint64_t seq) c
     return !crash || crash->beginSeq < committed;
 }
 
+/// After a gap in the trace, a replica's history is not linked to the earlier transactions. It includes those that are
+/// committed, and those of the same epoch.
+bool TxnLogIndex::wasAppliedInGap(const CursorState& state, std::size_t row, TxnRef txn) const {
+    if (ifReached(m_rows[row].firstGapSeq, state.seq) == 0) return false;
+
+    const Zxid zxid = m_records.tables().zxid(txn);
+    const Zxid last = m_records.tables().zxid(state.lastApplied[row]);
+    return zxid <= last && (zxid.epoch() == last.epoch() || commitRecordSeqOf(txn, state.seq) != 0);
+}
+
 EntryStatus TxnLogIndex::entryStatus(const CursorState& state, std::size_t row, TxnRef txn) const {
     const Lifetime lifetime = lifetimeAt(m_rows[row], txn, state.seq);
     const bool durable = lifetime.durable != 0 && lifetime.removed == 0;
     if (state.lastApplied[row] && m_branches.contains(state.lastApplied[row], txn))
         return {EntryStage::Applied, durable};
+    if (wasAppliedInGap(state, row, txn)) return {EntryStage::Applied, true};
     if (lifetime.removed != 0) return {EntryStage::Removed, false};
     if (lifetime.begin() == 0) return {};
     if (!durable) return {EntryStage::Logged, false};

@@ -105,7 +105,8 @@ private:
         std::vector<Position> tree;
         /// Indices into `tree` at which the applied history jumps, as after a snapshot or a crash.
         std::vector<std::size_t> jumps;
-        bool isRecovering = false;  ///< True while a starting server reports the transactions on its disk.
+        std::uint64_t firstGapSeq = 0;  ///< The record at which the replica's trace first has a gap, or 0.
+        bool isRecovering = false;      ///< True while a starting server reports the transactions on its disk.
     };
 
     void apply(const trace::Record& r) override;
@@ -128,6 +129,7 @@ private:
     trace::TxnRef proposalOf(NodeId leader, Zxid zxid) const;
     Replica* replica(NodeId id);
     bool hasCommitted(std::size_t row, trace::TxnRef txn, std::uint64_t seq) const;
+    bool wasAppliedInGap(const CursorState& state, std::size_t row, trace::TxnRef txn) const;
     Lifetime lifetimeAt(const Replica& replica, trace::TxnRef txn, std::uint64_t seq) const;
     std::uint64_t appliedSince(const Replica& replica, trace::TxnRef txn, std::uint64_t seq) const;
 

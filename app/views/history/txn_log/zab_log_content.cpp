@@ -123,7 +123,13 @@ LogCellDetails ZabLogContent::details(GridCell cell) const {
     const QList<LogHistoryLine> events = history(seqs, txn);
     const bool here = std::any_of(events.begin(), events.end(),
                                   [&](const LogHistoryLine& line) { return line.seq != seqs.committedSeq; });
-    lines << (here ? tr("On node %1:").arg(node) : tr("Node %1 does not have this transaction.").arg(node));
+    if (here) {
+        lines << tr("On node %1:").arg(node);
+    } else if (m_logIndex.entryStatus(m_logIndex.stateAt(shownSeq()), cell.row, txn).stage == EntryStage::Applied) {
+        lines << tr("Node %1 received this transaction during a gap in the recording.").arg(node);
+    } else {
+        lines << tr("Node %1 does not have this transaction.").arg(node);
+    }
     for (const LogHistoryLine& line : events)
         lines << line.text;
     // The commit record is ignored, because it is not specific to one replica.

@@ -176,6 +176,23 @@ private slots:
         QCOMPARE(run.info(first, 1, t).appliedSeq, first);
     }
 
+    void entryFromGapIsNotMissing() {
+        Run run;
+        const TxnRef missed = run.create(1, 1);
+        run.log(1, missed);
+        const auto begun = run.add(2, trace::TraceGap{true});
+
+        trace::Batch resumed;
+        tree::Txn txn = *run.store.tables().txn(missed);
+        txn.zxid = Zxid::of(Epoch{1}, 9);
+        resumed.txns.push_back({std::make_shared<const tree::Txn>(txn), {}});
+        run.store.append(resumed);
+        const auto ended = run.add(2, trace::TreeReset{TxnRef{missed.index + 1}, txn.zxid});
+        QCOMPARE(run.step(begun, 2, missed), EntryStage::Absent);
+        QCOMPARE(run.step(ended, 2, missed), EntryStage::Applied);
+        QCOMPARE(run.step(ended, 3, missed), EntryStage::Absent);
+    }
+
     void snapshotReplacesDivergentHistory() {
         Run run;
         const TxnRef one = run.create(1, 1);
