@@ -64,8 +64,11 @@ Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& wri
         out.createView = [context, extras, fillMenu, &writer] {
             auto* view = new ExploreView(context, extras);
             view->topology().setNodeMenuCallback(fillMenu);
-            if (!context.run.index.liveState().isLeaderless())
-                view->topology().setWatchCallback([&writer](NodeId node) { writer.watchAtNode(node); });
+            const auto watch = [context, &writer](NodeId node) {
+                writer.watchAtNode(node);
+                context.run.viewState.selectNode({});  // The node's buttons would cover the new client's link.
+            };
+            if (!context.run.index.liveState().isLeaderless()) view->topology().setWatchCallback(watch);
             view->topology().setClientMenuCallback(
                 [&writer](QMenu& menu, const SelectedClient& client) { writer.fillClientMenu(menu, client); });
             return view;
