@@ -116,6 +116,8 @@ std::size_t HistoryReader::add(ProgramEvent event) {
 void HistoryReader::on(const trace::Record& record, const trace::SessionOpened& opened, Session& session) {
     for (auto& [id, other] : m_sessions)
         if (!opened.resumed && other.cutOffAt && record.at > *other.cutOffAt + other.timeout) other.isLost = true;
+    // A busy server may report the end of the old connection only after the client has reconnected elsewhere.
+    if (opened.resumed && session.server) session.wasCutOff = true;
     session.client = m_names.nameOf(opened.session);
     session.timeout = VirtualTime::ofMs(opened.timeoutMs);
     session.server = record.node;
