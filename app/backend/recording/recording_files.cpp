@@ -41,10 +41,11 @@ public:
         const std::lock_guard lock(m_mutex);
         if (m_ownership == FileOwnership::Borrowed && freeBytesIn(m_name) < bytes.size() + ReservedDiskBytes)
             return Error{m_name.toStdString(), "the disk is almost full"};
-        const auto length = static_cast<qint64>(bytes.size());
-        if (!m_file->seek(m_size) || m_file->write(bytes.data(), length) != length || !m_file->flush())
-            return lastError();
-        m_size += length;
+        if (!m_file->seek(m_size)) return lastError();
+
+        for (std::size_t offset = 0; offset < bytes.size(); offset += SyncIntervalBytes)
+            QS_TRY(write(bytes.substr(offset, SyncIntervalBytes)));
+        m_size += static_cast<qint64>(bytes.size());
         return {};
     }
     void discard() override {
@@ -52,6 +53,21 @@ public:
     }
 
 private:
+    /// A history shares its disk with the servers. If the kernel wrote hundreds of megabytes back at once, their fsyncs
+    /// would have to wait.
+    static constexpr std::size_t SyncIntervalBytes = std::size_t{2} << 20U;
+
+    Result<void> write(std::string_view bytes) {
+        const auto length = static_cast<qint64>(bytes.size());
+        if (m_file->write(bytes.data(), length) != length || !m_file->flush()) return lastError();
+
+        m_unsyncedBytes += bytes.size();
+        if (m_ownership == FileOwnership::Owned && m_unsyncedBytes >= SyncIntervalBytes) {
+            m_unsyncedBytes = 0;
+            io::syncPath(nativePath(m_name));
+        }
+        return {};
+    }
     Error lastError() const { return {m_name.toStdString(), m_file->errorString().toStdString()}; }
 
     mutable std::mutex m_mutex;
@@ -59,6 +75,7 @@ private:
     const QString m_name;
     const FileOwnership m_ownership;
     qint64 m_size;
+    std::size_t m_unsyncedBytes = 0;
 };
 
 Result<trace::RecordingFilePtr> createTemporaryFile(const QString& directory) {

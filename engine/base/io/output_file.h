@@ -66,7 +66,7 @@ private:
 Result<void> saveFile(const std::filesystem::path& path, std::string_view bytes,
                       FileAccess access = FileAccess::Default);
 
-/// Makes a file or directory durable. Returns false and sets errno on failure. Linux only.
+/// Makes a file durable, or on Linux also a directory. Returns false and sets errno on failure.
 bool syncPath(const std::filesystem::path& path);
 
 }  // namespace qs::io

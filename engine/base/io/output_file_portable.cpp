@@ -62,4 +62,11 @@ Result<void> OutputFile::commit() {
     return m_fd < 0 ? std::optional(systemError(m_path)) : std::nullopt;
 }
 
+bool syncPath(const fs::path& path) {
+    const int fd = ::open(path.string().c_str(), WriteFlags);
+    const bool synced = fd >= 0 && syncDescriptor(fd) == 0;
+    if (fd >= 0) ::close(fd);
+    return synced;
+}
+
 }  // namespace qs::io
