@@ -32,6 +32,18 @@ bool isIncomplete(const trace::TxnEntry& entry, bool hasBegun) {
     return entry.treeAfterTxn ? !hasBegun : tree::isPlaceholder(*entry.txn);
 }
 
+/// A placeholder has only a zxid, which the files of another ensemble may also have used. Returns the transaction with
+/// that zxid in the history of `committed`, or 0 if `entry` is no placeholder or the tables have no such transaction.
+trace::TxnRef committedTxnFor(const trace::TxnEntry& entry, trace::TxnRef committed, const trace::Tables& tables) {
+    if (!tree::isPlaceholder(*entry.txn)) return {};
+
+    trace::TxnRef at = committed;
+    while (tables.txn(at) && tables.zxid(at) > entry.txn->zxid)
+        at = tables.previous(at);
+    const bool isFound = tables.txn(at) && tables.zxid(at) == entry.txn->zxid && !tree::isPlaceholder(*tables.txn(at));
+    return isFound ? at : trace::TxnRef{};
+}
+
 bool isVoteOrPromise(const Record& record) {
     return trace::as<trace::SlotAccepted>(record) || trace::as<trace::BallotPromised>(record) ||
            trace::as<trace::VoteSaved>(record);
@@ -346,10 +358,9 @@ void TraceCollector::internNext(Run& run) {
     const trace::TxnEntry& entry = run.entries.front();
     const Zxid zxid = entry.txn->zxid;
     const auto known = m_txnsByZxid.find(zxid);
-    const trace::TxnRef txn =
-        known != m_txnsByZxid.end()
-            ? known->second
-            : m_journal.internTxn(entry.txn, run.txns.at(entry.previous.index), entry.treeAfterTxn);
+    trace::TxnRef txn =
+        known != m_txnsByZxid.end() ? known->second : committedTxnFor(entry, m_committed, m_journal.tables());
+    if (!txn) txn = m_journal.internTxn(entry.txn, run.txns.at(entry.previous.index), entry.treeAfterTxn);
     // Changed files may hold a snapshot of another ensemble, whose zxid this one will use for another transaction.
     const bool isOwnSnapshot = entry.treeAfterTxn && !m_damaged.contains(run.node);
     if (isOwnSnapshot && m_journal.tables().treeAfter(txn)) m_txnsByZxid.emplace(zxid, txn);
