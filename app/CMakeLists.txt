@@ -28,8 +28,8 @@ qs_precompile(qt_widgets LINKS Qt6::Widgets HEADERS ${headers} ${widget_headers}
 string(JOIN "|" separate_units backend/local views/topology "views/history/(charts|txn_log)" "views/znodes/.+"
        "workspaces/(clusters|compare|debug|learn|recipes|remote)")
 
-set(linux_only backend/net backend/gateway backend/local backend/cluster backend/data_directory backend/daemon
-               backend/remote remote fault_test cli workspaces/fault_test workspaces/debug workspaces/remote
+set(linux_only net process backend/gateway backend/local client cluster/files cluster/backup cluster/history
+               cluster/daemon cluster/lifecycle fault_test cli workspaces/fault_test workspaces/debug workspaces/remote
                workspaces/clusters workspaces/data_directory)
 if(NOT EMSCRIPTEN)
   set(unused_modules web)
@@ -46,27 +46,21 @@ qs_module(ui/widgets USES engine/base common ui/style)
 qs_module(ui/frame USES ui/style ui/widgets)
 
 set(precompiled qt_core)
-qs_module(backend/net USES engine/base engine/base/platform engine/trace/* engine/client/session common
+qs_module(net USES engine/base engine/base/platform engine/trace/* engine/client/session common
           LINKS Qt6::Network)
+qs_module(process USES engine/base engine/base/platform net)
+qs_module(recording USES engine/base/io engine/base/platform engine/trace/* engine/trace_reader common)
+
 qs_module(backend/api USES engine/base engine/trace/* engine/server/control engine/simulation/simulator
           engine/simulation/scenario common)
-qs_module(backend/gateway USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/command backend/api
-          backend/net)
-qs_module(backend/simulator USES engine/base engine/base/io engine/trace/*
-          engine/simulation/simulator engine/simulation/scenario common backend/api backend/net backend/gateway)
+qs_module(backend/gateway USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/command net
+          backend/api)
+qs_module(backend/simulator USES engine/base engine/base/io engine/trace/* engine/simulation/simulator
+          engine/simulation/scenario common net backend/api backend/gateway)
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*
           engine/invariants engine/client/session engine/client/recipes engine/server/control engine/simulation/executor
-          common backend/api backend/net)
-qs_module(backend/cluster USES engine/base engine/base/io engine/zookeeper/config engine/zookeeper/tree
-          engine/zookeeper/codec engine/server/storage engine/server/control common backend/net backend/local)
-qs_module(backend/data_directory USES engine/base engine/trace/record engine/server/storage common)
-qs_module(backend/recording USES engine/base engine/base/io engine/base/platform engine/trace/* engine/trace_reader common
-          backend/api)
-qs_module(backend/daemon USES engine/base engine/base/platform engine/invariants common
-          backend/api backend/net backend/local backend/cluster backend/recording)
-qs_module(backend/remote USES engine/base engine/base/io engine/client/session common backend/net
-          LINKS PkgConfig::libsasl2)
-qs_module(backend USES engine/base backend/simulator backend/local backend/daemon backend/recording)
+          common net backend/api)
+qs_module(backend/recording USES engine/base engine/trace/* common recording backend/api)
 
 qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/config engine/trace/* engine/invariants
           common)
@@ -87,8 +81,18 @@ if(QS_SANITIZE)
   set_target_properties(app_model PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # They were compiled with -O0.
 endif()
 
-qs_module(remote USES engine/base engine/zookeeper/tree engine/trace/command engine/client/session common backend/net
-          backend/remote model/znodes)
+qs_module(client USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command engine/client/session common
+          net model/znodes LINKS PkgConfig::libsasl2)
+
+qs_module(cluster/files USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec
+          engine/zookeeper/config engine/server/storage engine/server/control common net backend/local)
+qs_module(cluster/backup USES engine/base engine/trace/record engine/server/storage common)
+qs_module(cluster/history USES engine/trace/* engine/trace_reader recording)
+qs_module(cluster/daemon USES engine/base engine/base/platform engine/invariants common net process backend/api
+          backend/local cluster/files cluster/history)
+qs_module(cluster/lifecycle USES engine/base common process model/store cluster/files cluster/daemon)
+
+qs_module(backend_factory USES engine/base backend/simulator backend/local backend/recording cluster/daemon)
 
 qs_module(fault_test USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
           engine/invariants engine/simulation/scenario common)
@@ -119,14 +123,15 @@ qs_module(views/run/export USES engine/base engine/base/io common ui/* model/* v
           views/history/timeline views/run/pane LINKS Qt6::Svg GIF::GIF)
 
 set(precompiled qt_core)
-qs_module(cli USES engine/base engine/base/* engine/trace/* engine/client/session engine/server/control
-          engine/simulation/simulator engine/simulation/scenario common backend/api backend/net backend/simulator
-          backend/local backend/cluster backend/daemon backend/recording backend/data_directory backend model/store
-          model/state model/clients model/znodes engine/zookeeper/tree engine/zookeeper/codec remote fault_test)
+qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
+          engine/client/session engine/server/control engine/simulation/simulator engine/simulation/scenario common net
+          process recording backend/api backend/simulator backend/local model/store model/state model/clients
+          model/znodes client cluster/files cluster/backup cluster/history cluster/daemon cluster/lifecycle
+          backend_factory fault_test)
 
 set(precompiled qt_widgets)
-qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator engine/simulation/scenario
-          common ui/* backend/net backend/cluster backend/simulator model/* views/topology)
+qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator
+          engine/simulation/scenario common ui/* net backend/simulator model/* cluster/files views/topology)
 qs_module(workspaces/learn USES engine/trace/* engine/simulation/scenario common ui/* backend/simulator model/*
           views/common views/topology views/playback views/history/txn_log)
 qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_check common ui/* model/*
@@ -134,20 +139,20 @@ qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_ch
 qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/scenario engine/simulation/compare common
           ui/* model/* views/topology views/faults views/history/charts)
 qs_module(workspaces/recipes USES engine/base/platform engine/trace/command common ui/* model/*)
-qs_module(workspaces/fault_test USES engine/base engine/base/io common ui/* backend/daemon fault_test)
+qs_module(workspaces/fault_test USES engine/base engine/base/io common ui/* cluster/daemon fault_test)
 qs_module(workspaces/debug USES engine/base engine/trace/* common ui/* model/* views/common views/topology
           views/clients views/faults workspaces/fault_test)
-qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common
-          ui/* backend/net backend/remote model/* remote views/znodes/editor views/znodes/actions views/znodes/browser
-          views/history/charts views/topology)
-qs_module(workspaces/clusters USES engine/server/control engine/simulation/simulator common ui/*
-          backend/net backend/cluster backend/daemon backend/remote model/store views/common workspaces/remote)
-qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/*
-          backend/data_directory model/store model/znodes views/znodes/editor views/znodes/browser)
+qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common ui/* net
+          model/* client views/topology views/znodes/editor views/znodes/actions views/znodes/browser
+          views/history/charts)
+qs_module(workspaces/clusters USES engine/server/control engine/simulation/simulator common ui/* net process model/store
+          client cluster/files cluster/daemon views/common workspaces/remote)
+qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/* model/store model/znodes cluster/backup
+          views/znodes/editor views/znodes/browser)
 
 qs_module(shell USES engine/base engine/base/platform engine/trace/command engine/server/control
-          engine/simulation/simulator engine/simulation/scenario common ui/* backend backend/*
-          model/* views/* cli workspaces/* LINKS PkgConfig::libdeflate)
+          engine/simulation/simulator engine/simulation/scenario common ui/* net process recording backend/* model/*
+          cluster/files cluster/daemon backend_factory views/* cli workspaces/* LINKS PkgConfig::libdeflate)
 
 qs_module(web USES common ui/* backend/simulator model/store shell)
 

@@ -123,7 +123,7 @@ set(test_app_model_uses engine_simulation_scenario)
 set(test_app_views_uses app_backend)
 
 # The unit tests that use threads. A build with ThreadSanitizer contains no others.
-string(JOIN "|" threaded_tests engine/base/ engine/server/process/ "app/backend/(daemon|gateway|remote)/"
+string(JOIN "|" threaded_tests engine/base/ engine/server/process/ app/backend/gateway/ app/client/ app/cluster/daemon/
        "app/backend/simulator/tst_simulator_backend" app/shell/
        "app/views/(playback|znodes)/" "app/workspaces/(compare|data_directory|explore|remote)/")
 # These tests sweep over many layouts, texts or runs, and use threads only in ways that the others cover.
@@ -175,7 +175,7 @@ foreach(directory ${directories})
   set(labels ${side})
   if(side STREQUAL "engine")
     list(APPEND labels quick)
-  elseif(directory MATCHES "^app/(backend|cli|fault_test|model)$")
+  elseif(directory MATCHES "^app/(backend|cli|client|cluster|fault_test|model|process|recording)$")
     list(APPEND labels headless)
   endif()
   set(libraries ${${program}_uses})

@@ -1,6 +1,6 @@
 #include "app/cli/check_command.h"
 
-#include "app/backend/net/peer_program.h"
+#include "app/net/peer_program.h"
 
 namespace qs::app {
 

@@ -3,7 +3,7 @@
 
 #include <QDeadlineTimer>
 
-#include "app/cli/program_process.h"
+#include "app/process/program_process.h"
 
 namespace qs::app {
 

@@ -5,20 +5,20 @@
 #include <QFileInfo>
 #include <algorithm>
 
-#include "app/backend/cluster/cluster_config.h"
-#include "app/backend/daemon/daemon_backend.h"
-#include "app/backend/data_directory/backup.h"
-#include "app/backend/net/listen_address.h"
-#include "app/backend/recording/cluster_history.h"
-#include "app/backend/recording/recording_files.h"
-#include "app/cli/cluster_lifecycle.h"
 #include "app/cli/cluster_queries.h"
-#include "app/cli/diagnostic.h"
 #include "app/cli/statement_reader.h"
+#include "app/cluster/backup/backup.h"
+#include "app/cluster/daemon/daemon_backend.h"
+#include "app/cluster/files/cluster_config.h"
+#include "app/cluster/history/cluster_history.h"
+#include "app/cluster/lifecycle/cluster_lifecycle.h"
 #include "app/common/monotonic_clock.h"
 #include "app/common/plain_error.h"
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
+#include "app/net/listen_address.h"
+#include "app/process/diagnostic.h"
+#include "app/recording/recording_files.h"
 #include "engine/base/io/read_file.h"
 
 namespace qs::app {

@@ -1,8 +1,8 @@
 // Implements the subcommands of `quorumscope cluster`, except `open` and `daemon`.
 #pragma once
 
-#include "app/backend/cluster/cluster.h"
 #include "app/cli/options.h"
+#include "app/cluster/files/cluster.h"
 
 namespace qs::app {
 

@@ -7,11 +7,11 @@
 #include <QThread>
 #include <cstdio>
 
-#include "app/backend/cluster/cluster_config.h"
-#include "app/backend/cluster/cluster_log.h"
-#include "app/backend/daemon/daemon_connection.h"
-#include "app/cli/diagnostic.h"
+#include "app/cluster/daemon/daemon_connection.h"
+#include "app/cluster/files/cluster_config.h"
+#include "app/cluster/files/cluster_log.h"
 #include "app/model/store/text.h"
+#include "app/process/diagnostic.h"
 #include "engine/base/phrases.h"
 #include "engine/base/printable.h"
 #include "engine/server/control/apache_installation.h"

@@ -1,8 +1,8 @@
 // Prints the state, settings and logs of named clusters, as text or as JSON. Each function returns an exit code.
 #pragma once
 
-#include "app/backend/cluster/cluster.h"
 #include "app/cli/options.h"
+#include "app/cluster/files/cluster.h"
 
 namespace qs::app {
 

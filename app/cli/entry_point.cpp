@@ -7,17 +7,17 @@
 #include <cstdio>
 #include <cstring>
 
-#include "app/backend/cluster/cluster_config.h"
-#include "app/backend/recording/recording_files.h"
 #include "app/cli/cluster_commands.h"
-#include "app/cli/daemon_main.h"
-#include "app/cli/diagnostic.h"
 #include "app/cli/fault_test_command.h"
 #include "app/cli/headless.h"
-#include "app/cli/reaper.h"
 #include "app/cli/znode_commands.h"
+#include "app/cluster/daemon/daemon_main.h"
+#include "app/cluster/files/cluster_config.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/common/language_manager.h"
+#include "app/process/diagnostic.h"
+#include "app/process/reaper.h"
+#include "app/recording/recording_files.h"
 #include "engine/base/io/standard_streams.h"
 
 namespace qs::app {

@@ -8,17 +8,17 @@
 #include <QTimer>
 #include <cstdio>
 
-#include "app/backend/net/peer_program.h"
-#include "app/cli/cleanup_process.h"
-#include "app/cli/diagnostic.h"
 #include "app/cli/fault_trial.h"
 #include "app/cli/finding_files.h"
 #include "app/cli/headless.h"
-#include "app/cli/quit_signals.h"
 #include "app/cli/run_output.h"
 #include "app/common/plain_error.h"
 #include "app/common/plain_text.h"
 #include "app/fault_test/accepted_findings.h"
+#include "app/net/peer_program.h"
+#include "app/process/cleanup_process.h"
+#include "app/process/diagnostic.h"
+#include "app/process/quit_signals.h"
 
 namespace qs::app {
 

@@ -5,11 +5,11 @@
 #include <QJsonDocument>
 #include <QRegularExpression>
 
-#include "app/backend/recording/recording_files.h"
-#include "app/cli/diagnostic.h"
 #include "app/cli/headless.h"
 #include "app/common/plain_error.h"
 #include "app/common/save_file.h"
+#include "app/process/diagnostic.h"
+#include "app/recording/recording_files.h"
 #include "engine/base/format.h"
 #include "engine/trace/command/tokens.h"
 

@@ -8,8 +8,8 @@
 #include <QTemporaryDir>
 
 #include "app/cli/options.h"
-#include "app/cli/program_process.h"
 #include "app/fault_test/judgment.h"
+#include "app/process/program_process.h"
 
 namespace qs::app {
 

@@ -4,13 +4,13 @@
 #include <QDir>
 #include <QRegularExpression>
 
-#include "app/backend/net/peer_program.h"
-#include "app/backend/recording/recording_files.h"
 #include "app/cli/fault_trial.h"
-#include "app/cli/trace_file.h"
 #include "app/common/plain_text.h"
 #include "app/common/save_file.h"
 #include "app/model/store/text.h"
+#include "app/net/peer_program.h"
+#include "app/recording/recording_files.h"
+#include "app/recording/trace_file.h"
 #include "engine/base/format.h"
 
 namespace qs::app {

@@ -7,14 +7,14 @@
 #include <QTemporaryDir>
 #include <algorithm>
 
-#include "app/backend/daemon/daemon_connection.h"
-#include "app/backend/net/peer_program.h"
 #include "app/backend/simulator/scenario_file.h"
-#include "app/cli/cleanup_process.h"
 #include "app/cli/cluster_commands.h"
-#include "app/cli/diagnostic.h"
 #include "app/cli/headless_run.h"
+#include "app/cluster/daemon/daemon_connection.h"
 #include "app/common/temporary_directory.h"
+#include "app/net/peer_program.h"
+#include "app/process/cleanup_process.h"
+#include "app/process/diagnostic.h"
 #include "engine/base/format.h"
 
 namespace qs::app {

@@ -7,13 +7,13 @@
 #include <cstring>
 #include <utility>
 
-#include "app/backend/net/listen_address.h"
-#include "app/backend/net/peer_program.h"
-#include "app/backend/recording/recording_files.h"
-#include "app/cli/diagnostic.h"
 #include "app/common/monotonic_clock.h"
 #include "app/common/temporary_directory.h"
 #include "app/fault_test/program_history.h"
+#include "app/net/listen_address.h"
+#include "app/net/peer_program.h"
+#include "app/process/diagnostic.h"
+#include "app/recording/recording_files.h"
 #include "engine/base/format.h"
 
 namespace qs::app {

@@ -6,15 +6,15 @@
 #include <QObject>
 #include <memory>
 
-#include "app/backend/any_backend_options.h"
+#include "app/backend_factory/any_backend_options.h"
 #include "app/cli/check_command.h"
 #include "app/cli/fault_audit.h"
 #include "app/cli/local_scenario_runner.h"
-#include "app/cli/program_process.h"
-#include "app/cli/quit_signals.h"
 #include "app/cli/run_output.h"
 #include "app/cli/statement_reader.h"
-#include "app/cli/trace_file.h"
+#include "app/process/program_process.h"
+#include "app/process/quit_signals.h"
+#include "app/recording/trace_file.h"
 #include "engine/trace/recording/recorder.h"
 
 namespace qs::app {

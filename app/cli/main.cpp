@@ -7,8 +7,8 @@
 #include <QStandardPaths>
 #include <cerrno>
 
-#include "app/cli/diagnostic.h"
 #include "app/cli/entry_point.h"
+#include "app/process/diagnostic.h"
 
 namespace {
 

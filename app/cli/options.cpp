@@ -6,10 +6,10 @@
 #include <functional>
 #include <map>
 
-#include "app/backend/cluster/cluster.h"
-#include "app/backend/net/port_block.h"
+#include "app/cluster/files/cluster.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/common/save_file.h"
+#include "app/net/port_block.h"
 #include "engine/base/cli/command_line.h"
 #include "engine/base/enum_names.h"
 #include "engine/client/session/connect_string.h"

@@ -5,9 +5,9 @@
 #include <QJsonDocument>
 #include <cstring>
 
-#include "app/cli/diagnostic.h"
-#include "app/cli/output_stream.h"
 #include "app/common/plain_text.h"
+#include "app/process/diagnostic.h"
+#include "app/process/output_stream.h"
 #include "engine/base/format.h"
 #include "engine/base/printable.h"
 

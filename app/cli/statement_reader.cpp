@@ -5,7 +5,7 @@
 #include <QRegularExpression>
 #include <algorithm>
 
-#include "app/cli/diagnostic.h"
+#include "app/process/diagnostic.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/trace/command/tokens.h"
 

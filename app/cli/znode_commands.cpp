@@ -11,13 +11,13 @@
 #include <cstdio>
 #include <set>
 
-#include "app/backend/daemon/daemon_connection.h"
 #include "app/cli/cluster_queries.h"
-#include "app/cli/diagnostic.h"
-#include "app/cli/quit_signals.h"
+#include "app/client/subtree_walk.h"
+#include "app/cluster/daemon/daemon_connection.h"
 #include "app/common/plain_error.h"
 #include "app/model/znodes/subtree_import.h"
-#include "app/remote/subtree_walk.h"
+#include "app/process/diagnostic.h"
+#include "app/process/quit_signals.h"
 #include "engine/base/io/read_file.h"
 #include "engine/client/session/command_adapter.h"
 

@@ -3,7 +3,7 @@
 #include <QRegularExpression>
 #include <QTimer>
 
-#include "app/backend/daemon/daemon_connection.h"
+#include "app/cluster/daemon/daemon_connection.h"
 #include "app/model/store/text.h"
 #include "app/shell/ensemble_controls.h"
 #include "app/workspaces/clusters/cluster_process.h"

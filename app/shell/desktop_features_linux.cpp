@@ -2,7 +2,7 @@
 
 #include <QFileInfo>
 
-#include "app/backend/cluster/cluster.h"
+#include "app/cluster/files/cluster.h"
 #include "app/shell/cluster_switcher_linux.h"
 #include "app/shell/main_window.h"
 #include "app/shell/window_panels.h"

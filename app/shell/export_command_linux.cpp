@@ -7,12 +7,12 @@
 #include <cstdio>
 
 #include "app/backend/api/branch_tree.h"
-#include "app/backend/recording/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
-#include "app/cli/diagnostic.h"
-#include "app/cli/quit_signals.h"
 #include "app/common/language_manager.h"
 #include "app/model/store/text.h"
+#include "app/process/diagnostic.h"
+#include "app/process/quit_signals.h"
+#include "app/recording/recording_files.h"
 #include "app/shell/exported_run.h"
 #include "app/shell/theme_manager.h"
 

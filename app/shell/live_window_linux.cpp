@@ -4,13 +4,13 @@
 #include <QSettings>
 #include <memory>
 
-#include "app/backend/daemon/daemon_connection.h"
-#include "app/backend/net/port_block.h"
-#include "app/backend/recording/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
-#include "app/cli/diagnostic.h"
 #include "app/cli/headless.h"
+#include "app/cluster/daemon/daemon_connection.h"
 #include "app/common/language_manager.h"
+#include "app/net/port_block.h"
+#include "app/process/diagnostic.h"
+#include "app/recording/recording_files.h"
 #include "app/shell/main_window.h"
 #include "app/shell/open_request.h"
 #include "app/shell/preferences.h"

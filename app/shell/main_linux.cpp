@@ -4,10 +4,10 @@
 #include <algorithm>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/cli/diagnostic.h"
 #include "app/cli/entry_point.h"
 #include "app/common/language_manager.h"
 #include "app/common/save_file.h"
+#include "app/process/diagnostic.h"
 #include "app/shell/export_command_linux.h"
 #include "app/shell/live_window_linux.h"
 #include "app/shell/settings_file.h"

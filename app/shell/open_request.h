@@ -3,8 +3,8 @@
 
 #include <variant>
 
-#include "app/backend/any_backend_options.h"
 #include "app/backend/simulator/scenario_file.h"
+#include "app/backend_factory/any_backend_options.h"
 #include "app/common/challenge.h"
 #include "app/workspaces/start/ensemble_options.h"
 

@@ -5,7 +5,7 @@
 #include "app/shell/main_window.h"
 
 #if QS_LOCAL_CLUSTERS
-#include "app/backend/net/listen_address.h"
+#include "app/net/listen_address.h"
 #endif
 
 namespace qs::app {

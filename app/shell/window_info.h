@@ -5,7 +5,7 @@
 #include <map>
 #include <memory>
 
-#include "app/backend/any_backend_options.h"
+#include "app/backend_factory/any_backend_options.h"
 #include "app/common/lesson_state.h"
 #include "app/shell/desktop_features.h"
 #include "app/workspaces/compare/shared_comparison.h"

@@ -6,8 +6,8 @@
 #include <QTest>
 #include <thread>
 
-#include "app/backend/net/port_block.h"
 #include "app/common/language_manager.h"
+#include "app/net/port_block.h"
 #include "app/shell/host_window.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"

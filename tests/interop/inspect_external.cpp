@@ -7,8 +7,8 @@
 #include <QCoreApplication>
 #include <QTextStream>
 
-#include "app/backend/remote/tls_files.h"
-#include "app/remote/remote_client.h"
+#include "app/client/remote_client.h"
+#include "app/client/tls_files.h"
 
 using namespace qs;
 using namespace qs::app;

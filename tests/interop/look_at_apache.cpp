@@ -6,7 +6,7 @@
 #include <QPushButton>
 #include <QXYSeries>
 
-#include "app/backend/remote/tls_files.h"
+#include "app/client/tls_files.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/workspaces/remote/server_table.h"
 #include "app/workspaces/remote/session_table.h"

@@ -3,7 +3,7 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
-#include "app/backend/data_directory/directory_contents.h"
+#include "app/cluster/backup/directory_contents.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 
 using namespace qs;

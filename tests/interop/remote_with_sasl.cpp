@@ -5,7 +5,7 @@
 #include <QPushButton>
 #include <QTemporaryDir>
 
-#include "app/remote/remote_client.h"
+#include "app/client/remote_client.h"
 #include "app/views/topology/topology_view.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/subtree_actions.h"

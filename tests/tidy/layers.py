@@ -23,7 +23,7 @@ INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*(?:"([^"]+)"|<([^>]+)>)', re.M
 MOC_OUTPUT = re.compile(r"\w+\.moc|moc_\w+\.cpp")
 QT_HEADER = re.compile(r"Q[A-Za-z0-9]*(/.*)?$|q[a-z0-9_]+\.h$")
 WIDGET_LIBRARIES = {"Qt6::Widgets", "Qt6::Charts"}
-WITHOUT_WIDGETS = ("app/common", "app/backend", "app/model", "app/cli")
+WITHOUT_WIDGETS = ("app/common", "app/backend", "app/model", "app/cli", "app/cluster", "app/testing")
 PROTOCOL = re.compile(r"engine/(protocols/(?!common)|server/replica/)")
 PROTOCOL_INDEPENDENT = re.compile(r"engine/simulation/simulator/(?!(process|storage)\.)")
 # Matches a namespace in qs, unless it only declares classes.

@@ -6,8 +6,8 @@
 #include "app/backend/local/external_client_names.h"
 #include "app/backend/local/fault_injector.h"
 #include "app/backend/local/server_supervisor.h"
-#include "app/backend/net/peer_program.h"
 #include "app/common/monotonic_clock.h"
+#include "app/net/peer_program.h"
 
 namespace qs::app {
 

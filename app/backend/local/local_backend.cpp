@@ -7,8 +7,8 @@
 #include <numeric>
 #include <utility>
 
-#include "app/backend/net/listen_address.h"
 #include "app/common/monotonic_clock.h"
+#include "app/net/listen_address.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app {

@@ -4,10 +4,10 @@
 #include <filesystem>
 #include <utility>
 
-#include "app/backend/net/listen_address.h"
 #include "app/common/monotonic_clock.h"
 #include "app/common/plain_error.h"
 #include "app/common/save_file.h"
+#include "app/net/listen_address.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/base/phrases.h"
 #include "engine/zookeeper/config/properties.h"

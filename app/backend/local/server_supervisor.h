@@ -13,9 +13,9 @@
 #include "app/backend/local/response_queue.h"
 #include "app/backend/local/server_process.h"
 #include "app/backend/local/server_set.h"
-#include "app/backend/net/port_reservation.h"
 #include "app/common/clients.h"
 #include "app/common/server_status.h"
+#include "app/net/port_reservation.h"
 #include "engine/simulation/executor/membership_manager.h"
 
 namespace qs::app {

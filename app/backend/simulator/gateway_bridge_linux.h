@@ -5,8 +5,8 @@
 #include <optional>
 
 #include "app/backend/gateway/gateway.h"
-#include "app/backend/net/program_names.h"
 #include "app/backend/simulator/simulator_backend.h"
+#include "app/net/program_names.h"
 
 namespace qs::app {
 

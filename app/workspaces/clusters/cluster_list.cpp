@@ -2,7 +2,7 @@
 
 #include <QStyledItemDelegate>
 
-#include "app/backend/remote/saved_connection.h"
+#include "app/client/saved_connection.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"

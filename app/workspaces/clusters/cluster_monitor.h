@@ -4,9 +4,9 @@
 #include <QFutureWatcher>
 #include <memory>
 
-#include "app/backend/cluster/cluster_config.h"
-#include "app/backend/cluster/cluster_log.h"
-#include "app/backend/daemon/daemon_connection.h"
+#include "app/cluster/daemon/daemon_connection.h"
+#include "app/cluster/files/cluster_config.h"
+#include "app/cluster/files/cluster_log.h"
 #include "app/ui/widgets/single_shot_timer.h"
 
 namespace qs::app {

@@ -4,11 +4,11 @@
 #include <QProcess>
 #include <QSettings>
 
-#include "app/backend/cluster/cluster_config.h"
-#include "app/backend/cluster/command_error.h"
-#include "app/backend/daemon/daemon_backend.h"
+#include "app/cluster/daemon/daemon_backend.h"
+#include "app/cluster/files/cluster_config.h"
 #include "app/common/language_manager.h"
 #include "app/common/plain_text.h"
+#include "app/process/command_error.h"
 
 namespace qs::app {
 

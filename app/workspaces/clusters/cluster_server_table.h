@@ -3,7 +3,7 @@
 
 #include <QTableWidget>
 
-#include "app/backend/daemon/daemon_connection.h"
+#include "app/cluster/daemon/daemon_connection.h"
 
 namespace qs::app {
 

@@ -9,8 +9,8 @@
 #include <QLineEdit>
 #include <QSpinBox>
 
-#include "app/backend/cluster/cluster.h"
-#include "app/backend/net/port_block.h"
+#include "app/cluster/files/cluster.h"
+#include "app/net/port_block.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"

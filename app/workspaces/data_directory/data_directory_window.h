@@ -7,7 +7,7 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "app/backend/data_directory/directory_contents.h"
+#include "app/cluster/backup/directory_contents.h"
 #include "app/common/history_extent.h"
 
 class QBoxLayout;

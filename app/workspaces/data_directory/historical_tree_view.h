@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/backend/data_directory/directory_contents.h"
+#include "app/cluster/backup/directory_contents.h"
 #include "app/views/znodes/editor/latest_async_result.h"
 
 class QLabel;

@@ -1,7 +1,7 @@
 // A table of the transactions in a data directory, oldest first, with a filter.
 #pragma once
 
-#include "app/backend/data_directory/directory_contents.h"
+#include "app/cluster/backup/directory_contents.h"
 #include "app/ui/widgets/table_model.h"
 #include "app/views/znodes/editor/latest_async_result.h"
 

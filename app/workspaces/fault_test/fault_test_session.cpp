@@ -6,7 +6,7 @@
 #include <QJsonDocument>
 #include <QSettings>
 
-#include "app/backend/daemon/daemon_backend.h"
+#include "app/cluster/daemon/daemon_backend.h"
 #include "app/common/language_manager.h"
 #include "app/common/plain_text.h"
 #include "app/fault_test/accepted_findings.h"

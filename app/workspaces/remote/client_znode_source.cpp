@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/client/subtree_walk.h"
 #include "app/common/async.h"
 #include "app/common/plain_text.h"
 #include "app/model/znodes/subtree.h"
-#include "app/remote/subtree_walk.h"
 
 namespace qs::app {
 

@@ -5,7 +5,7 @@
 
 #include <map>
 
-#include "app/remote/remote_client.h"
+#include "app/client/remote_client.h"
 #include "app/views/znodes/browser/znode_source.h"
 
 namespace qs::app {

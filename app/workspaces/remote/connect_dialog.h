@@ -5,7 +5,7 @@
 #include <QDialog>
 #include <optional>
 
-#include "app/backend/remote/saved_connection.h"
+#include "app/client/saved_connection.h"
 
 class QCheckBox;
 class QComboBox;

@@ -3,7 +3,7 @@
 
 #include <QColor>
 
-#include "app/backend/remote/saved_connection.h"
+#include "app/client/saved_connection.h"
 
 namespace qs::app {
 

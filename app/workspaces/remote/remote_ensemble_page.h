@@ -6,8 +6,8 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "app/backend/remote/saved_connection.h"
-#include "app/remote/remote_client.h"
+#include "app/client/remote_client.h"
+#include "app/client/saved_connection.h"
 
 class QAction;
 class QLabel;

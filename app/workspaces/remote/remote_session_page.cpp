@@ -7,7 +7,7 @@
 #include <QSplitter>
 #include <QTableView>
 
-#include "app/remote/remote_client.h"
+#include "app/client/remote_client.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"

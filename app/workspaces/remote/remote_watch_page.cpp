@@ -6,7 +6,7 @@
 #include <QSortFilterProxyModel>
 #include <QTableView>
 
-#include "app/backend/remote/saved_connection.h"
+#include "app/client/saved_connection.h"
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"

@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-#include "app/backend/remote/four_letter_word.h"
-#include "app/backend/remote/session_report.h"
+#include "app/client/four_letter_word.h"
+#include "app/client/session_report.h"
 #include "engine/client/session/connect_string.h"
 
 class QPushButton;

@@ -14,9 +14,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/client/subtree_walk.h"
 #include "app/common/plain_text.h"
 #include "app/model/clients/gui_client.h"
-#include "app/remote/subtree_walk.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/stable_scroll_area.h"

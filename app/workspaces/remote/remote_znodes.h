@@ -5,8 +5,8 @@
 #include <QWidget>
 #include <optional>
 
+#include "app/client/remote_client.h"
 #include "app/model/znodes/subtree.h"
-#include "app/remote/remote_client.h"
 #include "app/views/znodes/actions/pending_dialog_tracker.h"
 #include "app/views/znodes/actions/write_batch.h"
 #include "app/views/znodes/editor/latest_async_result.h"

@@ -8,7 +8,7 @@
 #include <array>
 #include <vector>
 
-#include "app/backend/remote/server_report.h"
+#include "app/client/server_report.h"
 #include "app/views/history/charts/chart_content.h"
 #include "app/views/history/charts/time_window.h"
 

@@ -2,8 +2,8 @@
 
 #include <QLocale>
 
-#include "app/backend/remote/four_letter_word.h"
-#include "app/backend/remote/saved_connection.h"
+#include "app/client/four_letter_word.h"
+#include "app/client/saved_connection.h"
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 

@@ -5,8 +5,8 @@
 #include <QTimer>
 #include <vector>
 
-#include "app/backend/net/server_socket.h"
-#include "app/backend/remote/server_report.h"
+#include "app/client/server_report.h"
+#include "app/net/server_socket.h"
 #include "app/ui/widgets/table_model.h"
 #include "engine/client/session/connect_string.h"
 

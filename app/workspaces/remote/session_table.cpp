@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/backend/remote/four_letter_word.h"
+#include "app/client/four_letter_word.h"
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 

@@ -6,8 +6,8 @@
 #include <QNetworkAccessManager>
 #include <vector>
 
-#include "app/backend/net/server_socket.h"
-#include "app/backend/remote/session_report.h"
+#include "app/client/session_report.h"
+#include "app/net/server_socket.h"
 #include "app/ui/widgets/table_model.h"
 #include "engine/client/session/connect_string.h"
 

@@ -3,9 +3,9 @@
 #include <QDir>
 #include <algorithm>
 
-#include "app/backend/cluster/server_files.h"
-#include "app/backend/net/port_block.h"
+#include "app/cluster/files/server_files.h"
 #include "app/common/save_file.h"
+#include "app/net/port_block.h"
 #include "engine/base/io/trusted_path.h"
 
 namespace qs::app {

@@ -5,8 +5,8 @@
 #include <QTest>
 
 #include "app/backend/gateway/gateway.h"
-#include "app/backend/net/listen_address.h"
 #include "app/backend/simulator/simulator_backend.h"
+#include "app/net/listen_address.h"
 #include "tests/support/ports.h"
 
 namespace tst_gateway {

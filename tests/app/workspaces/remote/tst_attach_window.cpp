@@ -14,9 +14,9 @@
 #include <QTreeView>
 
 #include "app/backend/api/backend_handle.h"
-#include "app/backend/remote/four_letter_word.h"
 #include "app/backend/simulator/simulator_backend.h"
-#include "app/remote/subtree_walk.h"
+#include "app/client/four_letter_word.h"
+#include "app/client/subtree_walk.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/delete_dialog.h"
 #include "app/views/znodes/browser/znode_browser.h"

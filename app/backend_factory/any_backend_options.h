@@ -1,0 +1,32 @@
+// The options of the simulator, servers that this process runs, a named cluster or a file. The active alternative
+// selects the backend.
+#pragma once
+
+#include <memory>
+#include <variant>
+
+#include "app/backend/recording/file_backend.h"
+#include "app/backend/simulator/simulator_backend.h"
+
+#if QS_LOCAL_CLUSTERS
+#include "app/backend/local/local_backend.h"
+#include "app/cluster/daemon/daemon_backend.h"
+#endif
+
+namespace qs::app {
+
+#if QS_LOCAL_CLUSTERS
+using AnyBackendOptions =
+    std::variant<SimulatorBackendOptions, LocalBackendOptions, DaemonBackendOptions, FileBackendOptions>;
+#else
+using AnyBackendOptions = std::variant<SimulatorBackendOptions, FileBackendOptions>;
+#endif
+
+std::unique_ptr<Backend> makeBackend(const AnyBackendOptions& kind);
+Capabilities capabilitiesOf(const AnyBackendOptions& kind);
+/// Returns the membership and timeouts that checkers and views need to interpret the backend's trace.
+trace::EnsembleSettings settingsOf(const AnyBackendOptions& kind);
+/// Returns the listen address for clients.
+QString listenAddressOf(const AnyBackendOptions& kind);
+
+}  // namespace qs::app

@@ -1,0 +1,164 @@
+#include "app/client/remote_client.h"
+
+#include <memory>
+#include <utility>
+
+#include "app/client/remote_session.h"
+#include "app/client/saved_connection.h"
+#include "app/common/handoff.h"
+#include "app/model/znodes/client_text.h"
+#include "engine/base/overload.h"
+
+namespace qs::app {
+
+QString failureReason(const client::Response& response, const command::ClientRequest& request) {
+    if (response.withdrawn) return RemoteClient::tr("the request was not sent because no server is reachable");
+    if (response.connectionLoss) return RemoteClient::tr("the connection was lost");
+    constexpr std::size_t MaxDataMiB = 16;
+    if (response.data.size() > MaxDataMiB << 20U)
+        return RemoteClient::tr("the data exceeds the limit of %1 MiB").arg(MaxDataMiB);
+    return response.error == tree::ErrorCode::Ok ? QString() : rejectionReason(request, response.error);
+}
+
+QString failureReason(const client::Response& response) {
+    command::ClientRequest reading;
+    reading.verb = command::ClientVerb::Get;
+    return failureReason(response, reading);
+}
+
+RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::optional<TlsOptions>& tls, QObject* parent)
+    : QObject(parent), m_ensemble(ensemble), m_tls(tls), m_connection(new RemoteSession(ensemble, tls)) {
+    connect(m_connection, &RemoteSession::stepCompleted, this,
+            [this](int generation, const std::shared_ptr<RemoteSession::StepResult>& step) {
+                handoff::acquireFence();
+                if (generation != m_generation) return;
+                m_session = step->session;
+                m_isConnected = step->isConnected;
+                for (client::Effect& effect : step->effects)
+                    handleEffect(effect);
+                if (std::exchange(m_refusal, step->refusal) == step->refusal) return;
+                m_server = {};
+                m_identities.clear();
+                emit stateChanged();
+            });
+    connect(m_connection, &RemoteSession::connectionLost, this,
+            [this](int generation, NodeId server, QAbstractSocket::SocketError error, const QString& why) {
+                handoff::acquireFence();
+                if (generation == m_generation) onConnectionLost(server, error, why);
+            });
+    open();
+}
+
+RemoteClient::~RemoteClient() {
+    m_connection->closeAndDelete();
+}
+
+void RemoteClient::open() {
+    m_session = {};
+    m_isConnected = false;
+    m_refusal = tree::ErrorCode::Ok;
+    m_connection->open(++m_generation, m_sasl);
+}
+
+void RemoteClient::onConnectionLost(NodeId server, QAbstractSocket::SocketError error, const QString& why) {
+    const bool wasUp = static_cast<bool>(std::exchange(m_server, {}));
+    m_lastError = tr("%1: %2").arg(serverName(server), why);
+    if (!wasUp && error == QAbstractSocket::RemoteHostClosedError) {
+        const QString hint = m_tls ? tr("The server may not use TLS on this port.")
+                                   : tr("The server may still be starting, or may require TLS on this port.");
+        m_lastError = tr("%1. %2").arg(m_lastError, hint);
+    }
+    emit stateChanged();
+}
+
+void RemoteClient::sendRequest(const client::Request& request, QObject* context, Callback done) {
+    m_pending[++m_lastRequestId] = {context, std::move(done)};
+    m_connection->submit(request);
+}
+
+// --- Authentication ---
+
+void RemoteClient::signIn(const QString& user, const QString& password, QObject* context,
+                          std::function<void(const QString&)> done) {
+    if (isRefused()) signOut();
+    const client::Request request{.verb = client::Verb::Auth, .data = (user + u':' + password).toStdString()};
+    sendRequest(request, context,
+                [this, credentials = request.data, done = std::move(done)](const client::Response& response) {
+                    // A connection loss is not an error here, because the client resends its credentials on every
+                    // reconnect.
+                    const QString problem = response.connectionLoss ? QString() : failureReason(response);
+                    if (problem.isEmpty()) addIdentity(m_identities, credentials);
+                    emit stateChanged();
+                    done(problem);
+                });
+}
+
+void RemoteClient::signInWithSasl(const QString& user, const QString& password) {
+    restart(SaslCredentials{user.toStdString(), password.toStdString()});
+}
+
+void RemoteClient::restart(const std::optional<SaslCredentials>& sasl) {
+    m_sasl = sasl;
+    m_lastError.clear();
+    m_hasFailedRequest = true;
+    m_server = {};
+    m_lastRequestId = 0;
+    open();
+    client::Response unknown;
+    unknown.error = client::ConnectionLoss;
+    unknown.connectionLoss = true;
+    for (const auto& [number, waiting] : std::exchange(m_pending, {}))
+        if (waiting.context) waiting.callback(unknown);
+    m_identities.clear();
+    emit stateChanged();
+}
+
+void RemoteClient::handleEffect(client::Effect& effect) {
+    std::visit(overload{
+                   // When the client closes a connection itself, the only indication is the Dial effect that opens the
+                   // next connection.
+                   [this](const client::Dial&) {
+                       if (std::exchange(m_server, {})) emit stateChanged();
+                   },
+                   [this](client::Response& response) {
+                       m_hasFailedRequest = m_hasFailedRequest || response.withdrawn || response.connectionLoss;
+                       const auto waiting = m_pending.extract(response.requestNumber);
+                       if (waiting && waiting.mapped().context) waiting.mapped().callback(response);
+                   },
+                   [this](const client::WatchEvent& event) { emit watchFired(event.path, event.type); },
+                   [this](const client::SessionEstablished& session) {
+                       m_server = session.server;
+                       m_isReadOnly = session.readOnly;
+                       m_lastError.clear();
+                       if (m_sasl && m_identities.isEmpty()) m_identities << QString::fromStdString(m_sasl->user);
+                       emit stateChanged();
+                       const bool isNew = std::exchange(m_hadSession, true) && !session.isResumed;
+                       if (std::exchange(m_hasFailedRequest, false) || isNew) emit resyncNeeded();
+                   },
+                   // ClientSocket handles the other effects.
+                   [](const client::SessionExpired&) {},
+                   [](const auto&) {},
+               },
+               effect);
+}
+
+QString RemoteClient::serverName(NodeId server) const {
+    return nameOf(m_ensemble.servers[server.value - 1U]);
+}
+
+QString RemoteClient::statusText() const {
+    if (m_refusal == tree::ErrorCode::SessionClosedRequireSaslAuth)
+        return tr("The ensemble requires SASL authentication. Click Sign in.");
+    if (m_refusal == tree::ErrorCode::Unimplemented)
+        return tr("Not connected. The server does not offer SASL, or has rejected the credentials.");
+    if (isRefused() && !isDigestMd5Available())
+        return tr("Not connected. Install the DIGEST-MD5 plugin of Cyrus SASL (libsasl2-modules on Debian).");
+    if (isRefused()) return tr("Not connected. The server has rejected the SASL user name or password.");
+    if (m_server && m_isReadOnly) return tr("Connected to %1 in read-only mode (no quorum).").arg(serverName(m_server));
+    if (m_server) return tr("Connected to %1.").arg(serverName(m_server));
+    return m_lastError.isEmpty() ? tr("Connecting...") : tr("Not connected, retrying. %1").arg(m_lastError);
+}
+
+}  // namespace qs::app
+
+#include "moc_remote_client.cpp"

@@ -1,0 +1,142 @@
+#include "app/cluster/backup/directory_contents.h"
+
+#include <QDir>
+#include <algorithm>
+
+#include "app/common/plain_error.h"
+#include "engine/server/storage/names.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Limits the search below a directory that the user may have chosen by mistake.
+constexpr qsizetype MaxSearchedDirectories = 1000;
+
+bool hasFile(const QDir& directory, bool (*isMatch)(std::string_view)) {
+    return std::ranges::any_of(directory.entryList(QDir::Files, QDir::Unsorted),
+                               [isMatch](const QString& name) { return isMatch(name.toStdString()); });
+}
+
+constexpr QByteArrayView SnapshotMagic("ZKSN");
+constexpr QByteArrayView GzipMagic("\x1f\x8b");
+
+bool startsWith(const QString& path, QByteArrayView magic) {
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) && file.read(magic.size()).startsWith(magic);
+}
+
+class DataFileReader : public storage::DirectoryReader {
+public:
+    explicit DataFileReader(const DirectoryContents& contents) {
+        for (const QString& directory : {contents.snapshotDirectory, contents.logDirectory})
+            if (!directory.isEmpty())
+                for (const QFileInfo& file : QDir(directory).entryInfoList(QDir::Files, QDir::Unsorted))
+                    m_paths[file.fileName().toStdString()] = file.filePath();
+    }
+
+    /// Makes a snapshot with any name readable under one of ZooKeeper's names.
+    Result<void> addSnapshot(const QString& path, const storage::HistoryReadOptions& options) {
+        std::string name = QFileInfo(path).fileName().toStdString();
+        if (!storage::isSnapshotName(name)) {
+            const auto nameFor = [suffix = startsWith(path, GzipMagic) ? ".gz" : ""](Zxid zxid) {
+                return storage::makeFileName(storage::SnapshotPrefix, zxid) + suffix;
+            };
+            DataFileReader alone{DirectoryContents()};
+            alone.m_paths[nameFor({})] = path;
+            const auto history = storage::readHistory(alone, options);
+            if (!history) return Error{path.toStdString(), history.error().text};
+            name = nameFor(history->keyframes.begin()->second.exactFrom);
+        }
+        m_paths[name] = path;
+        return {};
+    }
+
+    Result<std::vector<std::string>> fileNames() const override {
+        std::vector<std::string> out;
+        out.reserve(m_paths.size());
+        for (const auto& [name, path] : m_paths)
+            out.push_back(name);
+        return out;
+    }
+
+    Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const override {
+        QFile file(m_paths.at(name));
+        const bool isReady = file.open(QIODevice::ReadOnly | QIODevice::Unbuffered) && file.seek(qint64(offset));
+        const qint64 count = isReady ? file.read(into.data(), std::ssize(into)) : -1;
+        if (count < 0) return plainError(file.errorString());
+        return static_cast<std::size_t>(count);
+    }
+
+private:
+    std::map<std::string, QString> m_paths;
+};
+
+}  // namespace
+
+bool isDataDirectoryPath(const QString& path) {
+    const QFileInfo info(path);
+    const std::string name = info.fileName().toStdString();
+    if (!info.isFile()) return info.isDir();
+    return storage::isSnapshotName(name) || storage::isLogName(name) || startsWith(path, SnapshotMagic) ||
+           startsWith(path, GzipMagic);
+}
+
+/// Searches level by level, and stops at the first level that has data files.
+Result<void> DirectoryContents::search(const QString& path) {
+    const QFileInfo start(path);
+    QStringList level{start.isDir() ? start.absoluteFilePath() : start.absolutePath()};
+    if (!QDir(level.first()).isReadable()) return plainError(tr("Cannot read %1.").arg(level.first()));
+    bool isFound = false;
+    for (qsizetype searched = 0; !isFound && !level.isEmpty() && searched < MaxSearchedDirectories;) {
+        QStringList next;
+        for (const QString& each : level.mid(0, MaxSearchedDirectories - searched)) {
+            const QDir directory(each);
+            for (const auto& [found, isMatch] :
+                 {std::pair(&snapshotDirectory, &storage::isSnapshotName), {&logDirectory, &storage::isLogName}}) {
+                if (!hasFile(directory, isMatch)) continue;
+                if (!found->isEmpty() && QDir(*found) != directory)
+                    return plainError(
+                        tr("%1 and %2 hold the files of different servers. Open one of them.").arg(*found, each));
+                *found = each;
+                isFound = true;
+            }
+            for (const QFileInfo& child : directory.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot))
+                next << child.filePath();
+            ++searched;
+        }
+        level = next;
+    }
+    if (isFound) return {};
+    return plainError(tr("No ZooKeeper snapshots or transaction logs were found in %1.").arg(path));
+}
+
+Result<DirectoryContentsPtr> DirectoryContents::read(const QStringList& paths,
+                                                     const storage::HistoryReadOptions& options, bool readsSiblings) {
+    const auto out = std::make_shared<DirectoryContents>();
+    for (const QString& path : paths) {
+        const QFileInfo file(path);
+        const std::string name = file.fileName().toStdString();
+        if (!file.exists()) return plainError(tr("Cannot read %1.").arg(path));
+        const bool isAlone =
+            file.isFile() && !storage::isLogName(name) && !(readsSiblings && storage::isSnapshotName(name));
+        if (isAlone && !out->snapshotDirectory.isEmpty())
+            return plainError(tr("%1 and %2 hold the files of different servers. Open one of them.")
+                                  .arg(out->snapshotDirectory, path));
+        if (isAlone) out->snapshotDirectory = file.absoluteFilePath();
+        if (!isAlone) QS_TRY(out->search(path));
+    }
+    DataFileReader files(*out);
+    if (QFileInfo(out->snapshotDirectory).isFile()) QS_TRY(files.addSnapshot(out->snapshotDirectory, options));
+    auto history = storage::readHistory(files, options);
+    if (!history) return history.error();
+    out->history = std::move(history).value();
+    std::vector<trace::TxnEntry> entries;
+    entries.reserve(out->history.txns.size());
+    for (const tree::TxnPtr& txn : out->history.txns)
+        entries.push_back({txn, {static_cast<std::uint32_t>(entries.size())}});
+    out->tables.append({}, entries);
+    return DirectoryContentsPtr(out);
+}
+
+}  // namespace qs::app

@@ -1,0 +1,266 @@
+#include "app/cluster/daemon/daemon_backend.h"
+
+#include <QCoreApplication>
+#include <utility>
+
+#include "app/cluster/daemon/daemon_connection.h"
+#include "app/cluster/daemon/socket_address.h"
+#include "app/cluster/history/cluster_history.h"
+#include "app/process/command_error.h"
+#include "engine/base/overload.h"
+#include "engine/base/phrases.h"
+#include "engine/invariants/checker.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int RetryIntervalMs = 16;
+constexpr int MaxAttempts = 20'000 / RetryIntervalMs;  ///< connection attempts while a daemon starts
+constexpr int RestartCheckIntervalMs = 250;
+constexpr int SilenceWarningMs = 2'000;  ///< a warning is logged if Hello does not arrive within this time
+constexpr qint64 ReadChunkBytes = qint64{1} << 20;
+constexpr qint64 ReadBufferBytes = 4 * ReadChunkBytes;
+
+qint64 daemonPidOf(const Cluster& cluster) {
+    return FileLock::holderOf(cluster.daemonLockPath()).value_or(FileLock::Holder{}).pid;
+}
+
+client::ResponseWithClientName toResponse(const daemon_protocol::ClientResponse& m) {
+    client::ResponseWithClientName out{m.client, m.requestNumber, m.error, m.connectionLoss, m.path, m.data, {}, {}};
+    out.withdrawn = m.withdrawn;
+    return out;
+}
+
+}  // namespace
+
+QString quorumscopeProgramPath() {
+    return QCoreApplication::applicationDirPath() + u"/quorumscope"_s;
+}
+
+DaemonBackend::~DaemonBackend() {
+    if (m_socket) m_socket->disconnect(this);
+}
+
+void DaemonBackend::start() {
+    m_socket = std::make_unique<QLocalSocket>();
+    m_socket->setReadBufferSize(ReadBufferBytes);
+    m_timer = std::make_unique<QTimer>(this);
+    m_timer->setObjectName(u"retryTimer"_s);
+    m_timer->setSingleShot(true);
+    connect(m_socket.get(), &QLocalSocket::connected, this, &DaemonBackend::onConnected);
+    connect(m_socket.get(), &QLocalSocket::readyRead, this, &DaemonBackend::read);
+    connect(m_socket.get(), &QLocalSocket::disconnected, this, &DaemonBackend::onDisconnected);
+    connect(m_socket.get(), &QLocalSocket::errorOccurred, this, [this] {
+        if (m_state == State::Connecting) onRefused();
+    });
+    connect(m_timer.get(), &QTimer::timeout, this, &DaemonBackend::onTimer);
+    if (!m_options.startCommand.isEmpty() && m_options.cluster.state() != Cluster::State::Running) launch();
+    onTimer();
+}
+
+void DaemonBackend::launch() {
+    m_launcher = std::make_unique<QProcess>();
+    requestStructuredError(*m_launcher);
+    m_launcher->start(quorumscopeProgramPath(), QStringList{u"cluster"_s} + m_options.startCommand);
+}
+
+void DaemonBackend::onTimer() {
+    if (m_state == State::Connecting) return m_socket->connectToServer(SocketAddress(m_options.cluster).path());
+    if (m_state != State::Stopped) return read();
+    const qint64 pid = daemonPidOf(m_options.cluster);
+    if (pid == 0 || pid == m_daemonPid) return m_timer->start(RestartCheckIntervalMs);
+    emit serverSignals.clusterRestarted();
+}
+
+void DaemonBackend::onConnected() {
+    if (m_state != State::Connecting) return;
+    m_state = State::Connected;
+    m_daemonPid = daemonPidOf(m_options.cluster);
+    QTimer::singleShot(SilenceWarningMs, m_socket.get(), [this] {
+        if (m_state == State::Connected) emit messageLogged(qs::makeText<Phrase::DaemonUnresponsive>());
+    });
+}
+
+/// Retries the connection while a daemon is starting, and fails otherwise.
+void DaemonBackend::onRefused() {
+    if (m_state == State::Stopped) return;
+    m_state = State::Connecting;
+    const bool isLaunching = m_launcher && m_launcher->state() != QProcess::NotRunning;
+    const auto notRunning = DaemonConnection::checkRunning(m_options.cluster).failure();
+    if ((isLaunching || !notRunning) && ++m_attempts < MaxAttempts) return m_timer->start(RetryIntervalMs);
+    m_daemonPid = daemonPidOf(m_options.cluster);
+    const QString error = m_launcher ? readStructuredError(*m_launcher) : QString();
+    if (!error.isEmpty()) return failWithReason(error.toStdString());
+    failWithReason(notRunning ? notRunning->text : qs::makeText<Phrase::DaemonUnreachable>());
+}
+
+void DaemonBackend::onDisconnected() {
+    if (m_state == State::Connected) return onRefused();  // the daemon accepted the connection while it was exiting
+    while (readOnce()) {
+    }
+    failWithReason(qs::makeText<Phrase::DaemonExited>());
+}
+
+void DaemonBackend::failWithReason(const Text& reason) {
+    if (m_state == State::Stopped) return;
+    m_state = State::Stopped;
+    m_timer->start(RestartCheckIntervalMs);
+    failPendingRequests();
+    emit endpointsChanged({});
+    emit failed(reason);
+}
+
+void DaemonBackend::completeNextRequest(bool ok, const Text& text) {
+    if (m_pending.isEmpty()) return;
+    if (const std::optional<QString> command = m_pending.dequeue().command) {
+        emit commandFinished(*command, ok, text);
+    } else {
+        emit statusReported(QString::fromStdString(text.english));
+    }
+}
+
+void DaemonBackend::failPendingRequests() {
+    while (!m_pending.isEmpty())
+        completeNextRequest(false, qs::makeText<Phrase::EnsembleNotRunning>());
+}
+
+void DaemonBackend::stop() {
+    m_state = State::Stopped;
+    m_timer.reset();
+    m_launcher.reset();
+    failPendingRequests();
+    if (!m_socket) return;
+    m_socket->disconnect(this);
+    m_socket->flush();
+    m_socket.reset();
+}
+
+void DaemonBackend::resumeServer(NodeId server) {
+    if (m_state == State::Ready) m_socket->write(daemon_protocol::encode(daemon_protocol::ResumeServer{server}));
+}
+
+void DaemonBackend::setReadTracing(bool on) {
+    if (m_state == State::Ready) m_socket->write(daemon_protocol::encode(daemon_protocol::ReadTracing{on}));
+}
+
+/// Sends the command to the daemon with its plaintext password. The command text in commandFinished() is logged, so
+/// that copy contains only the password hash.
+void DaemonBackend::execute(const command::Command& command, trace::CommandSource) {
+    sendRequest({daemon_protocol::Request{QString::fromStdString(command::format(command))},
+                 QString::fromStdString(command::formatRedacted(command))});
+}
+
+void DaemonBackend::reportStatus() {
+    sendRequest({daemon_protocol::Request{}, std::nullopt});
+}
+
+/// Sends the request, or queues it until the daemon's Hello arrives. A request sent earlier could be lost, because a
+/// daemon that is about to exit still accepts connections.
+void DaemonBackend::sendRequest(const PendingRequest& request) {
+    m_pending.enqueue(request);
+    if (m_state == State::Stopped) return failPendingRequests();
+    if (m_state == State::Ready) m_socket->write(daemon_protocol::encode(request.message));
+}
+
+void DaemonBackend::read() {
+    while (m_socket && m_state != State::Stopped) {
+        if (isConsumerBehind()) return m_timer->start(RetryIntervalMs);
+        if (!readOnce()) return;
+    }
+}
+
+/// Handles one message from the daemon, or reads more bytes from the socket. Returns false if no input is available.
+bool DaemonBackend::readOnce() {
+    if (m_state == State::Stopped) return false;
+    auto message = m_decoder.next();
+    if (!message) return failWithReason(message.error().message()), false;
+    if (*message) return handleMessage(**message);
+    const QByteArray bytes = m_socket->isOpen() ? m_socket->read(ReadChunkBytes) : QByteArray();
+    if (bytes.isEmpty()) return false;
+    m_decoder.feed(bytes);
+    return true;
+}
+
+/// Handles one message. Returns false if reading must stop.
+bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
+    return std::visit(
+        overload{
+            [this](const daemon_protocol::Hello& m) {
+                if (m.version != daemon_protocol::Version) {
+                    failWithReason(qs::makeText<Phrase::DaemonVersionMismatch>());
+                    return false;
+                }
+                if (m_state == State::Connected) {
+                    m_state = State::Ready;
+                    m_socket->write(daemon_protocol::encode(daemon_protocol::Subscribe{}));
+                    for (const PendingRequest& each : std::as_const(m_pending))
+                        m_socket->write(daemon_protocol::encode(each.message));
+                }
+                emit timeSignals.speedChanged(1.0, {});
+                return true;
+            },
+            [this](const daemon_protocol::TraceStart& m) { return openRecording(m); },
+            [this](const daemon_protocol::TraceBlock& m) { return handleBlock(m.bytes); },
+            [this](const daemon_protocol::Response& m) { return completeNextRequest(m.ok, m.text), true; },
+            [this](const daemon_protocol::EndpointsUpdate& m) { return emit endpointsChanged(m.endpoints), true; },
+            [this](const daemon_protocol::LeaderUpdate& m) { return emit leaderChanged(m.leader), true; },
+            [this](const daemon_protocol::RecordRate& m) { return emit rateMeasured(m.recordsPerSecond), true; },
+            [this](const daemon_protocol::UsageReport& m) { return emit serverSignals.usageMeasured(m.usage), true; },
+            [this](const daemon_protocol::ReadTracing& m) {
+                return emit serverSignals.readTracingChanged(m.isOn), true;
+            },
+            [this](const daemon_protocol::LogLine& m) { return emit messageLogged(m.text), true; },
+            [this](const daemon_protocol::ServerPaused& m) {
+                return emit serverSignals.serverPaused(m.server, m.time), true;
+            },
+            [this](const daemon_protocol::ClientResponse& m) {
+                return emit serverSignals.clientResponseReceived(toResponse(m)), true;
+            },
+            [this](const daemon_protocol::ClusterFailed& m) { return failWithReason(m.reason), false; },
+            [this](const auto&) { return failWithReason(qs::makeText<Phrase::DaemonProtocolError>()), false; },
+        },
+        message);
+}
+
+bool DaemonBackend::openRecording(const daemon_protocol::TraceStart& start) {
+    m_clockOrigin = start.origin;
+    std::size_t size = 0;
+    const auto header = trace::decodeRecordingHeader(start.header.toStdString(), size);
+    if (!header) return failWithReason(header.error().message()), false;
+    const Cluster& cluster = m_options.cluster;
+    if (header->settings.membership != settingsOf(m_options).membership)
+        return failWithReason(qs::makeText<Phrase::ClusterMembershipDiffers>(cluster.directory().toStdString())), false;
+    auto history = m_options.readsHistory ? openHistory(cluster.historyDirectory()) : Error{};
+    if (history) m_recording = std::make_shared<trace::Recording>(std::move(history).value());
+    // The files are missing, or belong to an earlier run, if the daemon has not stored anything yet.
+    if (!m_recording || m_recording->header().startUnixMs != header->startUnixMs)
+        m_recording = std::make_shared<trace::Recording>(*header, nullptr, 0,
+                                                         invariants::CheckerSuite(header->settings).statuses());
+    return true;
+}
+
+bool DaemonBackend::handleBlock(const QByteArray& block) {
+    if (!m_recording) return emitBlock(block), true;
+    const auto progress = m_recording->appendBlock({block.constData(), static_cast<std::size_t>(block.size())});
+    if (!progress) return failWithReason(progress.error().message()), false;
+    emit recordingOpened(std::exchange(m_recording, nullptr), true);
+    return true;
+}
+
+trace::EnsembleSettings settingsOf(const DaemonBackendOptions& options) {
+    trace::EnsembleSettings out = settingsOf(LocalBackendOptions{options.servers});
+    if (options.initialMembers) {
+        out.membership.voters = options.initialMembers->voters;
+        out.membership.observers = options.initialMembers->observers;
+    }
+    return out;
+}
+
+DaemonBackend::DaemonBackend(DaemonBackendOptions options) : m_options(std::move(options)) {}
+
+}  // namespace qs::app
+
+#include "moc_daemon_backend.cpp"

@@ -1,0 +1,185 @@
+#include "app/cluster/daemon/daemon_main.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <QDir>
+#include <QFileSystemWatcher>
+#include <QTimer>
+#include <cerrno>
+
+#include "app/backend/local/local_backend.h"
+#include "app/cluster/daemon/daemon_server.h"
+#include "app/cluster/files/cluster_log.h"
+#include "app/cluster/history/cluster_history.h"
+#include "app/common/monotonic_clock.h"
+#include "app/process/cleanup_process.h"
+#include "app/process/diagnostic.h"
+#include "app/process/quit_signals.h"
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+void detachFromCaller(int keptDescriptor) {
+    detachFromSession(STDERR_FILENO + 1, keptDescriptor);
+    qputenv("QUORUMSCOPE_HOME", QFile::encodeName(QFileInfo(Cluster::rootDirectory()).path()));  // It may be relative.
+    QDir::setCurrent(u"/"_s);
+}
+
+void redirect(int descriptor, const QString& path, int flags) {
+    const int file = ::open(QFile::encodeName(path).constData(), flags | O_NOFOLLOW, 0600);
+    if (file < 0) return;
+    ::dup2(file, descriptor);
+    ::close(file);
+}
+
+class Daemon : public QObject {
+public:
+    /// Writes the exit code for the calling process to `readyPipe`.
+    Daemon(const Cluster& cluster, const FileLock& lock, const LocalBackendOptions& options, int readyPipe)
+        : m_cluster(cluster),
+          m_lock(lock),
+          m_lockWatcher({cluster.daemonLockPath()}),
+          m_backend(std::make_unique<LocalBackend>(options)),
+          m_dispatcher(m_backend),
+          m_history(cluster.historyDirectory(), {settingsOf(options), unixMsAt(*m_backend.backend().clockOrigin())},
+                    cluster.maxHistoryBytes()),
+          m_server(cluster, m_history.recording(), m_backend, m_dispatcher),
+          m_readyPipe(readyPipe) {
+        const Backend* backend = &m_backend.backend();
+        connect(backend, &Backend::endpointsChanged, this, &Daemon::listen);
+        connect(backend, &Backend::startFailed, this, &Daemon::fail);
+        connect(backend, &Backend::failed, this, &Daemon::fail);
+        connect(backend, &Backend::batchReady, this, &Daemon::onBatch);
+        connect(backend, &Backend::messageLogged, this, [this](const Text& line) {
+            if (line.phrase != Phrase::ClientResponse) log(LogEntry::Level::Warn, line.english);
+        });
+        connect(backend, &Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
+            // Client requests are left out, because they contain znode data.
+            if (ok && !command.isEmpty() && !command.startsWith(u"client "))
+                log(LogEntry::Level::Info, command.toStdString() + ": " + text.english);
+        });
+        connect(&m_quit, &QuitSignals::quitRequested, this, [] { QCoreApplication::exit(0); });
+        connect(&m_ownerTimer, &QTimer::timeout, this, &Daemon::checkOwner);
+        connect(&m_ownerTimer, &QTimer::timeout, this, &Daemon::checkLock);
+        connect(&m_lockWatcher, &QFileSystemWatcher::fileChanged, this, &Daemon::checkLock);
+    }
+
+    int run() {
+        constexpr int OwnerCheckIntervalMs = 250;
+        logEarlierCrash();
+        log(LogEntry::Level::Info, "starting the cluster; daemon PID " + std::to_string(::getpid()));
+        m_ownerTimer.start(OwnerCheckIntervalMs);
+        m_backend.start();
+        const int status = QCoreApplication::exec();
+        m_isStopping = true;
+        m_server.close();
+        m_backend.stop();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::MetaCall);
+        m_server.announceStop(m_failure.empty() ? makeText<Phrase::ClusterStopped>() : m_failure);
+        log(LogEntry::Level::Info, "the cluster has stopped");
+        return status;
+    }
+
+private:
+    void log(LogEntry::Level level, const std::string& message) const {
+        logToCluster(m_cluster, level, QString::fromStdString(message));
+    }
+    /// Only a daemon that was killed leaves its socket behind.
+    void logEarlierCrash() const {
+        if (!QFileInfo::exists(m_cluster.directory() + u'/' + Cluster::SocketName)) return;
+        std::string message = "the previous daemon did not shut down";
+        if (const QStringList files = historyFiles(m_cluster.historyDirectory()); !files.isEmpty())
+            message += "; the history ends at " +
+                       QFileInfo(files.last()).lastModified().toString(u"yyyy-MM-dd HH:mm:ss").toStdString() + ", in " +
+                       files.last().toStdString();
+        log(LogEntry::Level::Warn, message);
+    }
+    void listen() {
+        if (m_readyPipe < 0 || m_isStopping || !m_failure.empty()) return;
+        if (const auto error = m_server.listen().failure()) return fail(error->text);
+        redirect(STDERR_FILENO, m_cluster.logPath(), O_WRONLY | O_CREAT | O_APPEND);
+        [[maybe_unused]] const auto written = ::write(m_readyPipe, "\0", 1);
+        ::close(std::exchange(m_readyPipe, -1));
+    }
+    void fail(const Text& reason) {
+        m_failure = reason;
+        log(LogEntry::Level::Error, reason.english);
+        if (m_readyPipe >= 0) printError(reason.english);
+        QCoreApplication::exit(ExitRefused);
+    }
+    /// The backend reads and checks the traces on its own thread, and continues while this one writes a checkpoint.
+    void onBatch(const trace::BatchPtr& batch) {
+        m_backend.backend().acknowledge();
+        for (const trace::Violation& each : batch->violations)
+            log(LogEntry::Level::Error, "invariant " + each.checkerId + " violated: " + each.text.english);
+
+        m_history.append(*batch);
+        const std::string problem = m_history.problem();
+        if (std::exchange(m_historyProblem, problem) != problem) {
+            m_server.setHistoryProblem(QString::fromStdString(problem));
+            if (!problem.empty()) log(LogEntry::Level::Warn, "the history is not being stored: " + problem);
+        }
+        m_server.publishTrace();
+    }
+    /// No command can reach a daemon whose directory has been deleted. Another cluster may already have the same path,
+    /// so nothing more may be written there. The kernel kills the servers when this process exits.
+    void checkLock() const {
+        if (!m_lock.isAt(m_cluster.daemonLockPath())) ::_exit(ExitRefused);
+    }
+    void checkOwner() const {
+        const qint64 owner = m_cluster.owner();
+        // A process that has exited has no executable, even before its parent has reaped it.
+        std::error_code error;
+        if (owner != 0) (void)std::filesystem::read_symlink("/proc/" + std::to_string(owner) + "/exe", error);
+        if (error != std::errc::no_such_file_or_directory) return;
+        log(LogEntry::Level::Info, "the process that owns the cluster has exited");
+        QCoreApplication::exit(0);
+    }
+
+    const Cluster m_cluster;
+    const FileLock& m_lock;
+    QFileSystemWatcher m_lockWatcher;
+    QuitSignals m_quit;
+    BackendHandle m_backend;
+    CommandDispatcher m_dispatcher;
+    HistoryWriter m_history;
+    DaemonServer m_server;
+    QTimer m_ownerTimer;
+    int m_readyPipe;  ///< -1 once the daemon is listening
+    std::string m_historyProblem;
+    Text m_failure;
+    bool m_isStopping = false;
+};
+
+}  // namespace
+
+int runDaemon(const Cluster& cluster, int argc, char** argv) {
+    int ready[2] = {-1, -1};
+    const pid_t child = ::pipe(ready) == 0 ? ::fork() : -1;
+    if (child < 0) return failWith("cannot start the daemon: " + qt_error_string(errno).toStdString(), ExitRefused);
+    if (child > 0) {
+        ::close(ready[1]);
+        char status = ExitRefused;  // The pipe closes without data if the daemon exits.
+        [[maybe_unused]] const auto count = ::read(ready[0], &status, 1);
+        return status;
+    }
+    detachFromCaller(ready[1]);
+    ::fcntl(ready[1], F_SETFD, FD_CLOEXEC);
+    redirect(STDIN_FILENO, u"/dev/null"_s, O_RDONLY);
+    redirect(STDOUT_FILENO, u"/dev/null"_s, O_WRONLY);
+    const QCoreApplication application(argc, argv);
+    const auto lock = FileLock::acquire(cluster.daemonLockPath());
+    if (!lock) return failWith(lock.error().message());
+    if (!*lock) return failWith(makeText<Phrase::ClusterAlreadyRunning>(cluster.directory().toStdString()).english);
+    const auto servers = cluster.servers();
+    if (!servers) return failWith(servers.error().message());
+    (*lock)->setNote(Cluster::daemonLockNote(servers->membership));
+    return Daemon(cluster, **lock, {*servers}, ready[1]).run();
+}
+
+}  // namespace qs::app

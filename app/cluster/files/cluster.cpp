@@ -1,0 +1,546 @@
+#include "app/cluster/files/cluster.h"
+
+#include <pwd.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#include <csignal>
+
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+#include <QStandardPaths>
+#include <cerrno>
+
+#include "app/cluster/files/server_files.h"
+#include "app/common/plain_error.h"
+#include "app/common/save_file.h"
+#include "app/net/port_block.h"
+#include "engine/base/io/output_file.h"
+#include "engine/base/io/trusted_path.h"
+#include "engine/base/phrases.h"
+#include "engine/server/control/apache_installation.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr QLatin1String MarkerName("/cluster.json");
+constexpr QLatin1String NewMarkerName("/cluster.new");
+constexpr QLatin1String HistoryKey("historyMiB");
+constexpr QLatin1String PendingChangeName("/config.pending");
+constexpr QLatin1String OwnerName("/owner");
+/// The marker's key for the ID of a server that is not in the cluster, but may have files.
+constexpr QLatin1String IncompleteKey("incompleteServer");
+/// Matches the file that an interrupted io::saveFile() leaves.
+const QString TemporaryFiles = u".quorumscope-*"_s;
+
+Result<QJsonObject> readMarker(const QString& directory) {
+    const auto text = readConfigFile(directory + MarkerName);
+    if (!text) return text.error();
+    const QJsonObject out = QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object();
+    if (out.contains(u"directory") && out.contains(u"workingDirectory")) return out;
+    return fileError(directory + MarkerName, QCoreApplication::translate("Cluster", "the file is damaged"));
+}
+
+Result<void> saveJson(const QString& path, const QJsonObject& object) {
+    return io::saveFile(nativePath(path), QJsonDocument(object).toJson().toStdString(), io::FileAccess::OwnerOnly);
+}
+
+QJsonObject markerFor(const QString& directory, const QString& workingDirectory, const QStringList& configPaths,
+                      const ClusterPlan& plan) {
+    return {{u"directory"_s, directory},
+            {u"workingDirectory"_s, workingDirectory},
+            {u"configs"_s, QJsonArray::fromStringList(configPaths)},
+            {HistoryKey, plan.historyMiB.value_or(Cluster::DefaultHistoryMiB)}};
+}
+
+QStringList configPathsOf(const QJsonObject& marker) {
+    return marker.value(u"configs").toVariant().toStringList();
+}
+
+/// Maps a port to the name of the cluster that uses it.
+using PortClaims = std::map<quint16, QString>;
+
+/// Returns the ports of all clusters, including the stopped ones.
+PortClaims claimedPorts() {
+    PortClaims out;
+    for (const QString& name : Cluster::names()) {
+        const auto set = Cluster(Cluster::rootDirectory() + u'/' + name).servers();
+        if (!set) continue;
+        for (const auto& [id, server] : set->servers)
+            for (const quint16 port : server.usedPorts())
+                out.emplace(port, name);
+    }
+    return out;
+}
+
+/// If `reservation` is not null, it claims the block, so that a cluster in another home cannot choose the same one.
+quint16 findUnclaimedBlock(int count, int from, const PortClaims& claimed, PortReservation* reservation,
+                           const std::set<quint16>& closing = {}) {
+    constexpr int Step = 10;
+    for (int first = from; first + count - 1 <= MaxPort; first += Step) {
+        const auto next = claimed.lower_bound(static_cast<quint16>(first));
+        if (next != claimed.end() && next->first < first + count) continue;
+        bool isOwn = true;
+        for (int port = first; reservation && isOwn && port < first + count; ++port)
+            isOwn = reservation->claim(static_cast<quint16>(port), PortReservation::Claim::Chosen);
+        if (isOwn && probePortBlock(static_cast<quint16>(first), count, closing).busyPort == 0)
+            return static_cast<quint16>(first);
+    }
+    return 0;
+}
+
+/// Returns the first free and unclaimed port above `after` and claims it, or returns 0 if there is none.
+quint16 claimNextPort(int after, PortClaims& claimed) {
+    for (int next = after + 1; next <= MaxPort; ++next) {
+        const auto port = static_cast<quint16>(next);
+        if (claimed.emplace(port, QString()).second && probePortBlock(port, 1).busyPort == 0) return port;
+    }
+    return 0;
+}
+
+/// Deletes the entries of `directory` that match, and stores the first error in `failure`. Symbolic links are never
+/// followed, so nothing outside the directory is deleted.
+void removeMatching(const QString& directory, const QStringList& patterns, std::optional<Error>& failure) {
+    for (const QString& entry : QDir(directory).entryList(patterns, QDir::AllEntries | QDir::Hidden | QDir::System)) {
+        std::error_code error;
+        std::filesystem::remove_all(nativePath(directory + u'/' + entry), error);
+        if (error && !failure) failure = fileError(directory + u'/' + entry, QString::fromStdString(error.message()));
+    }
+}
+
+/// Deletes the configuration and the data of the server in `directory`, and keeps its log.
+void removeServerFiles(const QString& directory, std::optional<Error>& failure) {
+    const QString data = directory + u"/data"_s;
+    if (QFileInfo(directory).isSymLink()) return;
+    if (!QFileInfo(data).isSymLink())
+        removeMatching(data, {u"myid"_s, u"version-2"_s, TemporaryFiles, QLatin1String(control::ProxyDirectoryName)},
+                       failure);
+    QDir().rmdir(data);
+    static const QRegularExpression writtenByServer(
+        uR"(^zoo\.cfg(\.bak|\.dynamic\.(next|[0-9a-f]{9,16}))?(\.tmp)?$)"_s);
+    const QStringList files = QDir(directory).entryList(QDir::Files | QDir::System).filter(writtenByServer);
+    removeMatching(directory, files + QStringList{TemporaryFiles}, failure);
+}
+
+Result<std::vector<ServerPorts>> reserveTemporaryPorts(const ClusterPlan& plan, PortReservation& reservation) {
+    std::vector<ServerPorts> out;
+    for (int i = 0; i < plan.voters + plan.observers; ++i) {
+        const auto client =
+            plan.clientPort != 0 ? static_cast<quint16>(plan.clientPort + i) : reservation.reserveFreePort();
+        out.push_back({client, reservation.reserveFreePort(), reservation.reserveFreePort()});
+        if (client == 0 || out.back().quorumPort == 0 || out.back().electionPort == 0)
+            return plainError(QCoreApplication::translate("Cluster", "there are no free ports"));
+    }
+    return out;
+}
+
+Result<std::vector<ServerPorts>> choosePorts(const ClusterPlan& plan, PortReservation& reservation) {
+    constexpr int PeerPortOffset = 100;  // leaves room for the client ports of further clusters
+    constexpr int FallbackPeerPort = 2888;
+    const int count = plan.voters + plan.observers;
+    if (plan.isTemporary && plan.clientPort == 0) return reserveTemporaryPorts(plan, reservation);
+    PortClaims claimed = claimedPorts();
+    const quint16 client = plan.clientPort != 0
+                               ? plan.clientPort
+                               : findUnclaimedBlock(count, Cluster::DefaultClientPort, claimed, &reservation);
+    if (const Text error = portRangeError(client, count); !error.empty()) return Error{{}, error};
+    if (const PortBlockResult block = probePortBlock(client, count); plan.checksPorts && block.busyPort != 0) {
+        const auto owner = claimed.find(block.busyPort);
+        if (owner == claimed.end()) return Error{{}, portInUseText(block, count)};
+        return plainError(QCoreApplication::translate("Cluster", "port %1 is in use by cluster '%2'")
+                              .arg(block.busyPort)
+                              .arg(owner->second));
+    }
+    if (plan.isTemporary) return reserveTemporaryPorts(plan, reservation);
+    for (int i = 0; i < count; ++i)
+        claimed.emplace(static_cast<quint16>(client + i), QString());
+    quint16 peers = findUnclaimedBlock(2 * count, client + PeerPortOffset, claimed, &reservation);
+    if (peers == 0) peers = findUnclaimedBlock(2 * count, FallbackPeerPort, claimed, &reservation);
+    if (client == 0 || peers == 0)
+        return Error{{}, makeText<Phrase::NoPortsForServers>(2 * count, FallbackPeerPort, MaxPort)};
+    std::vector<ServerPorts> out;
+    out.reserve(static_cast<std::size_t>(count));
+    for (int i = 0; i < count; ++i) {
+        out.push_back({static_cast<quint16>(client + i), static_cast<quint16>(peers + 2 * i),
+                       static_cast<quint16>(peers + 2 * i + 1)});
+    }
+    return out;
+}
+
+/// Without HOME, Qt would use the root directory, so a service would not find the clusters of its user's shell.
+QString userDataDirectory() {
+    const bool isDefined = !qEnvironmentVariableIsEmpty("HOME") || !qEnvironmentVariableIsEmpty("XDG_DATA_HOME");
+    const passwd* user = isDefined ? nullptr : ::getpwuid(::geteuid());
+    if (user) return QFile::decodeName(user->pw_dir) + u"/.local/share"_s;
+    return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation);
+}
+
+/// Clusters never fall back to another directory. Their data must last, and every later command must find them.
+Error withHomeAdvice(const Error& error) {
+    return plainError(QCoreApplication::translate("Cluster",
+                                                  "%1; to store clusters elsewhere, set QUORUMSCOPE_HOME to a "
+                                                  "directory that only you can write to")
+                          .arg(QString::fromStdString(error.message())));
+}
+
+Result<void> prepareRoot(const QString& root) {
+    QS_TRY(io::checkTrustedPath(nativePath(root)));
+    QS_TRY(makePrivateDirectory(root));
+    // Check again, because another user may have created part of the path since the first check.
+    QS_TRY(io::checkTrustedPath(nativePath(root)));
+    if (::access(nativePath(root).c_str(), W_OK) != 0) return fileError(root, qt_error_string(errno));
+    return {};
+}
+
+}  // namespace
+
+QString Cluster::rootDirectory() {
+    QString home = qEnvironmentVariable("QUORUMSCOPE_HOME");
+    if (home.isEmpty()) home = userDataDirectory() + u"/quorumscope"_s;
+    return QDir::cleanPath(QDir(home).absoluteFilePath(u"clusters"_s));
+}
+
+QStringList Cluster::names() {
+    const QDir root(rootDirectory());
+    QStringList out = root.entryList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks, QDir::Name);
+    out.removeIf([&](const QString& name) { return !nameError(name).isEmpty() || !root.exists(name + MarkerName); });
+    return out;
+}
+
+QString Cluster::nameError(const QString& name) {
+    static const QRegularExpression valid(uR"(^[A-Za-z0-9][A-Za-z0-9._-]{0,62}\z)"_s);
+    if (name.contains(valid)) return {};
+    return tr("'%1' is not a valid cluster name; use up to 63 letters, digits, dots, hyphens and underscores, starting "
+              "with a letter or digit")
+        .arg(name);
+}
+
+quint16 Cluster::suggestPort(int count, quint16 from, const std::set<quint16>& closing) {
+    return findUnclaimedBlock(count, from, claimedPorts(), nullptr, closing);
+}
+
+Result<Cluster> Cluster::open(const QString& name) {
+    if (const QString problem = nameError(name); !problem.isEmpty()) return plainError(problem);
+    const Cluster out(rootDirectory() + u'/' + name);
+    if (const auto error = io::checkTrustedPath(nativePath(out.directory())).failure()) return withHomeAdvice(*error);
+    const QStringList known = names();
+    if (known.contains(name)) return out;
+    if (known.isEmpty())
+        return plainError(tr("no cluster is named '%1'; create it with 'quorumscope cluster create %1'").arg(name));
+    return plainError(tr("no cluster is named '%1'; the clusters are: %2").arg(name, known.join(u", ")));
+}
+
+Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, const QString& root) {
+    if (const QString problem = nameError(name); !problem.isEmpty()) return plainError(problem);
+    if (const auto error = prepareRoot(root).failure()) return withHomeAdvice(*error);
+    const auto lock = FileLock::acquire(root + u"/.lock"_s, true);  // Concurrent calls must choose different ports.
+    if (!lock) return lock.error();
+    Cluster out(root + u'/' + name);
+    out.m_ports = std::make_shared<PortReservation>();
+    out.m_isTemporary = plan.isTemporary;
+    const auto discard = [&out] {
+        std::error_code ignored;
+        std::filesystem::remove_all(nativePath(out.directory()), ignored);
+    };
+    // An interrupted create() or remove() leaves a directory without a marker.
+    QStringList leftovers = QDir(out.directory()).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
+    leftovers.removeIf([](const QString& entry) { return QDir::match(TemporaryFiles, entry); });
+    const bool isDirectory = QFileInfo(out.directory()).isDir() && !QFileInfo(out.directory()).isSymLink();
+    if (isDirectory && QDir(out.directory()).isReadable() && !leftovers.contains(MarkerName.mid(1)) &&
+        (leftovers.isEmpty() || QFileInfo::exists(out.directory() + NewMarkerName)))
+        discard();
+    if (::mkdir(nativePath(out.directory()).c_str(), S_IRWXU) != 0) {
+        if (errno != EEXIST) return fileError(out.directory(), qt_error_string(errno));
+        if (QFileInfo::exists(out.directory() + MarkerName))
+            return plainError(tr("a cluster named '%1' already exists").arg(name));
+        return fileError(out.directory(), tr("this path exists but is not a cluster; move it or use another name"));
+    }
+    auto error = (plan.existingConfigs.isEmpty() ? out.writeFiles(plan) : out.adoptFiles(plan)).failure();
+    if (QFile marker(out.directory() + NewMarkerName); !error && !marker.rename(out.directory() + MarkerName))
+        error = fileError(out.directory() + MarkerName, marker.errorString());
+    if (!error) return out;
+    discard();
+    return *error;
+}
+
+Result<void> Cluster::adoptFiles(const ClusterPlan& plan) const {
+    const QString& path = plan.existingConfigs;
+    const QFileInfo given(QDir::cleanPath(QFileInfo(path).absoluteFilePath()));
+    if (!given.exists()) return fileError(path, qt_error_string(ENOENT));
+    const auto set = given.isDir() ? readServerSet(given.filePath(), findConfigFiles(given.filePath()))
+                                   : readServerSet(given.path(), {given.filePath()});
+    if (!set) return set.error();
+    const QString root = QFileInfo(m_directory).canonicalPath() + u'/';
+    for (const auto& [id, server] : set->servers)
+        if (QFileInfo(server.dataDir).canonicalFilePath().startsWith(root))
+            return fileError(server.dataDir, tr("this data directory belongs to another cluster"));
+    QS_TRY(saveJson(m_directory + NewMarkerName, markerFor(m_directory, set->directory, set->configPaths(), plan)));
+    for (const auto& [id, server] : set->servers)
+        QS_TRY(makePrivateDirectory(QFileInfo(serverLogPath(id)).path()));
+    return {};
+}
+
+Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
+    Membership members = Membership::ofSize(plan.voters, plan.observers);
+    members.weights = plan.weights;
+    members.groups = plan.groups;
+    const bool isApache = !plan.apacheHome.isEmpty();
+    const QString apacheHome = isApache ? QDir::cleanPath(QFileInfo(plan.apacheHome).absoluteFilePath()) : QString();
+    if (isApache) {
+        if (plan.voters < 2) return Error{{}, makeText<Phrase::ApacheNeedsTwoVoters>()};
+        for (const NodeId voter : members.voters.nodes())
+            if (members.isQuorum(NodeSet::of(voter)))
+                return plainError(
+                    tr("server %1 is a quorum by itself, but every quorum of an Apache cluster needs at least 2 voters")
+                        .arg(voter.value));
+        // Apache ZooKeeper writes paths into zoo.cfg without escaping them, and reads that file as Latin-1.
+        static const QRegularExpression unsupported(uR"([^ -~]|[:\\])"_s);
+        if (QFileInfo(m_directory).canonicalFilePath().contains(unsupported))
+            return fileError(m_directory, tr("Apache ZooKeeper needs a path of ASCII characters without colons and "
+                                             "backslashes; set %1 to such a directory")
+                                              .arg(plan.isTemporary ? u"TMPDIR"_s : u"QUORUMSCOPE_HOME"_s));
+        QS_TRY(control::findApacheInstallation(apacheHome.toStdString()));
+    }
+    const auto ports = choosePorts(plan, *m_ports);
+    if (!ports) return ports.error();
+    QStringList paths;
+    for (const NodeId server : members.allMembers().nodes())
+        paths << serverConfigPath(m_directory, server);
+    QJsonObject marker = markerFor(m_directory, m_directory, paths, plan);
+    if (isApache) marker.insert(u"apache"_s, apacheHome);
+    QS_TRY(saveJson(m_directory + NewMarkerName, marker));
+    QStringList settings = plan.settings;
+    if (const QString inherited = inheritedJvmFlags(); isApache && !inherited.isEmpty()) {
+        const QString prefix = QLatin1String(control::JvmFlagsKey) + u'=';
+        for (QString& setting : settings)
+            if (setting.startsWith(prefix)) setting = inherited + u' ' + setting.sliced(prefix.size());
+        settings.prepend(inherited);
+    }
+    if (traitsOf(plan.protocol).hasReconfiguration && paths.size() > 1) settings.prepend(u"reconfigEnabled=true"_s);
+    QS_TRY(writeServerFiles(m_directory,
+                            {members, {}, *ports, plan.protocol, settings, plan.listenAddress.toString(), isApache}));
+    const auto written = readServerSet(m_directory, paths, apacheHome);
+    if (!written) return written.error();
+    for (const auto& [id, server] : written->servers)
+        if (plan.restoredTree) QS_TRY(writeInitialSnapshot(server.dataDir, *plan.restoredTree));
+    return {};
+}
+
+/// The new server gets the settings of the first one, and the ports that follow those of the others. Its server list
+/// has it as an observer, so that it cannot help to form a quorum by mistake.
+Result<ServerEntry> Cluster::createServer(NodeId server, const config::ServerList& members) const {
+    const auto lock = FileLock::acquire(QFileInfo(m_directory).path() + u"/.lock"_s, true);
+    const auto before = lock ? discardIncompleteServer() : lock.error();
+    const auto set = before ? servers() : before.error();
+    if (!set) return set.error();
+    const QString configPath = serverConfigPath(m_directory, server);
+    const QString directory = QFileInfo(configPath).path();
+    if (QFileInfo::exists(configPath) || QFileInfo::exists(directory + u"/data"_s))
+        return fileError(directory, tr("this directory contains the files of an earlier server; move it away"));
+    PortClaims claimed = claimedPorts();
+    for (const auto& [id, each] : set->servers)
+        for (const quint16 port : each.usedPorts())
+            claimed.emplace(port, name());
+    const std::vector<NodeId> usable = set->startableServers().nodes();
+    const NodeId firstId = usable.front();
+    const ServerEntry& first = set->servers.at(firstId);
+    const ServerEntry& last = set->servers.at(usable.back());
+    const auto httpPort = [&](const QUrl& url) { return url.isEmpty() ? 0 : claimNextPort(url.port(), claimed); };
+    NewServerConfig plan{directory + u"/data"_s, members, httpPort(last.adminUrl), httpPort(last.metricsUrl)};
+    const auto nextPort = [&](int after) {
+        return m_isTemporary ? m_ports->reserveFreePort() : claimNextPort(after, claimed);
+    };
+    const int previous = first.ports.clientPort + server.value - firstId.value - 1;
+    const bool areConsecutive = last.ports.clientPort - first.ports.clientPort == usable.back().value - firstId.value;
+    plan.clientPort = areConsecutive ? claimNextPort(previous, claimed) : nextPort(previous);
+    config::ServerLine& line = plan.members.servers[server] = first.line;
+    line.id = server;
+    line.isObserver = true;
+    if (set->isApache())
+        line.quorumAddress.host = line.electionAddress.host = control::ApacheHostPrefix + toString(server);
+    line.quorumAddress.port = nextPort(last.ports.electionPort);
+    line.electionAddress.port = nextPort(line.quorumAddress.port);
+    if (line.clientAddress) line.clientAddress->port = plan.clientPort;
+    if (line.clientAddress) plan.clientHost = QString::fromStdString(line.clientAddress->host);
+    if (plan.clientPort == 0 || line.quorumAddress.port == 0 || line.electionAddress.port == 0)
+        return plainError(tr("there are no free ports"));
+    const auto text = configForNewServer(first.configPath, plan);
+    if (!text) return text.error();
+    QJsonObject marker = *before;
+    marker.insert(IncompleteKey, server.value);
+    Result<void> done = saveJson(m_directory + MarkerName, marker);
+    if (done.ok()) done = writeServer(directory, server, *text);
+    marker = *before;
+    marker.insert(u"configs"_s, QJsonArray::fromStringList(configPathsOf(marker) << configPath));
+    if (done.ok()) done = saveJson(m_directory + MarkerName, marker);
+    const auto grown = done.ok() ? servers() : done.error();
+    done = grown ? grown->checkServers(NodeSet::of(server)) : grown.error();
+    if (done.ok()) return grown->servers.at(server);
+    (void)removeServer(server);
+    return done.error();
+}
+
+Result<void> Cluster::removeServer(NodeId server) const {
+    const auto before = discardIncompleteServer();
+    if (!before) return before.error();
+    QJsonObject marker = *before;
+    QStringList paths = configPathsOf(marker);
+    if (paths.removeAll(serverConfigPath(marker.value(u"directory").toString(), server)) == 0) return {};
+    marker.insert(u"configs"_s, QJsonArray::fromStringList(paths));
+    marker.insert(IncompleteKey, server.value);
+    QS_TRY(saveJson(m_directory + MarkerName, marker));
+    QS_TRY(discardIncompleteServer());
+    return {};
+}
+
+Result<QJsonObject> Cluster::discardIncompleteServer() const {
+    auto before = readMarker(m_directory);
+    if (!before || !before->contains(IncompleteKey)) return before;
+    QJsonObject marker = *before;
+    std::optional<Error> failure;
+    removeServerFiles(m_directory + u'/' + QString::number(marker.take(IncompleteKey).toInt()), failure);
+    if (failure) return *failure;
+    QS_TRY(saveJson(m_directory + MarkerName, marker));
+    return marker;
+}
+
+Result<bool> Cluster::configure(const ConfigChange& change) const {
+    const auto set = servers();
+    if (!set) return set.error();
+    const QJsonObject pending{{u"set"_s, QJsonArray::fromStringList(change.settings)},
+                              {u"unset"_s, QJsonArray::fromStringList(change.removedKeys)}};
+    QS_TRY(saveJson(m_directory + PendingChangeName, pending));
+    auto changed = changeConfig(*set, change);
+    QFile::remove(m_directory + PendingChangeName);
+    return changed;
+}
+
+void Cluster::finishInterruptedChange() const {
+    const auto text = readConfigFile(m_directory + PendingChangeName);
+    if (!text) return;
+    const QJsonObject pending = QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object();
+    // If this fails and the files differ, inspectServerSet() reports the servers that are in the minority.
+    (void)configure(
+        {pending.value(u"set").toVariant().toStringList(), pending.value(u"unset").toVariant().toStringList()});
+}
+
+QString Cluster::serverLogPath(NodeId server) const {
+    return m_directory + u'/' + QString::number(server.value) + u"/log"_s;
+}
+
+Result<ServerSet> Cluster::servers() const {
+    const auto marker = readMarker(m_directory);
+    if (!marker) return marker.error();
+    // A copy would use the data of the original.
+    if (const QString original = marker->value(u"directory").toString(); QFileInfo(original) != QFileInfo(m_directory))
+        return fileError(
+            m_directory + MarkerName,
+            tr("the cluster was created in %1; move it back, or correct the paths in this file and in each zoo.cfg")
+                .arg(original));
+    auto read = inspectServerSet(marker->value(u"workingDirectory").toString(), configPathsOf(*marker),
+                                 marker->value(u"apache").toString());
+    if (!read) return read.error();
+    ServerSet out = std::move(read).value();
+    out.logPathOf = [cluster = *this](NodeId server) { return cluster.serverLogPath(server); };
+    out.ownsData = true;
+    for (auto& [id, server] : out.servers) {
+        server.logPath = serverLogPath(id);
+        out.ownsData = out.ownsData && server.dataDir.startsWith(m_directory + u'/');
+    }
+    const auto prepare = [cluster = *this](NodeId server) -> Result<void> {
+        const auto set = cluster.servers();
+        return set ? updateServerList(*set, server) : set.error();
+    };
+    if (out.ownsData)
+        out.provisioner = {std::bind_front(&Cluster::createServer, *this),
+                           std::bind_front(&Cluster::removeServer, *this), prepare};
+    return out;
+}
+
+QByteArray Cluster::daemonLockNote(const Membership& members) {
+    return QByteArray::number(quint64{members.voters.bits()}) + ' ' +
+           QByteArray::number(quint64{members.observers.bits()});
+}
+
+std::optional<Membership> Cluster::initialMembers() const {
+    const QByteArrayList sets = FileLock::holderOf(daemonLockPath()).value_or(FileLock::Holder{}).note.split(' ');
+    if (sets.size() != 2 || sets[0].toULongLong() == 0) return std::nullopt;
+    return Membership{NodeSet{sets[0].toULongLong()}, NodeSet{sets[1].toULongLong()}, {}, {}};
+}
+
+Cluster::State Cluster::state() const {
+    if (FileLock::holderOf(daemonLockPath())) return State::Running;
+    if (!QFileInfo::exists(m_directory + u'/' + SocketName)) return State::Stopped;
+    return FileLock::holderOf(daemonLockPath()) ? State::Running : State::Crashed;  // A daemon may have just started.
+}
+
+void Cluster::interruptCommand() const {
+    const auto command = FileLock::holderOf(commandLockPath());
+    if (command && command->pid > 0) ::kill(static_cast<pid_t>(command->pid), SIGTERM);
+}
+
+qint64 Cluster::owner() const {
+    const auto text = readConfigFile(m_directory + OwnerName);
+    return text ? QByteArray::fromStdString(*text).toLongLong() : 0;
+}
+
+Result<void> Cluster::setOwner(qint64 pid) const {
+    const QString path = m_directory + OwnerName;
+    if (pid != 0) return io::saveFile(nativePath(path), std::to_string(pid));
+    if (QFile file(path); file.exists() && !file.remove()) return fileError(path, file.errorString());
+    return {};
+}
+
+std::uint64_t Cluster::maxHistoryBytes() const {
+    const auto marker = readMarker(m_directory);
+    const int mebibytes = marker ? marker->value(HistoryKey).toInt(DefaultHistoryMiB) : DefaultHistoryMiB;
+    return static_cast<std::uint64_t>(mebibytes < 0 ? DefaultHistoryMiB : mebibytes) << 20U;
+}
+
+Result<void> Cluster::checkEntries() const {
+    std::error_code error;
+    const std::filesystem::path canonical = std::filesystem::canonical(nativePath(m_directory), error);
+    return error ? fileError(m_directory, QString::fromStdString(error.message()))
+                 : io::checkDirectoryTreeOwnership(canonical);
+}
+
+Result<void> Cluster::remove() const {
+    std::optional<Error> failure;
+    const auto marker = readMarker(m_directory);
+    const auto isOwnServer = [&marker](const QString& name) {
+        return name == QString::number(marker->value(IncompleteKey).toInt(-1)) ||
+               configPathsOf(*marker).contains(marker->value(u"directory").toString() + u'/' + name + u"/zoo.cfg"_s);
+    };
+    const QDir here(m_directory);
+    for (const QString& name : here.entryList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks)) {
+        const QString path = here.filePath(name);
+        if (path == recordingsDirectory() || path == historyDirectory()) {
+            removeMatching(path, {u"*.qsrec"_s}, failure);
+        } else if (marker && isOwnServer(name)) {
+            removeServerFiles(path, failure);
+            removeMatching(path, {u"log"_s, u"log.1"_s}, failure);
+        } else if (name.toUShort() != 0 && !QFileInfo::exists(path + u"/zoo.cfg"_s)) {
+            // The server has been removed, or it uses the user's own files.
+            removeMatching(path, {u"log"_s, u"log.1"_s}, failure);
+        } else {
+            continue;
+        }
+        here.rmdir(name);
+    }
+    if (failure) return failure;
+    removeMatching(m_directory,
+                   {u"cluster.log"_s, u"cluster.log.1"_s, u"daemon.lock"_s, u"command.lock"_s, SocketName,
+                    OwnerName.mid(1), PendingChangeName.mid(1), TemporaryFiles},
+                   failure);
+    // The marker is deleted last, so that an interrupted call can be repeated.
+    if (!failure) removeMatching(m_directory, {MarkerName.mid(1)}, failure);
+    QDir().rmdir(m_directory);
+    return failure;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,295 @@
+#include "app/cluster/lifecycle/cluster_lifecycle.h"
+
+#include <signal.h>
+
+#include <QProcess>
+#include <QThread>
+#include <algorithm>
+
+#include "app/cluster/daemon/daemon_backend.h"
+#include "app/common/plain_error.h"
+#include "app/model/store/text.h"
+#include "app/process/command_error.h"
+#include "app/process/diagnostic.h"
+#include "app/process/quit_signals.h"
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int PollIntervalMs = 5;
+constexpr int ServingTimeoutMs = 60'000;
+constexpr int RejoinTimeoutMs = 20'000;
+constexpr int DaemonExitTimeoutMs = 20'000;
+
+NodeSet serversWhere(const ServersReport& report, const std::function<bool(const ServerStatus&)>& predicate) {
+    NodeSet out;
+    for (const ServerStatus& server : report.servers)
+        if (predicate(server)) out.insert(server.id);
+    return out;
+}
+
+bool isUp(const ServerStatus& server) {
+    return server.pid != 0;
+}
+
+bool isRunningMember(const ServerStatus& server) {
+    return server.isMember && isUp(server);
+}
+
+}  // namespace
+
+ClusterLifecycle::ClusterLifecycle(const Cluster& cluster, FileLock& lock)
+    : m_cluster(cluster), m_lock(lock), m_log(cluster) {
+    m_log.read(1);
+}
+
+Result<ServersReport> ClusterLifecycle::report() {
+    if (!m_daemon) {
+        auto opened = DaemonConnection::open(m_cluster);
+        if (!opened) return opened.error();
+        m_daemon = std::move(opened).value();
+    }
+    return m_daemon->report();
+}
+
+Result<void> ClusterLifecycle::execute(const command::Command& command) {
+    QS_TRY(report());
+    const auto result = m_daemon->execute(daemon_protocol::Request{QString::fromStdString(command::format(command))});
+    return result ? Result<void>() : result.error();
+}
+
+// --- The whole cluster
+
+Result<void> ClusterLifecycle::start(qint64 ownerPid) {
+    const auto running = report();
+    if (running) {
+        const NodeSet down = serversWhere(*running, [](const ServerStatus& s) { return s.isMember && !isUp(s); });
+        if (!down.empty()) QS_TRY(checkConfig());
+        if (!down.empty()) return launchServers(down);
+        return waitUntilServing(serversWhere(*running, isUp));
+    }
+    // The daemon may have been shutting down.
+    for (const QDeadlineTimer deadline(DaemonExitTimeoutMs / 4); m_cluster.state() == Cluster::State::Running;
+         QThread::msleep(PollIntervalMs))
+        if (deadline.hasExpired()) return running.error();
+    QS_TRY(m_cluster.setOwner(ownerPid));
+    return launchDaemon();
+}
+
+Result<void> ClusterLifecycle::launchDaemon() {
+    m_daemon.reset();
+    QS_TRY(m_cluster.checkEntries());
+    const auto set = m_cluster.servers();
+    if (!set) return set.error();
+    if (const Text busy = findBusyPort(*set); !busy.empty()) return Error{{}, busy};
+    m_membership = set->membership;
+    const NodeSet startable = set->startableServers().intersect(m_membership.allMembers());
+    const auto problem = set->checkServers(m_membership.allMembers()).failure();
+    if (problem && !m_membership.isQuorum(startable)) return problem;
+    QProcess launcher;
+    requestStructuredError(launcher);
+    launcher.start(quorumscopeProgramPath(), {u"cluster"_s, u"daemon"_s, m_cluster.name()});
+    if (!launcher.waitForFinished(ServingTimeoutMs)) return plainError(launcher.errorString());
+    if (launcher.exitStatus() == QProcess::NormalExit && launcher.exitCode() == 0) {
+        QS_TRY(waitUntilServing(startable));
+        if (!problem) return {};
+        return plainError(tr("%1; the cluster is serving without this server").arg(translated(*problem)));
+    }
+    const QString reason = readStructuredError(launcher);
+    return withLoggedErrors(reason.isEmpty() ? Error{{}, makeText<Phrase::DaemonExited>()} : plainError(reason));
+}
+
+/// Uses a signal instead of a message, so that it also stops the daemon of another version.
+Result<void> ClusterLifecycle::stop() {
+    const auto daemon = FileLock::holderOf(m_cluster.daemonLockPath());
+    if (!daemon) return DaemonConnection::checkRunning(m_cluster);
+    const auto pid = static_cast<pid_t>(daemon->pid);
+    if (pid == 0 || (::kill(pid, SIGTERM) != 0 && errno != ESRCH))
+        return Error{{}, makeText<Phrase::DaemonUnreachable>()};
+    ::kill(pid, SIGCONT);
+    for (const QDeadlineTimer deadline(DaemonExitTimeoutMs); m_cluster.state() == Cluster::State::Running;
+         QThread::msleep(PollIntervalMs))
+        if (deadline.hasExpired()) return plainError(tr("the daemon (PID %1) did not exit").arg(pid));
+    return {};
+}
+
+Result<void> ClusterLifecycle::restart() {
+    const auto set = m_cluster.servers();
+    if (!set) return set.error();
+    const auto now = report();
+    QS_TRY(set->checkServers(now ? serversWhere(*now, isRunningMember) : set->membership.allMembers()));
+    QS_TRY(stop());
+    return launchDaemon();
+}
+
+Result<void> ClusterLifecycle::restartRolling() {
+    const QuitSignals interruption;
+    auto now = report();
+    if (!now) return now.error();
+    const NodeSet all = serversWhere(*now, isRunningMember);
+    QS_TRY(checkConfig(all));
+    const auto checkQuorum = [&](NodeId without) -> Result<void> {
+        NodeSet serving = serversWhere(*now, &ServerStatus::isHealthy);
+        serving.erase(without);
+        if (m_membership.isQuorum(serving)) return {};
+        return plainError(
+            tr("too few other servers are serving to keep a quorum while server %1 restarts").arg(without.value));
+    };
+    for (const NodeId server : m_membership.allMembers().nodes())
+        QS_TRY(checkQuorum(server));
+    logToCluster(m_cluster, LogEntry::Level::Info, u"rolling restart started"_s);
+    for (NodeSet remaining = all; !remaining.empty();) {
+        // The leader can change at any time, so the order is not fixed in advance.
+        const NodeSet others = remaining.intersect(
+            serversWhere(*now, [](const ServerStatus& server) { return server.role != trace::Role::Leading; }));
+        const NodeId server = (others.empty() ? remaining : others).nodes().front();
+        const RestartProgress progress{all.size() - remaining.size(), all.size(), server.value};
+        if (QuitSignals::lastSignalNumber() != 0) {
+            logToCluster(m_cluster, LogEntry::Level::Warn, u"rolling restart canceled"_s);
+            return plainError(tr("canceled after %1 of %2 servers").arg(progress.done).arg(progress.total));
+        }
+        QS_TRY(checkQuorum(server));
+        m_lock.setNote(progress.toNote());
+        printDiagnostic(
+            tr("Restarting server %1 (%2 of %3)").arg(server.value).arg(progress.done + 1).arg(progress.total));
+        const NodeSet serving = serversWhere(*now, &ServerStatus::isHealthy);
+        QS_TRY(restartServer(server));
+        QS_TRY(waitUntilServing(serving));
+        remaining.erase(server);
+        now = report();
+        if (!now) return now.error();
+    }
+    logToCluster(m_cluster, LogEntry::Level::Info, u"rolling restart finished"_s);
+    return {};
+}
+
+// --- Servers
+
+Result<void> ClusterLifecycle::checkConfig(NodeSet starting) {
+    const auto now = report();
+    if (!now) return now.error();
+    const auto set = m_cluster.servers();
+    if (!set) return set.error();
+    m_membership = set->membership;
+    if (!now->needsClusterRestart) return set->checkServers(starting);
+    return plainError(tr("the ports, members or timeouts have changed, and all servers must adopt them at once; run "
+                         "'quorumscope cluster restart %1'")
+                          .arg(m_cluster.name()));
+}
+
+Result<void> ClusterLifecycle::startServer(NodeId server) {
+    QS_TRY(checkConfig());
+    return launchServers(NodeSet::of(server));
+}
+
+Result<void> ClusterLifecycle::stopServer(NodeId server) {
+    return execute(command::Stop{command::selectNode(server)});
+}
+
+Result<void> ClusterLifecycle::restartServer(NodeId server) {
+    QS_TRY(checkConfig(NodeSet::of(server)));
+    const auto now = report();
+    if (!now) return now.error();
+    if (serversWhere(*now, isUp).contains(server)) QS_TRY(stopServer(server));
+    return launchServers(NodeSet::of(server));
+}
+
+Result<NodeId> ClusterLifecycle::addServer(bool isObserver) {
+    QS_TRY(checkConfig());
+    const auto before = report();
+    if (!before) return before.error();
+    QS_TRY(execute(command::AddServer{isObserver}));
+    const auto now = report();
+    if (!now) return now.error();
+    const NodeId server = now->servers.last().id;
+    if (server <= before->servers.last().id) return plainError(tr("another command has removed the new server"));
+    const auto hasJoined = [isObserver](const ServerStatus& status) {
+        return status.isMember && (!isObserver || status.role == trace::Role::Observing);
+    };
+    const auto error = waitUntilServing(NodeSet::of(server), hasJoined).failure();
+    if (!error) return server;
+    (void)removeServer(server);
+    return *error;
+}
+
+/// Also waits for the election that follows the removal of a leader, and for the other servers to serve again. A cut
+/// link can prevent the latter, which is not an error.
+Result<void> ClusterLifecycle::removeServer(NodeId server) {
+    const auto before = report();
+    if (!before) return before.error();
+    const auto isRejoining = [serving = serversWhere(*before, &ServerStatus::isHealthy)](const ServerStatus& s) {
+        return serving.contains(s.id) && isUp(s) && !s.isServing;
+    };
+    const auto isLeader = [](const ServerStatus& s) { return s.isHealthy() && s.role == trace::Role::Leading; };
+    QS_TRY(execute(command::RemoveServer{command::selectNode(server)}));
+    const QDeadlineTimer rejoinDeadline(RejoinTimeoutMs);
+    for (const QDeadlineTimer deadline(ServingTimeoutMs); !deadline.hasExpired(); QThread::msleep(PollIntervalMs)) {
+        const auto now = report();
+        if (!now) return withLoggedErrors(now.error());
+        if (std::ranges::count(now->servers, server, &ServerStatus::id) == 0 &&
+            std::ranges::any_of(now->servers, isLeader) &&
+            (std::ranges::none_of(now->servers, isRejoining) || rejoinDeadline.hasExpired()))
+            return {};
+    }
+    return plainError(
+        tr("the removal of server %1 is incomplete after 60 s; it will continue when the cluster has a quorum")
+            .arg(server.value));
+}
+
+Result<void> ClusterLifecycle::launchServers(NodeSet servers) {
+    auto now = report();
+    if (!now) return now.error();
+    std::optional<Error> failure;
+    for (const NodeId server : servers.intersect(serversWhere(*now, std::not_fn(isUp))).nodes()) {
+        const auto error = execute(command::Restart{command::selectNode(server)}).failure();
+        if (error) servers.erase(server);
+        if (!failure) failure = error;
+    }
+    if (m_membership.isQuorum(servers.unite(serversWhere(*now, isUp)))) {
+        const Result<void> serving = waitUntilServing(servers);
+        return failure ? failure : serving;
+    }
+    if (failure) return failure;
+    printDiagnostic(tr("The server will not serve clients until a quorum of servers is running."));
+    return {};
+}
+
+Result<void> ClusterLifecycle::waitUntilServing(NodeSet servers,
+                                                const std::function<bool(const ServerStatus&)>& isReady) {
+    // Frequent reports would slow down servers that take long to load their data.
+    const auto intervalMs = [](qint64 remainingMs) { return PollIntervalMs + (ServingTimeoutMs - remainingMs) / 100; };
+    for (const QDeadlineTimer deadline(ServingTimeoutMs);;
+         QThread::msleep(static_cast<ulong>(intervalMs(deadline.remainingTime())))) {
+        const auto now = report();
+        if (!now) return withLoggedErrors(now.error());
+        for (const NodeId server : servers.nodes())
+            if (std::ranges::count(now->servers, server, &ServerStatus::id) == 0)
+                return plainError(tr("another command has removed server %1").arg(server.value));
+        bool isDone = true;
+        for (const ServerStatus& server : now->servers) {
+            if (!servers.contains(server.id) || (server.isHealthy() && (!isReady || isReady(server)))) continue;
+            isDone = false;
+            const QString problem = !isUp(server)           ? tr("server %1 has exited")
+                                    : server.isFrozen       ? tr("server %1 is frozen")
+                                    : deadline.hasExpired() ? tr("server %1 is not serving after 60 s")
+                                                            : QString();
+            if (!problem.isEmpty()) return withLoggedErrors(plainError(problem.arg(server.id.value)));
+        }
+        if (isDone) return {};
+    }
+}
+
+Error ClusterLifecycle::withLoggedErrors(const Error& error) {
+    QString out = translated(error);
+    std::set<NodeId> reported;
+    for (const LogEntry& entry : m_log.read())
+        if (entry.level == LogEntry::Level::Error && entry.server && reported.insert(entry.server).second)
+            out += u"; "_s + tr("server %1 logged: %2").arg(entry.server.value).arg(entry.message);
+    return plainError(out);
+}
+
+}  // namespace qs::app

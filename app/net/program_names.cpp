@@ -1,0 +1,97 @@
+#include "app/net/program_names.h"
+
+#include <algorithm>
+
+#include "engine/trace/command/command.h"
+
+namespace qs::app {
+
+std::string ProgramNames::chooseName(const PeerProgram& program, const NameStatusLookup& statusOf) {
+    if (m_tested.root != 0 && belongsTo(program.processKey, m_tested) && !isCheckCommand(program.processKey))
+        return m_testedProcesses.insert_or_assign(testedName(program.processKey, statusOf), program.processKey)
+            .first->first;
+    const std::string wanted = program.name.empty() ? "client" : program.name;
+    if (program.processKey == 0) return newName(wanted, statusOf);
+    auto holder = std::ranges::find(m_holders, reusableName(program.processKey, statusOf), &Holder::name);
+    if (holder == m_holders.end())
+        holder = std::ranges::find_if(m_holders, [&](const Holder& each) {
+            return each.launchHash == program.launchHash && !statusOf(each.name).isBuiltIn &&
+                   !m_isRunning(each.process);
+        });
+    if (holder == m_holders.end()) holder = m_holders.insert(holder, {newName(wanted, statusOf), program.launchHash});
+    holder->process = program.processKey;
+    holder->assignedAt = ++m_assignments;
+    m_used.insert(holder->name);
+    return holder->name;
+}
+
+/// Returns a name under which the process has a fault, or else the first name that no running process is using. A test
+/// runner never takes over the name of an open session, because the test may still address that session.
+std::string ProgramNames::testedName(qint64 process, const NameStatusLookup& statusOf) const {
+    for (const auto& [name, holder] : m_testedProcesses) {
+        if (holder != process) continue;
+        const command::ClientNameStatus use = statusOf(name);
+        const bool isIsolated = !m_tested.isTestRunner && !use.fault.unreachableNodes.empty();
+        if (isIsolated || (!use.isExternal && use.fault.isActive())) return name;
+    }
+    for (std::size_t number = 1;; ++number) {
+        std::string name = command::programName(number);
+        const command::ClientNameStatus use = statusOf(name);
+        const auto holder = m_testedProcesses.find(name);
+        const bool hasExited = holder != m_testedProcesses.end() && !m_isRunning(holder->second);
+        if (!use.isBuiltIn && (!use.isExternal || (hasExited && !m_tested.isTestRunner))) return name;
+    }
+}
+
+std::vector<std::string> ProgramNames::releaseExitedPrograms() {
+    std::vector<std::string> out;
+    std::erase_if(m_holders, [&](const Holder& each) {
+        if (m_isRunning(each.process)) return false;
+        m_used.erase(out.emplace_back(each.name));
+        return true;
+    });
+    m_counts.clear();
+    return out;
+}
+
+std::string ProgramNames::newName(const std::string& wanted, const NameStatusLookup& statusOf) {
+    const auto isFree = [&](const std::string& name) {
+        const command::ClientNameStatus use = statusOf(name);
+        return !use.isBuiltIn && !use.isExternal && !m_used.contains(name) && !command::isProgramName(name);
+    };
+    int& count = m_counts.try_emplace(wanted, 1).first->second;
+    std::string name = wanted;
+    while (!isFree(name))
+        name = wanted + "-" + std::to_string(++count);
+    return name;
+}
+
+void ProgramNames::rename(const std::string& before, const std::string& name) {
+    m_used.insert({before, name});
+    const auto holder = std::ranges::find(m_holders, before, &Holder::name);
+    if (holder == m_holders.end()) return;
+    holder->name = name;
+    holder->assignedAt = ++m_assignments;
+}
+
+/// Returns the most recent name under which the process was isolated. If there is none, returns the most recent of the
+/// process's names that is not in use.
+std::string ProgramNames::reusableName(qint64 process, const NameStatusLookup& statusOf) const {
+    std::string out;
+    std::pair<bool, std::uint64_t> best;
+    for (const Holder& holder : m_holders) {
+        if (holder.process != process) continue;
+        const command::ClientNameStatus use = statusOf(holder.name);
+        const std::pair rank{!use.fault.unreachableNodes.empty(), holder.assignedAt};
+        if (use.isBuiltIn || (use.isExternal && !rank.first) || rank < best) continue;
+        out = holder.name;
+        best = rank;
+    }
+    return out;
+}
+
+bool ProgramNames::isReserved(const std::string& name) const {
+    return std::ranges::count(m_holders, name, &Holder::name) != 0;
+}
+
+}  // namespace qs::app

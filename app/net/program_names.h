@@ -1,0 +1,66 @@
+// Assigns names to external client programs, for both the simulator and local clusters. A program keeps its name and
+// its injected faults for the whole run, even after its session or process has ended. Programs are identified by
+// PeerProgram::launchHash. The sessions of the program under test are numbered instead (command::programName()).
+#pragma once
+
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "app/net/peer_program.h"
+#include "engine/trace/command/client_name_status.h"
+
+namespace qs::app {
+
+class ProgramNames {
+public:
+    using NameStatusLookup = std::function<command::ClientNameStatus(const std::string&)>;
+    using IsRunningPredicate = std::function<bool(qint64 process)>;
+
+    explicit ProgramNames(IsRunningPredicate isRunning = isProcessRunning) : m_isRunning(std::move(isRunning)) {}
+
+    void setProgramUnderTest(const ProgramUnderTest& program) { m_tested = program; }
+    /// Returns true if chooseName() should get the result of findPeerProgram(), given the number of connections.
+    bool needsLookup(std::size_t connectionCount) const {
+        return connectionCount <= MaxConnectionsForLookup || m_tested.root != 0;
+    }
+    /// Makes the names of the programs that have exited available again, and returns them.
+    std::vector<std::string> releaseExitedPrograms();
+    /// Returns the name for a new session of the program. In order of preference, this is:
+    /// 1. the latest name of the same process,
+    /// 2. the name of an exited process with the same launch hash, or
+    /// 3. a new name, such as "python3-2".
+    ///
+    /// A name that is still in use is taken over only if its process has exited, or if the same process has been
+    /// isolated under that name. A client therefore cannot escape a partition by opening a new session.
+    std::string chooseName(const PeerProgram& program, const NameStatusLookup& statusOf);
+    /// Records that the user has renamed a client. chooseName() will not assign either name to another program.
+    void rename(const std::string& before, const std::string& name);
+    /// Returns the name that a new session of the process would reuse, or an empty string if there is none.
+    std::string reusableName(qint64 process, const NameStatusLookup& statusOf) const;
+    /// Returns true if the name belongs to a program, even one that has exited.
+    bool isReserved(const std::string& name) const;
+
+private:
+    struct Holder {
+        std::string name;
+        QByteArray launchHash;         ///< hash of the program's command line and working directory
+        qint64 process = 0;            ///< the last process that used the name
+        std::uint64_t assignedAt = 0;  ///< value of m_assignments when the name was last assigned
+    };
+
+    std::string testedName(qint64 process, const NameStatusLookup& statusOf) const;
+    std::string newName(const std::string& wanted, const NameStatusLookup& statusOf);
+
+    IsRunningPredicate m_isRunning;
+    ProgramUnderTest m_tested;
+    std::map<std::string, qint64> m_testedProcesses;  ///< the last process of m_tested that has used each name
+    std::vector<Holder> m_holders;                    ///< names of programs with a known process, oldest first
+    std::set<std::string> m_used;                     ///< all names that were ever in m_holders or involved in a rename
+    std::map<std::string, int> m_counts;              ///< last numeric suffix used for each program name
+    std::uint64_t m_assignments = 0;                  ///< number of names assigned so far
+};
+
+}  // namespace qs::app

@@ -1,0 +1,200 @@
+#include "app/process/program_process.h"
+
+#include <fcntl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <QCoreApplication>
+#include <QDeadlineTimer>
+#include <QThread>
+#include <algorithm>
+#include <csignal>
+#include <cstring>
+
+#include "app/process/diagnostic.h"
+#include "app/process/output_stream.h"
+#include "app/process/reaper.h"
+#include "engine/base/format.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int ProgramExitTimeoutMs = 5'000;
+constexpr int ExitPollMs = 5;
+
+/// Signals parents before their children, so that a wrapper does not report the death of its child as an error. Returns
+/// false if no process has received the signal.
+bool sendSignal(std::vector<qint64> processes, int number) {
+    std::ranges::sort(processes);
+    bool any = false;
+    for (const qint64 process : processes)
+        if (isProcessRunning(process) && ::kill(pidOf(process), number) == 0) any = true;
+    return any;
+}
+
+/// The descriptors to which a program writes.
+struct OutputDescriptors {
+    int output = STDOUT_FILENO;
+    int errors = STDERR_FILENO;
+};
+
+OutputDescriptors beginRelays(ProgramProcess::Output mode) {
+    if (mode == ProgramProcess::Output::Captured) return {};
+
+    const int errors = standardError().beginRelay();
+    if (mode == ProgramProcess::Output::StandardError) return {.output = errors, .errors = errors};
+
+    standardOutput().shareCursor();
+    return {.output = standardOutput().beginRelay(), .errors = errors};
+}
+
+}  // namespace
+
+void killProcesses(const ProgramUnderTest& program) {
+    const QDeadlineTimer deadline(ProgramExitTimeoutMs);
+    while (sendSignal(processesOf(program), SIGKILL) && !deadline.hasExpired())
+        QThread::msleep(ExitPollMs);
+}
+
+ProgramProcess::ProgramProcess() {
+    connect(&m_reaper, &QProcess::channelReadyRead, this, [this](int channel) {
+        constexpr qsizetype MaxCapturedBytes = 65'536;
+        m_reaper.setCurrentReadChannel(channel);
+        QByteArray& captured = m_captured.at(static_cast<std::size_t>(channel));
+        captured = captured.append(m_reaper.readAll()).right(MaxCapturedBytes);
+    });
+    connect(&m_reports, &QSocketNotifier::activated, this, &ProgramProcess::readReports);
+    connect(&m_reaper, &QProcess::finished, this, [this] {
+        endRelays();
+        readReports();
+        if (isRunning()) return onExit(m_firstPid, SIGKILL);  // Somebody has killed the reaper.
+        if (!m_isTerminating) emit exited();
+    });
+}
+
+ProgramProcess::~ProgramProcess() {
+    kill();
+    m_reports.setEnabled(false);
+    if (m_reports.isValid()) ::close(static_cast<int>(m_reports.socket()));
+}
+
+Result<void> ProgramProcess::start(const Options& options) {
+    m_name = options.arguments.first().toStdString();
+    const auto failure = [this](const std::string& reason) { return Error{"cannot start " + m_name, reason}; };
+    int ends[2] = {-1, -1};
+    if (::pipe(ends) != 0) return failure(std::strerror(errno));
+    for (const int end : ends)
+        ::fcntl(end, F_SETFD, FD_CLOEXEC);
+    m_reports.setSocket(ends[0]);
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    for (const auto& [name, value] : options.variables)
+        environment.insert(QString::fromStdString(name), value);
+    environment.insert(QLatin1String(RunEnvVar), QString::number(processKeyOf(::getpid())));
+    m_reaper.setProcessEnvironment(environment);
+    m_isRelayed = options.output != Output::Captured;
+    if (m_isRelayed) m_reaper.setProcessChannelMode(QProcess::ForwardedChannels);
+    m_reaper.setInputChannelMode(options.readsInput ? QProcess::ForwardedInputChannel : QProcess::ManagedInputChannel);
+    m_reaper.setChildProcessModifier([options, descriptors = beginRelays(options.output), reports = ends[1]] {
+        ::fcntl(reports, F_SETFD, 0);
+        if (options.hasOwnSession) ::setsid();
+        ::dup2(descriptors.output, STDOUT_FILENO);
+        ::dup2(descriptors.errors, STDERR_FILENO);
+    });
+    m_reaper.start(QCoreApplication::applicationFilePath(),
+                   QStringList{QString::fromUtf8(ReaperOption), QString::number(ends[1])} + options.arguments);
+    ::close(ends[1]);
+    m_tree.run = m_tree.root = processKeyOf(m_reaper.processId());
+    m_reaper.closeWriteChannel();
+    if (!m_reaper.waitForStarted()) return failure(m_reaper.errorString().toStdString());
+    ReaperReport started{0, ECHILD};
+    while (::read(ends[0], &started, sizeof started) < 0 && errno == EINTR) {
+    }
+    ::fcntl(ends[0], F_SETFL, O_NONBLOCK);
+    if (started.status != 0) {
+        kill();
+        return failure(std::strerror(started.status));
+    }
+    m_firstPid = started.pid;
+    m_reports.setEnabled(true);
+    return {};
+}
+
+void ProgramProcess::endRelays() {
+    if (!std::exchange(m_isRelayed, false)) return;
+    standardOutput().endRelay();
+    standardError().endRelay();
+}
+
+void ProgramProcess::readReports() {
+    for (ReaperReport report; m_reports.isEnabled(); onExit(report.pid, report.status)) {
+        const auto count = ::read(static_cast<int>(m_reports.socket()), &report, sizeof report);
+        if (count <= 0) return m_reports.setEnabled(count < 0);
+    }
+}
+
+void ProgramProcess::onExit(int pid, int status) {
+    const bool isFirst = pid == m_firstPid;
+    const bool wasKilled = WIFSIGNALED(status);
+    const int code = wasKilled ? WTERMSIG(status) : WEXITSTATUS(status);
+    const bool wasStopped = code == SIGTERM || code == (wasKilled ? SIGKILL : 128 + SIGTERM);
+    // A program often stops its helpers just before it exits. After terminate(), helpers fail for lack of their parent.
+    const bool isExpected =
+        isFirst ? m_isTerminating && wasStopped
+                : m_isTerminating || wasStopped || (wasKilled && (code == SIGPIPE || code == SIGINT || code == SIGHUP));
+    std::string& failure = isFirst ? m_failure : isRunning() ? m_daemonFailure : m_lateFailure;
+    if (code != 0 && !isExpected && failure.empty())
+        failure = fmt::format("{}the program {} {} {}{}", isFirst ? "" : "a background process of ", m_name,
+                              wasKilled ? "was killed by signal" : "exited with code", code,
+                              m_isTerminating ? " after SIGTERM" : "");
+    if (isFirst) m_firstPid = 0;
+    if (!m_isTerminating) emit exited();
+}
+
+void ProgramProcess::requestExit() const {
+    if (isRunning()) ::kill(m_firstPid, SIGTERM);
+}
+
+void ProgramProcess::terminate() {
+    if (!hasProcesses()) return;
+    m_isTerminating = true;
+    // The servers need this thread to consume their trace, and the program may still use them.
+    const auto waitWhile = [](int timeoutMs, const auto& condition) {
+        for (const QDeadlineTimer deadline(timeoutMs); condition() && !deadline.hasExpired();
+             QThread::msleep(ExitPollMs))
+            QCoreApplication::processEvents();
+    };
+    // A service stops its own workers, but a wrapper such as mvn or a shell does not.
+    requestExit();
+    waitWhile(ProgramExitTimeoutMs, [this] { return isRunning(); });
+    sendSignal(descendants(), SIGTERM);
+    waitWhile(isRunning() && descendants().size() == 1 ? 0 : ProgramExitTimeoutMs, [this] { return hasProcesses(); });
+    if (hasProcesses())
+        printDiagnostic(QStringLiteral("warning: killing the program, which has not exited after SIGTERM"));
+    kill();
+}
+
+std::vector<qint64> ProgramProcess::descendants() const {
+    std::vector<qint64> out = m_tree.root == 0 ? std::vector<qint64>() : processesOf(m_tree);
+    std::erase(out, m_tree.root);
+    return out;
+}
+
+/// The reaper dies last, so that no process can escape by losing its parent.
+void ProgramProcess::kill() {
+    m_isTerminating = true;
+    if (isRunning()) ::kill(m_firstPid, SIGKILL);
+    const QDeadlineTimer deadline(ProgramExitTimeoutMs);
+    // Only the reaper's exit shows that all processes are gone. A scan can miss a dying process and its children.
+    while (hasProcesses() && !deadline.hasExpired()) {
+        sendSignal(descendants(), SIGKILL);
+        m_reaper.waitForFinished(ExitPollMs);
+    }
+    m_reaper.kill();
+    m_reaper.waitForFinished();
+    endRelays();
+}
+
+}  // namespace qs::app
+
+#include "moc_program_process.cpp"

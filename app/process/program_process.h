@@ -1,0 +1,80 @@
+// The program that `quorumscope run` starts, together with all processes that it starts in turn.
+#pragma once
+
+#include <QProcess>
+#include <QSocketNotifier>
+#include <array>
+#include <map>
+
+#include "app/net/peer_program.h"
+#include "engine/base/result.h"
+
+namespace qs::app {
+
+/// Sends SIGKILL to all of the program's processes, including those that they start meanwhile.
+void killProcesses(const ProgramUnderTest& program);
+
+class ProgramProcess : public QObject {
+    Q_OBJECT
+public:
+    /// Where the program's standard output goes. Its standard error goes to ours, unless both are captured.
+    enum class Output { StandardOutput, StandardError, Captured };
+    struct Options {
+        QStringList arguments;                     ///< The program and its arguments.
+        std::map<std::string, QString> variables;  ///< Additions to the environment.
+        bool readsInput = false;                   ///< The program gets this process's standard input.
+        Output output = Output::StandardError;
+        bool hasOwnSession = true;  ///< Signals to its process group do not reach this process, and vice versa.
+    };
+
+    ProgramProcess();
+    /// Kills the processes that are still running.
+    ~ProgramProcess() override;
+
+    /// Requires: this is the first call.
+    Result<void> start(const Options& options);
+    /// Returns true while the process that start() has started is running.
+    bool isRunning() const { return m_firstPid != 0; }
+    /// Returns true while any of the program's processes is running.
+    bool hasProcesses() const { return m_reaper.state() != QProcess::NotRunning; }
+    /// Sends SIGTERM to the first process and then to the others, and kills them after five seconds each. Processes
+    /// events while it waits, but does not emit exited().
+    void terminate();
+    /// Sends SIGTERM to the first process, and returns immediately.
+    void requestExit() const;
+    /// Kills all processes and waits for them. Does not emit exited().
+    void kill();
+    /// With Output::Captured, returns the last 64 KiB of the channel.
+    const QByteArray& captured(QProcess::ProcessChannel channel) const { return m_captured.at(channel); }
+    /// Returns how the first process has failed, or an empty string. The usual reactions to
+    /// terminate() are not failures.
+    const std::string& failure() const { return m_failure; }
+    /// Like failure(), for the processes that have outlived the first one.
+    const std::string& lateFailure() const { return m_lateFailure; }
+    /// Like failure(), for a daemon that has exited before the first process, and since the last call.
+    std::string takeDaemonFailure() { return std::exchange(m_daemonFailure, {}); }
+
+signals:
+    /// Emitted when the first process or a later one has exited, and when hasProcesses() becomes false.
+    void exited();
+
+private:
+    void endRelays();
+    void readReports();
+    void onExit(int pid, int status);
+    std::vector<qint64> descendants() const;
+
+    ProgramUnderTest m_tree;  ///< The reaper and its descendants.
+    std::string m_name;
+    std::string m_failure;
+    std::string m_lateFailure;
+    std::string m_daemonFailure;
+    std::array<QByteArray, 2> m_captured;
+    int m_firstPid = 0;        ///< 0 unless the first process is running.
+    bool m_isRelayed = false;  ///< The output passes through standardOutput() and standardError().
+    bool m_isTerminating = false;
+    QSocketNotifier m_reports{QSocketNotifier::Read};
+    QProcess m_reaper;
+};
+
+}  // namespace qs::app

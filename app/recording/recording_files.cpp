@@ -1,0 +1,168 @@
+#include "app/recording/recording_files.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QTemporaryFile>
+#include <QThread>
+#include <filesystem>
+#include <mutex>
+
+#include "app/common/save_file.h"
+#include "engine/base/io/output_file.h"
+#include "engine/base/platform/platform.h"
+#include "engine/trace_reader/trace_reader.h"
+
+namespace qs::app {
+
+namespace {
+
+class DiskFile final : public trace::RecordingFile {
+public:
+    /// Requires: `file` is open. `name` is its path, or the directory of a file without a name.
+    DiskFile(std::unique_ptr<QFile> file, const QString& name, FileOwnership ownership)
+        : m_file(std::move(file)), m_name(name), m_ownership(ownership), m_size(m_file->size()) {
+        m_file->moveToThread(nullptr);  // Any thread may destroy the file.
+    }
+
+    std::uint64_t size() const override {
+        const std::lock_guard lock(m_mutex);
+        return static_cast<std::uint64_t>(m_size);
+    }
+    Result<std::string> read(std::uint64_t offset, std::size_t count) const override {
+        const std::lock_guard lock(m_mutex);
+        std::string out(count, '\0');
+        const qint64 length =
+            m_file->seek(static_cast<qint64>(offset)) ? m_file->read(out.data(), static_cast<qint64>(count)) : -1;
+        if (length < 0) return lastError();
+        out.resize(static_cast<std::size_t>(length));
+        return out;
+    }
+    Result<void> append(std::string_view bytes) override {
+        const std::lock_guard lock(m_mutex);
+        if (m_ownership == FileOwnership::Borrowed && freeBytesIn(m_name) < bytes.size() + ReservedDiskBytes)
+            return Error{m_name.toStdString(), "the disk is almost full"};
+        if (!m_file->seek(m_size)) return lastError();
+
+        for (std::size_t offset = 0; offset < bytes.size(); offset += SyncIntervalBytes)
+            QS_TRY(write(bytes.substr(offset, SyncIntervalBytes)));
+        m_size += static_cast<qint64>(bytes.size());
+        return {};
+    }
+    void discard() override {
+        if (m_ownership == FileOwnership::Owned) QFile::remove(m_name);
+    }
+
+private:
+    /// A history shares its disk with the servers. If the kernel wrote hundreds of megabytes back at once, their fsyncs
+    /// would have to wait.
+    static constexpr std::size_t SyncIntervalBytes = std::size_t{2} << 20U;
+
+    Result<void> write(std::string_view bytes) {
+        const auto length = static_cast<qint64>(bytes.size());
+        if (m_file->write(bytes.data(), length) != length || !m_file->flush()) return lastError();
+
+        m_unsyncedBytes += bytes.size();
+        if (m_ownership == FileOwnership::Owned && m_unsyncedBytes >= SyncIntervalBytes) {
+            m_unsyncedBytes = 0;
+            io::syncPath(nativePath(m_name));
+        }
+        return {};
+    }
+    Error lastError() const { return {m_name.toStdString(), m_file->errorString().toStdString()}; }
+
+    mutable std::mutex m_mutex;
+    const std::unique_ptr<QFile> m_file;
+    const QString m_name;
+    const FileOwnership m_ownership;
+    qint64 m_size;
+    std::size_t m_unsyncedBytes = 0;
+};
+
+Result<trace::RecordingFilePtr> createTemporaryFile(const QString& directory) {
+    QDir().mkpath(directory);
+    auto temporary = std::make_unique<QTemporaryFile>(directory + QStringLiteral("/history-XXXXXX"));
+    if (!temporary->open()) return Error{directory.toStdString(), temporary->errorString().toStdString()};
+    temporary->setAutoRemove(false);
+    QFile::remove(temporary->fileName());
+    return trace::RecordingFilePtr(
+        std::make_shared<DiskFile>(std::move(temporary), directory, FileOwnership::Borrowed));
+}
+
+Result<std::string> readStartOf(const QString& path, std::size_t count) {
+    const auto file = openRecordingFile(path);
+    return file ? (*file)->read(0, count) : file.error();
+}
+
+template <class Value>
+Result<Value> withPath(const QString& path, Result<Value> result) {
+    if (!result) return Error{path.toStdString(), result.error().message()};
+    return result;
+}
+
+}  // namespace
+
+std::uint64_t freeBytesIn(const QString& directory) {
+    std::error_code error;
+    const std::filesystem::space_info space = std::filesystem::space(nativePath(directory), error);
+    return error ? UINT64_MAX / 2 : space.available;
+}
+
+Result<trace::RecordingFilePtr> openRecordingFile(const QString& path, FileOwnership ownership) {
+    const QFileInfo info(path);
+    if (info.exists() && !info.isFile()) return Error{path.toStdString(), "not a regular file"};
+    auto file = std::make_unique<QFile>(path);
+    if (!file->open(QIODevice::ReadOnly | QIODevice::Unbuffered))
+        return Error{path.toStdString(), file->errorString().toStdString()};
+    return trace::RecordingFilePtr(std::make_shared<DiskFile>(std::move(file), path, ownership));
+}
+
+Result<trace::RecordingFilePtr> createRecordingFile(const QString& path) {
+    auto file = std::make_unique<QFile>(path);
+    if (!file->open(QIODevice::ReadWrite | QIODevice::NewOnly | QIODevice::Unbuffered,
+                    QFile::ReadOwner | QFile::WriteOwner))
+        return Error{path.toStdString(), file->errorString().toStdString()};
+    return trace::RecordingFilePtr(std::make_shared<DiskFile>(std::move(file), path, FileOwnership::Owned));
+}
+
+trace::Recording::FileFactory temporaryRecordingFiles(const QString& directory) {
+    return [directory] { return createTemporaryFile(directory); };
+}
+
+bool isRecordedTrace(const QString& path) {
+    if (path.isEmpty()) return false;
+    const auto start = readStartOf(path, trace::RecordingMagic.size());
+    return start && trace_reader::isTrace(*start);
+}
+
+Result<trace::RecordingHeader> readTraceHeader(const QString& path) {
+    const auto start = readStartOf(path, trace::MaxRecordingHeaderBytes);
+    return start ? withPath(path, trace_reader::decodeTraceHeader(*start)) : start.error();
+}
+
+Result<trace::Recording> openTrace(const QString& path) {
+    const auto file = openRecordingFile(path);
+    const auto start = file ? (*file)->read(0, trace::RecordingMagic.size()) : file.error();
+    if (!start) return start.error();
+    if (!trace_reader::isTraceStream(*start)) return withPath(path, trace_reader::openRecording({*file}));
+    const auto stream = platform::mapFile(nativePath(path).string());
+    if (!stream) return stream.error();
+    const auto isCanceled = [] { return QThread::currentThread()->isInterruptionRequested(); };
+    return withPath(path, trace_reader::convertTraceStream({stream->data.get(), stream->size}, isCanceled));
+}
+
+Result<void> saveRecording(const std::vector<trace::FileRange>& contents, const QString& path,
+                           const std::function<bool(int)>& shouldContinue) {
+    auto created = io::OutputFile::create(nativePath(path), io::FileAccess::OwnerOnly);
+    if (!created) return created.error();
+    io::OutputFile out = std::move(created).value();
+    for (std::size_t i = 0; i < contents.size(); ++i) {
+        if (!shouldContinue(static_cast<int>(100 * i / contents.size()))) return {};
+        const auto bytes = contents[i].file->read(contents[i].offset, contents[i].size);
+        if (!bytes) return bytes.error();
+        if (bytes->size() != contents[i].size) return Error{path.toStdString(), "the source file has been truncated"};
+        QS_TRY(out.write(*bytes));
+    }
+    return out.commit();
+}
+
+}  // namespace qs::app

@@ -1,0 +1,90 @@
+#include "app/recording/trace_file.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QDir>
+#include <QRegularExpression>
+
+#include "app/common/save_file.h"
+#include "app/recording/recording_files.h"
+
+namespace qs::app {
+
+TraceFile::TraceFile(const QString& name, std::uint64_t maxBytes) : m_name(name), m_maxBytes(maxBytes) {
+    check(open());
+}
+
+Result<void> TraceFile::open() {
+    auto created = io::OutputFile::create(nativePath(m_name), io::FileAccess::OwnerOnly);
+    if (!created) return created.error();
+    m_canReplace = m_file.emplace(std::move(created).value()).replacesFile();
+    return {};
+}
+
+bool TraceFile::write(trace::Recording& recording) {
+    const std::uint64_t lastSeq = recording.summary(recording.lastSegment()).lastSeq;
+    if (std::exchange(m_lastSeq, lastSeq) == lastSeq && m_reader) return true;
+    return check(m_reader ? appendNewBlocks(recording) : startFile(recording));
+}
+
+Result<void> TraceFile::startFile(trace::Recording& recording) {
+    const auto contents = recording.contents();
+    if (!contents) return contents.error();
+    m_size = 0;
+    for (const trace::FileRange& range : std::span(*contents).first(contents->size() - 1)) {  // without the trailer
+        const auto bytes = range.file->read(range.offset, range.size);
+        QS_TRY(bytes ? m_file->write(*bytes) : bytes.error());
+        m_size += range.size;
+    }
+    m_reader.emplace(recording, recording.lastSegment(), trace::Compression::Fast).skipToEnd();
+    return m_file->commit();
+}
+
+Result<void> TraceFile::appendNewBlocks(trace::Recording& recording) {
+    for (;;) {
+        const bool hasGap = m_reader->isOvertaken();
+        const auto block = m_reader->next();
+        if (!block) return block.error();
+        if (block->empty()) return {};
+        m_size += block->size();
+        if (m_canReplace && (hasGap || m_size + trace::RecordingEndMarker.size() > m_maxBytes)) {
+            QS_TRY(open());
+            return startFile(recording);
+        }
+        QS_TRY(m_file->write(*block));
+    }
+}
+
+bool TraceFile::close(trace::Recording& recording) {
+    return check(appendNewBlocks(recording)) && check(m_file->write(recording.trailer()));
+}
+
+bool TraceFile::check(const Result<void>& written) {
+    if (const auto error = written.failure())
+        m_error = "cannot write the trace to " + (error->location.empty() ? m_name.toStdString() + ": " : "") +
+                  error->message();
+    return written.ok();
+}
+
+Result<QString> saveFailedRun(const trace::Recording& recording, QString path, const QString& scenarioName) {
+    using namespace Qt::StringLiterals;
+    constexpr qsizetype MaxFilesPerScenario = 20;
+    QDir directory(u"quorumscope-failures"_s);
+    QStringList earlier;
+    if (path.isEmpty()) {
+        const QRegularExpression own(u'^' + QRegularExpression::escape(scenarioName) +
+                                     uR"(-\d{8}-\d{6}-\d+\.qsrec$)"_s);
+        earlier = directory.entryList(QDir::Files, QDir::Time).filter(own);
+        const QString time = QDateTime::currentDateTime().toString(u"yyyyMMdd-HHmmss");
+        path = directory.filePath(
+            u"%1-%2-%3.qsrec"_s.arg(scenarioName, time, QString::number(QCoreApplication::applicationPid())));
+    }
+    QDir().mkpath(QFileInfo(path).path());
+    const auto contents = recording.contents();
+    QS_TRY(contents ? saveRecording(*contents, path, [](int) { return true; }) : contents.error());
+    for (const QString& name : earlier.mid(MaxFilesPerScenario - 1))
+        directory.remove(name);
+    return path;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,371 @@
+// Tests DaemonServer, which lets GUIs connect to a cluster's daemon. DaemonBackend acts as the GUI. Each GUI receives
+// the whole history, regardless of when it connects, and the responses to its own commands.
+#include <QLocalServer>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+#include <atomic>
+
+#include "app/cluster/daemon/daemon_backend.h"
+#include "app/cluster/daemon/daemon_server.h"
+#include "app/cluster/history/cluster_history.h"
+#include "engine/trace/recording/trace_window.h"
+#include "tests/support/batches.h"
+#include "tests/support/results.h"
+#include "tests/support/timers.h"
+
+namespace tst_daemon_server {
+
+using namespace qs;
+using namespace qs::app;
+
+namespace {
+
+/// Returns the English text of a signal argument.
+QString english(const QVariant& text) {
+    return QString::fromStdString(text.value<Text>().english);
+}
+
+/// A backend that acknowledges every command and does nothing.
+class IdleBackend : public Backend, public ReadTracingControl, public TriggerControl {
+public:
+    void setTrigger(const control::SetTrigger& trigger) override {
+        isArmed = !trigger.events.empty();
+        emit commandFinished({}, true, {});
+    }
+    void resumeServer(NodeId) override {}
+    void setReadTracing(bool on) override { emit serverSignals.readTracingChanged(on); }
+    void start() override {}
+    void stop() override {}
+    void execute(const command::Command& command, trace::CommandSource) override {
+        ++executed;
+        emit commandFinished(QString::fromStdString(command::format(command)), true,
+                             "done: " + command::format(command));
+    }
+    void reportStatus() override { emit statusReported(QStringLiteral("idle")); }
+    std::atomic<int> executed = 0;
+    std::atomic<bool> isArmed = false;
+};
+
+/// Connects like a GUI and stores the sequence numbers of the records it receives.
+class DaemonClient {
+public:
+    explicit DaemonClient(const DaemonBackendOptions& options) : backend(options) {
+        QObject::connect(&backend, &Backend::recordingOpened, &backend, [this](const auto& opened) {
+            m_recording = opened;
+            m_recording->setFileFactory([] { return trace::makeMemoryFile(); });
+            read();
+        });
+        QObject::connect(&backend, &Backend::blockReceived, &backend, [this](const QByteArray& block) {
+            backend.acknowledge();
+            QVERIFY(m_recording->appendBlock(block.toStdString()).ok());
+            read();
+        });
+        backend.start();
+    }
+    DaemonBackend backend;
+    std::vector<std::uint64_t> records;
+    std::size_t texts = 0;
+    VirtualTime upTo;
+
+private:
+    void read() {
+        if (!m_window || m_window->isOvertaken()) m_window.emplace(*m_recording, m_recording->firstSegment());
+        const trace::Batch batch = m_window->read(SIZE_MAX).batch;
+        for (const trace::Record& record : batch.records)
+            records.push_back(record.seq);
+        texts += batch.texts.size();
+        upTo = batch.endTime;
+    }
+
+    std::shared_ptr<trace::Recording> m_recording;
+    std::optional<trace::TraceWindow> m_window;
+};
+
+}  // namespace
+
+class TstDaemonServer : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir m_directory;
+    DaemonBackendOptions m_options{Cluster(m_directory.path()), {}};
+    const SocketAddress m_address{m_options.cluster};
+    std::unique_ptr<BackendHandle> m_handle;
+    std::unique_ptr<CommandDispatcher> m_dispatcher;
+    std::unique_ptr<HistoryWriter> m_history;
+    std::unique_ptr<DaemonServer> m_server;
+    std::unique_ptr<test::Batches> m_batches;
+
+    void startDaemon(std::uint64_t maxBytes = 1U << 24U) {
+        m_handle = std::make_unique<BackendHandle>(std::make_unique<IdleBackend>());
+        m_dispatcher = std::make_unique<CommandDispatcher>(*m_handle);
+        m_history.reset();
+        m_history =
+            std::make_unique<HistoryWriter>(m_options.cluster.historyDirectory(),
+                                            trace::RecordingHeader{settingsOf(m_options), ++m_startUnixMs}, maxBytes);
+        m_server = std::make_unique<DaemonServer>(m_options.cluster, m_history->recording(), *m_handle, *m_dispatcher);
+        m_batches = std::make_unique<test::Batches>();
+        QVERIFY(test::messageOf(m_server->listen()).empty());
+    }
+    void feedRecords(int count) {
+        for (int i = 0; i < count; ++i)
+            m_batches->add(VirtualTime{++m_now}, 1, trace::ServingStopped{});
+        feed(m_batches->take());
+    }
+    void feed(const trace::Batch& batch) {
+        m_history->append(batch);
+        m_server->publishTrace();
+    }
+    std::int64_t m_startUnixMs = 0;
+    std::int64_t m_now = 0;
+
+private slots:
+    void initTestCase() { m_options.servers.membership = Membership::ofSize(3, 0); }
+    void init() {
+        m_now = 0;
+        startDaemon();
+    }
+    void cleanup() {
+        m_server.reset();
+        m_dispatcher.reset();
+        m_handle.reset();
+    }
+
+    /// A killed process leaves its socket file behind.
+    void replacesStaleSocketFile() {
+        m_server.reset();
+        QFile left(m_address.path());
+        QVERIFY(left.open(QIODevice::WriteOnly));
+        QVERIFY(m_options.cluster.state() == Cluster::State::Crashed);
+        startDaemon();
+        feedRecords(1);
+        const DaemonClient client(m_options);
+        QTRY_COMPARE(client.records.size(), std::size_t{1});
+    }
+    /// A frozen daemon accepts connections but sends nothing. The GUI keeps waiting and logs a message.
+    void reportsUnresponsiveDaemon() {
+        m_server.reset();
+        QLocalServer silent;
+        QVERIFY(silent.listen(m_address.path()));
+        DaemonClient client(m_options);
+        QSignalSpy logged(&client.backend, &Backend::messageLogged);
+        QSignalSpy failed(&client.backend, &Backend::failed);
+        QVERIFY(logged.wait(10'000));
+        QVERIFY(english(logged.first().first()).contains(QStringLiteral("is not responding")));
+        QCOMPARE(failed.count(), 0);
+    }
+    void doesNotReconnectAfterMalformedMessage() {
+        m_server.reset();
+        QLocalServer malformedServer;
+        QVERIFY(malformedServer.listen(m_address.path()));
+        int connections = 0;
+        connect(&malformedServer, &QLocalServer::newConnection, &malformedServer, [&] {
+            ++connections;
+            malformedServer.nextPendingConnection()->write(QByteArray(8, '\0'));
+        });
+        DaemonClient client(m_options);
+        QSignalSpy failed(&client.backend, &Backend::failed);
+        QVERIFY(failed.wait(10'000));
+        QCoreApplication::processEvents();
+        test::fireTimer(client.backend, "retryTimer");
+        QCoreApplication::processEvents();  // The server would accept a second connection here.
+        QCOMPARE(failed.count(), 1);
+        QCOMPARE(connections, 1);
+    }
+
+    /// A GUI receives the records from before it connected, and all later ones.
+    void sendsFullTraceToEveryClient() {
+        feed({VirtualTime{}, {}, {"a text without records"}, {}, {}, {}, {}});
+        feedRecords(3);
+        feedRecords(100'000);
+        DaemonClient first(m_options);
+        QTRY_COMPARE(first.records.size(), std::size_t{100'003});
+        feedRecords(2);
+        DaemonClient second(m_options);
+        QTRY_COMPARE(first.records.size(), std::size_t{100'005});
+        QTRY_COMPARE(second.records.size(), std::size_t{100'005});
+        for (const DaemonClient* each : {&first, &second}) {
+            QCOMPARE(each->texts, std::size_t{1});
+            for (std::size_t i = 0; i < each->records.size(); ++i)
+                QCOMPARE(each->records[i], std::uint64_t{i + 1});
+        }
+        trace::Batch nothing;
+        nothing.endTime = VirtualTime{m_now + 5'000};
+        feed(nothing);
+        QTRY_VERIFY(first.upTo == nothing.endTime);
+        QTRY_VERIFY(second.upTo == nothing.endTime);
+    }
+
+    void routesResponsesToRequester() {
+        DaemonClient first(m_options);
+        DaemonClient second(m_options);
+        QSignalSpy firstResponses(&first.backend, &Backend::commandFinished);
+        QSignalSpy secondResponses(&second.backend, &Backend::commandFinished);
+        QSignalSpy status(&second.backend, &Backend::statusReported);
+        feedRecords(1);
+        QTRY_COMPARE(first.records.size(), std::size_t{1});
+        QTRY_COMPARE(second.records.size(), std::size_t{1});
+        first.backend.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        second.backend.execute(command::parse("kill 2").value(), trace::CommandSource::User);
+        second.backend.reportStatus();
+        first.backend.execute(command::parse("restart 3").value(), trace::CommandSource::User);
+        QTRY_COMPARE(firstResponses.size(), 2);
+        QTRY_COMPARE(secondResponses.size(), 1);
+        QTRY_COMPARE(status.size(), 1);
+        QCOMPARE(english(firstResponses.at(0).at(2)), QStringLiteral("done: kill 1"));
+        QCOMPARE(firstResponses.at(1).at(0).toString(), QStringLiteral("restart 3"));
+        QCOMPARE(english(secondResponses.at(0).at(2)), QStringLiteral("done: kill 2"));
+        QCOMPARE(status.at(0).at(0).toString(), QStringLiteral("idle"));
+    }
+    /// The servers need the password, but it must not appear in the GUI's logs.
+    void forwardsPasswordButRedactsIt() {
+        DaemonClient client(m_options);
+        QSignalSpy answered(&client.backend, &Backend::commandFinished);
+        // QSignalSpy would record the signal on the backend's thread.
+        QStringList given;
+        connect(&m_handle->backend(), &Backend::commandFinished, &client.backend,
+                [&given](const QString& command) { given.append(command); });
+        client.backend.execute(*command::parse("client a: auth digest a:secret"), trace::CommandSource::User);
+        QTRY_COMPARE(answered.count(), 1);
+        QTRY_COMPARE(given.count(), 1);
+        QVERIFY(given.first().contains(QStringLiteral("secret")));
+        QVERIFY(answered.first().first().toString().startsWith(QStringLiteral("client a: auth hashed \"a:")));
+    }
+    void dropsResponseForDisconnectedClient() {
+        auto first = std::make_unique<DaemonClient>(m_options);
+        DaemonClient second(m_options);
+        QSignalSpy secondResponses(&second.backend, &Backend::commandFinished);
+        feedRecords(1);
+        QTRY_COMPARE(first->records.size(), std::size_t{1});
+        QTRY_COMPARE(second.records.size(), std::size_t{1});
+        first->backend.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        first->backend.stop();
+        first.reset();
+        second.backend.execute(command::parse("kill 2").value(), trace::CommandSource::User);
+        QTRY_COMPARE(secondResponses.size(), 1);
+        QCOMPARE(english(secondResponses.at(0).at(2)), QStringLiteral("done: kill 2"));
+        QCOMPARE(static_cast<IdleBackend&>(m_handle->backend()).executed.load(), 2);
+    }
+
+    void stopFailsPendingCommands() {
+        DaemonClient client(m_options);
+        QSignalSpy answered(&client.backend, &Backend::commandFinished);
+        feedRecords(1);
+        QTRY_COMPARE(client.records.size(), std::size_t{1});
+        client.backend.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        client.backend.stop();
+        QCOMPARE(answered.size(), 1);
+        QCOMPARE(answered.at(0).at(0).toString(), QStringLiteral("kill 1"));
+        QVERIFY(!answered.at(0).at(1).toBool());
+    }
+
+    void triggerBelongsToOneClientUntilItDisconnects() {
+        const std::atomic<bool>& isArmed = static_cast<IdleBackend&>(m_handle->backend()).isArmed;
+        DaemonClient owner(m_options);
+        owner.backend.setTrigger({"Applied", {}, {}});
+        QTRY_VERIFY(isArmed);
+        DaemonClient other(m_options);
+        QSignalSpy responses(&other.backend, &Backend::commandFinished);
+        other.backend.setTrigger({});
+        QTRY_COMPARE(responses.size(), 1);
+        QVERIFY(!responses.first().at(1).toBool() && isArmed);
+        owner.backend.stop();
+        QTRY_VERIFY(!isArmed);
+    }
+    void clientDetectsDaemonExit() {
+        DaemonClient client(m_options);
+        QSignalSpy ended(&client.backend, &Backend::failed);
+        QSignalSpy answered(&client.backend, &Backend::commandFinished);
+        feedRecords(1);
+        QTRY_COMPARE(client.records.size(), std::size_t{1});
+        m_server.reset();
+        QTRY_COMPARE(ended.size(), 1);
+        client.backend.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        QCOMPARE(answered.size(), 1);
+        QVERIFY(!answered.at(0).at(1).toBool());
+    }
+
+    /// A GUI that attaches later starts at the oldest checkpoint that the history still has.
+    void dropsOldHistoryAtSizeLimit() {
+        constexpr std::size_t Segment = trace::Recorder::LongSegmentRecords;
+        constexpr qint64 Limit = 5'000;
+        m_server.reset();
+        startDaemon(Limit);
+        DaemonClient client(m_options);
+        for (std::size_t count = Segment; count <= 12 * Segment; count += Segment) {
+            feedRecords(Segment);
+            QTRY_COMPARE(client.records.size(), count);
+        }
+        qint64 bytes = 0;
+        for (const QString& file : historyFiles(m_options.cluster.historyDirectory()))
+            bytes += QFileInfo(file).size();
+        QVERIFY2(bytes > Limit / 2 && bytes <= Limit, QByteArray::number(bytes));
+        DaemonClient late(m_options);
+        QTRY_VERIFY(!late.records.empty() && late.records.back() == 12 * Segment);
+        QVERIFY(late.records.front() > 1 && late.records.size() > Segment);
+    }
+    /// Without any history, a GUI that has not read for a long time continues at the latest checkpoint.
+    void slowClientSkipsToThePresent() {
+        constexpr std::size_t Total = 12 * trace::Recorder::LongSegmentRecords;
+        m_server.reset();
+        startDaemon(0);
+        DaemonClient client(m_options);
+        feedRecords(1);
+        QTRY_COMPARE(client.records.size(), std::size_t{1});
+        feedRecords(Total - 1);
+        QTRY_COMPARE(client.records.back(), Total);
+        QVERIFY(client.records.size() < Total / 2);
+        QVERIFY(historyFiles(m_options.cluster.historyDirectory()).isEmpty());
+    }
+    void sharesReadTracingBetweenGuis() {
+        DaemonClient first(m_options);
+        QSignalSpy changes(&first.backend.serverSignals, &ServerSignals::readTracingChanged);
+        QTRY_COMPARE(changes.size(), 1);
+        first.backend.setReadTracing(true);
+        QTRY_COMPARE(changes.last(), QVariantList{true});
+        DaemonClient second(m_options);
+        QSignalSpy initial(&second.backend.serverSignals, &ServerSignals::readTracingChanged);
+        QTRY_COMPARE(initial.size(), 1);
+        QCOMPARE(initial.last(), QVariantList{true});
+    }
+    /// The last records explain why a cluster stopped, so they must reach the GUI before the failure message.
+    void deliversLastRecordsBeforeFailure() {
+        DaemonClient client(m_options);
+        QSignalSpy over(&client.backend, &Backend::failed);
+        feedRecords(1);
+        QTRY_COMPARE(client.records.size(), std::size_t{1});
+        feedRecords(30'000);
+        m_server->announceStop("why");
+        QTRY_COMPARE(over.size(), 1);
+        QCOMPARE(english(over.at(0).at(0)), QStringLiteral("why"));
+        QCOMPARE(client.records.size(), std::size_t{30'001});
+    }
+
+    void rejectsDifferentMembership() {
+        feedRecords(1);
+        DaemonBackendOptions other = m_options;
+        other.servers.membership = Membership::ofSize(5, 0);
+        DaemonClient client(other);
+        QSignalSpy refused(&client.backend, &Backend::failed);
+        QTRY_COMPARE(refused.size(), 1);
+        QVERIFY(english(refused.at(0).at(0)).contains(QStringLiteral("different members")));
+    }
+    /// Other clients stay connected.
+    void disconnectsClientThatSendsGarbage() {
+        DaemonClient client(m_options);
+        QLocalSocket malformedClient;
+        malformedClient.connectToServer(m_address.path());
+        QVERIFY(malformedClient.waitForConnected());
+        QSignalSpy gone(&malformedClient, &QLocalSocket::disconnected);
+        malformedClient.write("GET / HTTP/1.1\r\n\r\n");
+        QTRY_COMPARE(gone.size(), 1);
+        feedRecords(1);
+        QTRY_COMPARE(client.records.size(), std::size_t{1});
+    }
+};
+
+QTEST_GUILESS_MAIN(TstDaemonServer)
+
+}  // namespace tst_daemon_server
+
+#include "tst_daemon_server.moc"

@@ -1,0 +1,104 @@
+// Tests AsyncLineReader with a pipe: complete, fragmented, unterminated and overlong lines.
+#include <sys/ioctl.h>
+#include <unistd.h>
+
+#include <QSignalSpy>
+#include <QTest>
+
+#include "app/process/async_line_reader.h"
+
+namespace tst_line_input {
+
+using namespace qs::app;
+
+class LineInputTest : public QObject {
+    Q_OBJECT
+
+    int m_pipe[2] = {-1, -1};
+
+    void write(const QByteArray& bytes) {
+        QCOMPARE(::write(m_pipe[1], bytes.constData(), static_cast<size_t>(bytes.size())), ssize_t{bytes.size()});
+    }
+    bool isDrained() const {
+        int unread = 0;
+        return ::ioctl(m_pipe[0], FIONREAD, &unread) == 0 && unread == 0;
+    }
+    void closeWriter() {
+        ::close(m_pipe[1]);
+        m_pipe[1] = -1;
+    }
+
+private slots:
+    void init() { QCOMPARE(::pipe(m_pipe), 0); }
+    void cleanup() {
+        ::close(m_pipe[0]);
+        if (m_pipe[1] >= 0) ::close(m_pipe[1]);
+    }
+
+    void splitsInputIntoLines() {
+        AsyncLineReader input(m_pipe[0]);
+        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
+        write("kill 1\r\n\nstatus\n");
+        QTRY_COMPARE(lines.size(), 3);
+        QCOMPARE(lines[0][0].toByteArray(), QByteArray("kill 1"));
+        QCOMPARE(lines[1][0].toByteArray(), QByteArray(""));
+        QCOMPARE(lines[2][0].toByteArray(), QByteArray("status"));
+    }
+
+    void reassemblesFragmentedLine() {
+        AsyncLineReader input(m_pipe[0]);
+        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
+        write("sta");
+        QTRY_VERIFY(isDrained());
+        QVERIFY(lines.isEmpty());
+        write("tus\nki");
+        QTRY_COMPARE(lines.size(), 1);
+        QCOMPARE(lines[0][0].toByteArray(), QByteArray("status"));
+    }
+
+    void emitsUnterminatedLastLine() {
+        AsyncLineReader input(m_pipe[0]);
+        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
+        QSignalSpy ended(&input, &AsyncLineReader::inputEnded);
+        write("quit");
+        closeWriter();
+        QTRY_COMPARE(ended.size(), 1);
+        QCOMPARE(lines.size(), 1);
+        QCOMPARE(lines[0][0].toByteArray(), QByteArray("quit"));
+        input.setEnabled(true);             // does not emit ended() again
+        QCoreApplication::processEvents();  // The pipe is readable, so an enabled reader would run here.
+        QCOMPARE(ended.size(), 1);
+    }
+
+    void skipsAndReportsOverlongLine() {
+        AsyncLineReader input(m_pipe[0]);
+        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
+        QSignalSpy overlong(&input, &AsyncLineReader::lineTooLong);
+        const QByteArray piece(AsyncLineReader::MaxLineBytes / 2, 'x');
+        for (int i = 0; i < 6; ++i) {
+            write(piece);
+            QTRY_VERIFY(isDrained());  // Writing to a full pipe would block forever.
+        }
+        write("\nstatus\n");
+        QTRY_COMPARE(lines.size(), 1);
+        QCOMPARE(overlong.size(), 1);
+        QCOMPARE(lines[0][0].toByteArray(), QByteArray("status"));
+    }
+
+    void disabledInputWaits() {
+        AsyncLineReader input(m_pipe[0]);
+        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
+        input.setEnabled(false);
+        write("status\n");
+        QCoreApplication::processEvents();  // The pipe is readable, so an enabled reader would run here.
+        QVERIFY(lines.isEmpty());
+        input.setEnabled(true);
+        QTRY_COMPARE(lines.size(), 1);
+    }
+};
+
+QTEST_GUILESS_MAIN(LineInputTest)
+
+}  // namespace tst_line_input
+
+#include "tst_line_input.moc"

@@ -1,0 +1,45 @@
+// Tests TraceFile, which writes the recording of the --trace option.
+#include <QFileInfo>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include "app/recording/recording_files.h"
+#include "app/recording/trace_file.h"
+#include "tests/support/batches.h"
+#include "tests/support/recordings.h"
+
+namespace tst_trace_file {
+
+using namespace qs;
+using namespace qs::app;
+
+class TestTraceFile : public QObject {
+    Q_OBJECT
+private slots:
+    /// The file is readable at every moment, and has the newest records.
+    void staysWithinItsLimit() {
+        constexpr qint64 Limit = 8'000;
+        const QTemporaryDir directory;
+        const QString path = directory.filePath(QStringLiteral("run.qsrec"));
+        TraceFile file(path, Limit);
+        test::MemoryRecorder run({Membership::ofSize(3, 0)}, 10, file.retainedBytes());
+        test::Batches batches;
+        for (std::uint64_t seq = 1; seq <= 1000; ++seq) {
+            batches.add(VirtualTime::ofMs(static_cast<std::int64_t>(seq)), 1, trace::ServingStopped{});
+            run.recorder.append(batches.take());
+            QVERIFY(file.write(run.recording));
+            QVERIFY(QFileInfo(path).size() <= Limit);
+            const trace::Recording saved = openTrace(path).value();
+            QCOMPARE(saved.summary(saved.lastSegment()).lastSeq, seq);
+        }
+        QVERIFY(file.close(run.recording));
+        const trace::Recording saved = openTrace(path).value();
+        QVERIFY(!saved.problem() && saved.summary(0).firstSeq > 1 && saved.lastSegment() > 5);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestTraceFile)
+
+}  // namespace tst_trace_file
+
+#include "tst_trace_file.moc"
