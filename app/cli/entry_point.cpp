@@ -41,6 +41,41 @@ void maskSecret(char* argument) {
     if (equals && isSecretSetting(QString::fromLatin1(setting))) std::memset(equals + 1, 'x', std::strlen(equals + 1));
 }
 
+RunOptions runOptionsOf(const CommandLineOptions& options) {
+    RunOptions out;
+    if (!options.clusterName.isEmpty()) {
+        out.ensemble = NamedCluster{options.clusterName};
+    } else if (options.usesTemporaryCluster) {
+        out.ensemble = clusterPlanOf(options);
+    } else {
+        SimulatorBackendOptions simulator =
+            simulatorOptions(options, options.clientPort.value_or(SimulatorBackendOptions{}.clientPort));
+        simulator.prefersFreePorts = !options.clientPort;
+        out.ensemble = simulator;
+    }
+    out.scenarioPath = options.scenarioPath;
+    out.program = options.program;
+    out.terminatesProgram = options.terminatesProgram;
+    out.readyCommand = options.faultTest.readyCommand;
+    out.checkCommand = options.faultTest.checkCommand;
+    out.ownerPid = options.ownerPid;
+    out.traceFile = options.traceFile;
+    out.failureTraceFile = options.failureTraceFile;
+    out.printsJson = options.printsJson;
+    out.isVerbose = options.isVerbose;
+    return out;
+}
+
+FaultTestOptions faultTestOptionsOf(const CommandLineOptions& options) {
+    FaultTestOptions out = options.faultTest;
+    out.program = options.program;
+    out.apacheHome = options.apacheHome;
+    out.settings = options.settings;
+    out.ownerPid = options.ownerPid;
+    out.printsJson = options.printsJson;
+    return out;
+}
+
 /// Runs a subcommand that needs no display.
 int runInTerminal(int argc, char** argv, const CommandLineOptions& options, JunitFile& junit) {
     if (options.subcommand == Subcommand::Cluster && options.clusterAction == ClusterAction::Daemon) {
@@ -48,9 +83,9 @@ int runInTerminal(int argc, char** argv, const CommandLineOptions& options, Juni
         return cluster ? runDaemon(*cluster, argc, argv) : failWith(cluster.error().message());
     }
     const QCoreApplication application(argc, argv);
-    if (options.subcommand == Subcommand::Run) return runHeadless(options, junit);
+    if (options.subcommand == Subcommand::Run) return runHeadless(runOptionsOf(options), junit);
     const LanguageManager language(options.language.isEmpty() ? u"en"_s : options.language);
-    if (options.subcommand == Subcommand::FaultTest) return runFaultTest(options, junit);
+    if (options.subcommand == Subcommand::FaultTest) return runFaultTest(faultTestOptionsOf(options), junit);
     return options.subcommand == Subcommand::Znode ? runZnodeCommand(options.znode, options.printsJson)
                                                    : runClusterCommand(options);
 }
@@ -114,6 +149,20 @@ int dispatch(int argc, char** argv, const ParsedArguments& parsed, DrawingComman
 }
 
 }  // namespace
+
+SimulatorBackendOptions simulatorOptions(const CommandLineOptions& options, quint16 clientPort) {
+    const bool hasWindow = options.subcommand != Subcommand::Run;
+    SimulatorBackendOptions simulator;
+    simulator.config.protocol = options.protocol;
+    simulator.config.voterCount = options.voterCount;
+    simulator.config.observerCount = options.observerCount;
+    simulator.config.seed = options.seed;
+    simulator.clientPort = clientPort;
+    simulator.listenAddress = options.listenAddress.toString();
+    if (!hasWindow) simulator.busyPortPolicy = BusyPortPolicy::Fail;
+    simulator.speed = SpeedSettings{options.startPaused, hasWindow && !options.speed, options.speed.value_or(1.0)};
+    return simulator;
+}
 
 int runCommandLine(int argc, char** argv, DrawingCommand draw) {
     if (argc > 3 && argv[1] == ReaperOption) return runReaper(QByteArray(argv[2]).toInt(), argv + 3);

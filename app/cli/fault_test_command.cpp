@@ -11,7 +11,7 @@
 #include "app/cli/fault_trial.h"
 #include "app/cli/finding_files.h"
 #include "app/cli/headless.h"
-#include "app/cli/run_output.h"
+#include "app/cli/report_output.h"
 #include "app/common/plain_error.h"
 #include "app/common/plain_text.h"
 #include "app/fault_test/accepted_findings.h"
@@ -50,12 +50,8 @@ QString lastLinesOf(const QString& output) {
 class FaultTest {
     Q_DECLARE_TR_FUNCTIONS(FaultTest)
 public:
-    FaultTest(const CommandLineOptions& options, QString directory)
-        : m_options(options),
-          m_test(options.faultTest),
-          m_directory(std::move(directory)),
-          m_output(options),
-          m_files(options) {}
+    FaultTest(const FaultTestOptions& options, QString directory)
+        : m_options(options), m_directory(std::move(directory)), m_files(options) {}
 
     int exec(JunitFile& junit);
 
@@ -85,13 +81,12 @@ private:
     void showProgress(const QString& stage, std::size_t done, std::size_t total);
     void publish(const FaultRun& run);
 
-    const CommandLineOptions& m_options;
-    const FaultTestOptions& m_test;
+    const FaultTestOptions& m_options;
     const QString m_directory;
     const qint64 m_owner = processKeyOf(m_options.ownerPid);
     const bool m_hasTerminal = ::isatty(STDERR_FILENO) != 0 && !m_options.printsJson;
     QuitSignals m_quit;
-    RunOutput m_output;
+    ReportOutput m_output;
     FindingFiles m_files;
     FaultReport m_report;
     QStringList m_accepted;
@@ -105,7 +100,7 @@ private:
 };
 
 int FaultTest::exec(JunitFile& junit) {
-    m_report.allowsErrors = m_test.allowsErrors;
+    m_report.allowsErrors = m_options.allowsErrors;
     if (const auto error = runStages().failure()) m_report.error = QString::fromStdString(error->message());
     if (m_baseline) addFinalNotes();
     const auto saved = junit.save(m_report.toJunitXml(shellCommand(m_options.program)).toStdString());
@@ -129,8 +124,8 @@ int FaultTest::exec(JunitFile& junit) {
 }
 
 Result<void> FaultTest::runStages() {
-    if (!m_test.acceptedFile.isEmpty()) {
-        const auto accepted = readAcceptedFindings(m_test.acceptedFile);
+    if (!m_options.acceptedFile.isEmpty()) {
+        const auto accepted = readAcceptedFindings(m_options.acceptedFile);
         QS_TRY(accepted);
         m_accepted = *accepted;
     }
@@ -150,7 +145,7 @@ Result<void> FaultTest::runStages() {
     if (missed > 0 && missed + m_report.countOf(FaultOutcome::NotRun) == std::ssize(m_report.runs))
         return plainError(
             tr("nothing was tested: no run reached its fault; the program may behave differently every time"));
-    return m_test.acceptsFindings ? accept() : Result<void>();
+    return m_options.acceptsFindings ? accept() : Result<void>();
 }
 
 Result<void> FaultTest::learn() {
@@ -159,12 +154,12 @@ Result<void> FaultTest::learn() {
     const qint64 cpuBefore = childrenCpuMs();
     QS_TRY(runWithoutFaults(tr("Running without faults"), SequentialLearningRuns, 1));
     const qint64 busyMs = std::min<qint64>(m_slowest.ms(), childrenCpuMs() - cpuBefore);
-    m_baseline.emplace(m_faultFreeRuns, m_test.ignoredZnodes);
-    m_jobs = m_test.jobs > 0 ? m_test.jobs : std::min(JobsPerCore * QThread::idealThreadCount(), MaxDefaultJobs);
+    m_baseline.emplace(m_faultFreeRuns, m_options.ignoredZnodes);
+    m_jobs = m_options.jobs > 0 ? m_options.jobs : std::min(JobsPerCore * QThread::idealThreadCount(), MaxDefaultJobs);
     if (m_jobs == 1) return {};
     const VirtualTime slowestAlone = m_slowest;
     const auto differs = [this](const ProgramHistory& run) {
-        return !m_test.isService() && !m_baseline->compare(run.data).empty();
+        return !m_options.isService() && !m_baseline->compare(run.data).empty();
     };
     Result<void> parallel = runWithoutFaults(tr("Checking that runs do not collide"), ParallelLearningRuns, m_jobs);
     if (m_hasViolation) return parallel;
@@ -175,7 +170,7 @@ Result<void> FaultTest::learn() {
         m_faultFreeRuns.resize(SequentialLearningRuns);
         m_slowest = slowestAlone;
         QS_TRY(runWithoutFaults(tr("Running without faults"), ControlRuns, 1));
-        m_baseline.emplace(m_faultFreeRuns, m_test.ignoredZnodes);
+        m_baseline.emplace(m_faultFreeRuns, m_options.ignoredZnodes);
         collides = collides || std::ranges::any_of(all, differs);
     }
     if (collides) {
@@ -184,13 +179,14 @@ Result<void> FaultTest::learn() {
             "Parallel runs disturb each other, perhaps through a file or a port, so they run one at a time.");
         if (!m_options.printsJson) printDiagnostic(m_report.notes.last());
     }
-    m_baseline.emplace(m_faultFreeRuns, m_test.ignoredZnodes);
+    m_baseline.emplace(m_faultFreeRuns, m_options.ignoredZnodes);
     m_busyMs = busyMs;
     return {};
 }
 
 Result<void> FaultTest::plan() {
-    const std::vector<PlannedRun> plans = planRuns(findInjectionPoints(m_faultFreeRuns, *m_baseline, m_test), m_test);
+    const std::vector<PlannedRun> plans =
+        planRuns(findInjectionPoints(m_faultFreeRuns, *m_baseline, m_options), m_options);
     if (plans.empty()) return plainError(tr("nothing was tested: the program sends no requests"));
     // One of many shards can be empty.
     if (std::ranges::none_of(
@@ -215,7 +211,7 @@ Result<void> FaultTest::runControls() {
     if (!passed.ok() && !isInterrupted() && !m_hasViolation)
         m_report.notes << tr("The program also fails without faults, so these findings may be false.");
     QS_TRY(passed);
-    const Baseline before = *std::exchange(m_baseline, Baseline(m_faultFreeRuns, m_test.ignoredZnodes));
+    const Baseline before = *std::exchange(m_baseline, Baseline(m_faultFreeRuns, m_options.ignoredZnodes));
     if (before.expectations() == m_baseline->expectations() && before.variablePaths() == m_baseline->variablePaths())
         return {};
     for (FaultRun& run : m_report.runs)
@@ -271,7 +267,7 @@ void FaultTest::reset(FaultRun& run) {
 void FaultTest::addFinalNotes() {
     QStringList paths;
     for (const std::string& path : m_baseline->variablePaths())
-        if (!m_test.isService()) paths << QString::fromStdString(path);
+        if (!m_options.isService()) paths << QString::fromStdString(path);
     if (!paths.isEmpty())
         m_report.notes << tr("These znodes differ even without faults, so they were not fully compared: %1")
                               .arg(joinedForNote(paths));
@@ -290,8 +286,8 @@ Result<void> FaultTest::accept() {
     QStringList lines;
     for (const FaultRun& run : m_report.runs)
         if (m_report.counts(run)) lines << run.acceptanceLine();
-    QS_TRY(addAcceptedFindings(m_test.acceptedFile, lines));
-    if (!lines.isEmpty()) m_report.notes << tr("Added to %1: %2").arg(m_test.acceptedFile, joinedForNote(lines));
+    QS_TRY(addAcceptedFindings(m_options.acceptedFile, lines));
+    if (!lines.isEmpty()) m_report.notes << tr("Added to %1: %2").arg(m_options.acceptedFile, joinedForNote(lines));
     for (FaultRun& run : m_report.runs)
         run.isAccepted = run.isAccepted || m_report.counts(run);
     return {};
@@ -348,7 +344,7 @@ FaultTest::Work FaultTest::openRuns() {
 }
 
 Result<void> FaultTest::onAttempt(FaultRun* run, const RunResult& result, const FaultTrial& trial) {
-    const Judgment judgment = judge(run->plan.inject, result, m_faultFreeRuns, *m_baseline, m_test.isService());
+    const Judgment judgment = judge(run->plan.inject, result, m_faultFreeRuns, *m_baseline, m_options.isService());
     const bool isFirst = run->attemptCount == 0;
     if (isFirst) {
         run->judgment = judgment;
@@ -365,9 +361,9 @@ Result<void> FaultTest::onAttempt(FaultRun* run, const RunResult& result, const 
 }
 
 VirtualTime FaultTest::limitFor(const FaultRun* run) const {
-    if (!run) return m_test.timeout.value_or(DefaultLearningLimit);
-    const VirtualTime limit = timeLimitFor(run->plan.inject.fault, m_slowest, m_test);
-    return run->hasDoubleLimit && !m_test.timeout ? limit + limit : limit;
+    if (!run) return m_options.timeout.value_or(DefaultLearningLimit);
+    const VirtualTime limit = timeLimitFor(run->plan.inject.fault, m_slowest, m_options);
+    return run->hasDoubleLimit && !m_options.timeout ? limit + limit : limit;
 }
 
 bool FaultTest::isInterrupted() const {
@@ -389,7 +385,8 @@ Result<void> FaultTest::runAll(const QString& stage, const Work& work, int jobs,
             std::ranges::count_if(trials, isBusy) < QThread::idealThreadCount()) {
             const FaultRun* run = work[next];
             FaultTrial& trial = trials.try_emplace(next++, m_options, m_directory).first->second;
-            QS_TRY(trial.start(scenarioSteps(run ? &run->plan.inject : nullptr, limitFor(run), m_test), limitFor(run)));
+            QS_TRY(
+                trial.start(scenarioSteps(run ? &run->plan.inject : nullptr, limitFor(run), m_options), limitFor(run)));
         } else if (const auto ended = std::ranges::find_if(trials, [](auto& each) { return each.second.poll(); });
                    ended != trials.end()) {
             QS_TRY(finishTrial(work[ended->first], ended->second, handle));
@@ -436,8 +433,8 @@ void FaultTest::publish(const FaultRun& run) {
 
 }  // namespace
 
-int runFaultTest(const CommandLineOptions& options, JunitFile& junit) {
-    const auto directory = createTemporaryDirectory(options);
+int runFaultTest(const FaultTestOptions& options, JunitFile& junit) {
+    const auto directory = createTemporaryDirectory(DirectoryPlacement::PreferMemory);
     if (!directory) return failWith(directory.error().message());
     const QString path = (*directory)->path();
     const CleanupProcess cleanup(path);

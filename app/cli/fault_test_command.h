@@ -2,11 +2,11 @@
 #pragma once
 
 #include "app/cli/junit_file.h"
-#include "app/cli/options.h"
+#include "app/fault_test/fault_test_options.h"
 
 namespace qs::app {
 
 /// Returns the exit code. Requires: a QCoreApplication exists, and this process has only one thread.
-int runFaultTest(const CommandLineOptions& options, JunitFile& junit);
+int runFaultTest(const FaultTestOptions& options, JunitFile& junit);
 
 }  // namespace qs::app

@@ -17,23 +17,22 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-QStringList trialCommand(const CommandLineOptions& options, const QString& scenario, const QString& trace) {
-    const FaultTestOptions& test = options.faultTest;
+QStringList trialCommand(const FaultTestOptions& options, const QString& scenario, const QString& trace) {
     QStringList out;
     const auto add = [&out](const QString& option, const QString& value) {
         if (!value.isEmpty()) out << option + u'=' + value;
     };
-    if (test.usesFixture) {
+    if (options.usesFixture) {
         add(u"--zookeeper-scenario"_s, scenario);
         add(u"--zookeeper-trace"_s, trace);
         return options.program + out;
     }
     out << (trace.isEmpty() ? u"quorumscope"_s : QCoreApplication::applicationFilePath()) << u"run"_s << scenario;
     if (!trace.isEmpty()) out << u"--json"_s;
-    if (test.isService()) out << u"--terminate"_s;
+    if (options.isService()) out << u"--terminate"_s;
     add(u"--trace"_s, trace);
-    add(u"--ready"_s, test.readyCommand);
-    add(u"--check"_s, test.checkCommand);
+    add(u"--ready"_s, options.readyCommand);
+    add(u"--check"_s, options.checkCommand);
     add(u"--apache"_s, options.apacheHome);
     for (const QString& setting : options.settings)
         add(u"--set"_s, setting);
@@ -41,12 +40,12 @@ QStringList trialCommand(const CommandLineOptions& options, const QString& scena
 }
 
 /// A session lasts at most 20 ticks. The other limits are long, so that a busy machine causes no faults of its own.
-std::string trialScenario(const CommandLineOptions& options, const std::string& title, const std::string& steps) {
+std::string trialScenario(const FaultTestOptions& options, const std::string& title, const std::string& steps) {
     return fmt::format("scenario {}\nensemble zab replicas=3 tick={}ms initLimit=100 syncLimit=50\n{}",
-                       command::quote(title), options.faultTest.sessionTimeout.ms() / 20, steps);
+                       command::quote(title), options.sessionTimeout.ms() / 20, steps);
 }
 
-FaultTrial::FaultTrial(const CommandLineOptions& options, const QString& parent)
+FaultTrial::FaultTrial(const FaultTestOptions& options, const QString& parent)
     : m_options(options), m_directory(parent + u"/run-XXXXXX"_s) {}
 
 Result<void> FaultTrial::start(const std::string& steps, VirtualTime limit) {
@@ -55,7 +54,7 @@ Result<void> FaultTrial::start(const std::string& steps, VirtualTime limit) {
     const QString scenario = m_directory.filePath(u"run.scenario"_s);
     QS_TRY(saveFile(scenario, trialScenario(m_options, "Fault test", steps)));
     m_age.start();
-    if (m_options.faultTest.usesFixture) m_deadline.setRemainingTime(limit.ms());  // A fixture cannot end its test.
+    if (m_options.usesFixture) m_deadline.setRemainingTime(limit.ms());  // A fixture cannot end its test.
     return m_process.start({trialCommand(m_options, scenario, recordingPath()),
                             {{TemporaryRootEnvVar, m_directory.path()}},
                             false,
@@ -98,14 +97,14 @@ RunResult::Ending FaultTrial::ending() const {
     if (m_stopReason) return *m_stopReason;
     if (m_process.failure().empty()) return Succeeded;
     const QString step = verdict().value(u"failedStep").toString();
-    if (m_options.faultTest.usesFixture || verdict().value(u"programFailed").toBool()) return Failed;
+    if (m_options.usesFixture || verdict().value(u"programFailed").toBool()) return Failed;
     if (step.isEmpty()) return Succeeded;  // Only the audit has failed, and the history shows what was tested.
     return step.startsWith(u"expect exit") ? TimedOut : CheckFailed;
 }
 
 /// `quorumscope run` speaks only English, so its usual verdicts are put into the UI language here.
 QString FaultTrial::message() const {
-    if (m_options.faultTest.usesFixture) return tr("the test failed");
+    if (m_options.usesFixture) return tr("the test failed");
     QString text = verdict().value(u"message").toString().remove(QRegularExpression(uR"(^.*/run\.scenario:\d+: )"_s));
     for (const auto& [pattern, format] :
          {std::pair(uR"(^the program .* exited with code (\d+)$)"_s, tr("the program exited with code %1")),
@@ -117,7 +116,7 @@ QString FaultTrial::message() const {
 }
 
 Result<RunResult> FaultTrial::result() const {
-    const bool usesFixture = m_options.faultTest.usesFixture;
+    const bool usesFixture = m_options.usesFixture;
     const QString output =
         QString::fromUtf8(m_process.captured(QProcess::StandardError) +
                           (usesFixture ? m_process.captured(QProcess::StandardOutput) : QByteArray()));

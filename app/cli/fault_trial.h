@@ -7,22 +7,22 @@
 #include <QJsonObject>
 #include <QTemporaryDir>
 
-#include "app/cli/options.h"
+#include "app/fault_test/fault_test_options.h"
 #include "app/fault_test/judgment.h"
 #include "app/process/program_process.h"
 
 namespace qs::app {
 
 /// Returns the command that plays a scenario against the program. It writes a recording unless `trace` is empty.
-QStringList trialCommand(const CommandLineOptions& options, const QString& scenario, const QString& trace = {});
+QStringList trialCommand(const FaultTestOptions& options, const QString& scenario, const QString& trace = {});
 /// Returns a complete scenario file with these steps.
-std::string trialScenario(const CommandLineOptions& options, const std::string& title, const std::string& steps);
+std::string trialScenario(const FaultTestOptions& options, const std::string& title, const std::string& steps);
 
 class FaultTrial {
     Q_DECLARE_TR_FUNCTIONS(FaultTrial)
 public:
     /// The trial has its own directory in `parent`. Its destruction kills its processes and deletes that directory.
-    FaultTrial(const CommandLineOptions& options, const QString& parent);
+    FaultTrial(const FaultTestOptions& options, const QString& parent);
 
     /// `limit` is the time limit of the steps.
     Result<void> start(const std::string& steps, VirtualTime limit);
@@ -42,7 +42,7 @@ private:
     QString message() const;
     bool isTooLarge() const;
 
-    const CommandLineOptions& m_options;
+    const FaultTestOptions& m_options;
     QTemporaryDir m_directory;
     ProgramProcess m_process;
     QElapsedTimer m_age;

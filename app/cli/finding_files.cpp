@@ -17,8 +17,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-FindingFiles::FindingFiles(const CommandLineOptions& options)
-    : m_options(options), m_directory(options.faultTest.outputDirectory) {
+FindingFiles::FindingFiles(const FaultTestOptions& options) : m_options(options), m_directory(options.outputDirectory) {
     const QString time = QDateTime::currentDateTime().toString(u"yyyyMMdd-HHmmss");
     if (m_directory.isEmpty())
         m_directory = u"quorumscope-failures/fault-test-%1-%2"_s.arg(time).arg(QCoreApplication::applicationPid());
@@ -27,8 +26,7 @@ FindingFiles::FindingFiles(const CommandLineOptions& options)
 QString FindingFiles::pathOf(const QString& name) const {
     constexpr qsizetype MaxDirectories = 20;
     static const QRegularExpression own(uR"(^fault-test-\d{8}-\d{6}-\d+$)"_s);
-    if (!QFileInfo::exists(m_directory) && QDir().mkpath(m_directory) &&
-        m_options.faultTest.outputDirectory.isEmpty()) {
+    if (!QFileInfo::exists(m_directory) && QDir().mkpath(m_directory) && m_options.outputDirectory.isEmpty()) {
         const QDir parent = QFileInfo(m_directory).dir();
         for (const QString& old :
              parent.entryList(QDir::Dirs | QDir::NoSymLinks, QDir::Time).filter(own).mid(MaxDirectories))
@@ -48,8 +46,7 @@ Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QS
     const std::string title = fmt::format("The program survives {} {}", toString(inject.fault), moment);
     const QString scenario = pathOf(name + u".scenario"_s);
     QS_TRY(saveFile(
-        scenario,
-        trialScenario(m_options, title, scenarioSteps(&inject, limit, m_options.faultTest, run.judgment.differences))));
+        scenario, trialScenario(m_options, title, scenarioSteps(&inject, limit, m_options, run.judgment.differences))));
     run.scenarioFile = scenario;
     run.reproduction = shellCommand(trialCommand(m_options, scenario));
     if (m_savedBytes > MaxSavedBytes) return {};

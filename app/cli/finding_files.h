@@ -1,8 +1,8 @@
 // Keeps the scenario, the recording and the output of each failed run of a fault test.
 #pragma once
 
-#include "app/cli/options.h"
 #include "app/fault_test/fault_report.h"
+#include "app/fault_test/fault_test_options.h"
 
 namespace qs::app {
 
@@ -10,7 +10,7 @@ class FindingFiles {
 public:
     /// `options` must outlive this object. The directory is created on first use. Of the default directories, the 20
     /// newest are kept.
-    explicit FindingFiles(const CommandLineOptions& options);
+    explicit FindingFiles(const FaultTestOptions& options);
 
     /// Saves the files, and stores their names in `run`. The recording opens at the fault. After 512 MiB, only the
     /// scenarios are saved.
@@ -24,7 +24,7 @@ public:
 private:
     QString pathOf(const QString& name) const;
 
-    const CommandLineOptions& m_options;
+    const FaultTestOptions& m_options;
     QString m_directory;
     qint64 m_savedBytes = 0;
 };

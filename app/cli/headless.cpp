@@ -8,7 +8,6 @@
 #include <algorithm>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/cli/cluster_commands.h"
 #include "app/cli/headless_run.h"
 #include "app/cluster/daemon/daemon_connection.h"
 #include "app/common/temporary_directory.h"
@@ -48,10 +47,10 @@ bool hasQuorumsOf(const simulator::SimulatorConfig& config, const Membership& me
 }
 
 /// Creates the backend's options. `directory` is the directory of a temporary cluster.
-Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const std::optional<scenario::Scenario>& play,
+Result<AnyBackendOptions> backendFor(const RunOptions& options, const std::optional<scenario::Scenario>& play,
                                      const QString& directory) {
-    if (!options.clusterName.isEmpty()) {
-        const auto cluster = Cluster::open(options.clusterName);
+    if (const auto* named = std::get_if<NamedCluster>(&options.ensemble)) {
+        const auto cluster = Cluster::open(named->name);
         const auto servers = cluster ? cluster->servers() : cluster.error();
         if (!servers) return servers.error();
         const Membership& members = servers->membership;
@@ -70,16 +69,14 @@ Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const st
                     cluster->name().toStdString())};
         return AnyBackendOptions(DaemonBackendOptions{.cluster = *cluster, .servers = *servers, .readsHistory = false});
     }
-    if (!options.usesTemporaryCluster) {
-        SimulatorBackendOptions out =
-            simulatorOptions(options, options.clientPort.value_or(SimulatorBackendOptions{}.clientPort));
+    if (const auto* simulator = std::get_if<SimulatorBackendOptions>(&options.ensemble)) {
+        SimulatorBackendOptions out = *simulator;
         out.scenario = play;
         out.program = programUnderTest(options);
         out.acceptsSteps = !play;
-        out.prefersFreePorts = !options.clientPort;
         return AnyBackendOptions(out);
     }
-    ClusterPlan plan = clusterPlanOf(options);
+    ClusterPlan plan = std::get<ClusterPlan>(options.ensemble);
     plan.isTemporary = true;
     if (play) {
         plan.voters = play->config.voterCount;
@@ -133,11 +130,12 @@ void printEndsOfLogs(const ServerSet& servers) {
 }
 
 /// Runs one ensemble. If `play` is set, plays that scenario and stores its outcome in `result`.
-int runOnce(const CommandLineOptions& options, const std::optional<scenario::Scenario>& play,
+int runOnce(const RunOptions& options, const std::optional<scenario::Scenario>& play,
             std::optional<scenario::ScenarioResult>& result) {
     std::unique_ptr<QTemporaryDir> directory;
-    if (options.usesTemporaryCluster) {
-        auto created = createTemporaryDirectory(options);
+    if (isOneOf<ClusterPlan>(options.ensemble)) {
+        auto created = createTemporaryDirectory(options.hasProgram() ? DirectoryPlacement::PreferMemory
+                                                                     : DirectoryPlacement::Default);
         if (!created) return failWith(created.error().message());
         directory = std::move(created).value();
     }
@@ -166,17 +164,17 @@ int runOnce(const CommandLineOptions& options, const std::optional<scenario::Sce
 }
 
 /// Returns why the branches cannot be played with these options, or an empty string if they can.
-std::string checkBranches(const CommandLineOptions& options, const std::vector<scenario::Scenario>& branches) {
+std::string checkBranches(const RunOptions& options, const std::vector<scenario::Scenario>& branches) {
     const std::string file = options.scenarioPath.toStdString();
     if (branches.size() > 1 && !options.traceFile.isEmpty())
         return file +
                ": cannot write a trace for a scenario with several branches; select one with quorumscope-sim run "
                "--branch";
-    if (branches.size() > 1 && !options.clusterName.isEmpty())
+    if (branches.size() > 1 && isOneOf<NamedCluster>(options.ensemble))
         return file + ": a named cluster cannot play several branches, because its data persists between them";
     using enum scenario::ExpectProgram::Condition;
-    for (const auto& [condition, name, command] : {std::tuple(Ready, "ready", options.faultTest.readyCommand),
-                                                   {Check, "check", options.faultTest.checkCommand}}) {
+    for (const auto& [condition, name, command] :
+         {std::tuple(Ready, "ready", options.readyCommand), {Check, "check", options.checkCommand}}) {
         bool isUsed = false;
         for (const scenario::Scenario& branch : branches)
             for (const scenario::ScenarioStep& step : branch.steps)
@@ -185,7 +183,7 @@ std::string checkBranches(const CommandLineOptions& options, const std::vector<s
         if (isUsed == command.isEmpty())
             return fmt::format("{0}: the option --{1} and the step \"expect {1}\" require each other", file, name);
     }
-    if (options.clusterName.isEmpty() && !options.usesTemporaryCluster) {
+    if (isOneOf<SimulatorBackendOptions>(options.ensemble)) {
         for (const scenario::Scenario& branch : branches)
             for (const scenario::ScenarioStep& step : branch.steps)
                 if (isOneOf<scenario::ExpectLogLine>(step.action))
@@ -193,13 +191,13 @@ std::string checkBranches(const CommandLineOptions& options, const std::vector<s
                                        traitsOf(branch.config.protocol).hasLeader ? "; use --backend local" : "");
         return {};
     }
-    trace::Coverage coverage = options.apacheHome.isEmpty() ? trace::Coverage() : trace::ProxyCoverage;
-    if (!options.clusterName.isEmpty()) {
-        const auto cluster = Cluster::open(options.clusterName);
+    const auto* plan = std::get_if<ClusterPlan>(&options.ensemble);
+    trace::Coverage coverage = plan && !plan->apacheHome.isEmpty() ? trace::ProxyCoverage : trace::Coverage();
+    if (const auto* named = std::get_if<NamedCluster>(&options.ensemble)) {
+        const auto cluster = Cluster::open(named->name);
         if (const auto servers = cluster ? cluster->servers() : cluster.error()) coverage = servers->coverage();
     }
-    const bool needsProcesses = !options.clusterName.isEmpty() || !options.apacheHome.isEmpty() ||
-                                !options.settings.isEmpty() || options.usesProductionTimeouts;
+    const bool needsProcesses = !plan || !plan->apacheHome.isEmpty() || !plan->settings.isEmpty();
     const bool suggestsSimulator = !options.program.isEmpty() && !needsProcesses;
     for (const scenario::Scenario& branch : branches)
         if (const auto problem = LocalScenarioRunner::validate(branch, coverage).failure())
@@ -209,10 +207,10 @@ std::string checkBranches(const CommandLineOptions& options, const std::vector<s
 
 }  // namespace
 
-Result<std::unique_ptr<QTemporaryDir>> createTemporaryDirectory(const CommandLineOptions& options) {
+Result<std::unique_ptr<QTemporaryDir>> createTemporaryDirectory(DirectoryPlacement placement) {
     constexpr qint64 MinFreeBytes = qint64{2} << 30U;
     const QString memory = QStringLiteral("/dev/shm");
-    const bool usesMemory = programUnderTest(options).root != 0 && qEnvironmentVariableIsEmpty("TMPDIR") &&
+    const bool usesMemory = placement == DirectoryPlacement::PreferMemory && qEnvironmentVariableIsEmpty("TMPDIR") &&
                             QStorageInfo(memory).bytesAvailable() >= MinFreeBytes;
     const auto root =
         findTrustedTemporaryRoot(qEnvironmentVariable(TemporaryRootEnvVar, usesMemory ? memory : QString()));
@@ -224,21 +222,7 @@ Result<std::unique_ptr<QTemporaryDir>> createTemporaryDirectory(const CommandLin
     return out;
 }
 
-SimulatorBackendOptions simulatorOptions(const CommandLineOptions& options, quint16 clientPort) {
-    const bool hasWindow = options.subcommand != Subcommand::Run;
-    SimulatorBackendOptions simulator;
-    simulator.config.protocol = options.protocol;
-    simulator.config.voterCount = options.voterCount;
-    simulator.config.observerCount = options.observerCount;
-    simulator.config.seed = options.seed;
-    simulator.clientPort = clientPort;
-    simulator.listenAddress = options.listenAddress.toString();
-    if (!hasWindow) simulator.busyPortPolicy = BusyPortPolicy::Fail;
-    simulator.speed = SpeedSettings{options.startPaused, hasWindow && !options.speed, options.speed.value_or(1.0)};
-    return simulator;
-}
-
-int runHeadless(const CommandLineOptions& options, JunitFile& junit) {
+int runHeadless(const RunOptions& options, JunitFile& junit) {
     if (options.ownerPid != 0) {
         if (processKeyOf(options.ownerPid) == 0)
             return failWith(fmt::format("--owner: there is no process {}", options.ownerPid));

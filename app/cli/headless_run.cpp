@@ -54,22 +54,29 @@ std::uint64_t countUnexpected(const scenario::Scenario& played, const std::vecto
     return out;
 }
 
+/// Returns true if no other program can know the ports of the ensemble.
+bool hasPrivatePorts(const RunOptions& options) {
+    if (const auto* simulator = std::get_if<SimulatorBackendOptions>(&options.ensemble))
+        return simulator->prefersFreePorts;
+    const auto* plan = std::get_if<ClusterPlan>(&options.ensemble);
+    return plan && plan->clientPort == 0;
+}
+
 QJsonValue idOrNull(NodeId node) {
     return node ? QJsonValue(node.value) : QJsonValue();
 }
 
 }  // namespace
 
-ProgramUnderTest programUnderTest(const CommandLineOptions& options) {
+ProgramUnderTest programUnderTest(const RunOptions& options) {
     const qint64 self = processKeyOf(QCoreApplication::applicationPid());
     const bool hasOwner = options.ownerPid != 0;
     if (!hasOwner && options.program.isEmpty()) return {.run = self};
-    return {hasOwner ? processKeyOf(options.ownerPid) : self, self,
-            options.clusterName.isEmpty() && !options.clientPort, hasOwner};
+    return {hasOwner ? processKeyOf(options.ownerPid) : self, self, hasPrivatePorts(options), hasOwner};
 }
 
-HeadlessRun::HeadlessRun(const CommandLineOptions& options, const AnyBackendOptions& kind,
-                         std::unique_ptr<TraceFile> trace, const std::optional<scenario::Scenario>& play)
+HeadlessRun::HeadlessRun(const RunOptions& options, const AnyBackendOptions& kind, std::unique_ptr<TraceFile> trace,
+                         const std::optional<scenario::Scenario>& play)
     : m_options(options),
       m_scenario(play),
       m_listenAddress(listenAddressOf(kind)),
@@ -177,7 +184,7 @@ void HeadlessRun::connectBackend() {
 int HeadlessRun::exec() {
     if (const QString warning = exposureWarning(m_listenAddress); !warning.isEmpty()) printDiagnostic(warning);
     m_backend.start();
-    QTimer::singleShot(m_options.usesTemporaryCluster ? StartTimeoutMs : LeaderTimeoutMs, this,
+    QTimer::singleShot(isOneOf<ClusterPlan>(m_options.ensemble) ? StartTimeoutMs : LeaderTimeoutMs, this,
                        &HeadlessRun::onStartTimeout);
     QCoreApplication::exec();
     m_program.terminate();
@@ -203,7 +210,7 @@ void HeadlessRun::repeatCall(void (RunControl::*method)(Parameter), const std::d
 }
 
 void HeadlessRun::onStartTimeout() {
-    if (m_stage < Stage::Playing && m_options.usesTemporaryCluster)
+    if (m_stage < Stage::Playing && isOneOf<ClusterPlan>(m_options.ensemble))
         return failEnsemble(fmt::format("the servers did not start within {} s", StartTimeoutMs / 1000));
     if (m_stage != Stage::Starting) return;
     if (m_options.program.isEmpty())

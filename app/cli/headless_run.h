@@ -20,14 +20,14 @@
 namespace qs::app {
 
 /// Returns the processes whose sessions a run with these options calls `program`.
-ProgramUnderTest programUnderTest(const CommandLineOptions& options);
+ProgramUnderTest programUnderTest(const RunOptions& options);
 
 class HeadlessRun : public QObject {
     Q_OBJECT
 public:
     /// `options` must outlive this object, and `trace` may be null. If `play` is set, that scenario is played instead
     /// of reading statements. It must have no branches, and the simulator's options must also contain it.
-    HeadlessRun(const CommandLineOptions& options, const AnyBackendOptions& kind, std::unique_ptr<TraceFile> trace,
+    HeadlessRun(const RunOptions& options, const AnyBackendOptions& kind, std::unique_ptr<TraceFile> trace,
                 const std::optional<scenario::Scenario>& play);
     ~HeadlessRun() override;
 
@@ -97,7 +97,7 @@ private:
     void onProgress(const trace::Batch& batch);
     void closeTrace();
 
-    const CommandLineOptions& m_options;
+    const RunOptions& m_options;
     const std::optional<scenario::Scenario> m_scenario;
     const QHostAddress m_listenAddress;
     const Capabilities m_capabilities;
@@ -122,8 +122,8 @@ private:
     std::unique_ptr<LocalScenarioRunner> m_localRunner;  ///< Null if the simulator plays the steps itself.
     std::unique_ptr<StatementReader> m_statements;       ///< Null if there is a scenario.
     ProgramProcess m_program;
-    CheckCommand m_ready{"--ready", m_options.faultTest.readyCommand};
-    CheckCommand m_check{"--check", m_options.faultTest.checkCommand};
+    CheckCommand m_ready{"--ready", m_options.readyCommand};
+    CheckCommand m_check{"--check", m_options.checkCommand};
     QString m_hosts;
     QuitSignals m_quit;
     QTimer m_ownerTimer;

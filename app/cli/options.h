@@ -123,10 +123,6 @@ struct CommandLineOptions {
     FaultTestOptions faultTest;
 
     bool readsStatements() const { return scenarioPath == u"-"; }
-    /// Returns false if `run` is only an interactive console, which keeps no recording after an error.
-    bool isTest() const {
-        return !readsStatements() || !program.isEmpty() || ownerPid != 0 || !failureTraceFile.isEmpty();
-    }
 };
 
 /// Help, the version or shell completions.

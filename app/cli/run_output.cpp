@@ -2,14 +2,10 @@
 
 #include <QFileInfo>
 #include <QJsonArray>
-#include <QJsonDocument>
-#include <cstring>
 
 #include "app/common/plain_text.h"
 #include "app/process/diagnostic.h"
-#include "app/process/output_stream.h"
 #include "engine/base/format.h"
-#include "engine/base/printable.h"
 
 namespace qs::app {
 
@@ -66,25 +62,6 @@ void RunOutput::printOutcome(const RunOutcome& outcome, const std::optional<scen
     std::erase_if(report.checkerStatuses, holds);
     print(QString::fromStdString(scenario::toText(result->scenario, report)).trimmed().toStdString());
     if (isKept) print(hint.toStdString());
-}
-
-void RunOutput::print(const std::string& lines) {
-    write(QByteArray::fromStdString(toPrintableLines(lines)));
-}
-
-void RunOutput::print(const char* type, QJsonObject object) {
-    object.insert(u"type", QLatin1String(type));
-    write(QJsonDocument(object).toJson(QJsonDocument::Compact));
-}
-
-void RunOutput::write(const QByteArray& bytes) {
-    standardOutput().writeLine(bytes);
-    if (const int error = standardOutput().error())
-        fail(fmt::format("cannot write to standard output: {}", std::strerror(error)));
-}
-
-void RunOutput::fail(const std::string& message) {
-    if (!std::exchange(m_hasFailed, true)) printError(message);
 }
 
 }  // namespace qs::app

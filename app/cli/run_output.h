@@ -3,7 +3,8 @@
 
 #include <QJsonObject>
 
-#include "app/cli/options.h"
+#include "app/cli/report_output.h"
+#include "app/cli/run_options.h"
 #include "engine/simulation/scenario/report.h"
 #include "engine/trace/recording/recording_format.h"
 
@@ -18,10 +19,10 @@ struct RunOutcome {
     bool areInvariantsChecked = true;  ///< False if the checkers have stopped, as they do at a gap in the trace.
 };
 
-class RunOutput {
+class RunOutput : public ReportOutput {
 public:
     /// `options` must outlive this object.
-    explicit RunOutput(const CommandLineOptions& options) : m_options(options) {}
+    explicit RunOutput(const RunOptions& options) : m_options(options) {}
 
     void printServing(const QString& hosts);
     /// Prints the response to a statement. `details` appears only in JSON.
@@ -30,17 +31,9 @@ public:
     void printFault(VirtualTime time, const std::string& command, bool precedesFirstRequest);
     /// `result` is unset if there was no scenario, or if it was interrupted.
     void printOutcome(const RunOutcome& outcome, const std::optional<scenario::ScenarioResult>& result);
-    /// Reports the first failure of a stream or a file.
-    void fail(const std::string& message);
-    bool hasFailed() const { return m_hasFailed; }
-    void print(const std::string& lines);
-    void print(const char* type, QJsonObject object);
 
 private:
-    void write(const QByteArray& bytes);
-
-    const CommandLineOptions& m_options;
-    bool m_hasFailed = false;
+    const RunOptions& m_options;
 };
 
 }  // namespace qs::app

@@ -1,7 +1,7 @@
 // The options of `quorumscope fault-test`. Its --help describes them.
 #pragma once
 
-#include <QString>
+#include <QStringList>
 #include <optional>
 #include <set>
 #include <vector>
@@ -11,9 +11,12 @@
 namespace qs::app {
 
 struct FaultTestOptions {
-    // `quorumscope run` has these two as well.
+    // These are passed on to `quorumscope run`.
+    QStringList program;
     QString readyCommand;
     QString checkCommand;
+    QString apacheHome;
+    QStringList settings;  ///< KEY=VALUE lines for zoo.cfg.
 
     std::vector<std::string> requiredZnodes;  ///< Path patterns that a working service has.
     std::vector<std::string> ignoredZnodes;
@@ -31,6 +34,8 @@ struct FaultTestOptions {
     bool acceptsFindings = false;
     QString outputDirectory;
     bool usesFixture = false;  ///< The program is pytest, whose fixture starts the cluster and plays the scenario.
+    qint64 ownerPid = 0;       ///< If not 0, the test stops when this process exits.
+    bool printsJson = false;
 
     bool isService() const { return !readyCommand.isEmpty() || !requiredZnodes.empty(); }
 };

@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/cli/headless.h"
+#include "app/cli/entry_point.h"
 #include "app/cluster/daemon/daemon_connection.h"
 #include "app/common/language_manager.h"
 #include "app/net/port_block.h"

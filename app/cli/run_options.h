@@ -1,0 +1,36 @@
+// The options of `quorumscope run`. Its --help describes them.
+#pragma once
+
+#include <QStringList>
+#include <variant>
+
+#include "app/backend/simulator/simulator_backend.h"
+#include "app/cluster/files/cluster.h"
+
+namespace qs::app {
+
+struct NamedCluster {
+    QString name;
+};
+
+struct RunOptions {
+    /// The simulator, a temporary cluster or a named one. A scenario's `ensemble` line overrides the first two.
+    std::variant<SimulatorBackendOptions, ClusterPlan, NamedCluster> ensemble;
+    QString scenarioPath;            ///< "-" selects the statements on standard input.
+    QStringList program;             ///< The program under test with its arguments, or empty.
+    bool terminatesProgram = false;  ///< The program is stopped when the scenario ends.
+    QString readyCommand;            ///< The shell command of `expect ready`.
+    QString checkCommand;            ///< The shell command of `expect check`.
+    qint64 ownerPid = 0;             ///< If not 0, this process is the program under test, and the run ends with it.
+    QString traceFile;               ///< The file for the recording, or empty.
+    QString failureTraceFile;        ///< The file for the recording of a failed run, or empty for the default.
+    bool printsJson = false;
+    bool isVerbose = false;
+
+    bool readsStatements() const { return scenarioPath == u"-"; }
+    bool hasProgram() const { return !program.isEmpty() || ownerPid != 0; }
+    /// Returns false if the run is only an interactive console, which keeps no recording after an error.
+    bool isTest() const { return !readsStatements() || hasProgram() || !failureTraceFile.isEmpty(); }
+};
+
+}  // namespace qs::app
