@@ -29,8 +29,8 @@ string(JOIN "|" separate_units backend/local views/topology "views/history/(char
        "workspaces/(clusters|compare|debug|learn|recipes|remote)")
 
 set(linux_only net process backend/gateway backend/local client cluster/files cluster/backup cluster/history
-               cluster/daemon cluster/lifecycle fault_test cli workspaces/fault_test workspaces/debug workspaces/remote
-               workspaces/clusters workspaces/data_directory)
+               cluster/daemon cluster/lifecycle testing/run testing/campaign cli workspaces/fault_test
+               workspaces/debug workspaces/remote workspaces/clusters workspaces/data_directory)
 if(NOT EMSCRIPTEN)
   set(unused_modules web)
 endif()
@@ -94,8 +94,11 @@ qs_module(cluster/lifecycle USES engine/base common process model/store cluster/
 
 qs_module(backend_factory USES engine/base backend/simulator backend/local backend/recording cluster/daemon)
 
-qs_module(fault_test USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
-          engine/invariants engine/simulation/scenario common)
+qs_module(testing/run USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
+          engine/invariants engine/simulation/scenario common net process recording backend/api backend/simulator
+          backend/local model/state model/clients cluster/files cluster/daemon backend_factory)
+qs_module(testing/campaign USES engine/base engine/base/io engine/zookeeper/tree engine/trace/*
+          engine/simulation/scenario common net process recording model/store testing/run)
 
 set(precompiled qt_widgets)
 qs_module(views/common USES engine/base engine/trace/* ui/style ui/widgets model/*)
@@ -123,11 +126,10 @@ qs_module(views/run/export USES engine/base engine/base/io common ui/* model/* v
           views/history/timeline views/run/pane LINKS Qt6::Svg GIF::GIF)
 
 set(precompiled qt_core)
-qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
-          engine/client/session engine/server/control engine/simulation/simulator engine/simulation/scenario common net
-          process recording backend/api backend/simulator backend/local model/store model/state model/clients
-          model/znodes client cluster/files cluster/backup cluster/history cluster/daemon cluster/lifecycle
-          backend_factory fault_test)
+qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/trace/* engine/client/session
+          engine/server/control engine/simulation/simulator common net process recording backend/simulator model/store
+          model/znodes client cluster/files cluster/backup cluster/history cluster/daemon cluster/lifecycle testing/run
+          testing/campaign)
 
 set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator
@@ -139,7 +141,7 @@ qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_ch
 qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/scenario engine/simulation/compare common
           ui/* model/* views/topology views/faults views/history/charts)
 qs_module(workspaces/recipes USES engine/base/platform engine/trace/command common ui/* model/*)
-qs_module(workspaces/fault_test USES engine/base engine/base/io common ui/* cluster/daemon fault_test)
+qs_module(workspaces/fault_test USES engine/base engine/base/io common ui/* cluster/daemon testing/campaign)
 qs_module(workspaces/debug USES engine/base engine/trace/* common ui/* model/* views/common views/topology
           views/clients views/faults workspaces/fault_test)
 qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common ui/* net

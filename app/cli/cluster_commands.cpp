@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "app/cli/cluster_queries.h"
-#include "app/cli/statement_reader.h"
 #include "app/cluster/backup/backup.h"
 #include "app/cluster/daemon/daemon_backend.h"
 #include "app/cluster/files/cluster_config.h"
@@ -19,6 +18,7 @@
 #include "app/net/listen_address.h"
 #include "app/process/diagnostic.h"
 #include "app/recording/recording_files.h"
+#include "app/testing/run/statement_reader.h"
 #include "engine/base/io/read_file.h"
 
 namespace qs::app {

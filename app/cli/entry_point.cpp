@@ -8,8 +8,6 @@
 #include <cstring>
 
 #include "app/cli/cluster_commands.h"
-#include "app/cli/fault_test_command.h"
-#include "app/cli/headless.h"
 #include "app/cli/znode_commands.h"
 #include "app/cluster/daemon/daemon_main.h"
 #include "app/cluster/files/cluster_config.h"
@@ -18,6 +16,8 @@
 #include "app/process/diagnostic.h"
 #include "app/process/reaper.h"
 #include "app/recording/recording_files.h"
+#include "app/testing/campaign/campaign.h"
+#include "app/testing/run/headless.h"
 #include "engine/base/io/standard_streams.h"
 
 namespace qs::app {

@@ -9,7 +9,7 @@
 #include <string>
 #include <variant>
 
-#include "app/fault_test/fault_test_options.h"
+#include "app/testing/campaign/fault_test_options.h"
 #include "engine/base/ids.h"
 #include "engine/base/protocol.h"
 #include "engine/base/virtual_time.h"

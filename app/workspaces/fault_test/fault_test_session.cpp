@@ -9,7 +9,7 @@
 #include "app/cluster/daemon/daemon_backend.h"
 #include "app/common/language_manager.h"
 #include "app/common/plain_text.h"
-#include "app/fault_test/accepted_findings.h"
+#include "app/testing/campaign/accepted_findings.h"
 #include "engine/base/enum_names.h"
 
 namespace qs::app {

@@ -5,7 +5,7 @@
 #include <QJsonObject>
 #include <QProcess>
 
-#include "app/fault_test/judgment.h"
+#include "app/testing/campaign/judgment.h"
 
 namespace qs::app {
 

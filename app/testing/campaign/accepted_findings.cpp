@@ -1,0 +1,58 @@
+#include "app/testing/campaign/accepted_findings.h"
+
+#include <QFileInfo>
+#include <QLockFile>
+
+#include "app/common/save_file.h"
+#include "app/testing/campaign/judgment.h"
+#include "engine/base/enum_names.h"
+#include "engine/base/format.h"
+#include "engine/base/io/read_file.h"
+#include "engine/trace/command/tokens.h"
+
+namespace qs::app {
+
+namespace {
+
+Result<std::string> readOrCreateText(const QString& file) {
+    if (QFileInfo::exists(file)) return io::readFile(nativePath(file), io::MaxConfigBytes);
+    return std::string("# Accepted findings of quorumscope fault-test: OUTCOME FAULT OPERATION PATH\n");
+}
+
+}  // namespace
+
+Result<QStringList> readAcceptedFindings(const QString& file) {
+    const auto text = readOrCreateText(file);
+    QS_TRY(text);
+    QStringList out;
+    for (int number = 0; const QByteArray& line : QByteArray::fromStdString(*text).split('\n')) {
+        ++number;
+        const auto words = command::tokenize(line.trimmed().toStdString(), true);
+        if (words && words->empty()) continue;
+        const bool isComplete = words && words->size() == (words->back().text == "ready" ? 3 : 4);
+        if (!isComplete || !parseEnum<FaultOutcome>(words->at(0).text) || !parseEnum<RequestFault>(words->at(1).text))
+            return Error{fmt::format("{}:{}", file.toStdString(), number),
+                         "expected a line such as \"different response-lost setData /counter\""};
+        QStringList canonical;
+        for (const command::Token& word : *words)
+            canonical << QString::fromStdString(command::quoteIfNeeded(word.text));
+        out << canonical.join(u' ');
+    }
+    return out;
+}
+
+Result<void> addAcceptedFindings(const QString& file, const QStringList& lines) {
+    constexpr int LockTimeoutMs = 1000;
+    QLockFile lock(file + QStringLiteral(".lock"));  // Several shards can finish at the same time.
+    if (!lock.tryLock(LockTimeoutMs) && lock.error() == QLockFile::LockFailedError)
+        return Error{file.toStdString(), "another process is changing the file"};
+    const auto known = readAcceptedFindings(file);
+    const auto before = known ? readOrCreateText(file) : known.error();
+    QS_TRY(before);
+    std::string text = before->empty() || before->ends_with('\n') ? *before : *before + '\n';
+    for (const QString& line : std::set(lines.begin(), lines.end()))
+        if (!known->contains(line)) text += line.toStdString() + '\n';
+    return saveFile(file, text);
+}
+
+}  // namespace qs::app

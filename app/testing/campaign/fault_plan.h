@@ -1,0 +1,39 @@
+// Chooses the runs of a fault test, and writes the scenario of each.
+// Source: the method is that of Rainmaker (NSDI 2023), Sieve (OSDI 2022) and Filibuster (SoCC 2021).
+#pragma once
+
+#include "app/testing/campaign/baseline.h"
+#include "app/testing/campaign/fault_test_options.h"
+#include "engine/trace/command/command.h"
+
+namespace qs::app {
+
+/// A request at which faults are injected. It is not a position in a global order, because threads reorder requests.
+struct InjectionPoint {
+    std::string client;
+    RequestPattern request = {};  ///< Has no operation for the moment at which a service is ready.
+    std::uint32_t occurrence = 1;
+    bool awaitsEvent = false;  ///< The request sets a watch that fires.
+    bool isWrite = false;
+};
+
+struct PlannedRun {
+    std::size_t point = 0;  ///< An index into the points.
+    command::Inject inject;
+    QString excludedBy = {};  ///< The option that leaves this run out, or empty.
+};
+
+/// Returns the points in the order of their requests. Of a loop, they are the first two requests and the last.
+std::vector<InjectionPoint> findInjectionPoints(const std::vector<ProgramHistory>& runs, const Baseline& baseline,
+                                                const FaultTestOptions& options);
+/// Pairs each point with the faults that apply to it.
+std::vector<PlannedRun> planRuns(const std::vector<InjectionPoint>& points, const FaultTestOptions& options);
+
+/// Returns how long a run may continue after its fault. `slowest` is the longest duration without faults.
+VirtualTime timeLimitFor(RequestFault fault, VirtualTime slowest, const FaultTestOptions& options);
+/// Returns the steps of a run, one per line. The run has no fault if `inject` is null. The steps also fail as long as
+/// the program leaves the data in `differences`.
+std::string scenarioSteps(const command::Inject* inject, VirtualTime limit, const FaultTestOptions& options,
+                          const std::vector<DataDifference>& differences = {});
+
+}  // namespace qs::app

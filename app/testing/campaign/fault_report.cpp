@@ -1,0 +1,227 @@
+#include "app/testing/campaign/fault_report.h"
+
+#include <QJsonArray>
+#include <QXmlStreamWriter>
+#include <algorithm>
+
+#include "app/common/plain_text.h"
+#include "engine/base/printable.h"
+#include "engine/trace/command/tokens.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString keywordOf(auto value) {
+    return QString::fromUtf8(toString(value));
+}
+
+QJsonArray rowsAsJson(const QList<QStringList>& rows, const QStringList& keys) {
+    QJsonArray out;
+    for (const QStringList& row : rows) {
+        QJsonObject object;
+        for (qsizetype i = 0; i < keys.size(); ++i)
+            object.insert(keys[i], row[i]);
+        out << object;
+    }
+    return out;
+}
+
+}  // namespace
+
+QString joinedForNote(const QStringList& items) {
+    constexpr qsizetype MaxItems = 5;
+    return items.mid(0, MaxItems).join(u"; ") + (items.size() > MaxItems ? u"; …"_s : QString());
+}
+
+QString FaultRun::title() const {
+    return keywordOf(plan.inject.fault) + u" at "_s + requestTitle(plan.inject);
+}
+
+QString FaultRun::acceptanceLine() const {
+    const RequestPattern& request = plan.inject.request;
+    const std::string place =
+        request.operation.empty() ? "ready" : request.operation + ' ' + command::quoteIfNeeded(request.path);
+    return u"%1 %2 %3"_s.arg(keywordOf(judgment.outcome), keywordOf(plan.inject.fault), QString::fromStdString(place));
+}
+
+bool FaultReport::counts(const FaultRun& run) const {
+    const FaultOutcome outcome = run.judgment.outcome;
+    return isFailure(outcome) && !run.isAccepted && !(allowsErrors && outcome == FaultOutcome::Error);
+}
+
+std::vector<FaultReport::Finding> FaultReport::findings() const {
+    std::vector<Finding> out;
+    std::map<std::pair<RequestPattern, QString>, std::size_t> indices;
+    for (const FaultRun& run : runs) {
+        if (!counts(run)) continue;
+        const auto [entry, isNew] = indices.try_emplace({run.plan.inject.request, run.judgment.title}, out.size());
+        (isNew ? out.emplace_back() : out[entry->second]).push_back(&run);
+    }
+    for (Finding& finding : out)
+        std::ranges::stable_sort(finding, std::greater(), &FaultRun::failureCount);
+    std::ranges::stable_sort(out, {}, [](const Finding& each) { return each.front()->judgment.outcome; });
+    return out;
+}
+
+int FaultReport::countOf(FaultOutcome outcome) const {
+    return static_cast<int>(
+        std::ranges::count(runs, outcome, [](const FaultRun& run) { return run.judgment.outcome; }));
+}
+
+QString FaultReport::headline() const {
+    const auto count = static_cast<int>(findings().size());
+    const QString none = std::ranges::any_of(runs, &FaultRun::isAccepted) ? tr("No new findings") : tr("No findings");
+    const QString format = error.isEmpty() ? tr("%1 in %2", "findings in runs") : tr("Incomplete: %1 in %2");
+    return format.arg(count == 0 ? none : tr("%n finding(s)", nullptr, count),
+                      tr("%n run(s)", nullptr, static_cast<int>(runs.size()) - countOf(FaultOutcome::NotRun)));
+}
+
+QStringList FaultReport::allNotes() const {
+    QStringList out = notes;
+    std::map<QString, int> excluded;
+    std::map<QString, int> tolerated;
+    QStringList missed;
+    for (const FaultRun& run : runs) {
+        if (run.judgment.outcome == FaultOutcome::NotReached)
+            missed << (run.judgment.events.isEmpty()
+                           ? run.title()
+                           : tr("%1 (the session expired too; raise --session-timeout)").arg(run.title()));
+        if (!run.plan.excludedBy.isEmpty()) ++excluded[run.plan.excludedBy];
+        if (isFailure(run.judgment.outcome) && !counts(run))
+            ++tolerated[run.isAccepted ? u"--accepted"_s : u"--allow-errors"_s];
+    }
+    if (!missed.isEmpty()) out << tr("Not reached: %1").arg(joinedForNote(missed));
+    for (const auto& [option, count] : excluded)
+        out << tr("%1 left out %n run(s).", nullptr, count).arg(option);
+    for (const auto& [option, count] : tolerated)
+        out << tr("%1 covers %n failed run(s).", nullptr, count).arg(option);
+    return out;
+}
+
+QString FaultReport::describe(const Finding& finding) {
+    const FaultRun& first = *finding.front();
+    QStringList out{first.judgment.description};
+    for (const QStringList& row : first.judgment.data)
+        out << u"  "_s + tr("%1: %2 without faults, %3 with this fault").arg(row[0], row[1], row[2]);
+    out << tr("Faults:");
+    for (const FaultRun* run : finding)
+        out << u"  "_s + tr("%1, failed %2 of %3 times")
+                             .arg(run->title(), QString::number(run->failureCount), QString::number(run->attemptCount));
+    if (!first.reproduction.isEmpty()) out << tr("Reproduce: %1").arg(first.reproduction);
+    if (!first.recordingFile.isEmpty())
+        out << tr("Recording: %1").arg(shellCommand({u"quorumscope"_s, first.recordingFile}));
+    if (!first.outputFile.isEmpty()) out << tr("Output:    %1").arg(first.outputFile);
+    if (!first.judgment.lesson.isEmpty())
+        out << tr("Lesson:    %1").arg(shellCommand({u"quorumscope"_s, first.judgment.lesson}));
+    return out.join(u'\n');
+}
+
+QString FaultReport::toText() const {
+    QString out;
+    for (int number = 0; const Finding& finding : findings()) {
+        const Judgment& judgment = finding.front()->judgment;
+        out += u"%1. %2: %3\n   %4\n\n"_s.arg(QString::number(++number), outcomeTitle(judgment.outcome), judgment.title,
+                                              describe(finding).replace(u'\n', u"\n   "_s));
+    }
+    if (!out.isEmpty())
+        out += tr("If a finding is harmless, use --accepted, --ignore, --allow-errors or --timeout.") + u'\n';
+    QStringList totals;
+    for (int i = 0; i < static_cast<int>(FaultOutcome::NotRun); ++i)
+        if (const int count = countOf(static_cast<FaultOutcome>(i)))
+            totals << u"%1: %2"_s.arg(outcomeTitle(static_cast<FaultOutcome>(i)).toLower()).arg(count);
+    const QString summary = totals.isEmpty() ? headline() : u"%1 (%2)"_s.arg(headline(), totals.join(u", "));
+    return out + (allNotes() << summary).join(u'\n');
+}
+
+QJsonObject FaultReport::toJson(const FaultRun& run) const {
+    const Judgment& judgment = run.judgment;
+    QJsonObject out{{u"index"_s, static_cast<int>(&run - runs.data())},
+                    {u"point"_s, static_cast<int>(run.plan.point)},
+                    {u"request"_s, requestTitle(run.plan.inject)},
+                    {u"fault"_s, keywordOf(run.plan.inject.fault)},
+                    {u"command"_s, QString::fromStdString(command::format(run.plan.inject))},
+                    {u"outcome"_s, keywordOf(judgment.outcome)}};
+    if (!run.plan.excludedBy.isEmpty()) out.insert(u"excludedBy", run.plan.excludedBy);
+    if (judgment.outcome == FaultOutcome::NotRun) return out;
+    out.insert(u"description", judgment.description);
+    out.insert(u"events", rowsAsJson(judgment.events, {u"time"_s, u"client"_s, u"event"_s, u"result"_s}));
+    out.insert(u"faultEvent", judgment.faultRow);
+    out.insert(u"output", run.output);
+    if (!isFailure(judgment.outcome)) return out;
+    out.insert(u"title", judgment.title);
+    out.insert(u"lesson", judgment.lesson);
+    out.insert(u"data", rowsAsJson(judgment.data, {u"path"_s, u"expected"_s, u"actual"_s}));
+    out.insert(u"attempts", run.attemptCount);
+    out.insert(u"failures", run.failureCount);
+    out.insert(u"accepted", run.isAccepted);
+    out.insert(u"acceptLine", run.acceptanceLine());
+    out.insert(u"scenario", run.scenarioFile);
+    out.insert(u"recording", run.recordingFile);
+    out.insert(u"outputFile", run.outputFile);
+    out.insert(u"reproduce", run.reproduction);
+    return out;
+}
+
+QJsonObject FaultReport::toJson() const {
+    QJsonArray list;
+    for (const Finding& finding : findings()) {
+        QJsonArray members;
+        for (const FaultRun* run : finding)
+            members << toJson(*run);
+        const Judgment& first = finding.front()->judgment;
+        list << QJsonObject{{u"outcome"_s, keywordOf(first.outcome)}, {u"title"_s, first.title}, {u"runs"_s, members}};
+    }
+    QJsonObject totals;
+    for (int i = 0; i <= static_cast<int>(FaultOutcome::NotRun); ++i)
+        totals.insert(keywordOf(static_cast<FaultOutcome>(i)), countOf(static_cast<FaultOutcome>(i)));
+    return {{u"summary"_s, headline()},
+            {u"findings"_s, list},
+            {u"counts"_s, totals},
+            {u"notes"_s, QJsonArray::fromStringList(allNotes())},
+            {u"error"_s, error}};
+}
+
+QByteArray FaultReport::toJunitXml(const QString& suiteName) const {
+    const auto printable = [](const QString& text) {
+        return QString::fromStdString(toPrintableLines(text.toStdString()));
+    };
+    const auto failures = std::ranges::count_if(runs, [this](const FaultRun& run) { return counts(run); });
+    const int errors = error.isEmpty() ? 0 : 1;
+    QByteArray out;
+    QXmlStreamWriter xml(&out);
+    xml.setAutoFormatting(true);
+    xml.writeStartDocument();
+    xml.writeStartElement(u"testsuite"_s);
+    xml.writeAttribute(u"name"_s, printable(suiteName));
+    xml.writeAttribute(u"tests"_s, QString::number(std::ssize(runs) + errors));
+    xml.writeAttribute(u"failures"_s, QString::number(failures));
+    xml.writeAttribute(u"errors"_s, QString::number(errors));
+    xml.writeAttribute(u"skipped"_s, QString::number(std::ssize(runs) - failures - countOf(FaultOutcome::Passed)));
+    const auto addCase = [&](const QString& name, const QString& result, const QString& message,
+                             const QString& details) {
+        xml.writeStartElement(u"testcase"_s);
+        xml.writeAttribute(u"classname"_s, printable(suiteName));
+        xml.writeAttribute(u"name"_s, name);
+        if (!result.isEmpty()) {
+            xml.writeStartElement(result);
+            xml.writeAttribute(u"message"_s, printable(message));
+            xml.writeCharacters(printable(details));
+            xml.writeEndElement();
+        }
+        xml.writeEndElement();
+    };
+    for (const FaultRun& run : runs) {
+        const FaultOutcome outcome = run.judgment.outcome;
+        const QString result = counts(run) ? u"failure"_s : outcome == FaultOutcome::Passed ? QString() : u"skipped"_s;
+        addCase(run.title(), result, isFailure(outcome) ? run.judgment.title : outcomeTitle(outcome),
+                isFailure(outcome) ? describe({&run}) : run.plan.excludedBy);
+    }
+    if (errors > 0) addCase(u"fault-test"_s, u"error"_s, error.section(u'\n', 0, 0), error);
+    xml.writeEndDocument();
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,66 @@
+// The results of a fault test, and their forms as text, JSON and JUnit XML. resources/guide/en/fault-test.md specifies
+// the JSON objects.
+#pragma once
+
+#include <QCoreApplication>
+#include <QJsonObject>
+
+#include "app/testing/campaign/fault_plan.h"
+#include "app/testing/campaign/judgment.h"
+
+namespace qs::app {
+
+/// One pair of a request and a fault.
+struct FaultRun {
+    PlannedRun plan;
+    Judgment judgment = {};  ///< The judgment of the first attempt.
+    int attemptCount = 0;    ///< The attempts that have reached the fault.
+    int failureCount = 0;    ///< The attempts that have failed with the same outcome.
+    bool isAccepted = false;
+    bool hasDoubleLimit = false;  ///< A program that seems to hang may only be slow.
+    bool wasSlow = false;         ///< The last attempt has taken more than a quarter of its time limit.
+    QString output = {};          ///< The last lines of the program's output.
+    // The following are set only for a failure. They are empty if the file was not kept.
+    QString scenarioFile = {};
+    QString recordingFile = {};
+    QString outputFile = {};
+    QString reproduction = {};  ///< The shell command that plays the scenario.
+
+    QString title() const;
+    /// Returns the line that accepts this failure. It names no client or occurrence, which depend on timing.
+    QString acceptanceLine() const;
+};
+
+/// Lists the first few items.
+QString joinedForNote(const QStringList& items);
+
+class FaultReport {
+    Q_DECLARE_TR_FUNCTIONS(FaultReport)
+public:
+    /// The failed runs with the same request and symptom, with the most reproducible one first.
+    using Finding = std::vector<const FaultRun*>;
+
+    std::vector<FaultRun> runs;
+    QStringList notes;
+    QString error;  ///< Why the test is incomplete, or empty.
+    bool allowsErrors = false;
+
+    /// Returns true if the run makes the test fail.
+    bool counts(const FaultRun& run) const;
+    /// Returns the findings that make the test fail, worst first.
+    std::vector<Finding> findings() const;
+    int countOf(FaultOutcome outcome) const;
+
+    QString toText() const;
+    QJsonObject toJson() const;
+    QJsonObject toJson(const FaultRun& run) const;
+    QByteArray toJunitXml(const QString& suiteName) const;
+
+private:
+    static QString describe(const Finding& finding);
+    QString headline() const;
+    /// Returns `notes`, and what was left out or tolerated.
+    QStringList allNotes() const;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,498 @@
+#include "app/testing/run/local_scenario_runner.h"
+
+#include <algorithm>
+#include <array>
+
+#include "app/backend/local/unsupported_commands.h"
+#include "app/common/monotonic_clock.h"
+#include "engine/base/format.h"
+#include "engine/trace/command/select.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Time within which servers report a command's immediate effects, such as a crash.
+constexpr VirtualTime MaxEffectDelay = VirtualTime::ofMs(30);
+/// A trigger is armed this long before a preceding delay ends. An armed trigger can slow the servers down.
+constexpr VirtualTime TriggerLead = VirtualTime::ofMs(500);
+constexpr VirtualTime PauseTimeout = VirtualTime::ofMs(2000);
+constexpr std::size_t MaxModelBytes = std::size_t{32} << 20U;
+
+/// Returns true if a command follows the `on` step at `index` before any time passes.
+bool precedesCommand(const scenario::StepList& steps, std::size_t index) {
+    using namespace scenario;
+    const auto next =
+        std::find_if(steps.begin() + static_cast<std::ptrdiff_t>(index) + 1, steps.end(),
+                     [](const auto& s) { return isOneOf<RunCommand, DelayStep, WaitForEvent>(s.action); });
+    return next != steps.end() && isOneOf<RunCommand>(next->action);
+}
+
+template <class Command>
+bool isCommand(const scenario::StepList& steps, std::size_t index) {
+    const auto* step = index < steps.size() ? std::get_if<scenario::RunCommand>(&steps[index].action) : nullptr;
+    const auto command = step ? command::parse(step->text) : Error{};
+    return command && isOneOf<Command>(*command);
+}
+
+/// Returns true if the step at `index` waits for a client, and the next one arms a fault. The client's first request
+/// would otherwise be over before the command takes effect.
+bool mayHitFirstRequest(const scenario::StepList& steps, std::size_t index) {
+    return isOneOf<scenario::WaitForClient>(steps[index].action) &&
+           (isCommand<command::DropResponse>(steps, index + 1) || isCommand<command::Inject>(steps, index + 1));
+}
+
+/// Returns the types of the records that can complete the step (see scenario::StepEvaluator). A server cannot pause
+/// after its own death, and has nothing left to do at that point.
+const char* recordTypesOf(const scenario::WaitForEvent& on) {
+    using enum scenario::WaitForEvent::EventKind;
+    switch (on.eventKind) {
+        case Proposed:
+            return "Proposed,SlotProposed";
+        case Logged:
+            return "TxnLogged";
+        case Durable:
+            return "Persisted,SlotAccepted";
+        case Acked:
+            return "Persisted,MessageReceived";
+        case Committed:
+            return "Committed";
+        case Applied:
+            return "Applied";
+        case Sent:
+            return "MessageSent";
+        case Received:
+            return "MessageReceived";
+        case Looking:
+            return "RoleChanged";
+        case Established:
+            return "EpochEstablished,RoleChanged";
+        case Serving:
+            return "ServingStarted";
+        case Snapshot:
+            return "SnapshotStarted";
+        case Promised:
+            return "BallotPromised";
+        case Accepted:
+            return "ValueAccepted";
+        case Chosen:
+            return "ValueChosen";
+        case Learned:
+            return "ValueLearned";
+        case Died:
+            break;
+    }
+    return "";
+}
+
+control::SetTrigger triggerFor(const scenario::WaitForEvent& on) {
+    using enum scenario::WaitForEvent::EventKind;
+    const auto kind = on.eventKind == Acked ? MessageKind::Ack : on.messageKind;
+    return {recordTypesOf(on), kind ? fmt::format("{}", *kind) : std::string(),
+            on.path.size() <= control::SetTrigger::MaxPathBytes ? on.path : std::string(), on.eventKind == Sent};
+}
+
+/// Returns the name of a setting of the `ensemble` line that the servers lack, or null if the line uses none.
+const char* unsupportedSetting(const simulator::SimulatorConfig& config, bool isApache) {
+    const simulator::SimulatorConfig defaults;
+    if (config.variant != defaults.variant) return "variant";
+    if (config.zxidCounterAtEpochStart != defaults.zxidCounterAtEpochStart) return "startCounter";
+    if (config.initialSequenceNumber != defaults.initialSequenceNumber) return "firstSequence";
+    if (config.commitLogCount != defaults.commitLogCount) return "commitLogCount";
+    if (config.bandwidth != defaults.bandwidth) return "bandwidth";
+    if (config.sliceBudget != defaults.sliceBudget) return "slice";
+    if (config.isReconfigEnabled != defaults.isReconfigEnabled) return "reconfigEnabled";
+    if (isApache && config.isReadOnlyModeEnabled) return "readonly";
+    return isApache && config.finalizeWait != defaults.finalizeWait ? "finalizeWait" : nullptr;
+}
+
+}  // namespace
+
+/// Exposes the cluster's state to the scenario.
+class LocalScenarioRunner::ClusterProbe final : public scenario::EnsembleProbe {
+public:
+    explicit ClusterProbe(const LocalScenarioRunner& runner) : m_model(*runner.m_model), m_runner(runner) {}
+
+    const trace::Tables& tables() const override { return m_model.tables; }
+    std::vector<NodeId> nodes(const command::NodeSelection& selection) const override {
+        command::NodeRoles roles{m_model.state.membership(), leader(), {}, {}};
+        for (const auto& [id, node] : m_model.state.nodes()) {
+            if (node.isAlive && node.role == trace::Role::Following) roles.followers.insert(id);
+            if (!node.isAlive || node.isFrozen) roles.stopped.insert(id);
+        }
+        const auto found = command::select(roles, selection);
+        return found ? *found : std::vector<NodeId>();
+    }
+    NodeId leader() const override { return m_model.state.leader(); }
+    NodeSet voters() const override { return m_model.state.membership().voters; }
+    trace::Role role(NodeId node) const override {
+        const NodeState& view = m_model.state.node(node);
+        return view.isAlive ? view.role : trace::Role::Down;
+    }
+    bool serving(NodeId node) const override {
+        const NodeState& view = m_model.state.node(node);
+        return view.isAlive && view.isServing && !view.isFrozen;
+    }
+    const tree::Tree* treeOf(NodeId node) const override {
+        const NodeState& view = m_model.state.node(node);
+        return view.isAlive ? &view.tree : nullptr;
+    }
+    bool converged() const override {
+        std::optional<trace::TxnRef> history;
+        for (const auto& [id, node] : m_model.state.nodes()) {
+            if (!node.isAlive) continue;
+            if (!serving(id) || (history && *history != node.lastAppliedTxn)) return false;
+            history = node.lastAppliedTxn;
+        }
+        return leader() && history;
+    }
+    bool hasClient(const std::string& name) const override { return std::ranges::count(clientNames(), name) > 0; }
+    std::vector<std::string> clientNames() const override {
+        std::vector<std::string> out;
+        for (const auto& [connection, client] : m_model.state.clients()) {
+            if (!client.session) continue;
+            const std::string& external = m_model.requests.externalName(client.session);
+            const std::string& name =
+                external.empty() ? m_model.requests.builtInClientNameOf(client.session) : external;
+            const bool isForeign = m_runner.m_earlierSessions.contains(client.session) ||
+                                   (m_runner.m_seesOnlyProgram && !command::isProgramName(name));
+            if (!name.empty()) out.push_back(!external.empty() && isForeign ? name + " (not part of this run)" : name);
+        }
+        return out;
+    }
+    Result<bool> holds(const scenario::ExpectProgram& step) const override {
+        return m_runner.m_probeProgram(step, m_runner.m_now);
+    }
+    Result<NodeSet> serversThatLogged(const std::string& text) const override {
+        NodeSet out;
+        for (const auto& [id, node] : m_model.state.nodes())
+            if (m_runner.m_logs->hasLogged(id, text)) out.insert(id);
+        return out;
+    }
+    const PaxosRules& paxosRules() const override { return m_runner.m_settings.paxosRules; }
+    std::string status() const override {
+        std::string out;
+        for (const auto& [id, node] : m_model.state.nodes())
+            out += (out.empty() ? "" : "; ") + m_model.state.statusLine(id);
+        return out;
+    }
+
+private:
+    const Model& m_model;
+    const LocalScenarioRunner& m_runner;
+};
+
+LocalScenarioRunner::LocalScenarioRunner(const trace::EnsembleSettings& settings, BackendHandle& backend,
+                                         CommandDispatcher& dispatcher, ProgramProbe probeProgram,
+                                         FinishedCallback onFinished)
+    : m_settings(settings),
+      m_backend(backend),
+      m_dispatcher(dispatcher),
+      m_probeProgram(std::move(probeProgram)),
+      m_onFinished(std::move(onFinished)) {}
+
+Result<void> LocalScenarioRunner::validate(const scenario::Scenario& scenario, const trace::Coverage& coverage) {
+    using namespace scenario;
+    if (!traitsOf(scenario.config.protocol).hasLeader)
+        return Error{scenario.file,
+                     "a local cluster requires the protocol " + protocolKeywords(&ProtocolTraits::hasLeader)};
+    if (const char* setting = unsupportedSetting(scenario.config, !coverage.isComplete()))
+        return Error{scenario.file,
+                     fmt::format("this cluster does not support {}= in the ensemble line; use the simulator", setting)};
+    command::NodeBindings names;  // Validation needs only the bound names, so the node IDs are arbitrary.
+    for (std::size_t i = 0; i < scenario.steps.size(); ++i) {
+        const StepAction& action = scenario.steps[i].action;
+        const std::string location = scenario.file + ":" + std::to_string(scenario.steps[i].line);
+        if (const auto* leader = std::get_if<ExpectLeader>(&action))
+            names.emplace(leader->leaderBindingName, NodeId{1});
+        if (const auto* doStep = std::get_if<RunCommand>(&action)) {
+            const auto command = command::parse(doStep->text, names);
+            if (const Text reason = command ? localUnsupportedReason(*command, coverage) : Text(); !reason.empty())
+                return Error{location, reason};
+        }
+        const auto* on = std::get_if<WaitForEvent>(&action);
+        if (on && on->eventKind == WaitForEvent::EventKind::Snapshot && precedesCommand(scenario.steps, i))
+            return Error{location, "this trigger requires the simulator, because a server cannot pause its snapshot"};
+        if (on && on->eventKind == WaitForEvent::EventKind::Snapshot && coverage.disk != trace::Evidence::Recorded)
+            return Error{location, "the snapshots of Apache ZooKeeper are not observable"};
+        if (isOneOf<HandleEvents>(action))
+            return Error{location, "this step requires the simulator, because a local cluster runs in real time"};
+        if (isOneOf<AskQuestion, AssignTask, ShowExplanation>(action))
+            return Error{location, "lessons require the simulator, because a local cluster runs in real time"};
+    }
+    return {};
+}
+
+VirtualTime LocalScenarioRunner::present() const {
+    return monotonicNow() - m_backend.backend().clockOrigin().value_or(monotonicNow());
+}
+
+void LocalScenarioRunner::play(scenario::Scenario steps, std::function<void()> onStarted) {
+    m_scenario = std::move(steps);
+    m_onStarted = std::move(onStarted);
+    m_next = 0;
+    m_timesDone = 0;
+    m_started = false;
+    m_isPlaying = true;
+    m_effectsUpTo = present() + MaxEffectDelay;
+    proceed();
+}
+
+void LocalScenarioRunner::onServerPaused(NodeId server, VirtualTime time) {
+    if (m_trigger.events.empty()) return;  // Disarming has resumed the server.
+    m_paused[server] = time;
+    proceed();
+}
+
+void LocalScenarioRunner::follow(trace::Recording& recording, const std::vector<trace::CheckerStatus>& checks) {
+    m_checks = checks;
+    if (!m_model) m_model.emplace(m_settings, recording, recording.firstSegment());
+    for (std::size_t segment = m_model->window.currentSegment();; ++segment) {
+        readUpTo(segment);
+        if (segment == recording.lastSegment()) return;
+        const bool hasGap = m_model->window.isOvertaken() || m_model->window.error();
+        if (hasGap) segment = std::max(segment + 1, recording.firstSegment()) - 1;
+        if (hasGap) m_queued.clear(), m_unseen.clear();
+        if (hasGap || (m_model->window.estimatedBytes() > MaxModelBytes && m_queued.empty() && m_unseen.empty()))
+            m_model.emplace(m_settings, recording, segment + 1);
+    }
+}
+
+void LocalScenarioRunner::readUpTo(std::size_t segment) {
+    const trace::WindowPart part = m_model->window.read(SIZE_MAX, segment);
+    const trace::Batch& batch = part.batch;
+    m_model->tables.append(batch.texts, batch.txns);
+    if (part.checkpoint) restore(*part.checkpoint);
+    for (const trace::Record& record : batch.records) {
+        m_model->clients.apply(record);
+        m_model->requests.apply(record);
+    }
+    m_queued.insert(m_queued.end(), batch.records.begin(), batch.records.end());
+    m_receivedUpTo = std::max(m_receivedUpTo, batch.endTime);
+    proceed();
+}
+
+void LocalScenarioRunner::restore(const trace::Checkpoint& checkpoint) {
+    const std::array<Projection*, 3> projections{&m_model->state, &m_model->clients, &m_model->requests};
+    for (const trace::Record& record : checkpoint.retained)
+        for (Projection* projection : projections)
+            projection->apply(record);
+    for (Projection* projection : projections)
+        if (checkpoint.lastSeq != 0) projection->restore(checkpoint);
+    m_evaluator.restore(checkpoint, m_model->tables);
+}
+
+void LocalScenarioRunner::observe(const client::ResponseWithClientName& response) {
+    m_evaluator.observe({response});
+    proceed();
+}
+
+/// Returns true once the trace contains the last command and its effects, so that the next step can run.
+bool LocalScenarioRunner::isReady() const {
+    return m_isPlaying && !m_awaitingResponse && !m_executed && m_now >= m_effectsUpTo;
+}
+
+void LocalScenarioRunner::ignoreEarlierHistory(VirtualTime start, bool hasProgram) {
+    m_runStart = start;
+    m_forgetsHistory = true;
+    m_seesOnlyProgram = hasProgram;
+}
+
+void LocalScenarioRunner::forgetHistory() {
+    m_forgetsHistory = false;
+    m_evaluator.forgetPastWrites();
+    for (const auto& [connection, client] : m_model->state.clients())
+        m_earlierSessions.insert(client.session);
+}
+
+/// Feeds the records to the steps one at a time.
+void LocalScenarioRunner::proceed() {
+    while (m_model) {
+        if (!m_unseen.empty() && (!m_isPlaying || m_onStarted)) {
+            observeUnseen(m_unseen.size());
+        } else if (!m_unseen.empty() && isReady()) {
+            observeUnseen(1);
+        }
+        if (m_forgetsHistory && m_now >= m_runStart) forgetHistory();
+        if (isReady()) runSteps();
+        if (isReady() && !m_unseen.empty()) continue;
+        if (m_queued.empty()) {
+            if (m_now >= m_receivedUpTo) return resumeServers();
+            m_now = m_receivedUpTo;
+            continue;
+        }
+        const trace::Record record = m_queued.front();
+        m_queued.pop_front();
+        if (m_unseen.empty()) m_evaluator.resolveNodesBeforeEvent(nextOn(), ClusterProbe(*this));
+        m_model->state.apply(record);
+        m_unseen.push_back(record);
+        m_now = std::max(m_now, record.at);
+        checkCommandIssued(record);
+    }
+}
+
+/// Checks whether the record shows that the pending command was issued. All earlier records describe the state before
+/// the command.
+void LocalScenarioRunner::checkCommandIssued(const trace::Record& record) {
+    const auto* issued = trace::as<trace::CommandIssued>(record);
+    if (!issued || !m_executed || m_model->tables.text(issued->text) != *m_executed) return;
+    m_executed.reset();
+    m_effectsUpTo = record.at + MaxEffectDelay;
+    observeUnseen(m_unseen.size());
+}
+
+void LocalScenarioRunner::observeUnseen(std::size_t count) {
+    const auto end = m_unseen.begin() + static_cast<std::ptrdiff_t>(count);
+    m_evaluator.observe({m_unseen.begin(), end}, m_model->tables);
+    m_unseen.erase(m_unseen.begin(), end);
+}
+
+/// Returns the `on` step that the next record could complete.
+const scenario::WaitForEvent* LocalScenarioRunner::nextOn() const {
+    for (std::size_t i = m_next; i < m_scenario.steps.size(); ++i)
+        if (const auto* on = std::get_if<scenario::WaitForEvent>(&m_scenario.steps[i].action)) return on;
+    return nullptr;
+}
+
+// --- Triggers
+
+VirtualTime LocalScenarioRunner::dueTime(const scenario::DelayStep& delay, VirtualTime start) const {
+    return (delay.isAbsolute ? m_runStart : start) + delay.time;
+}
+
+/// Returns the trigger of the next `on` step that precedes a command, unless a delay keeps that step far away.
+control::SetTrigger LocalScenarioRunner::nextTrigger() const {
+    for (std::size_t i = m_next; i < m_scenario.steps.size(); ++i) {
+        const scenario::StepAction& action = m_scenario.steps[i].action;
+        const auto* delay = std::get_if<scenario::DelayStep>(&action);
+        if (delay && dueTime(*delay, i == m_next && m_started ? m_stepStart : m_now) > m_now + TriggerLead) break;
+        const auto* on = std::get_if<scenario::WaitForEvent>(&action);
+        if (on && *recordTypesOf(*on) != '\0' && precedesCommand(m_scenario.steps, i)) return triggerFor(*on);
+        if (mayHitFirstRequest(m_scenario.steps, i)) return {"SessionOpened", {}, {}};
+    }
+    return {};
+}
+
+bool LocalScenarioRunner::updateTrigger(const control::SetTrigger& trigger) {
+    if (std::exchange(m_trigger, trigger) == trigger) return false;
+    if (trigger.events.empty()) {
+        m_paused.clear();
+        m_dispatcher.call(&TriggerControl::setTrigger, trigger, [](bool, const Text&) {});
+        return false;
+    }
+    m_awaitingResponse = true;
+    m_dispatcher.call(&TriggerControl::setTrigger, trigger, [this](bool ok, const Text& response) {
+        m_awaitingResponse = false;
+        if (!ok) fail("cannot arm the trigger: " + response.english);
+        proceed();
+    });
+    return true;
+}
+
+/// Resumes the servers whose pause the steps have passed without running a command.
+void LocalScenarioRunner::resumeServers() {
+    if (!isReady() || m_onStarted || m_matchedAt || updateTrigger(nextTrigger())) return;
+    std::erase_if(m_paused, [this](const auto& paused) {
+        if (paused.second <= m_now) m_backend.call(&TriggerControl::resumeServer, paused.first);
+        return paused.second <= m_now;
+    });
+}
+
+LocalScenarioRunner::Progress LocalScenarioRunner::awaitPause() {
+    if (!m_paused.empty()) return m_matchedAt.reset(), Progress::Done;
+    if (m_now >= *m_matchedAt + PauseTimeout) fail("the event occurred before its trigger was armed");
+    return Progress::Waiting;
+}
+
+// --- Steps
+
+/// Runs steps until one has to wait.
+void LocalScenarioRunner::runSteps() {
+    // Disarming would resume a paused server, so that is left to resumeServers().
+    const auto isArming = [this] {
+        const control::SetTrigger trigger = nextTrigger();
+        return !trigger.events.empty() && updateTrigger(trigger);
+    };
+    if (m_onStarted) {
+        if (isArming()) return;
+        if (m_next == 0 && isCommand<command::Inject>(m_scenario.steps, 0)) {
+            if (attempt(m_scenario.steps[0].action) == Progress::Waiting) return;
+            ++m_next;
+        }
+        m_evaluator.observe({}, m_model->tables);  // An earlier event must not complete an `on` step.
+        std::exchange(m_onStarted, {})();
+    }
+    while (m_next < m_scenario.steps.size()) {
+        const scenario::StepAction& action = m_scenario.steps[m_next].action;
+        if (isOneOf<scenario::RunCommand>(action) && isArming()) return;
+        if (!std::exchange(m_started, true)) {
+            m_stepStart = m_now;
+            m_timesDone = 0;
+        }
+        if (attempt(action) == Progress::Waiting) return;
+        ++m_next;
+        m_started = false;
+    }
+    finish(std::nullopt);
+}
+
+LocalScenarioRunner::Progress LocalScenarioRunner::attempt(const scenario::StepAction& action) {
+    using namespace scenario;
+    if (m_matchedAt) return awaitPause();
+    if (const auto* delay = std::get_if<DelayStep>(&action))
+        return m_now >= dueTime(*delay, m_stepStart) ? Progress::Done : Progress::Waiting;
+    if (const auto* doStep = std::get_if<RunCommand>(&action)) return execute(*doStep);
+    if (const auto* by = std::get_if<SetCommandSource>(&action)) m_source = by->source;
+    if (!StepEvaluator::canEvaluate(action)) return Progress::Done;
+    const auto done = m_evaluator.isDone(action, ClusterProbe(*this), m_checks);
+    if (!done) {
+        fail(done.error().text.english);
+    } else if (!*done && hasTimedOut(timeoutOf(action))) {
+        fail(m_evaluator.timeoutMessage(action, ClusterProbe(*this)));
+    }
+    if (!done || !*done) return Progress::Waiting;
+    const auto* on = std::get_if<WaitForEvent>(&action);
+    if (!on || *recordTypesOf(*on) == '\0' || !precedesCommand(m_scenario.steps, m_next)) return Progress::Done;
+    m_matchedAt = m_now;
+    return awaitPause();
+}
+
+LocalScenarioRunner::Progress LocalScenarioRunner::execute(const scenario::RunCommand& step) {
+    if (m_timesDone == step.repeatCount) return Progress::Done;
+    const auto command = command::parse(step.text, m_evaluator.bindings());
+    if (!command) {
+        fail(step.text + ": " + command.error().message());
+        return Progress::Waiting;
+    }
+    m_awaitingResponse = true;
+    m_executed = command::formatRedacted(*command);
+    m_dispatcher.execute(*command, m_source, [this, given = *command, text = step.text](bool ok, const Text& response) {
+        m_awaitingResponse = false;
+        if (!ok) return fail(scenario::withoutPassword(text) + ": " + response.english);
+        ++m_timesDone;
+        if (const auto* request = std::get_if<command::ClientRequest>(&given))
+            m_evaluator.onRequestSent(request->client);
+        proceed();
+    });
+    return Progress::Waiting;
+}
+
+void LocalScenarioRunner::fail(const std::string& reason) {
+    if (m_isPlaying) finish(Error{m_scenario.file + ":" + std::to_string(m_scenario.steps[m_next].line), reason});
+}
+
+void LocalScenarioRunner::cancel() {
+    m_isPlaying = false;
+    m_onStarted = {};
+    m_executed.reset();
+    m_matchedAt.reset();
+    updateTrigger({});
+}
+
+void LocalScenarioRunner::finish(std::optional<Error> failure) {
+    cancel();
+    m_onFinished({m_next, std::move(failure), m_checks, m_evaluator.unexpectedViolationCount(m_checks),
+                  m_now - m_runStart, true});
+}
+
+}  // namespace qs::app

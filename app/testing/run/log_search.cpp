@@ -1,0 +1,37 @@
+#include "app/testing/run/log_search.h"
+
+#include <QFileInfo>
+#include <algorithm>
+#include <utility>
+
+namespace qs::app {
+
+namespace {
+
+QByteArray readLogFrom(const QString& path, qint64 offset) {
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) && file.seek(offset) ? file.readAll() : QByteArray();
+}
+
+}  // namespace
+
+LogSearch::LogSearch(const ServerSet& servers) {
+    for (NodeId id{1}; id.canBeTraced(); ++id.value)
+        m_logs[id] = {servers.logPathOf(id), QFileInfo(servers.logPathOf(id)).size()};
+}
+
+bool LogSearch::hasLogged(NodeId server, const std::string& text) {
+    Log& log = m_logs[server];
+    const bool wasRotated = QFileInfo(log.path).size() < std::max(log.start, log.searched);
+    if (wasRotated) log.backupStart = std::exchange(log.start, 0);
+    if (std::exchange(log.text, text) != text || wasRotated) {
+        log.searched = log.start;
+        log.isFound = log.backupStart && readLogFrom(log.path + QStringLiteral(".1"), *log.backupStart).contains(text);
+    }
+    if (log.isFound) return true;
+    const QByteArray bytes = readLogFrom(log.path, log.searched);
+    log.searched += bytes.lastIndexOf('\n') + 1;  // The last line may be incomplete.
+    return log.isFound = bytes.contains(text);
+}
+
+}  // namespace qs::app

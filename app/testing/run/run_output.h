@@ -1,0 +1,39 @@
+// What `quorumscope run` prints, as text or as one JSON object per line. resources/guide/en/headless.md specifies both.
+#pragma once
+
+#include <QJsonObject>
+
+#include "app/testing/run/report_output.h"
+#include "app/testing/run/run_options.h"
+#include "engine/simulation/scenario/report.h"
+#include "engine/trace/recording/recording_format.h"
+
+namespace qs::app {
+
+struct RunOutcome {
+    int exitCode = 0;
+    trace::Verdict verdict;         ///< Its message is empty if the run has passed.
+    QString recording = {};         ///< The file that was kept of a failed run, if any.
+    bool hasProgramFailed = false;  ///< The program has failed, or has exited despite --terminate.
+    std::string failedStep = {};
+    bool areInvariantsChecked = true;  ///< False if the checkers have stopped, as they do at a gap in the trace.
+};
+
+class RunOutput : public ReportOutput {
+public:
+    /// `options` must outlive this object.
+    explicit RunOutput(const RunOptions& options) : m_options(options) {}
+
+    void printServing(const QString& hosts);
+    /// Prints the response to a statement. `details` appears only in JSON.
+    void printResponse(bool ok, const QString& text, QJsonObject details);
+    /// `time` is measured from the start of the run.
+    void printFault(VirtualTime time, const std::string& command, bool precedesFirstRequest);
+    /// `result` is unset if there was no scenario, or if it was interrupted.
+    void printOutcome(const RunOutcome& outcome, const std::optional<scenario::ScenarioResult>& result);
+
+private:
+    const RunOptions& m_options;
+};
+
+}  // namespace qs::app

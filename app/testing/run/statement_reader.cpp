@@ -1,0 +1,269 @@
+#include "app/testing/run/statement_reader.h"
+
+#include <unistd.h>
+
+#include <QRegularExpression>
+#include <algorithm>
+
+#include "app/process/diagnostic.h"
+#include "engine/simulation/scenario/ensemble_line.h"
+#include "engine/trace/command/tokens.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int MaxWaitingLines = 1000;
+
+qsizetype indentOf(const QByteArray& line) {
+    return std::ranges::find_if(line, [](char c) { return c != ' ' && c != '\t'; }) - line.begin();
+}
+
+bool isTrigger(const QByteArray& line) {
+    static const QRegularExpression pattern(uR"(^\s*((at|after)\s+\S+\s+)*on\s)"_s);
+    return QString::fromUtf8(line).contains(pattern);
+}
+
+/// Returns true for a line that is neither a command nor a step.
+bool isReaderCommand(const QByteArray& line) {
+    return line.startsWith("ensemble ") || line == "quit" || line == "help" || line == "status" || line == "sessions" ||
+           line == "audit" || line.startsWith("fail ");
+}
+
+}  // namespace
+
+QString commandHelp() {
+    QString faults;
+    for (const std::string& usage : command::faultUsages())
+        faults += QString::fromStdString(usage) + u", "_s;
+    return u"kill NODES, stop NODES, restart NODES, poweroff NODES, add-server [observer], remove-server NODE, "_s +
+           faults +
+           QStringLiteral(
+               "heal all, release all, deliver [KIND] LINK, drop [KIND] LINK, duplicate [KIND] LINK, reset LINK, "
+               "drop client NAME, drop response client NAME, expire client NAME, "
+               "inject FAULT client NAME [on OPERATION PATH [occurrence=N]], "
+               "disk NODES sync|crash N|poweroff N|wipe|rot, fire TIMER NODES, "
+               "client NAME at NODES, client NAME: REQUEST, status, help. "
+               "NODES is [any] SET [not SET]. SET is a node ID, leader, follower, followers, observers, minority, "
+               "majority, "
+               "all, or a comma-separated list of these. LINK is SET->SET or SET<->SET");
+}
+
+std::string withProgramName(const std::string& statement, const QString& program) {
+    if (program.isEmpty()) return statement;
+    static const QRegularExpression invalid(u"[^A-Za-z0-9_-]"_s);
+    const QString name = program.section(u'/', -1).replace(invalid, u"-"_s);
+    const QRegularExpression pattern(uR"(^([\w\s]*\w\s+client\s+)%1(?:-(\d+))?(?!\S))"_s.arg(name));
+    const auto match = pattern.match(QString::fromLatin1(statement));
+    if (!match.hasMatch()) return statement;
+    return match.captured(1).toStdString() + command::programName(std::max(1U, match.captured(2).toUInt())) +
+           statement.substr(static_cast<std::size_t>(match.capturedEnd()));
+}
+
+StatementReader::StatementReader(simulator::SimulatorConfig ensemble, CommandDispatcher& dispatcher, QString program)
+    : m_ensemble(std::move(ensemble)), m_dispatcher(dispatcher), m_program(std::move(program)), m_input(STDIN_FILENO) {
+    connect(&m_input, &AsyncLineReader::lineRead, this, &StatementReader::enqueue);
+    connect(&m_input, &AsyncLineReader::lineTooLong, this,
+            [this] { enqueue(QByteArray(AsyncLineReader::MaxLineBytes + 1, '.')); });
+    connect(&m_input, &AsyncLineReader::readFailed, this, &StatementReader::readFailed);
+    connect(&m_input, &AsyncLineReader::inputEnded, this, [this] {
+        m_hasInputEnded = true;
+        proceed();
+    });
+}
+
+void StatementReader::start() {
+    m_isRunning = true;
+    proceed();
+}
+
+void StatementReader::stop() {
+    m_isRunning = false;
+    m_input.setEnabled(false);
+}
+
+int StatementReader::exitCode() const {
+    return std::ranges::includes(m_expectedViolations, m_violated) ? m_exitCode : ExitViolation;
+}
+
+void StatementReader::enqueue(const QByteArray& line) {
+    const QByteArray trimmed = line.trimmed();
+    if (trimmed.startsWith('#')) return;
+    m_lines.enqueue(trimmed.isEmpty() ? QByteArray()
+                                      : QByteArray::fromStdString(withProgramName(line.toStdString(), m_program)));
+    if (m_lines.size() >= MaxWaitingLines) m_input.setEnabled(false);
+    // Deferred, so that all lines that arrived together are queued first.
+    QMetaObject::invokeMethod(this, &StatementReader::proceed, Qt::QueuedConnection);
+}
+
+qsizetype StatementReader::statementLength(qsizetype first) const {
+    if (!isTrigger(m_lines.at(first))) return 1;
+    qsizetype end = first + 1;
+    while (end < m_lines.size() &&
+           (m_lines.at(end).isEmpty() || indentOf(m_lines.at(end)) > indentOf(m_lines.at(first))))
+        ++end;
+    const bool isComplete =
+        end < m_lines.size() || m_hasInputEnded || m_lines.last().isEmpty() || m_lines.size() >= MaxWaitingLines;
+    return isComplete ? end - first : 0;
+}
+
+/// A trigger must be armed before the preceding commands take effect, so they are played together with it. A trigger
+/// without a block also takes the statements up to the next command, as it does in a scenario file.
+QList<qsizetype> StatementReader::statementsWithTriggers() const {
+    QList<qsizetype> lengths;
+    qsizetype count = 0;
+    bool needsCommand = false;
+    for (qsizetype next = 0; next < m_lines.size() && !isReaderCommand(m_lines.at(next).trimmed());
+         next += lengths.last()) {
+        lengths << statementLength(next);
+        if (lengths.last() == 0) break;
+        const QByteArray& line = m_lines.at(next);
+        const bool armsTrigger = isTrigger(line) || (line.startsWith("wait client ") &&
+                                                     m_lines.value(next + 1).startsWith("drop response "));
+        if (!needsCommand && !armsTrigger) continue;
+        count = lengths.size();
+        needsCommand = armsTrigger ? lengths.last() == 1 : !command::parse(line.toStdString());
+    }
+    return lengths.mid(0, count);
+}
+
+void StatementReader::proceed() {
+    while (m_isRunning && !m_isBusy && !m_lines.isEmpty()) {
+        if (m_lines.head().isEmpty()) {
+            m_lines.dequeue();
+            continue;
+        }
+        const qsizetype length = statementLength(0);
+        if (length == 0) break;
+        if (const QList<qsizetype> group = statementsWithTriggers(); group.size() > 1 && play(group).ok()) continue;
+        if (handleDirectly(m_lines.head().trimmed())) continue;
+        if (const auto error = play({length}).failure()) {
+            m_lines.remove(0, length);
+            respond(ExitBadInput, QString::fromStdString(error->text.english));
+        }
+    }
+    if (!m_isRunning) return;
+    m_input.setEnabled(m_lines.size() < MaxWaitingLines);
+    if (m_isBusy || !m_lines.isEmpty() || !m_hasInputEnded) return;
+    stop();
+    emit ended(false);
+}
+
+bool StatementReader::handleDirectly(const QByteArray& line) {
+    const auto command = command::parse(line.toStdString());
+    const bool isEnsembleLine = line.startsWith("ensemble ");
+    const bool isTooLong = line.size() > AsyncLineReader::MaxLineBytes;
+    if (!command && !isTooLong && !isReaderCommand(line)) return false;
+    m_lines.dequeue();
+    const auto onResponse = [this, command](bool ok, const Text& text) {
+        m_isBusy = false;
+        if (ok && command) emit commandExecuted(*command);
+        respond(ok ? 0 : ExitRefused, QString::fromStdString(text.english));
+        proceed();
+    };
+    if (isTooLong) {
+        respond(ExitBadInput, u"command too long (limit: %1 bytes)"_s.arg(AsyncLineReader::MaxLineBytes));
+    } else if (isEnsembleLine) {
+        const auto wanted = scenario::parseEnsembleLine(line.toStdString());
+        const std::string running = scenario::formatEnsembleLine(m_ensemble);
+        const bool isSame = wanted && scenario::formatEnsembleLine(*wanted) == running;
+        respond(isSame ? 0 : ExitBadInput, isSame ? QString() : QString::fromStdString("this run has " + running));
+    } else if (line == "quit") {
+        respond(0, u"quit"_s);
+        stop();
+        emit ended(true);
+    } else if (line == "sessions" || line == "audit") {
+        m_isBusy = true;
+        emit queryReceived(line == "audit" ? Query::Audit : Query::Sessions, {});
+    } else if (line.startsWith("fail ")) {
+        const auto words = command::tokenize(line.toStdString(), false);
+        m_isBusy = true;
+        emit queryReceived(Query::Fail, words && words->size() == 2 ? words->back().text
+                                                                    : line.mid(line.indexOf(' ') + 1).toStdString());
+    } else if (line == "help") {
+        respond(0,
+                commandHelp() +
+                    u". The statements on, wait, expect, verify, sessions, audit, fail and quit are also available"_s);
+    } else {
+        m_isBusy = true;
+        if (command) m_dispatcher.execute(*command, trace::CommandSource::User, onResponse);
+        if (!command) m_dispatcher.reportStatus(onResponse);
+    }
+    return true;
+}
+
+/// Starts to play the first statements of the queue. Returns an error if they are not valid steps.
+Result<void> StatementReader::play(const QList<qsizetype>& lineCounts) {
+    QByteArrayList lines{QByteArray::fromStdString(scenario::formatEnsembleLine(m_ensemble)), "by user"};
+    lines += m_definitions;
+    const qsizetype skipped = lines.size();
+    for (const qsizetype count : lineCounts) {
+        const QByteArrayList statement = m_lines.mid(lines.size() - skipped, count);
+        for (const QByteArray& line : statement)
+            lines << line.mid(indentOf(statement.first()));
+    }
+    using enum scenario::EnsembleCheck;
+    const auto check = traitsOf(m_ensemble.protocol).hasReconfiguration ? Keywords : KeywordsAndNodes;
+    auto parsed = scenario::parse(lines.join('\n').toStdString(), "stdin", {}, check);
+    if (!parsed) return parsed.error();
+    if (!parsed->branches.empty()) return Error{{}, "branches require a scenario file"};
+    m_steps = std::move(parsed).value();
+    std::erase_if(m_steps.steps.detach(), [skipped](const auto& step) { return step.line <= skipped; });
+    qsizetype lastLine = skipped;
+    for (const qsizetype count : lineCounts) {
+        lastLine += count;
+        const auto isIncluded = [lastLine](const auto& step) { return step.line <= lastLine; };
+        m_playing.append({count, static_cast<std::size_t>(std::ranges::count_if(m_steps.steps, isIncluded))});
+    }
+    m_isBusy = true;
+    if (m_steps.steps.empty()) {
+        onStepsEnded({});
+    } else {
+        emit stepsRequested(m_steps);
+    }
+    return {};
+}
+
+void StatementReader::refuseSteps(const QString& reason) {
+    const std::string prefix = m_playing.size() > 1 ? "the statements up to the last trigger cannot run: " : "";
+    onStepsEnded({0, Error{{}, prefix + reason.toStdString()}, {}, 0, {}});
+}
+
+/// Responds to each statement up to the one that failed. Any later ones stay in the queue.
+void StatementReader::onStepsEnded(const scenario::ScenarioReport& report) {
+    static const QRegularExpression definition(uR"(^param\s|\bexpect\s+leader\b.*\sas\s)"_s);
+    for (std::size_t i = 0; i < report.completedStepCount; ++i)
+        if (const auto* expected = std::get_if<scenario::ExpectViolation>(&m_steps.steps[i].action))
+            m_expectedViolations.insert(expected->checkId);
+    for (const Playing& statement : std::exchange(m_playing, {})) {
+        const QByteArrayList lines = m_lines.mid(0, statement.lineCount);
+        m_lines.remove(0, statement.lineCount);
+        if (report.failure && report.completedStepCount < statement.endStep) {
+            respond(ExitRefused, QString::fromStdString(report.failure->text.english));
+            break;
+        }
+        for (const QByteArray& line : lines)
+            if (QString::fromUtf8(line.trimmed()).contains(definition) && !m_definitions.contains(line.trimmed()))
+                m_definitions << line.trimmed();
+        if (!lines.first().isEmpty()) respond(0, {});
+    }
+    m_isBusy = false;
+    QMetaObject::invokeMethod(this, &StatementReader::proceed, Qt::QueuedConnection);
+}
+
+void StatementReader::respondToQuery(bool ok, const QString& text, const QJsonObject& details) {
+    m_isBusy = false;
+    respond(ok ? 0 : ExitRefused, text, details);
+    QMetaObject::invokeMethod(this, &StatementReader::proceed, Qt::QueuedConnection);
+}
+
+void StatementReader::respond(int exitCode, const QString& text, const QJsonObject& details) {
+    m_exitCode = std::max(m_exitCode, exitCode);
+    emit responseReady(exitCode == 0, text, details);
+}
+
+}  // namespace qs::app
+
+#include "moc_statement_reader.cpp"

@@ -1,0 +1,195 @@
+// Tests the planning and judging of a fault test, with handwritten histories.
+#include <QRegularExpression>
+#include <QTest>
+
+#include "app/testing/campaign/fault_report.h"
+#include "engine/base/rng.h"
+#include "engine/simulation/scenario/scenario.h"
+
+namespace tst_fault_test {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class FaultTestingTest : public QObject {
+    Q_OBJECT
+
+    static ProgramEvent request(const std::string& operation, const std::string& path) {
+        return {ProgramEvent::Kind::Request, {}, "program", {operation, path}, tree::ErrorCode::Ok};
+    }
+    static ProgramEvent write(const std::string& path) {
+        ProgramEvent out = request("setData", path);
+        out.write = std::make_shared<tree::Txn>(tree::Txn{{}, 1, {}, 0, tree::SetDataTxn{path, {}, 1}});
+        return out;
+    }
+    static ProgramEvent fault() { return {ProgramEvent::Kind::Fault, {}, "program"}; }
+    static QStringList planOf(const std::vector<ProgramHistory>& runs, const FaultTestOptions& options) {
+        QStringList out;
+        for (const PlannedRun& run : planRuns(findInjectionPoints(runs, Baseline(runs), options), options))
+            if (run.excludedBy.isEmpty())
+                out << QString::fromUtf8(toString(run.inject.fault)) + u' ' + requestTitle(run.inject);
+        return out;
+    }
+    static FaultTestOptions onlyFault(RequestFault fault) {
+        FaultTestOptions out;
+        out.faults = {fault};
+        return out;
+    }
+    static std::size_t differences(const FinalData& first, const FinalData& second, const FinalData& faulty) {
+        return Baseline({{{}, first}, {{}, second}}).compare(faulty).size();
+    }
+
+private slots:
+    void globAgreesWithRegularExpression() {
+        Rng rng(1);
+        const auto draw = [&rng](std::string_view letters) {
+            std::string out(rng.next() % 7, ' ');
+            for (char& each : out)
+                each = letters[rng.next() % letters.size()];
+            return out;
+        };
+        for (int i = 0; i < 20'000; ++i) {
+            const std::string path = "/x" + draw("ab1/");
+            const std::string pattern = "/x" + draw("a1/**#");
+            const QRegularExpression twin(QRegularExpression::anchoredPattern(
+                QString::fromStdString(pattern).replace(u'*', u"[^/]*"_s).replace(u'#', u"\\d++"_s)));
+            QVERIFY2(matchesPathGlob(path, pattern) == QString::fromStdString(path).contains(twin),
+                     (path + ' ' + pattern).c_str());
+        }
+    }
+
+    void takesFirstTwoAndLastOfLoop() {
+        ProgramHistory run{{request("getData", "/zookeeper/config"), request("auth", "/")}};
+        for (int i = 0; i < 50; ++i)
+            run.events.push_back(request("create", "/item-" + std::to_string(i)));
+        QCOMPARE(planOf({run}, onlyFault(RequestFault::Outage)),
+                 QStringList({u"outage create /item-#"_s, u"outage create /item-# (occurrence 2)"_s,
+                              u"outage create /item-# (occurrence 50)"_s}));
+    }
+
+    void countsOccurrencesAsServersDo() {
+        const auto run = [](const char* random) {
+            return ProgramHistory{{request("create", "/fixed"), request("create", random)}};
+        };
+        QCOMPARE(planOf({run("/abc"), run("/xyz")}, onlyFault(RequestFault::Outage)),
+                 QStringList({u"outage create /fixed"_s, u"outage create /* (occurrence 2)"_s}));
+    }
+
+    void disconnectsOnlyWhereEventArrives() {
+        ProgramHistory run{std::vector(9, request("exists", "/a"))};
+        run.events[0].watch = ProgramEvent::Watch::Waiting;
+        run.events[4].watch = ProgramEvent::Watch::Fired;
+        QCOMPARE(planOf({run}, onlyFault(RequestFault::Disconnect)),
+                 QStringList{u"disconnect exists /a (occurrence 5)"_s});
+    }
+
+    void shardsCoverPlanExactlyOnce() {
+        const ProgramHistory run{{request("exists", "/a"), request("create", "/a"), write("/a")}};
+        const ProgramHistory reordered{{run.events.rbegin(), run.events.rend()}};
+        FaultTestOptions options;
+        QStringList all = planOf({run}, options);
+        for (options.shardCount = 3; options.shard <= 3; ++options.shard)
+            for (const QString& each : planOf({options.shard == 2 ? reordered : run}, options))
+                QVERIFY(all.removeOne(each));
+        QVERIFY(all.isEmpty());
+    }
+
+    void limitPrefersWrites() {
+        FaultTestOptions options;
+        options.maxRuns = 1;
+        QCOMPARE(planOf({{{request("exists", "/a"), write("/a")}}}, options),
+                 QStringList{u"request-lost setData /a"_s});
+    }
+
+    void comparesOnlyConstantParts() {
+        const auto state = [](const std::string& count, const std::string& pid) {
+            return FinalData{{"/w-" + pid, {"n=" + count + " pid=" + pid}}};
+        };
+        QCOMPARE(differences(state("1", "70"), state("1", "71"), state("1", "99")), 0U);
+        QCOMPARE(differences(state("1", "70"), state("1", "71"), state("2", "99")), 1U);
+        QCOMPARE(differences(state("1", "70"), state("1", "71"), {}), 1U);
+    }
+
+    void wildcardHidesNoSecondValue() {
+        QCOMPARE(differences({{"/l", {"[abc]"}}}, {{"/l", {"[xyz]"}}}, {{"/l", {"[def,def]"}}}), 1U);
+    }
+
+    void doesNotDependOnOrderOfConnecting() {
+        std::vector<ProgramHistory> runs(2, {{request("exists", "/a")}});
+        runs[1].events[0].client = "program#2";
+        const auto points = findInjectionPoints(runs, Baseline(runs), {});
+        QVERIFY(points.size() == 1 && points[0].client == "program#*");
+    }
+
+    void expiryAfterOutageIsInconclusive() {
+        const std::vector<ProgramHistory> runs(1);
+        const RunResult result{RunResult::Ending::Failed,
+                               {.events = {fault()}, .fault = 0, .hasReturnedTooLate = true}};
+        QVERIFY(judge({RequestFault::Outage, {}}, result, runs, Baseline(runs), true).outcome ==
+                FaultOutcome::NotReached);
+        QVERIFY(judge({}, result, runs, Baseline(runs), true).outcome == FaultOutcome::Error);
+    }
+
+    void ignoresSequenceNumbersButCountsZnodes() {
+        const FinalData one{{"/q/n-0000000000", {"x"}}};
+        QCOMPARE(differences(one, one, {{"/q/n-0000000001", {"x"}}}), 0U);
+        QCOMPARE(differences(one, one, {{"/q/n-0000000000", {"x"}}, {"/q/n-0000000001", {"x"}}}), 1U);
+        QCOMPARE(differences(one, {}, {}), 0U);
+    }
+
+    void scenarioSeparatesBrokenFromCorrect() {
+        const FinalData correct{{"/a b", {std::string("\0\xff\"\n", 4)}}};
+        const FinalData broken{{"/a b", {"other"}}, {"/x y", {}}};
+        const command::Inject inject{RequestFault::Outage, "program#2", {"create", "/a b#"}, 7};
+        QVERIFY(*command::parse(command::format(inject)) == inject);
+        const auto parsed = scenario::parse(
+            scenarioSteps(&inject, VirtualTime::ofMs(1), {}, Baseline({{{}, correct}}).compare(broken)), "test");
+        QVERIFY(parsed.ok());
+        int checked = 0;
+        for (const scenario::ScenarioStep& step : parsed->steps) {
+            const auto* expect = std::get_if<scenario::ExpectProgram>(&step.action);
+            if (!expect || expect->path.empty()) continue;
+            ++checked;
+            QVERIFY(checkZnodeCount(correct, {expect->path, expect->data, expect->count}).ok());
+            QVERIFY(!checkZnodeCount(broken, {expect->path, expect->data, expect->count}).ok());
+        }
+        QCOMPARE(checked, 2);
+    }
+
+    void namesDoubleWriteOnlyWithProof() {
+        const std::vector<ProgramHistory> runs{{{write("/n")}, {{"/n", {"1"}}}}};
+        const auto titleOf = [&](const std::vector<ProgramEvent>& events) {
+            const RunResult result{RunResult::Ending::Succeeded, {events, {{"/n", {"2"}}}, 1, 0}};
+            return judge({RequestFault::ResponseLost, "program", {"setData", "/n"}}, result, runs, Baseline(runs),
+                         false)
+                .title;
+        };
+        QCOMPARE(titleOf({write("/n"), fault(), write("/n")}), u"A retry applied the write twice"_s);
+        QCOMPARE(titleOf({request("setData", "/n"), fault(), write("/n")}), u"The program left different data"_s);
+    }
+
+    void runWithoutItsFaultNeitherPassesNorFails() {
+        const std::vector<ProgramHistory> runs(1);
+        for (const auto ending : {RunResult::Ending::Succeeded, RunResult::Ending::Failed})
+            QVERIFY(judge({}, {ending, {}}, runs, Baseline(runs), false).outcome == FaultOutcome::NotReached);
+    }
+
+    void groupsAndSortsFindings() {
+        const PlannedRun plan{0, {RequestFault::Outage, "program", {"create", "/a"}}};
+        FaultReport report;
+        report.runs = {{plan, {FaultOutcome::Error, u"e"_s}},
+                       {plan, {FaultOutcome::Hang, u"h"_s}},
+                       {plan, {FaultOutcome::Hang, u"h"_s}}};
+        QCOMPARE(report.findings().size(), 2U);
+        QCOMPARE(report.findings().front().size(), 2U);
+        report.allowsErrors = true;
+        QCOMPARE(report.findings().size(), 1U);
+    }
+};
+
+QTEST_GUILESS_MAIN(FaultTestingTest)
+
+}  // namespace tst_fault_test
+
+#include "tst_fault_test.moc"
