@@ -95,8 +95,8 @@ qs_module(cluster/lifecycle USES engine/base common process model/store cluster/
 qs_module(backend_factory USES engine/base backend/simulator backend/local backend/recording cluster/daemon)
 
 qs_module(testing/run USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
-          engine/invariants engine/simulation/scenario common net process recording backend/api backend/simulator
-          backend/local model/state model/clients cluster/files cluster/daemon backend_factory)
+          engine/invariants engine/analysis engine/simulation/scenario common net process recording backend/api
+          backend/simulator backend/local model/state model/clients cluster/files cluster/daemon backend_factory)
 qs_module(testing/campaign USES engine/base engine/base/io engine/zookeeper/tree engine/trace/*
           engine/simulation/scenario common net process recording model/store testing/run)
 

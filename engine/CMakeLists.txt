@@ -72,6 +72,8 @@ qs_module(trace/text USES base zookeeper/tree trace/record)
 
 qs_module(invariants USES base zookeeper/tree zookeeper/config trace/record)
 
+qs_module(analysis USES trace/command trace/record)
+
 qs_module(trace_reader USES trace/stream trace/recording invariants)
 
 qs_module(client/session USES base zookeeper/tree zookeeper/codec trace/command trace/record)
@@ -106,7 +108,7 @@ qs_module(simulation/simulator USES base zookeeper/codec trace/command trace/rec
           protocols/common protocols/zab protocols/paxos protocols/eventual server/replica
           server/storage server/wire simulation/executor)
 qs_module(simulation/scenario USES base zookeeper/tree trace/command trace/record trace/stream trace/text invariants
-          simulation/simulator)
+          analysis simulation/simulator)
 qs_module(simulation/compare USES base trace/record invariants simulation/simulator simulation/scenario)
 qs_module(simulation/model_check USES base trace/record protocols/paxos)
 qs_module(simulation/model_check/zab USES base zookeeper/tree protocols/zab server/storage simulation/scenario

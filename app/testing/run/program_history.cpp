@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <deque>
 
+#include "engine/analysis/program_sessions.h"
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/committed_order.h"
-#include "engine/simulation/scenario/program_sessions.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/command/keywords.h"
 #include "engine/trace/command/tokens.h"
@@ -59,7 +59,7 @@ private:
     invariants::CommittedOrder m_order;
     tree::Tree m_tree;
     FinalData m_timedOut;  ///< The TTL znodes and containers that a server has deleted. That depends on timing.
-    scenario::ProgramSessions m_names;
+    analysis::ProgramSessions m_names;
     std::map<SessionId, Session> m_sessions;
     std::vector<SessionId> m_endOrder;  ///< The sessions that have ephemeral znodes, in the order in which they ended.
     bool m_isFaultPending = false;      ///< The fault has not broken its client's connection yet.

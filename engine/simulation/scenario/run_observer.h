@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "engine/analysis/program_sessions.h"
 #include "engine/invariants/committed_order.h"
-#include "engine/simulation/scenario/program_sessions.h"
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/trace/record/checkpoint.h"
 
@@ -47,7 +47,7 @@ public:
     void onPathChecked(const std::string& pattern) {
         if (m_program.hasConnected()) m_checkedPaths.insert(pattern);
     }
-    const ProgramSessions& program() const { return m_program; }
+    const analysis::ProgramSessions& program() const { return m_program; }
     /// Returns the number of watch events for the path that servers have sent so far.
     int firedWatchCount(const std::string& path) const { return valueOrDefault(m_fired, path); }
     /// Returns the mode of the node's last sync, or nullopt if it has not synced since its last crash.
@@ -85,7 +85,7 @@ private:
     void recordCommitted(trace::TxnRef txn, const trace::Tables& tables);
     void observeCommand(const std::string& text);
 
-    ProgramSessions m_program;
+    analysis::ProgramSessions m_program;
     std::set<std::string> m_checkedPaths;  ///< The patterns that steps have checked since the last fault.
     invariants::CommittedOrder m_order;
     std::set<std::string, std::less<>> m_committed;  ///< The paths affected by committed transactions.

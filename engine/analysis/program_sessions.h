@@ -9,7 +9,7 @@
 
 #include "engine/trace/record/tables.h"
 
-namespace qs::scenario {
+namespace qs::analysis {
 
 class ProgramSessions {
 public:
@@ -50,4 +50,4 @@ private:
     std::map<std::string, Expiry> m_expiries;
 };
 
-}  // namespace qs::scenario
+}  // namespace qs::analysis

@@ -1,10 +1,10 @@
-#include "engine/simulation/scenario/program_sessions.h"
+#include "engine/analysis/program_sessions.h"
 
 #include <algorithm>
 
 #include "engine/trace/command/command.h"
 
-namespace qs::scenario {
+namespace qs::analysis {
 
 void ProgramSessions::observe(const trace::Record& record, const trace::Tables& tables) {
     if (const auto* issued = trace::as<trace::CommandIssued>(record)) onCommand(record.seq, tables.text(issued->text));
@@ -67,4 +67,4 @@ bool ProgramSessions::isDeserted(SessionId session) const {
     return !found->second.server && !m_isolatedClients.contains(found->second.client);
 }
 
-}  // namespace qs::scenario
+}  // namespace qs::analysis
