@@ -72,7 +72,7 @@ qs_module(trace/text USES base zookeeper/tree trace/record)
 
 qs_module(invariants USES base zookeeper/tree zookeeper/config trace/record)
 
-qs_module(analysis USES trace/command trace/record)
+qs_module(analysis USES base zookeeper/codec trace/command trace/record trace/recording)
 
 qs_module(trace_reader USES trace/stream trace/recording invariants)
 

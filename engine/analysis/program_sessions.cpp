@@ -1,70 +1,183 @@
 #include "engine/analysis/program_sessions.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "engine/base/phrases.h"
 #include "engine/trace/command/command.h"
+#include "engine/trace/recording/segment.h"
+#include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::analysis {
 
-void ProgramSessions::observe(const trace::Record& record, const trace::Tables& tables) {
-    if (const auto* issued = trace::as<trace::CommandIssued>(record)) onCommand(record.seq, tables.text(issued->text));
-    if (!m_hasConnected) return;
-    if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
-        if (const auto name = m_connecting.extract(opened->connection)) m_sessions[opened->session] = {name.mapped()};
-        if (const auto found = m_sessions.find(opened->session); found != m_sessions.end())
-            found->second = {found->second.client, record.node, opened->connection};
-    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
-        m_connecting.erase(gone->connection);
-        const auto found = m_sessions.find(gone->session);
-        if (found != m_sessions.end() && found->second.connection == gone->connection) found->second.server = {};
-    } else if (trace::as<trace::NodeKilled>(record)) {
-        for (auto& [id, session] : m_sessions)
-            if (session.server == record.node) session.server = {};
+namespace {
+
+constexpr std::size_t MaxEndedSessions = 1000;
+
+void disconnect(ProgramSession& session, ConnectionState state) {
+    session.state = state;
+    session.server = {};
+    session.connection = {};
+    session.pendingReset = ProgramSession::PendingReset::None;
+}
+
+}  // namespace
+
+template <class AnyTables>
+ProgramSessions::Changes ProgramSessions::observeWith(const trace::Record& record, const AnyTables& tables) {
+    if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
+        onCommand(record.seq, tables.text(issued->text));
     } else if (const auto* link = trace::asFault(record, FaultKind::ClientLink)) {
-        m_isolatedClients.erase(tables.text(link->text));
-        if (!link->clientFault().unreachableNodes.empty()) m_isolatedClients.insert(tables.text(link->text));
+        const std::string& client = tables.text(link->text);
+        if (command::isProgramName(client)) m_unreachableServers[client] = link->clientFault().unreachableNodes;
+    }
+    if (!m_hasAppeared) return {};
+
+    if (const auto* opened = trace::as<trace::SessionOpened>(record)) return onOpened(record.node, *opened);
+    if (const auto* gone = trace::as<trace::ClientDisconnected>(record))
+        return onDisconnected(*gone, tables.translatableText(gone->reason).phrase);
+    if (trace::as<trace::NodeKilled>(record)) return onServerKilled(record.node);
+    if (const auto* applied = trace::as<trace::Applied>(record)) {
+        const tree::TxnPtr& txn = tables.txn(applied->txn);
+        return txn ? onApplied(*txn) : Changes();
+    }
+
+    if (const auto* call = trace::as<trace::ClientCall>(record)) {
+        if (ProgramSession* session = findMutable(call->session))
+            session->isClosing = call->opcode == static_cast<std::int32_t>(codec::Opcode::CloseSession);
     } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
         for (auto& [client, expiry] : m_expiries)
             if (record.cause == expiry.commandSeq) expiry.session = expired->session;
     }
+    return {};
+}
+
+std::vector<SessionChange> ProgramSessions::observe(const trace::Record& record, const trace::Tables& tables) {
+    return observeWith(record, tables);
+}
+
+std::vector<SessionChange> ProgramSessions::observe(const trace::Record& record, const trace::SegmentTables& tables) {
+    return observeWith(record, tables);
 }
 
 void ProgramSessions::onCommand(std::uint64_t seq, const std::string& text) {
-    // Requests are frequent, and can be large.
+    // Requests are frequent, and can be large, so only the relevant commands are parsed.
     if (!text.starts_with("name ") && !text.starts_with("expire ") && !text.starts_with("reset ")) return;
     const auto parsed = command::parse(text);
     if (!parsed) return;
+
     const auto* named = std::get_if<command::NameClient>(&*parsed);
     const std::string client = named ? named->name : command::faultedClientOf(*parsed);
     if (!command::isProgramName(client)) return;
-    m_hasConnected = true;
+    m_hasAppeared = true;
+
     if (named) {
         m_connecting[named->connection] = client;
         m_expiries.erase(client);
     } else if (const auto* reset = std::get_if<command::ResetClient>(&*parsed)) {
-        // A busy server may report the end of the connection only after the next step has begun.
-        for (auto& [id, session] : m_sessions)
-            if (session.client == client && reset->afterBytes == 0) session.server = {};
+        using enum ProgramSession::PendingReset;
+        for (auto& [id, session] : m_open)
+            if (session.client == client) session.pendingReset = reset->afterBytes == 0 ? Immediate : AfterMoreBytes;
     } else {
         m_expiries[client].commandSeq = seq;
     }
 }
 
-void ProgramSessions::onSessionEnded(SessionId session) {
-    constexpr std::size_t MaxEndedSessions = 1000;
-    if (m_sessions.erase(session) > 0) m_ended.push_back(session);
-    if (m_ended.size() > MaxEndedSessions) m_ended.erase(m_ended.begin());
+ProgramSessions::Changes ProgramSessions::onOpened(NodeId server, const trace::SessionOpened& opened) {
+    if (const auto name = m_connecting.extract(opened.connection)) {
+        for (auto& [id, other] : m_open)
+            if (other.client == name.mapped()) other.isSuperseded = true;
+        m_open[opened.session] = {.client = name.mapped(), .state = ConnectionState::Broken};
+    }
+    ProgramSession* session = findMutable(opened.session);
+    if (!session) return {};
+
+    using enum SessionChange::Kind;
+    SessionChange::Kind kind = Opened;
+    if (opened.resumed) kind = session->state == ConnectionState::Open && !session->isClosing ? Moved : Resumed;
+
+    *session = {.client = session->client,
+                .timeout = VirtualTime::ofMs(opened.timeoutMs),
+                .server = server,
+                .connection = opened.connection,
+                .isSuperseded = session->isSuperseded,
+                .hasEnded = session->hasEnded};
+    return {{kind, opened.session, *session}};
 }
 
-std::string ProgramSessions::nameOf(SessionId session) const {
-    const auto found = m_sessions.find(session);
-    return found == m_sessions.end() ? std::string() : found->second.client;
+ProgramSessions::Changes ProgramSessions::onDisconnected(const trace::ClientDisconnected& gone, Phrase reason) {
+    m_connecting.erase(gone.connection);
+    ProgramSession* session = findMutable(gone.session);
+    if (!session || session->connection != gone.connection) return {};
+
+    // A server reports the connections that a command has reset as closed by their clients.
+    const bool wasReset = session->pendingReset != ProgramSession::PendingReset::None;
+    const bool wasCut = unreachableServers(session->client).contains(session->server);
+    if (reason != Phrase::ClientClosed) {
+        disconnect(*session, ConnectionState::Broken);
+    } else if (wasReset || wasCut) {
+        disconnect(*session, ConnectionState::Dropped);
+    } else {
+        disconnect(*session, ConnectionState::Abandoned);
+    }
+    return {{SessionChange::Kind::Disconnected, gone.session, *session}};
 }
 
-bool ProgramSessions::isDeserted(SessionId session) const {
-    const auto found = m_sessions.find(session);
-    if (found == m_sessions.end()) return std::ranges::count(m_ended, session) > 0;
-    return !found->second.server && !m_isolatedClients.contains(found->second.client);
+ProgramSessions::Changes ProgramSessions::onServerKilled(NodeId server) {
+    Changes out;
+    for (auto* sessions : {&m_open, &m_ended}) {
+        for (auto& [id, session] : *sessions) {
+            if (session.server != server) continue;
+            disconnect(session, ConnectionState::Broken);
+            out.push_back({SessionChange::Kind::Disconnected, id, session});
+        }
+    }
+    return out;
+}
+
+ProgramSessions::Changes ProgramSessions::onApplied(const tree::Txn& txn) {
+    if (!isOneOf<tree::CloseSessionTxn>(txn.body) || !m_open.contains(txn.session)) return {};
+    endSession(txn.session);
+    return {{SessionChange::Kind::Ended, txn.session, m_ended.at(txn.session)}};
+}
+
+void ProgramSessions::endSession(SessionId id) {
+    auto entry = m_open.extract(id);
+    if (!entry) return;
+    entry.mapped().hasEnded = true;
+    m_ended.insert(std::move(entry));
+    m_endOrder.push_back(id);
+
+    if (m_endOrder.size() > MaxEndedSessions) {
+        m_ended.erase(m_endOrder.front());
+        m_endOrder.pop_front();
+    }
+}
+
+const ProgramSession* ProgramSessions::find(SessionId id) const {
+    if (const auto open = m_open.find(id); open != m_open.end()) return &open->second;
+    if (const auto ended = m_ended.find(id); ended != m_ended.end()) return &ended->second;
+    return nullptr;
+}
+
+ProgramSession* ProgramSessions::findMutable(SessionId id) {
+    return const_cast<ProgramSession*>(find(id));
+}
+
+bool ProgramSessions::isAnyConnected() const {
+    return std::ranges::any_of(m_open, [](const auto& each) { return each.second.isConnected(); });
+}
+
+bool ProgramSessions::isDeserted(SessionId id) const {
+    const ProgramSession* session = find(id);
+    if (!session) return false;
+    if (session->hasEnded) return true;
+    return !session->isConnected() && unreachableServers(session->client).empty();
+}
+
+NodeSet ProgramSessions::unreachableServers(const std::string& client) const {
+    const auto found = m_unreachableServers.find(client);
+    return found == m_unreachableServers.end() ? NodeSet() : found->second;
 }
 
 }  // namespace qs::analysis

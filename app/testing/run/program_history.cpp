@@ -5,7 +5,6 @@
 
 #include "engine/analysis/program_sessions.h"
 #include "engine/base/format.h"
-#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/committed_order.h"
 #include "engine/trace/command/command.h"
@@ -20,6 +19,8 @@ namespace qs::app {
 
 namespace {
 
+using analysis::ProgramSession;
+
 class HistoryReader {
 public:
     void read(const trace::Batch& batch);
@@ -27,40 +28,47 @@ public:
 
 private:
     using Kind = ProgramEvent::Kind;
-    struct Session {
+    /// What one session of the program has done, and what faults have done to it.
+    struct SessionLog {
         std::string client;
         VirtualTime timeout;
-        NodeId server;
-        ConnectionId connection;
         std::optional<VirtualTime> cutOffAt;  ///< Since when a fault has kept the client away.
-        bool isLost = false;                  ///< A command has expired it, or the client has replaced it.
         bool wasCutOff = false;
+        bool isLost = false;   ///< A command has expired it, or the client has replaced it.
         FinalData ephemerals;  ///< As they were just before the session ended.
-        /// The following members hold indices of events.
+        // The following members hold indices of events.
         std::deque<std::pair<std::int32_t, std::size_t>> unanswered;  ///< With their xids.
         std::map<std::int32_t, std::size_t> writes;                   ///< The uncommitted writes, by xid.
         std::multimap<std::string, std::size_t> watches;              ///< By path.
     };
 
     void observe(const trace::Record& record);
-    void on(const trace::Record& record, const trace::SessionOpened& opened, Session& session);
-    void on(const trace::Record& record, const trace::ClientDisconnected& gone, Session& session);
-    void on(const trace::Record& record, const trace::ClientCall& call, Session& session);
-    void on(const trace::Record& record, const trace::ClientReturn& response, Session& session);
-    void on(const trace::Record& record, const trace::WatchSet& watch, Session& session);
-    void on(const trace::Record& record, const trace::WatchFired& event, Session& session);
-    void onCommand(const trace::Record& record, const trace::CommandIssued& issued);
-    void onCommitted(const tree::TxnPtr& txn);
-    void keepEphemerals(SessionId id, Session& session);
+    /// Returns null for a session of another program.
+    SessionLog* findLog(SessionId id);
+    /// Returns true if the client is connected, and is not closing the session.
+    bool isInUse(SessionId id) const;
     std::size_t add(ProgramEvent event);
+
+    void onConnected(VirtualTime time, const analysis::SessionChange& change);
+    void onDisconnected(VirtualTime time, const analysis::SessionChange& change);
+    void onExpiredSessionRefused();
+    void onRequest(VirtualTime time, const trace::ClientCall& call, SessionLog& log);
+    void onResponse(const trace::ClientReturn& response, SessionLog& log);
+    void onWatchSet(const std::string& path, SessionLog& log);
+    void onWatchFired(VirtualTime time, const trace::WatchFired& event, SessionLog& log);
+    void onCommand(VirtualTime time, const trace::CommandIssued& issued);
+    void onCommitted(const tree::TxnPtr& txn);
+
+    void keepEphemerals(SessionId id, SessionLog& log);
+    bool wasDoneAtFault() const;
+    void addEphemeralsToFinalData();
 
     ProgramHistory m_out;
     trace::Tables m_tables;
     invariants::CommittedOrder m_order;
-    tree::Tree m_tree;
     FinalData m_timedOut;  ///< The TTL znodes and containers that a server has deleted. That depends on timing.
-    analysis::ProgramSessions m_names;
-    std::map<SessionId, Session> m_sessions;
+    analysis::ProgramSessions m_sessions;
+    std::map<SessionId, SessionLog> m_logs;
     std::vector<SessionId> m_endOrder;  ///< The sessions that have ephemeral znodes, in the order in which they ended.
     bool m_isFaultPending = false;      ///< The fault has not broken its client's connection yet.
     std::optional<command::Inject> m_armed;  ///< Its occurrence counts down.
@@ -71,8 +79,9 @@ std::string dataOf(const tree::Znode& znode) {
 }
 
 bool isPartOfFinalData(std::string_view path, const tree::Znode& znode) {
-    return path != "/" && !isSystemPath(path) && znode.kind != tree::ZnodeKind::Ephemeral &&
-           (znode.kind != tree::ZnodeKind::Container || !dataOf(znode).empty());
+    if (path == "/" || isSystemPath(path) || znode.kind == tree::ZnodeKind::Ephemeral) return false;
+    const bool isEmptyContainer = znode.kind == tree::ZnodeKind::Container && dataOf(znode).empty();
+    return !isEmptyContainer;
 }
 
 void HistoryReader::read(const trace::Batch& batch) {
@@ -83,29 +92,45 @@ void HistoryReader::read(const trace::Batch& batch) {
 }
 
 void HistoryReader::observe(const trace::Record& record) {
-    m_names.observe(record, m_tables);
     for (const trace::TxnRef ref : m_order.advance(record, m_tables)) {
         if (m_tables.treeAfter(ref)) {
-            m_tree = *m_tables.treeAfter(ref);
+            m_out.lastTree = *m_tables.treeAfter(ref);
         } else if (m_tables.txn(ref)) {
             onCommitted(m_tables.txn(ref));
         }
     }
-    if (const auto* issued = trace::as<trace::CommandIssued>(record)) onCommand(record, *issued);
-    const auto* gone = trace::as<trace::ClientDisconnected>(record);
-    if (gone && m_out.fault && m_tables.translatableText(gone->reason).phrase == Phrase::SessionExpired &&
-        std::ranges::none_of(m_sessions, [](const auto& each) { return each.second.isLost; }))
-        m_out.hasReturnedTooLate = true;
-    if (trace::as<trace::NodeKilled>(record)) {
-        for (auto& [id, session] : m_sessions)
-            if (session.server == record.node)
-                on(record, trace::ClientDisconnected{session.connection, id, {}}, session);
+
+    for (const analysis::SessionChange& change : m_sessions.observe(record, m_tables)) {
+        if (change.kind == analysis::SessionChange::Kind::Disconnected) {
+            onDisconnected(record.at, change);
+        } else if (change.kind != analysis::SessionChange::Kind::Ended) {
+            onConnected(record.at, change);
+        }
     }
-    const auto dispatch = [&](const auto& event) {
-        if constexpr (requires(Session & session) { this->on(record, event, session); })
-            if (!m_names.nameOf(event.session).empty()) this->on(record, event, m_sessions[event.session]);
-    };
-    std::visit(dispatch, record.event);
+
+    if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
+        onCommand(record.at, *issued);
+    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
+        if (m_tables.translatableText(gone->reason).phrase == Phrase::SessionExpired) onExpiredSessionRefused();
+    } else if (const auto* call = trace::as<trace::ClientCall>(record)) {
+        if (SessionLog* log = findLog(call->session)) onRequest(record.at, *call, *log);
+    } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
+        if (SessionLog* log = findLog(response->session)) onResponse(*response, *log);
+    } else if (const auto* watch = trace::as<trace::WatchSet>(record)) {
+        if (SessionLog* log = findLog(watch->session)) onWatchSet(m_tables.text(watch->path), *log);
+    } else if (const auto* event = trace::as<trace::WatchFired>(record)) {
+        if (SessionLog* log = findLog(event->session)) onWatchFired(record.at, *event, *log);
+    }
+}
+
+HistoryReader::SessionLog* HistoryReader::findLog(SessionId id) {
+    const auto found = m_logs.find(id);
+    return found == m_logs.end() ? nullptr : &found->second;
+}
+
+bool HistoryReader::isInUse(SessionId id) const {
+    const ProgramSession* session = m_sessions.find(id);
+    return session && session->state == analysis::ConnectionState::Open && !session->isClosing;
 }
 
 std::size_t HistoryReader::add(ProgramEvent event) {
@@ -113,134 +138,181 @@ std::size_t HistoryReader::add(ProgramEvent event) {
     return m_out.events.size() - 1;
 }
 
-void HistoryReader::on(const trace::Record& record, const trace::SessionOpened& opened, Session& session) {
-    for (auto& [id, other] : m_sessions)
-        if (!opened.resumed && other.cutOffAt && record.at > *other.cutOffAt + other.timeout) other.isLost = true;
-    // A busy server may report the end of the old connection only after the client has reconnected elsewhere.
-    if (opened.resumed && session.server) session.wasCutOff = true;
-    session.client = m_names.nameOf(opened.session);
-    session.timeout = VirtualTime::ofMs(opened.timeoutMs);
-    session.server = record.node;
-    session.connection = opened.connection;
-    session.cutOffAt.reset();
-    session.isLost = false;
-    session.unanswered.clear();
-    add({opened.resumed ? Kind::Reconnected : Kind::NewSession, record.at, session.client});
+// --- Sessions
+
+void HistoryReader::onConnected(VirtualTime time, const analysis::SessionChange& change) {
+    const bool isNew = change.kind == analysis::SessionChange::Kind::Opened;
+    if (isNew) {
+        for (auto& [id, other] : m_logs)
+            if (other.cutOffAt && time > *other.cutOffAt + other.timeout) other.isLost = true;
+    }
+
+    SessionLog& log = m_logs[change.id];
+    log.client = change.session.client;
+    log.timeout = change.session.timeout;
+    log.cutOffAt.reset();
+    log.isLost = false;
+    log.unanswered.clear();
+    if (change.kind == analysis::SessionChange::Kind::Moved) log.wasCutOff = true;
+    add({isNew ? Kind::NewSession : Kind::Reconnected, time, log.client});
 }
 
-void HistoryReader::on(const trace::Record& record, const trace::ClientDisconnected& gone, Session& session) {
-    if (gone.connection != session.connection || !std::exchange(session.server, {})) return;
-    if (m_tables.translatableText(gone.reason).phrase != Phrase::ClientClosed) session.cutOffAt = record.at;
-    session.wasCutOff = session.wasCutOff || session.cutOffAt;
-    if (!m_isFaultPending || m_out.events[*m_out.fault].client != session.client) return;
-    m_isFaultPending = false;
-    m_out.events[*m_out.fault].time = record.at;
+void HistoryReader::onDisconnected(VirtualTime time, const analysis::SessionChange& change) {
+    if (change.session.isClosing) return;  // The end of this connection is no fault.
+
+    SessionLog& log = m_logs[change.id];
+    if (change.session.state == analysis::ConnectionState::Broken) {
+        log.cutOffAt = time;
+        log.wasCutOff = true;
+    }
+
+    // The program experiences the fault only now.
+    if (m_isFaultPending && m_out.events[*m_out.fault].client == log.client) {
+        m_isFaultPending = false;
+        m_out.events[*m_out.fault].time = time;
+    }
 }
 
-void HistoryReader::on(const trace::Record& record, const trace::ClientCall& call, Session& session) {
+void HistoryReader::onExpiredSessionRefused() {
+    const bool isExpected = std::ranges::any_of(m_logs, [](const auto& each) { return each.second.isLost; });
+    if (m_out.fault && !isExpected) m_out.hasReturnedTooLate = true;
+}
+
+// --- Requests and watches
+
+void HistoryReader::onRequest(VirtualTime time, const trace::ClientCall& call, SessionLog& log) {
     const RequestPattern request = trace::describeRequest(call.opcode, m_tables.text(call.path));
-    const std::size_t index = add({Kind::Request, record.at, session.client, request});
-    session.unanswered.emplace_back(call.xid, index);
-    if (codec::isWriteOpcode(call.opcode)) session.writes[call.xid] = index;
-    if (request.operation == "closeSession") session.server = {};  // The end of this connection is no fault.
-    if (m_armed && command::targetsClient(*m_armed, session.client) && m_armed->request.matches(request) &&
-        --m_armed->occurrence == 0)
-        m_out.faultedRequest = index;
+    const std::size_t index = add({Kind::Request, time, log.client, request});
+    log.unanswered.emplace_back(call.xid, index);
+    if (codec::isWriteOpcode(call.opcode)) log.writes[call.xid] = index;
+
+    if (!m_armed || !command::targetsClient(*m_armed, log.client) || !m_armed->request.matches(request)) return;
+    --m_armed->occurrence;
+    if (m_armed->occurrence == 0) m_out.faultedRequest = index;
 }
 
-void HistoryReader::on(const trace::Record&, const trace::ClientReturn& response, Session& session) {
+void HistoryReader::onResponse(const trace::ClientReturn& response, SessionLog& log) {
     const auto call =
-        std::ranges::find_if(session.unanswered, [&](const auto& each) { return each.first == response.xid; });
-    if (call == session.unanswered.end()) return;
+        std::ranges::find_if(log.unanswered, [&](const auto& each) { return each.first == response.xid; });
+    if (call == log.unanswered.end()) return;
     m_out.events[call->second].response = response.error;
-    session.unanswered.erase(call);
+    log.unanswered.erase(call);
 }
 
-/// A server handles a connection's requests in order.
-void HistoryReader::on(const trace::Record&, const trace::WatchSet& watch, Session& session) {
-    if (session.unanswered.empty()) return;
-    const std::size_t index = session.unanswered.front().second;
-    const std::string& path = m_tables.text(watch.path);
+/// A server handles a connection's requests in order, so the oldest unanswered one has set the watch.
+void HistoryReader::onWatchSet(const std::string& path, SessionLog& log) {
+    if (log.unanswered.empty()) return;
+    const std::size_t index = log.unanswered.front().second;
     if (m_out.events[index].request.path != path) return;
     m_out.events[index].watch = ProgramEvent::Watch::Waiting;
-    session.watches.emplace(path, index);
+    log.watches.emplace(path, index);
 }
 
-void HistoryReader::on(const trace::Record& record, const trace::WatchFired& event, Session& session) {
+void HistoryReader::onWatchFired(VirtualTime time, const trace::WatchFired& event, SessionLog& log) {
     const std::string& path = m_tables.text(event.path);
-    add({Kind::WatchEvent, record.at, session.client, {{}, path}});
-    if (!session.server) return;  // The client is closing its session, and is no longer waiting.
+    add({Kind::WatchEvent, time, log.client, {.operation = {}, .path = path}});
+    if (!isInUse(event.session)) return;  // The client is no longer waiting.
+
     // Only a recursive watch fires for a path that has no watch of its own.
     std::string watched = path;
-    while (!session.watches.contains(watched) && watched.size() > 1)
+    while (!log.watches.contains(watched) && watched.size() > 1)
         watched = std::string(tree::parentPath(watched));
-    for (auto [each, end] = session.watches.equal_range(watched); each != end;) {
+
+    for (auto [each, end] = log.watches.equal_range(watched); each != end;) {
         ProgramEvent& request = m_out.events[each->second];
-        const bool hasFired = watched == path || request.request.operation == "addWatch";
-        if (hasFired) request.watch = ProgramEvent::Watch::Fired;
-        each = hasFired ? session.watches.erase(each) : std::next(each);
+        if (watched == path || request.request.operation == "addWatch") {
+            request.watch = ProgramEvent::Watch::Fired;
+            each = log.watches.erase(each);
+        } else {
+            ++each;
+        }
     }
 }
 
-void HistoryReader::onCommand(const trace::Record& record, const trace::CommandIssued& issued) {
+// --- Faults
+
+void HistoryReader::onCommand(VirtualTime time, const trace::CommandIssued& issued) {
     const auto parsed = command::parse(m_tables.text(issued.text));
     if (!parsed) return;
+
     if (const auto* expire = std::get_if<command::ExpireSession>(&*parsed)) {
-        for (auto& [id, session] : m_sessions)
-            if (session.client == expire->client && (session.server || session.cutOffAt)) session.isLost = true;
+        for (auto& [id, log] : m_logs)
+            if (log.client == expire->client && (isInUse(id) || log.cutOffAt)) log.isLost = true;
     }
+
     const auto* inject = std::get_if<command::Inject>(&*parsed);
     if (!inject || m_out.fault) return;
-    if (issued.source == trace::CommandSource::ExternalClient) {
-        m_out.fault = add({Kind::Fault, record.at,
-                           m_out.faultedRequest ? m_out.events[*m_out.faultedRequest].client : inject->client});
-        m_isFaultPending = true;
-    } else {
+    const bool hasFired = issued.source == trace::CommandSource::ExternalClient;
+    if (!hasFired) {
         m_armed = *inject;
+        return;
     }
+    const std::string client = m_out.faultedRequest ? m_out.events[*m_out.faultedRequest].client : inject->client;
+    m_out.fault = add({Kind::Fault, time, client});
+    m_isFaultPending = true;
 }
+
+// --- Data
 
 void HistoryReader::onCommitted(const tree::TxnPtr& txn) {
     const auto* deletion = std::get_if<tree::DeleteTxn>(&txn->body);
-    const tree::Znode* old = deletion && deletion->isAutomaticCleanup ? m_tree.find(deletion->path) : nullptr;
-    if (old && isPartOfFinalData(deletion->path, *old)) m_timedOut[deletion->path] = {dataOf(*old)};
-    const auto session = m_sessions.find(txn->session);
-    const bool isClose = isOneOf<tree::CloseSessionTxn>(txn->body);
-    if (session != m_sessions.end() && isClose) keepEphemerals(session->first, session->second);
-    const bool hasChanged = !m_tree.apply(*txn).changes.empty();
-    if (session == m_sessions.end() || isClose) return;
-    if (const auto request = session->second.writes.extract(txn->cxid); request && hasChanged)
-        m_out.events[request.mapped()].write = txn;
+    if (deletion && deletion->isAutomaticCleanup) {
+        const tree::Znode* znode = m_out.lastTree.find(deletion->path);
+        if (znode && isPartOfFinalData(deletion->path, *znode)) m_timedOut[deletion->path] = {dataOf(*znode)};
+    }
+
+    SessionLog* log = findLog(txn->session);
+    const bool endsSession = isOneOf<tree::CloseSessionTxn>(txn->body);
+    if (log && endsSession) keepEphemerals(txn->session, *log);
+
+    const bool hasChanged = !m_out.lastTree.apply(*txn).changes.empty();
+    if (!log || endsSession) return;
+    const auto request = log->writes.extract(txn->cxid);
+    if (request && hasChanged) m_out.events[request.mapped()].write = txn;
 }
 
-void HistoryReader::keepEphemerals(SessionId id, Session& session) {
-    if (!m_tree.ephemeralsOf(id, 1).empty()) m_endOrder.push_back(id);
-    for (const std::string& path : m_tree.ephemeralsOf(id))
-        session.ephemerals[path] = {dataOf(*m_tree.find(path)), session.client};
+void HistoryReader::keepEphemerals(SessionId id, SessionLog& log) {
+    const auto paths = m_out.lastTree.ephemeralsOf(id);
+    if (!paths.empty()) m_endOrder.push_back(id);
+    for (const std::string& path : paths)
+        log.ephemerals[path] = {.data = dataOf(*m_out.lastTree.find(path)), .owner = log.client};
 }
 
-ProgramHistory HistoryReader::finish() && {
+/// Returns true if the program had nothing left to do after the fault, so it had no reason to restore its znodes.
+bool HistoryReader::wasDoneAtFault() const {
     constexpr VirtualTime MaxTimeToExit = VirtualTime::ofMs(2000);
-    m_tree.forEach([this](std::string_view path, const tree::Znode& znode) {
-        if (isPartOfFinalData(path, znode)) m_out.data[std::string(path)] = {dataOf(znode)};
-    });
-    for (auto& [id, session] : m_sessions)
-        keepEphemerals(id, session);
+    if (!m_out.fault || m_out.endTime >= m_out.events[*m_out.fault].time + MaxTimeToExit) return false;
+
     const auto isWork = [](const ProgramEvent& each) {
         return each.kind == Kind::NewSession || (each.response && each.request.operation != "closeSession");
     };
-    const bool wasDone = m_out.fault && m_out.endTime < m_out.events[*m_out.fault].time + MaxTimeToExit &&
-                         std::ranges::none_of(std::span(m_out.events).subspan(*m_out.fault), isWork);
+    return std::ranges::none_of(std::span(m_out.events).subspan(*m_out.fault), isWork);
+}
+
+void HistoryReader::addEphemeralsToFinalData() {
+    for (auto& [id, log] : m_logs)
+        keepEphemerals(id, log);
+
+    const bool wasDone = wasDoneAtFault();
     std::set<std::string> laterOwners;
     // If several sessions have had the same path, the latest one counts. Session IDs do not give that order.
     for (auto id = m_endOrder.rbegin(); id != m_endOrder.rend(); ++id) {
-        Session& session = m_sessions.at(*id);
-        if (session.isLost && !wasDone) continue;
-        const bool hasSuccessor = !laterOwners.insert(session.client).second;
-        for (auto& [path, znode] : session.ephemerals)
-            znode.isOptional = session.isLost || (m_out.fault && session.wasCutOff && hasSuccessor);
-        m_out.data.merge(session.ephemerals);
+        SessionLog& log = m_logs.at(*id);
+        if (log.isLost && !wasDone) continue;
+
+        const bool hasSuccessor = !laterOwners.insert(log.client).second;
+        const bool hasStartedOver = m_out.fault && log.wasCutOff && hasSuccessor;
+        for (auto& [path, znode] : log.ephemerals)
+            znode.isOptional = log.isLost || hasStartedOver;
+        m_out.data.merge(log.ephemerals);
     }
+}
+
+ProgramHistory HistoryReader::finish() && {
+    m_out.lastTree.forEach([this](std::string_view path, const tree::Znode& znode) {
+        if (isPartOfFinalData(path, znode)) m_out.data[std::string(path)] = {dataOf(znode)};
+    });
+    addEphemeralsToFinalData();
     m_out.data.merge(m_timedOut);
     return std::move(m_out);
 }
@@ -258,8 +330,9 @@ std::vector<FinalData::const_iterator> findZnodes(const FinalData& znodes, const
     const std::string prefix(literalPrefixOf(path));
     std::vector<FinalData::const_iterator> out;
     for (auto each = znodes.lower_bound(prefix); each != znodes.end() && each->first.starts_with(prefix); ++each) {
-        if (matchesPathGlob(each->first, path) && (!data || matchesData(each->second.data, *data))) out.push_back(each);
-        if (prefix == path) break;
+        const bool hasData = !data || matchesData(each->second.data, *data);
+        if (hasData && matchesPathGlob(each->first, path)) out.push_back(each);
+        if (prefix == path) break;  // A path without wildcards matches at most one znode.
     }
     return out;
 }
@@ -275,17 +348,26 @@ Result<void> checkZnodeCount(const FinalData& znodes, const ZnodeCount& expected
     const auto shown = [](const std::string& data) { return command::quote(data.substr(0, MaxShownBytes)); };
     const std::size_t count = countZnodes(znodes, expected);
     if (count == expected.count) return {};
-    if (const auto all = findZnodes(znodes, expected.path); all.size() == 1 && count == 0)
+
+    const auto samePath = findZnodes(znodes, expected.path);
+    if (samePath.size() == 1 && count == 0) {
+        const auto& [path, znode] = *samePath.front();
         return Error{{},
-                     fmt::format("{} has the data {} instead of {}", all[0]->first, shown(all[0]->second.data),
-                                 shown(*expected.data))};
+                     fmt::format("{} has the data {} instead of {}", path, shown(znode.data), shown(*expected.data))};
+    }
+    const std::string withData = expected.data ? " with the data " + shown(*expected.data) : std::string();
     return Error{{},
-                 fmt::format("the number of znodes that match {}{} is {} instead of {}", expected.path,
-                             expected.data ? " with the data " + shown(*expected.data) : "", count, expected.count)};
+                 fmt::format("the number of znodes that match {}{} is {} instead of {}", expected.path, withData, count,
+                             expected.count)};
 }
 
 bool isSystemPath(std::string_view path) {
     return path == "/zookeeper" || tree::matchesPattern(path, "/zookeeper/*");
+}
+
+const ProgramEvent* ProgramHistory::committedFaultedRequest() const {
+    if (!faultedRequest || !events[*faultedRequest].write) return nullptr;
+    return &events[*faultedRequest];
 }
 
 Result<ProgramHistory> readProgramHistory(trace::Recording& recording) {
@@ -296,10 +378,12 @@ Result<ProgramHistory> readProgramHistory(trace::Recording& recording) {
     do {
         const trace::WindowPart part = window.read(RecordsPerRead);
         if (window.error()) return *window.error();
-        if ((part.checkpoint && part.checkpoint->lastSeq != 0) || window.estimatedBytes() > MaxBytes)
+        const bool lacksStart = part.checkpoint && part.checkpoint->lastSeq != 0;
+        if (lacksStart || window.estimatedBytes() > MaxBytes)
             return Error{{}, "the history of the cluster is too long to be examined"};
         reader.read(part.batch);
     } while (!window.isAtEnd());
+
     ProgramHistory out = std::move(reader).finish();
     out.startUnixMs = recording.header().startUnixMs;
     return out;

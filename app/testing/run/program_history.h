@@ -3,10 +3,12 @@
 
 #include <map>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "engine/base/request_fault.h"
 #include "engine/trace/recording/recording.h"
+#include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
 
@@ -62,6 +64,12 @@ struct ProgramHistory {
     bool hasReturnedTooLate = false;  ///< After the fault, a client came back to a session that had timed out.
     VirtualTime endTime = {};
     std::int64_t startUnixMs = 0;  ///< The wall-clock time at time 0.
+    tree::Tree lastTree = {};      ///< The committed tree at the end of the recording.
+
+    /// Returns the request that has triggered the fault if it has changed the tree, or else null.
+    const ProgramEvent* committedFaultedRequest() const;
+    /// Requires: `fault` is set.
+    std::span<const ProgramEvent> eventsAfterFault() const { return std::span(events).subspan(*fault + 1); }
 };
 
 /// Fails if the recording lacks the start of its cluster, or is too large to read at once.

@@ -11,8 +11,8 @@ namespace qs::scenario {
 void RunObserver::recordCommitted(trace::TxnRef txn, const trace::Tables& tables) {
     const tree::TxnPtr& known = tables.txn(txn);
     if (!known) return;
-    const bool undoesWrites = m_program.hasConnected() && isOneOf<tree::CloseSessionTxn>(known->body);
-    if (undoesWrites) m_program.onSessionEnded(known->session);
+    const bool undoesWrites = m_program.hasAppeared() && isOneOf<tree::CloseSessionTxn>(known->body);
+    if (undoesWrites) m_program.endSession(known->session);
     for (const std::string_view path : tree::pathsOf(known->body)) {
         if (undoesWrites) {
             m_committed.erase(std::string(path));

@@ -45,7 +45,7 @@ public:
     /// An earlier write must not pass for the recovery of a program under test. hasCommittedPath() therefore forgets
     /// the checked paths at the next fault, and ephemeral znodes when their session ends.
     void onPathChecked(const std::string& pattern) {
-        if (m_program.hasConnected()) m_checkedPaths.insert(pattern);
+        if (m_program.hasAppeared()) m_checkedPaths.insert(pattern);
     }
     const analysis::ProgramSessions& program() const { return m_program; }
     /// Returns the number of watch events for the path that servers have sent so far.

@@ -27,10 +27,15 @@ const TxnDefinition* SegmentTables::find(TxnRef ref) const {
     return found == m_txnPositions.end() ? nullptr : &m_txns[found->second];
 }
 
-const std::string& SegmentTables::text(TextRef ref) const {
-    static const std::string none;
+const Text& SegmentTables::translatableText(TextRef ref) const {
+    static const Text none;
     const TextDefinition* found = find(ref);
-    return found ? found->text.english : none;
+    return found ? found->text : none;
+}
+
+tree::TxnPtr SegmentTables::txn(TxnRef ref) const {
+    const TxnDefinition* found = find(ref);
+    return found ? found->entry.txn : nullptr;
 }
 
 Zxid SegmentTables::zxid(TxnRef ref) const {

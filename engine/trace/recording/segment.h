@@ -63,7 +63,9 @@ public:
     const TxnDefinition* find(TxnRef ref) const;
 
     /// The following functions return an empty value if the segment does not define the entry.
-    const std::string& text(TextRef ref) const;
+    const Text& translatableText(TextRef ref) const;
+    const std::string& text(TextRef ref) const { return translatableText(ref).english; }
+    tree::TxnPtr txn(TxnRef ref) const;
     Zxid zxid(TxnRef ref) const;
     TxnRef previous(TxnRef ref) const;
     /// Returns the tree after the transaction, or `initial` if there is none.
