@@ -14,7 +14,6 @@
 #include "app/process/diagnostic.h"
 #include "app/process/output_stream.h"
 #include "app/process/reaper.h"
-#include "engine/base/format.h"
 
 namespace qs::app {
 
@@ -136,19 +135,30 @@ void ProgramProcess::readReports() {
 void ProgramProcess::onExit(int pid, int status) {
     const bool isFirst = pid == m_firstPid;
     const bool wasKilled = WIFSIGNALED(status);
-    const int code = wasKilled ? WTERMSIG(status) : WEXITSTATUS(status);
-    const bool wasStopped = code == SIGTERM || code == (wasKilled ? SIGKILL : 128 + SIGTERM);
-    // A program often stops its helpers just before it exits. After terminate(), helpers fail for lack of their parent.
-    const bool isExpected =
-        isFirst ? m_isTerminating && wasStopped
-                : m_isTerminating || wasStopped || (wasKilled && (code == SIGPIPE || code == SIGINT || code == SIGHUP));
-    std::string& failure = isFirst ? m_failure : isRunning() ? m_daemonFailure : m_lateFailure;
-    if (code != 0 && !isExpected && failure.empty())
-        failure = fmt::format("{}the program {} {} {}{}", isFirst ? "" : "a background process of ", m_name,
-                              wasKilled ? "was killed by signal" : "exited with code", code,
-                              m_isTerminating ? " after SIGTERM" : "");
+    const ProcessFailure failure{.program = m_name,
+                                 .code = wasKilled ? WTERMSIG(status) : WEXITSTATUS(status),
+                                 .wasKilled = wasKilled,
+                                 .isBackground = !isFirst,
+                                 .followsSigterm = m_isTerminating};
+
+    if (failure.code != 0 && !isExpected(failure)) {
+        std::optional<ProcessFailure>& background = isRunning() ? m_daemonFailure : m_lateFailure;
+        std::optional<ProcessFailure>& kept = isFirst ? m_failure : background;
+        if (!kept) kept = failure;
+    }
+
     if (isFirst) m_firstPid = 0;
     if (!m_isTerminating) emit exited();
+}
+
+bool ProgramProcess::isExpected(const ProcessFailure& failure) const {
+    const int code = failure.code;
+    const bool wasStopped = code == SIGTERM || code == (failure.wasKilled ? SIGKILL : 128 + SIGTERM);
+    if (!failure.isBackground) return m_isTerminating && wasStopped;
+
+    // A program often stops its helpers just before it exits. After terminate(), helpers fail for lack of their parent.
+    if (m_isTerminating || wasStopped) return true;
+    return failure.wasKilled && (code == SIGPIPE || code == SIGINT || code == SIGHUP);
 }
 
 void ProgramProcess::requestExit() const {

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "app/net/peer_program.h"
+#include "app/process/process_failure.h"
 #include "engine/base/result.h"
 
 namespace qs::app {
@@ -20,9 +21,9 @@ public:
     /// Where the program's standard output goes. Its standard error goes to ours, unless both are captured.
     enum class Output { StandardOutput, StandardError, Captured };
     struct Options {
-        QStringList arguments;                     ///< The program and its arguments.
-        std::map<std::string, QString> variables;  ///< Additions to the environment.
-        bool readsInput = false;                   ///< The program gets this process's standard input.
+        QStringList arguments;                          ///< The program and its arguments.
+        std::map<std::string, QString> variables = {};  ///< Additions to the environment.
+        bool readsInput = false;                        ///< The program gets this process's standard input.
         Output output = Output::StandardError;
         bool hasOwnSession = true;  ///< Signals to its process group do not reach this process, and vice versa.
     };
@@ -46,13 +47,13 @@ public:
     void kill();
     /// With Output::Captured, returns the last 64 KiB of the channel.
     const QByteArray& captured(QProcess::ProcessChannel channel) const { return m_captured.at(channel); }
-    /// Returns how the first process has failed, or an empty string. The usual reactions to
+    /// Returns how the first process has failed, or nullopt. The usual reactions to
     /// terminate() are not failures.
-    const std::string& failure() const { return m_failure; }
+    const std::optional<ProcessFailure>& failure() const { return m_failure; }
     /// Like failure(), for the processes that have outlived the first one.
-    const std::string& lateFailure() const { return m_lateFailure; }
+    const std::optional<ProcessFailure>& lateFailure() const { return m_lateFailure; }
     /// Like failure(), for a daemon that has exited before the first process, and since the last call.
-    std::string takeDaemonFailure() { return std::exchange(m_daemonFailure, {}); }
+    std::optional<ProcessFailure> takeDaemonFailure() { return std::exchange(m_daemonFailure, {}); }
 
 signals:
     /// Emitted when the first process or a later one has exited, and when hasProcesses() becomes false.
@@ -62,13 +63,14 @@ private:
     void endRelays();
     void readReports();
     void onExit(int pid, int status);
+    bool isExpected(const ProcessFailure& failure) const;
     std::vector<qint64> descendants() const;
 
     ProgramUnderTest m_tree;  ///< The reaper and its descendants.
     std::string m_name;
-    std::string m_failure;
-    std::string m_lateFailure;
-    std::string m_daemonFailure;
+    std::optional<ProcessFailure> m_failure;
+    std::optional<ProcessFailure> m_lateFailure;
+    std::optional<ProcessFailure> m_daemonFailure;
     std::array<QByteArray, 2> m_captured;
     int m_firstPid = 0;        ///< 0 unless the first process is running.
     bool m_isRelayed = false;  ///< The output passes through standardOutput() and standardError().

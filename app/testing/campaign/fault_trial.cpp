@@ -95,7 +95,7 @@ bool FaultTrial::hasViolation() const {
 RunResult::Ending FaultTrial::ending() const {
     using enum RunResult::Ending;
     if (m_stopReason) return *m_stopReason;
-    if (m_process.failure().empty()) return Succeeded;
+    if (!m_process.failure()) return Succeeded;
     const QString step = verdict().value(u"failedStep").toString();
     if (m_options.usesFixture || verdict().value(u"programFailed").toBool()) return Failed;
     if (step.isEmpty()) return Succeeded;  // Only the audit has failed, and the history shows what was tested.

@@ -1,7 +1,6 @@
-// Decides from the trace whether a run has tested anything. The program must have connected, and each fault must have
-// reached it:
+// Decides from the trace whether each fault of a run has reached the program:
 // - `drop response` must have dropped a response, and `inject` must have fired. This also applies to a run without a
-// program.
+//   program.
 // - A cut of a client must include the client's server, or be active while the client looks for a server.
 // - Any other fault needs a session that the program is still using, or must last until the program connects.
 // - An expiry must also have ended the session, and a lasting fault must coincide with a request, a lost connection,
@@ -9,15 +8,35 @@
 #pragma once
 
 #include <deque>
-#include <map>
 #include <optional>
 #include <set>
 #include <tuple>
 
+#include "engine/analysis/program_sessions.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/recording/recording.h"
 
 namespace qs::app {
+
+using InjectedFault = trace::Verdict::InjectedFault;
+
+/// A fault that has not reached the program.
+struct MissedFault {
+    enum class Reason : std::uint8_t {
+        OtherProgram,     ///< The fault addresses a client that is not under test.
+        NeverTriggered,   ///< The request of an `inject` command has not occurred.
+        NoWriteFollowed,  ///< `drop response` has found no response to drop.
+        UnusedServers,    ///< The client was cut off only from servers that it was not using.
+        SessionSurvived,  ///< The leader has not ended the session.
+        BeforeConnect,
+        AfterDisconnect,
+        AfterExit,
+        TooShort,  ///< Nothing has happened while the fault lasted, and it was shorter than the interval of pings.
+    };
+    InjectedFault fault;
+    Reason reason = Reason::NeverTriggered;
+    VirtualTime duration = {};  ///< How long the fault has lasted. Set only for TooShort.
+};
 
 class FaultAudit {
 public:
@@ -26,16 +45,6 @@ public:
         /// For a cluster that others use too, the time at which the run began. Commands from users are then ignored.
         std::optional<VirtualTime> sharedSince = {};
     };
-    /// An open session of the program.
-    struct Session {
-        std::string client;  ///< Empty if a newer session has taken over the name.
-        NodeId server = {};  ///< None while the client is disconnected.
-        ConnectionId connection = {};
-        bool isBeingDropped = false;  ///< A command is about to close the connection.
-        bool isAbandoned = false;     ///< The client itself has closed the connection, so it has probably exited.
-        bool isClosing = false;       ///< The client has asked to close the session.
-    };
-    using InjectedFault = trace::Verdict::InjectedFault;
 
     explicit FaultAudit(const Options& options) : m_options(options) {}
 
@@ -45,11 +54,14 @@ public:
     void setExitTime(VirtualTime time) { m_exitTime = time; }
     VirtualTime exitTime() const { return m_exitTime; }
 
-    /// Returns why the run would have tested nothing if it ended at `now`, or nullopt if it is a valid test.
-    std::optional<trace::Verdict> problem(VirtualTime now) const;
-    /// Returns when the program's first session opened, or never().
-    VirtualTime connectTime() const { return m_connectTime; }
+    /// Returns the first fault that would have tested nothing if the run ended at `now`, or nullopt if there is none.
+    std::optional<MissedFault> missedFault(VirtualTime now) const;
+    /// Returns true if the run has a program, and that has not opened a session yet.
+    bool awaitsFirstSession() const { return m_options.hasProgram && !hasConnected(); }
+    bool hasConnected() const { return !m_connectTime.isNever(); }
     VirtualTime firstRequestTime() const { return m_firstRequestTime; }
+    /// Returns how long an idle client of the program can be silent. The trace has no pings.
+    VirtualTime pingInterval() const;
     /// Returns the time by which the program has had its chance to fail: a moment after it has reacted to the last
     /// fault, or else a session timeout after that fault.
     VirtualTime settleTime() const;
@@ -65,12 +77,12 @@ public:
     /// Returns true if a fault has taken effect by `time`, and no `inject` command is still waiting.
     bool hasInjected(VirtualTime time) const;
     /// Returns true while an `inject` command is waiting.
-    bool isArmed() const;
+    bool isArmed() const { return isPending(Need::Trigger); }
     /// Returns true while a client is expected to reconnect and to learn that its session has expired.
     bool hasUnnoticedExpiry(VirtualTime now) const;
     /// A test often closes its clients before it reports a failure. Returns the moment before that, or else `now`.
     VirtualTime timeBeforeTeardown(VirtualTime now) const;
-    const std::map<SessionId, Session>& sessions() const { return m_sessions; }
+    const analysis::ProgramSessions& sessions() const { return m_sessions; }
     /// Returns the latest faults, oldest first.
     const std::vector<InjectedFault>& faults() const { return m_faults; }
 
@@ -79,9 +91,9 @@ private:
     /// One thing that must still happen before a fault counts as having reached the program.
     struct PendingFault {
         InjectedFault fault;
-        std::uint64_t seq = 0;
+        std::uint64_t seq = 0;  ///< The record of the fault's command.
         Need need = Need::Contact;
-        std::string client;  ///< The only client that the fault can reach, or empty for any.
+        std::string client = {};  ///< The only client that the fault can reach, or empty for any.
         /// Whether any later sign of life from the client shows that the fault has reached it.
         bool awaitsContact = false;
         std::set<std::tuple<FaultKind, NodeId, NodeId, std::string>> activeEffects = {};
@@ -90,26 +102,40 @@ private:
     };
 
     void observe(const trace::Record& record, const trace::SegmentTables& tables);
+    const analysis::ProgramSession* findOpenSession(SessionId id) const;
+    bool isPending(Need need) const;
+    std::optional<MissedFault> explain(const PendingFault& pending, VirtualTime now) const;
+
     void onCommand(const trace::Record& record, trace::CommandSource source, const std::string& text);
     void onFault(const trace::Record& record, const command::Command& command, const std::string& text);
+    /// Adds a need of the fault that `record` has issued.
+    PendingFault& require(Need need, const trace::Record& record);
+    void requireExpiry(const trace::Record& record);
+    void requireAudience(const trace::Record& record, const command::Command& command);
     void onEffect(const trace::Record& record, const trace::FaultChanged& change, const std::string& client = {});
-    void onSessionOpened(const trace::Record& record, const trace::SessionOpened& opened);
-    void onDisconnected(VirtualTime time, const trace::ClientDisconnected& gone, const std::string& reason);
+    void checkCuts();
+    void onCutReached(const std::string& client);
+
+    void onSessionChanged(VirtualTime time, const analysis::SessionChange& change);
+    void onConnected(VirtualTime time, const analysis::ProgramSession& session);
+    void onConnectionClosed(SessionId id, Phrase reason);
+    void onRequest(VirtualTime time, const analysis::ProgramSession& session);
+    void onResponse(VirtualTime time, const analysis::ProgramSession& session);
     void onContact(const std::string& client);
     void onReaction(const std::string& client, VirtualTime time);
-    bool isConnected() const;
-    void checkCuts();
     void onActivity(VirtualTime time);
 
     const Options m_options;
     std::uint64_t m_lastSeq = 0;
-    std::map<ConnectionId, std::string> m_connecting;  ///< The program's connections that have no session yet.
-    std::map<SessionId, Session> m_sessions;
-    std::map<std::string, NodeSet> m_cuts;  ///< The servers that each of the program's clients cannot reach.
+    analysis::ProgramSessions m_sessions;
     std::set<std::string> m_otherPrograms;  ///< The names of the external clients that are not under test.
+
     std::vector<InjectedFault> m_faults;
     std::vector<PendingFault> m_pending;
-    std::string m_lastTarget;  ///< The client of the last fault, or empty.
+    std::string m_lastTarget;                   ///< The program's client that the last fault has addressed, or empty.
+    bool m_expectsReconnect = false;            ///< The last fault has broken a connection that no other fault blocks.
+    std::deque<VirtualTime> m_expiryDeadlines;  ///< When to stop waiting for each client to notice its expiry.
+
     VirtualTime m_connectTime = VirtualTime::never();
     VirtualTime m_firstRequestTime = VirtualTime::never();
     VirtualTime m_reactionTime = VirtualTime::never();
@@ -117,9 +143,7 @@ private:
     VirtualTime m_teardownTime = VirtualTime::never();  ///< Since this time, the program has only closed sessions.
     VirtualTime m_lastUseTime;                          ///< When a session or a connection of the program last ended.
     VirtualTime m_lastOpenTime;
-    bool m_expectsReconnect = false;  ///< The last fault has broken a connection that no other fault blocks.
     VirtualTime m_longestTimeout;
-    std::deque<VirtualTime> m_expiryDeadlines;  ///< When to stop waiting for each client to notice its expiry.
 };
 
 }  // namespace qs::app

@@ -24,14 +24,18 @@ bool LogSearch::hasLogged(NodeId server, const std::string& text) {
     Log& log = m_logs[server];
     const bool wasRotated = QFileInfo(log.path).size() < std::max(log.start, log.searched);
     if (wasRotated) log.backupStart = std::exchange(log.start, 0);
-    if (std::exchange(log.text, text) != text || wasRotated) {
+
+    if (log.text != text || wasRotated) {
+        log.text = text;
         log.searched = log.start;
         log.isFound = log.backupStart && readLogFrom(log.path + QStringLiteral(".1"), *log.backupStart).contains(text);
     }
     if (log.isFound) return true;
+
     const QByteArray bytes = readLogFrom(log.path, log.searched);
     log.searched += bytes.lastIndexOf('\n') + 1;  // The last line may be incomplete.
-    return log.isFound = bytes.contains(text);
+    log.isFound = bytes.contains(text);
+    return log.isFound;
 }
 
 }  // namespace qs::app

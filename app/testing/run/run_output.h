@@ -5,19 +5,10 @@
 
 #include "app/testing/run/report_output.h"
 #include "app/testing/run/run_options.h"
+#include "app/testing/run/run_outcome.h"
 #include "engine/simulation/scenario/report.h"
-#include "engine/trace/recording/recording_format.h"
 
 namespace qs::app {
-
-struct RunOutcome {
-    int exitCode = 0;
-    trace::Verdict verdict;         ///< Its message is empty if the run has passed.
-    QString recording = {};         ///< The file that was kept of a failed run, if any.
-    bool hasProgramFailed = false;  ///< The program has failed, or has exited despite --terminate.
-    std::string failedStep = {};
-    bool areInvariantsChecked = true;  ///< False if the checkers have stopped, as they do at a gap in the trace.
-};
 
 class RunOutput : public ReportOutput {
 public:

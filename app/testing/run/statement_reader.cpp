@@ -32,6 +32,13 @@ bool isReaderCommand(const QByteArray& line) {
            line == "audit" || line.startsWith("fail ");
 }
 
+/// Returns the argument of `fail`, which may be quoted.
+std::string reasonOf(const QByteArray& line) {
+    const auto words = command::tokenize(line.toStdString(), false);
+    if (words && words->size() == 2) return words->back().text;
+    return line.mid(line.indexOf(' ') + 1).toStdString();
+}
+
 }  // namespace
 
 QString commandHelp() {
@@ -91,8 +98,8 @@ int StatementReader::exitCode() const {
 void StatementReader::enqueue(const QByteArray& line) {
     const QByteArray trimmed = line.trimmed();
     if (trimmed.startsWith('#')) return;
-    m_lines.enqueue(trimmed.isEmpty() ? QByteArray()
-                                      : QByteArray::fromStdString(withProgramName(line.toStdString(), m_program)));
+    const std::string statement = trimmed.isEmpty() ? std::string() : withProgramName(line.toStdString(), m_program);
+    m_lines.enqueue(QByteArray::fromStdString(statement));
     if (m_lines.size() >= MaxWaitingLines) m_input.setEnabled(false);
     // Deferred, so that all lines that arrived together are queued first.
     QMetaObject::invokeMethod(this, &StatementReader::proceed, Qt::QueuedConnection);
@@ -100,13 +107,17 @@ void StatementReader::enqueue(const QByteArray& line) {
 
 qsizetype StatementReader::statementLength(qsizetype first) const {
     if (!isTrigger(m_lines.at(first))) return 1;
+
+    const auto isInBlock = [&](const QByteArray& line) {
+        return line.isEmpty() || indentOf(line) > indentOf(m_lines.at(first));
+    };
     qsizetype end = first + 1;
-    while (end < m_lines.size() &&
-           (m_lines.at(end).isEmpty() || indentOf(m_lines.at(end)) > indentOf(m_lines.at(first))))
+    while (end < m_lines.size() && isInBlock(m_lines.at(end)))
         ++end;
-    const bool isComplete =
-        end < m_lines.size() || m_hasInputEnded || m_lines.last().isEmpty() || m_lines.size() >= MaxWaitingLines;
-    return isComplete ? end - first : 0;
+
+    const bool hasEnded = end < m_lines.size() || m_lines.last().isEmpty();
+    const bool cannotGrow = m_hasInputEnded || m_lines.size() >= MaxWaitingLines;
+    return hasEnded || cannotGrow ? end - first : 0;
 }
 
 /// A trigger must be armed before the preceding commands take effect, so they are played together with it. A trigger
@@ -115,16 +126,20 @@ QList<qsizetype> StatementReader::statementsWithTriggers() const {
     QList<qsizetype> lengths;
     qsizetype count = 0;
     bool needsCommand = false;
-    for (qsizetype next = 0; next < m_lines.size() && !isReaderCommand(m_lines.at(next).trimmed());
-         next += lengths.last()) {
+    for (qsizetype next = 0; next < m_lines.size(); next += lengths.last()) {
+        const QByteArray& line = m_lines.at(next);
+        if (isReaderCommand(line.trimmed())) break;
         lengths << statementLength(next);
         if (lengths.last() == 0) break;
-        const QByteArray& line = m_lines.at(next);
-        const bool armsTrigger = isTrigger(line) || (line.startsWith("wait client ") &&
-                                                     m_lines.value(next + 1).startsWith("drop response "));
+
+        const bool targetsFirstWrite =
+            line.startsWith("wait client ") && m_lines.value(next + 1).startsWith("drop response ");
+        const bool armsTrigger = isTrigger(line) || targetsFirstWrite;
         if (!needsCommand && !armsTrigger) continue;
+
         count = lengths.size();
-        needsCommand = armsTrigger ? lengths.last() == 1 : !command::parse(line.toStdString());
+        const bool hasBlock = lengths.last() > 1;
+        needsCommand = armsTrigger ? !hasBlock : !command::parse(line.toStdString());
     }
     return lengths.mid(0, count);
 }
@@ -137,7 +152,9 @@ void StatementReader::proceed() {
         }
         const qsizetype length = statementLength(0);
         if (length == 0) break;
-        if (const QList<qsizetype> group = statementsWithTriggers(); group.size() > 1 && play(group).ok()) continue;
+
+        const QList<qsizetype> group = statementsWithTriggers();
+        if (group.size() > 1 && play(group).ok()) continue;
         if (handleDirectly(m_lines.head().trimmed())) continue;
         if (const auto error = play({length}).failure()) {
             m_lines.remove(0, length);
@@ -145,6 +162,7 @@ void StatementReader::proceed() {
         }
     }
     if (!m_isRunning) return;
+
     m_input.setEnabled(m_lines.size() < MaxWaitingLines);
     if (m_isBusy || !m_lines.isEmpty() || !m_hasInputEnded) return;
     stop();
@@ -153,45 +171,57 @@ void StatementReader::proceed() {
 
 bool StatementReader::handleDirectly(const QByteArray& line) {
     const auto command = command::parse(line.toStdString());
-    const bool isEnsembleLine = line.startsWith("ensemble ");
     const bool isTooLong = line.size() > AsyncLineReader::MaxLineBytes;
     if (!command && !isTooLong && !isReaderCommand(line)) return false;
     m_lines.dequeue();
-    const auto onResponse = [this, command](bool ok, const Text& text) {
-        m_isBusy = false;
-        if (ok && command) emit commandExecuted(*command);
-        respond(ok ? 0 : ExitRefused, QString::fromStdString(text.english));
-        proceed();
-    };
+
     if (isTooLong) {
         respond(ExitBadInput, u"command too long (limit: %1 bytes)"_s.arg(AsyncLineReader::MaxLineBytes));
-    } else if (isEnsembleLine) {
-        const auto wanted = scenario::parseEnsembleLine(line.toStdString());
-        const std::string running = scenario::formatEnsembleLine(m_ensemble);
-        const bool isSame = wanted && scenario::formatEnsembleLine(*wanted) == running;
-        respond(isSame ? 0 : ExitBadInput, isSame ? QString() : QString::fromStdString("this run has " + running));
-    } else if (line == "quit") {
-        respond(0, u"quit"_s);
-        stop();
-        emit ended(true);
-    } else if (line == "sessions" || line == "audit") {
-        m_isBusy = true;
-        emit queryReceived(line == "audit" ? Query::Audit : Query::Sessions, {});
-    } else if (line.startsWith("fail ")) {
-        const auto words = command::tokenize(line.toStdString(), false);
-        m_isBusy = true;
-        emit queryReceived(Query::Fail, words && words->size() == 2 ? words->back().text
-                                                                    : line.mid(line.indexOf(' ') + 1).toStdString());
-    } else if (line == "help") {
-        respond(0,
-                commandHelp() +
-                    u". The statements on, wait, expect, verify, sessions, audit, fail and quit are also available"_s);
+    } else if (isReaderCommand(line)) {
+        handleReaderCommand(line);
     } else {
         m_isBusy = true;
-        if (command) m_dispatcher.execute(*command, trace::CommandSource::User, onResponse);
-        if (!command) m_dispatcher.reportStatus(onResponse);
+        m_dispatcher.execute(*command, trace::CommandSource::User,
+                             [this, executed = *command](bool ok, const Text& text) {
+                                 if (ok) emit commandExecuted(executed);
+                                 onBackendResponse(ok, text);
+                             });
     }
     return true;
+}
+
+void StatementReader::handleReaderCommand(const QByteArray& line) {
+    if (line.startsWith("ensemble ")) return checkEnsembleLine(line);
+    if (line == "help")
+        return respond(
+            0, commandHelp() +
+                   u". The statements on, wait, expect, verify, sessions, audit, fail and quit are also available"_s);
+    if (line == "quit") {
+        respond(0, u"quit"_s);
+        stop();
+        return emit ended(true);
+    }
+
+    // The remaining commands get their responses later.
+    m_isBusy = true;
+    if (line == "sessions") return emit queryReceived(Query::Sessions, {});
+    if (line == "audit") return emit queryReceived(Query::Audit, {});
+    if (line.startsWith("fail ")) return emit queryReceived(Query::Fail, reasonOf(line));
+    m_dispatcher.reportStatus(std::bind_front(&StatementReader::onBackendResponse, this));
+}
+
+/// The ensemble is already running, so the line can only confirm it.
+void StatementReader::checkEnsembleLine(const QByteArray& line) {
+    const auto wanted = scenario::parseEnsembleLine(line.toStdString());
+    const std::string running = scenario::formatEnsembleLine(m_ensemble);
+    if (wanted && scenario::formatEnsembleLine(*wanted) == running) return respond(0, {});
+    respond(ExitBadInput, QString::fromStdString("this run has " + running));
+}
+
+void StatementReader::onBackendResponse(bool ok, const Text& text) {
+    m_isBusy = false;
+    respond(ok ? 0 : ExitRefused, QString::fromStdString(text.english));
+    proceed();
 }
 
 /// Starts to play the first statements of the queue. Returns an error if they are not valid steps.
@@ -204,11 +234,13 @@ Result<void> StatementReader::play(const QList<qsizetype>& lineCounts) {
         for (const QByteArray& line : statement)
             lines << line.mid(indentOf(statement.first()));
     }
+
     using enum scenario::EnsembleCheck;
     const auto check = traitsOf(m_ensemble.protocol).hasReconfiguration ? Keywords : KeywordsAndNodes;
     auto parsed = scenario::parse(lines.join('\n').toStdString(), "stdin", {}, check);
     if (!parsed) return parsed.error();
     if (!parsed->branches.empty()) return Error{{}, "branches require a scenario file"};
+
     m_steps = std::move(parsed).value();
     std::erase_if(m_steps.steps.detach(), [skipped](const auto& step) { return step.line <= skipped; });
     qsizetype lastLine = skipped;
@@ -217,6 +249,7 @@ Result<void> StatementReader::play(const QList<qsizetype>& lineCounts) {
         const auto isIncluded = [lastLine](const auto& step) { return step.line <= lastLine; };
         m_playing.append({count, static_cast<std::size_t>(std::ranges::count_if(m_steps.steps, isIncluded))});
     }
+
     m_isBusy = true;
     if (m_steps.steps.empty()) {
         onStepsEnded({});
@@ -228,7 +261,9 @@ Result<void> StatementReader::play(const QList<qsizetype>& lineCounts) {
 
 void StatementReader::refuseSteps(const QString& reason) {
     const std::string prefix = m_playing.size() > 1 ? "the statements up to the last trigger cannot run: " : "";
-    onStepsEnded({0, Error{{}, prefix + reason.toStdString()}, {}, 0, {}});
+    scenario::ScenarioReport report;
+    report.failure = Error{{}, prefix + reason.toStdString()};
+    onStepsEnded(report);
 }
 
 /// Responds to each statement up to the one that failed. Any later ones stay in the queue.
@@ -237,6 +272,7 @@ void StatementReader::onStepsEnded(const scenario::ScenarioReport& report) {
     for (std::size_t i = 0; i < report.completedStepCount; ++i)
         if (const auto* expected = std::get_if<scenario::ExpectViolation>(&m_steps.steps[i].action))
             m_expectedViolations.insert(expected->checkId);
+
     for (const Playing& statement : std::exchange(m_playing, {})) {
         const QByteArrayList lines = m_lines.mid(0, statement.lineCount);
         m_lines.remove(0, statement.lineCount);
@@ -249,6 +285,7 @@ void StatementReader::onStepsEnded(const scenario::ScenarioReport& report) {
                 m_definitions << line.trimmed();
         if (!lines.first().isEmpty()) respond(0, {});
     }
+
     m_isBusy = false;
     QMetaObject::invokeMethod(this, &StatementReader::proceed, Qt::QueuedConnection);
 }

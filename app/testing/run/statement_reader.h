@@ -67,6 +67,9 @@ private:
     QList<qsizetype> statementsWithTriggers() const;
     /// Handles a line that is not a scenario step. Returns false for any other line.
     bool handleDirectly(const QByteArray& line);
+    void handleReaderCommand(const QByteArray& line);
+    void checkEnsembleLine(const QByteArray& line);
+    void onBackendResponse(bool ok, const Text& text);
     Result<void> play(const QList<qsizetype>& lineCounts);
     void respond(int exitCode, const QString& text, const QJsonObject& details = {});
 

@@ -1,0 +1,57 @@
+#include "app/testing/run/run_outcome.h"
+
+#include <QFileInfo>
+#include <QJsonArray>
+
+#include "engine/base/enum_names.h"
+#include "engine/simulation/scenario/report.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+std::optional<scenario::StepAction> parseStep(const QString& text) {
+    const auto parsed = scenario::parse(text.toStdString(), "failedStep", {}, scenario::EnsembleCheck::Keywords);
+    if (!parsed || parsed->steps.empty()) return std::nullopt;
+    return parsed->steps[0].action;
+}
+
+}  // namespace
+
+QJsonObject RunOutcome::toJson() const {
+    QJsonArray commands;
+    for (const InjectedFault& fault : faults)
+        commands.append(QString::fromStdString(fault.command));
+    const std::string step = failedStep ? scenario::withoutPassword(scenario::format(*failedStep)) : std::string();
+
+    return {{u"exitCode"_s, exitCode},
+            {u"kind"_s, QString::fromUtf8(toString(verdict.kind))},
+            {u"message"_s, QString::fromStdString(verdict.message)},
+            {u"faults"_s, commands},
+            {u"programFailed"_s, hasProgramFailed},
+            {u"programExitCode"_s, programExitCode ? QJsonValue(*programExitCode) : QJsonValue()},
+            {u"failedStep"_s, QString::fromStdString(step)},
+            {u"invariantsChecked"_s, areInvariantsChecked},
+            {u"recording"_s, recording.isEmpty() ? QJsonValue() : QFileInfo(recording).absoluteFilePath()}};
+}
+
+std::optional<RunOutcome> RunOutcome::fromJson(const QJsonObject& object) {
+    const auto kind = parseEnum<VerdictKind>(object[u"kind"].toString().toStdString());
+    if (!kind) return std::nullopt;
+
+    RunOutcome out{.exitCode = object[u"exitCode"].toInt(),
+                   .verdict = {.kind = *kind, .message = object[u"message"].toString().toStdString()},
+                   .hasProgramFailed = object[u"programFailed"].toBool(),
+                   .failedStep = parseStep(object[u"failedStep"].toString()),
+                   .areInvariantsChecked = object[u"invariantsChecked"].toBool(),
+                   .recording = object[u"recording"].toString()};
+    if (object[u"programExitCode"].isDouble()) out.programExitCode = object[u"programExitCode"].toInt();
+    const QJsonArray commands = object[u"faults"].toArray();
+    for (const QJsonValue& command : commands)
+        out.faults.push_back({{}, command.toString().toStdString()});
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,29 @@
+// How a run has ended, and its form in the output of `quorumscope run --json`. resources/guide/en/headless.md specifies
+// that form.
+#pragma once
+
+#include <QJsonObject>
+
+#include "app/testing/run/verdict.h"
+#include "engine/simulation/scenario/scenario.h"
+
+namespace qs::app {
+
+struct RunOutcome {
+    int exitCode = 0;
+    Verdict verdict = {};
+    std::vector<InjectedFault> faults = {};  ///< The latest faults, oldest first.
+    /// The following members are independent of the verdict, which names only the most serious failure.
+    bool hasProgramFailed = false;            ///< The program has failed, or has exited despite --terminate.
+    std::optional<int> programExitCode = {};  ///< Set if the first process has exited with an error by itself.
+    std::optional<scenario::StepAction> failedStep = {};
+    bool areInvariantsChecked = true;  ///< False if the checkers have stopped, as they do at a gap in the trace.
+    QString recording = {};            ///< The file that was kept of a failed run, if any.
+
+    /// Returns the members of the "verdict" object, without its type.
+    QJsonObject toJson() const;
+    /// Returns nullopt unless the object is the result of toJson(). The object has no times.
+    static std::optional<RunOutcome> fromJson(const QJsonObject& object);
+};
+
+}  // namespace qs::app

@@ -1,0 +1,531 @@
+#include "app/testing/run/test_run.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+#include <QJsonArray>
+#include <csignal>
+#include <cstring>
+#include <utility>
+
+#include "app/common/monotonic_clock.h"
+#include "app/net/peer_program.h"
+#include "app/process/diagnostic.h"
+#include "app/testing/run/program_history.h"
+#include "app/testing/run/run_setup.h"
+#include "engine/base/format.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int StartTimeoutMs = 120'000;  ///< How long new servers may take to start.
+constexpr int LeaderTimeoutMs = 5'000;   ///< How long to wait for a leader in a cluster that was already running.
+constexpr int ExitHintDelayMs = 10'000;  ///< After this time, the run says that it is waiting for the program.
+constexpr int OwnerCheckIntervalMs = 100;
+
+simulator::SimulatorConfig ensembleOf(const AnyBackendOptions& kind) {
+    if (const auto* simulator = std::get_if<SimulatorBackendOptions>(&kind)) return simulator->config;
+
+    const trace::EnsembleSettings settings = settingsOf(kind);
+    simulator::SimulatorConfig out;
+    out.protocol = settings.protocol;
+    out.voterCount = settings.membership.voters.size();
+    out.observerCount = settings.membership.observers.size();
+    return out;
+}
+
+RunScope scopeOf(const RunOptions& options, const AnyBackendOptions& kind) {
+    return {.program = programUnderTest(options),
+            .isTest = options.isTest(),
+            .needsAllServers = !capabilitiesOf(kind).runsInBackground};
+}
+
+RunTrace::Options traceOptionsOf(const RunOptions& options, const AnyBackendOptions& kind, const Backend& backend) {
+    const Capabilities capabilities = capabilitiesOf(kind);
+    // A LocalScenarioRunner reads the recording.
+    RunTrace::Options out{.header = {}, .keepsRecentTrace = options.isTest() || !capabilities.canPlayScenarios};
+    if (capabilities.runsInBackground) return out;
+
+    const auto origin = backend.clockOrigin();
+    out.header = {.settings = settingsOf(kind),
+                  .startUnixMs = origin ? unixMsAt(*origin) : 0,
+                  .tracesAllReads = capabilities.tracesAllReads || options.isTest()};
+    return out;
+}
+
+/// Returns the number of violations that no step of the scenario expects.
+std::uint64_t countUnexpected(const scenario::Scenario& played, const std::vector<trace::CheckerStatus>& checks) {
+    std::uint64_t out = 0;
+    for (const trace::CheckerStatus& check : checks) {
+        const auto expectsIt = [&check](const scenario::ScenarioStep& step) {
+            const auto* expected = std::get_if<scenario::ExpectViolation>(&step.action);
+            return expected && expected->checkId == check.id;
+        };
+        if (check.violationCount > 0 && std::ranges::none_of(played.steps, expectsIt)) out += check.violationCount;
+    }
+    return out;
+}
+
+QJsonValue idOrNull(NodeId node) {
+    return node ? QJsonValue(node.value) : QJsonValue();
+}
+
+}  // namespace
+
+TestRun::TestRun(const RunOptions& options, const AnyBackendOptions& kind, std::unique_ptr<TraceFile> traceFile,
+                 const std::optional<scenario::Scenario>& play)
+    : m_options(options),
+      m_scenario(play),
+      m_processes(programUnderTest(options)),
+      m_output(options),
+      m_ensemble(kind, scopeOf(options, kind)),
+      m_trace(traceOptionsOf(options, kind, m_ensemble.backend().backend()), m_ensemble.backend(),
+              m_ensemble.dispatcher(), std::move(traceFile)),
+      m_program(options, m_trace) {
+    connectEnsemble();
+    if (!m_ensemble.capabilities().canPlayScenarios) connectLocalRunner(kind);
+    if (!m_scenario) {
+        m_statements =
+            std::make_unique<StatementReader>(ensembleOf(kind), m_ensemble.dispatcher(), options.program.value(0));
+        connectStatements();
+    }
+
+    connect(&m_trace, &RunTrace::grown, this, &TestRun::onTraceGrown);
+    connect(&m_trace, &RunTrace::processed, this, &TestRun::advance);
+    connect(&m_trace, &RunTrace::sourceFailed, this, &TestRun::failEnsemble);
+    connect(&m_trace, &RunTrace::fileFailed, this, [this](const std::string& message) { abort(failWith(message)); });
+    connect(&m_program, &TestedProgram::stateChanged, this, &TestRun::advance);
+    connect(&m_quit, &QuitSignals::quitRequested, this, &TestRun::onSignal);
+}
+
+TestRun::~TestRun() = default;
+
+void TestRun::connectEnsemble() {
+    connect(&m_ensemble, &RunEnsemble::serving, this, &TestRun::enter);
+    connect(&m_ensemble, &RunEnsemble::refused, this, &TestRun::failEnsemble);
+
+    Backend* backend = &m_ensemble.backend().backend();
+    connect(&backend->scenarioSignals, &ScenarioSignals::scenarioEnded, this, &TestRun::onStepsEnded);
+    connect(backend, &Backend::messageLogged, this, [this](const Text& line) {
+        if (QuitSignals::lastSignalNumber() != 0) return;  // Ctrl+C also stops the servers.
+        // The simulator logs a failed step, which the outcome reports as well.
+        if (!m_scenario || !line.english.starts_with(m_scenario->file + ':'))
+            printDiagnostic(QString::fromStdString(line.english));
+    });
+    connect(backend, &Backend::startFailed, this, [this](const Text& text) { abort(failWith(text.english)); });
+    connect(backend, &Backend::failed, this, [this](const Text& text) {
+        // End from the event loop, so that the response to the command that caused the failure is printed first.
+        m_hasEnsembleFailed = true;
+        QTimer::singleShot(0, this, [this, text] { failEnsemble("the ensemble stopped: " + text.english); });
+    });
+}
+
+void TestRun::connectLocalRunner(const AnyBackendOptions& kind) {
+    m_localRunner = std::make_unique<LocalScenarioRunner>(
+        settingsOf(kind), m_ensemble.backend(), m_ensemble.dispatcher(), std::bind_front(&TestRun::probeProgram, this),
+        std::bind_front(&TestRun::onStepsEnded, this));
+    if (const auto* local = std::get_if<LocalBackendOptions>(&kind)) m_localRunner->watchLogs(local->servers);
+    if (const auto* named = std::get_if<DaemonBackendOptions>(&kind)) m_localRunner->watchLogs(named->servers);
+
+    const ServerSignals* servers = &m_ensemble.backend().backend().serverSignals;
+    connect(servers, &ServerSignals::clientResponseReceived, this,
+            [this](const client::ResponseWithClientName& response) {
+                if (m_stage < Stage::Judging) m_localRunner->observe(response);
+            });
+    connect(servers, &ServerSignals::serverPaused, this, [this](NodeId server, VirtualTime time) {
+        if (m_stage < Stage::Judging) m_localRunner->onServerPaused(server, time);
+    });
+}
+
+void TestRun::connectStatements() {
+    const StatementReader* reader = m_statements.get();
+    const bool hasOwner = m_options.ownerPid != 0;
+    connect(reader, &StatementReader::responseReady, this,
+            [this, hasOwner](bool ok, const QString& text, QJsonObject details) {
+                // An owner decides for itself whether a refused statement fails its test.
+                if (!ok && !hasOwner && !m_steps.failure) m_steps.failure = {m_trace.now(), text.toStdString()};
+                details.insert(u"leader", idOrNull(m_ensemble.leader()));
+                m_output.printResponse(ok, text, details);
+                if (m_output.hasFailed()) abort(ExitBadInput);
+            });
+    connect(reader, &StatementReader::stepsRequested, this, &TestRun::playSteps);
+    connect(reader, &StatementReader::queryReceived, this,
+            [this](StatementReader::Query query, const std::string& argument) {
+                m_trace.await([=, this] { respondToQuery(query, argument); });
+            });
+    connect(reader, &StatementReader::commandExecuted, this, [this](const command::Command& command) {
+        const auto* request = std::get_if<command::ClientRequest>(&command);
+        if (request && m_localRunner) m_localRunner->onRequestSent(request->client);
+        if (m_options.terminatesProgram && command::injectsFault(command))
+            m_steps.unawaitedFault = command::format(command);
+    });
+    connect(reader, &StatementReader::readFailed, this,
+            [this](int error) { m_output.fail(fmt::format("cannot read standard input: {}", std::strerror(error))); });
+    connect(reader, &StatementReader::ended, this, [this, hasOwner](bool hasQuit) {
+        if (hasOwner && !hasQuit) return abort(ExitBadInput);  // The owner has crashed, or has discarded the run.
+        onAllStepsEnded();
+    });
+}
+
+int TestRun::exec() {
+    QTimer ownerTimer;
+    connect(&ownerTimer, &QTimer::timeout, this, [this] {
+        if (m_processes.root == 0 || !isProcessRunning(m_processes.root)) abort(ExitBadInput);
+    });
+    if (m_options.ownerPid != 0) ownerTimer.start(OwnerCheckIntervalMs);
+
+    m_ensemble.start();
+    const bool startsServers = isOneOf<ClusterPlan>(m_options.ensemble);
+    QTimer::singleShot(startsServers ? StartTimeoutMs : LeaderTimeoutMs, this, &TestRun::onStartTimeout);
+    QCoreApplication::exec();
+
+    m_program.terminate();
+    m_ensemble.backend().stop();
+    closeTraceFile();
+    return m_exitCode == 0 && m_output.hasFailed() ? ExitBadInput : m_exitCode;
+}
+
+// --- Starting
+
+void TestRun::onStartTimeout() {
+    if (m_stage < Stage::Playing && isOneOf<ClusterPlan>(m_options.ensemble))
+        return failEnsemble(fmt::format("the servers did not start within {} s", StartTimeoutMs / 1000));
+    if (m_stage != Stage::Starting) return;
+
+    if (m_options.program.isEmpty())
+        printDiagnostic(u"no leader elected within %1 s; running commands anyway"_s.arg(LeaderTimeoutMs / 1000));
+    enter();
+}
+
+void TestRun::enter() {
+    if (m_stage != Stage::Starting) return;
+    m_stage = Stage::Entering;
+    m_ensemble.beginRun([this] { begin(); });
+}
+
+void TestRun::begin() {
+    if (m_stage != Stage::Entering) return;
+    const bool hasProgram = m_options.hasProgram();
+    if (m_ensemble.isShared() && hasProgram && !m_ensemble.leader()) return failEnsemble("the cluster has no leader");
+    m_stage = Stage::Playing;
+    emit begun();
+
+    FaultAudit::Options audit{.hasProgram = hasProgram};
+    if (m_ensemble.isShared()) {
+        m_startTime = m_trace.now();
+        audit.sharedSince = m_startTime;
+        m_localRunner->ignoreEarlierHistory(m_startTime, hasProgram);
+    }
+    m_audit.emplace(audit);
+
+    // A trigger must be armed before a client learns the connect string.
+    if (m_localRunner && m_scenario) return m_localRunner->play(*m_scenario, [this] { announce(); });
+    announce();
+    if (m_statements && m_stage == Stage::Playing) m_statements->start();
+}
+
+void TestRun::announce() {
+    const QString hosts = m_ensemble.hosts();
+    if (!hosts.isEmpty()) m_output.printServing(hosts);
+    // A scenario continues after a write error, because its exit code still reports the result.
+    if (m_statements && m_output.hasFailed()) return abort(ExitBadInput);
+    if (m_steps.failure) return;
+
+    if (const auto started = m_program.start(hosts, *m_audit); !started.ok()) abort(exitCodeOf(started));
+}
+
+// --- Steps
+
+void TestRun::onTraceGrown() {
+    // The counts include the violations before the checkpoint at which the trace of a named cluster begins.
+    for (const trace::CheckerStatus& check : m_trace.checks())
+        if (m_statements && check.violationCount > 0) m_statements->onViolation(std::string(check.id));
+
+    if (m_audit) {
+        for (const InjectedFault& fault : m_audit->follow(*m_trace.recording())) {
+            // The user may have meant to test a recovery, but such a fault tests only the program's start.
+            const bool isEarly = m_options.hasProgram() && fault.time < m_audit->firstRequestTime();
+            m_output.printFault(fault.time - m_startTime, fault.command, isEarly);
+        }
+    }
+    if (m_localRunner) m_localRunner->follow(*m_trace.recording(), m_trace.checks());
+}
+
+void TestRun::playSteps(const scenario::Scenario& steps) {
+    for (const scenario::ScenarioStep& step : steps.steps)
+        trackUnawaitedFault(step.action);
+    if (!m_localRunner) return m_ensemble.backend().call(&ScenarioControl::playSteps, steps);
+
+    if (const auto problem = LocalScenarioRunner::validate(steps, m_localRunner->coverage()).failure())
+        return m_statements->refuseSteps(QString::fromStdString(problem->text.english));
+    m_localRunner->play(steps, [] {});
+}
+
+void TestRun::trackUnawaitedFault(const scenario::StepAction& action) {
+    if (!m_options.terminatesProgram) return;
+    if (const auto* leader = std::get_if<scenario::ExpectLeader>(&action))
+        m_nodeNames.emplace(leader->leaderBindingName, NodeId{1});
+
+    const bool waits = isOneOf<scenario::DelayStep>(action) || scenario::timeoutOf(action) != VirtualTime();
+    if (waits) m_steps.unawaitedFault.clear();
+
+    const auto* step = std::get_if<scenario::RunCommand>(&action);
+    if (!step) return;
+    const auto command = command::parse(step->text, m_nodeNames);
+    if (command && command::injectsFault(*command)) m_steps.unawaitedFault = step->text;
+}
+
+Result<bool> TestRun::probeProgram(const scenario::ExpectProgram& step, VirtualTime time) {
+    using enum scenario::ExpectProgram::Condition;
+    const RunFacts current = facts();
+    const bool hasOnlyHelpers =
+        current.program.hasProcesses && !isProgramActive(current, *m_audit) && m_audit->hasConnected();
+    const bool hasExited = time >= m_audit->exitTime() || hasOnlyHelpers;
+
+    switch (step.condition) {
+        case Injected:
+            if (hasExited && m_audit->isArmed())
+                return Error{{},
+                             "the fault was never injected, because the request of the inject command did not occur"};
+            return m_audit->hasInjected(time);
+        case Exit:
+            if (m_options.program.isEmpty()) return Error{{}, "this step requires a program after --"};
+            m_steps.isExitExpected = hasExited;
+            return hasExited;
+        case Ready:
+            return m_program.pollReady(hasExited);
+        case Check:
+            return m_program.pollCheck(hasExited);
+        case Final:
+            break;
+    }
+    return checkFinalData(step);
+}
+
+Result<bool> TestRun::checkFinalData(const scenario::ExpectProgram& step) const {
+    if (m_ensemble.isShared()) return Error{{}, "this step requires a temporary cluster"};
+    const auto history = readProgramHistory(*m_trace.recording());
+    QS_TRY(history);
+    QS_TRY(checkZnodeCount(history->data, {.path = step.path, .data = step.data, .count = step.count}));
+    return true;
+}
+
+void TestRun::onStepsEnded(const scenario::ScenarioReport& report) {
+    if (m_stage > Stage::Playing) return;
+    if (m_statements) return m_statements->onStepsEnded(report);
+
+    for (const scenario::ScenarioStep& step : m_scenario->steps)
+        trackUnawaitedFault(step.action);
+    m_result = {*m_scenario, report};
+    if (report.failure) m_steps.failure = {m_startTime + report.endTime, report.failure->message()};
+
+    // In the simulator, a short scenario can end before the first election. A program still waits for the leader.
+    if (m_steps.failure || m_options.program.isEmpty()) enter();
+    onAllStepsEnded();
+}
+
+void TestRun::onAllStepsEnded() {
+    m_trace.await([this] {
+        m_steps.haveEnded = true;
+        advance();
+    });
+
+    if (m_options.terminatesProgram || m_options.printsJson) return;
+    QTimer::singleShot(ExitHintDelayMs, this, [this] {
+        if (m_audit && isProgramActive(facts(), *m_audit))
+            printDiagnostic(u"waiting for the program to exit; for a service that never exits, use --terminate"_s);
+    });
+}
+
+void TestRun::respondToQuery(StatementReader::Query query, const std::string& argument) {
+    switch (query) {
+        case StatementReader::Query::Sessions:
+            return listSessions();
+        case StatementReader::Query::Fail:
+            if (!m_steps.failure) m_steps.failure = {m_audit->timeBeforeTeardown(m_trace.now()), argument};
+            return m_statements->respondToQuery(true, {});
+        case StatementReader::Query::Audit:
+            break;
+    }
+    RunFacts current = facts();
+    current.steps.failure.reset();  // The caller has already seen which statements have failed.
+    const Verdict verdict = judgeRun(current, *m_audit);
+    m_statements->respondToQuery(verdict.hasPassed(), QString::fromStdString(verdict.message));
+}
+
+void TestRun::listSessions() {
+    QStringList names;
+    QJsonArray sessions;
+    for (const auto& [id, session] : m_audit->sessions().openSessions()) {
+        if (session.isSuperseded) continue;
+        names << QString::fromStdString(session.client);
+        sessions << QJsonObject{{u"client"_s, names.last()},
+                                {u"id"_s, QString::fromStdString(toString(id))},
+                                {u"server"_s, idOrNull(session.server)}};
+    }
+
+    const QJsonObject details{{u"sessions"_s, sessions},
+                              {u"hasUnnoticedExpiry"_s, m_audit->hasUnnoticedExpiry(m_trace.now())}};
+    m_statements->respondToQuery(true, names.join(u' '), details);
+}
+
+// --- Ending
+
+RunFacts TestRun::facts() const {
+    const bool isViolated =
+        m_statements ? m_statements->exitCode() == ExitViolation : countUnexpected(*m_scenario, m_trace.checks()) > 0;
+    return {.now = m_trace.endTime(),
+            .startTime = m_startTime,
+            .startsProgram = !m_options.program.isEmpty(),
+            .terminatesProgram = m_options.terminatesProgram,
+            .isOver = m_stage > Stage::Playing,
+            .hasUnexpectedViolation = isViolated,
+            .firstViolation = m_trace.firstViolation(),
+            .program = m_program.state(),
+            .steps = m_steps};
+}
+
+void TestRun::advance() {
+    // Ctrl+C also reaches the program, whose death is then no failure.
+    if (m_stage != Stage::Playing || QuitSignals::lastSignalNumber() != 0) return;
+    if (!canEndRun(facts(), *m_audit)) return;
+
+    m_stage = Stage::Judging;
+    if (m_statements) m_statements->stop();
+    if (m_localRunner) m_localRunner->cancel();
+    // conclude() processes events, which must not happen inside the handler of a backend's signal.
+    m_trace.await([this] { QTimer::singleShot(0, this, &TestRun::conclude); });
+}
+
+void TestRun::conclude() {
+    if (m_stage == Stage::Leaving || m_hasEnsembleFailed) return;
+    leave();
+
+    const bool hadPassed = judgeRun(facts(), *m_audit).hasPassed();
+    RunOutcome outcome = judgeAndTerminate();
+    if (const int signal = QuitSignals::lastSignalNumber(); signal != 0 && hadPassed && m_options.isTest()) {
+        m_result.reset();
+        m_exitCode = 128 + signal;
+        return QCoreApplication::exit();
+    }
+
+    if (m_result && m_result->report.failure && m_result->report.completedStepCount < m_scenario->steps.size())
+        outcome.failedStep = m_scenario->steps[m_result->report.completedStepCount].action;
+    if (m_scenario) completeResult(outcome.verdict);
+
+    const int ofStatements = m_statements && m_options.ownerPid == 0 ? m_statements->exitCode() : 0;
+    outcome.exitCode = std::max(ofStatements, exitCodeOf(outcome.verdict.kind));
+    // A user at a terminal has already seen the error.
+    if (ofStatements != 0 && !m_options.isTest() && !m_options.printsJson) outcome.verdict.message.clear();
+    report(outcome);
+    m_ensemble.endRun([] { QCoreApplication::exit(); });
+}
+
+RunOutcome TestRun::judgeAndTerminate() {
+    const RunFacts before = facts();
+    RunOutcome out{.verdict = judgeRun(before, *m_audit)};
+    const bool hasExitedEarly = m_options.terminatesProgram && !before.program.hasProcesses;
+    const bool hasOnlyHelpers = before.program.hasProcesses && !before.program.isRunning;
+    if (hasOnlyHelpers && !m_options.terminatesProgram && out.verdict.hasPassed())
+        printDiagnostic(u"warning: stopping the program's background processes, which are not using the cluster"_s);
+
+    m_program.terminate();
+
+    // The program can also fail while it shuts down. After a failed step, that is only a consequence.
+    const RunFacts after = facts();
+    if (out.verdict.hasPassed()) out.verdict = judgeRun(after, *m_audit);
+    const auto failure = programFailure(m_steps.failure ? before : after, *m_audit);
+    out.hasProgramFailed = failure || hasExitedEarly;
+    if (failure && !failure->wasKilled && !failure->isBackground && !failure->followsSigterm)
+        out.programExitCode = failure->code;
+    return out;
+}
+
+void TestRun::completeResult(const Verdict& verdict) {
+    if (!m_result) m_result = {*m_scenario, {}};
+    auto& [played, summary] = *m_result;
+
+    // A report lists the violations by itself. Any other failure needs a step to which it belongs.
+    if (!verdict.hasPassed() && verdict.kind != VerdictKind::InvariantViolated) {
+        if (!summary.failure) {
+            std::vector<scenario::ScenarioStep>& steps = played.steps.detach();
+            const scenario::RunCommand step{m_options.program.value(0, u"faults"_s).toStdString()};
+            steps.insert(steps.begin() + static_cast<std::ptrdiff_t>(summary.completedStepCount), {0, 0, step});
+        }
+        summary.failure = Error{{}, verdict.message};
+    }
+
+    summary.checkerStatuses = m_trace.checks();
+    summary.unexpectedViolationCount = countUnexpected(played, m_trace.checks());
+    summary.isRealTime = !m_ensemble.capabilities().hasTimeControl;
+    if (!m_options.program.isEmpty()) summary.endTime = m_trace.endTime() - m_startTime;
+}
+
+void TestRun::report(RunOutcome outcome) {
+    outcome.faults = m_audit->faults();
+    outcome.areInvariantsChecked = m_trace.areInvariantsChecked();
+    const bool keepsRecording = outcome.exitCode != 0 && m_options.isTest();
+    const bool isKeptInTraceFile = m_trace.hasFile() && m_options.failureTraceFile.isEmpty();
+    if (keepsRecording)
+        m_trace.recording()->setVerdict({outcome.verdict.time, outcome.verdict.message, outcome.faults});
+    closeTraceFile();
+
+    if (keepsRecording && isKeptInTraceFile) {
+        outcome.recording = m_options.traceFile;
+    } else if (keepsRecording) {
+        const QString name = m_scenario ? QFileInfo(m_options.scenarioPath).completeBaseName() : u"run"_s;
+        if (const auto saved = saveFailedRun(*m_trace.recording(), m_options.failureTraceFile, name)) {
+            outcome.recording = *saved;
+        } else {
+            printError("cannot keep the recording: " + saved.error().message() +
+                       "; choose another place with --failure-trace");
+        }
+    }
+
+    if (outcome.exitCode == 0 && m_output.hasFailed()) outcome.exitCode = ExitBadInput;
+    m_exitCode = outcome.exitCode;
+    m_output.printOutcome(outcome, m_result);
+}
+
+void TestRun::closeTraceFile() {
+    if (const auto error = m_trace.closeFile().failure()) m_output.fail(error->message());
+}
+
+/// A CI system sends SIGTERM to a test that hangs, and the recording shows what the program was waiting for.
+void TestRun::onSignal() {
+    const int signal = QuitSignals::lastSignalNumber();
+    const bool hasStartedProgram = m_stage == Stage::Playing && !m_options.program.isEmpty();
+    abort(m_options.isTest() ? 128 + signal : m_statements->exitCode());
+    if (signal != SIGTERM || !hasStartedProgram || !m_trace.recording()) return;
+
+    RunFacts current = facts();
+    current.wasStopped = true;
+    report({.exitCode = m_exitCode, .verdict = judgeRun(current, *m_audit)});
+}
+
+void TestRun::failEnsemble(const std::string& message) {
+    m_hasEnsembleFailed = true;
+    if (m_stage != Stage::Leaving) printError(message);
+    abort(ExitBadInput);
+}
+
+void TestRun::abort(int exitCode) {
+    QCoreApplication::exit();
+    if (m_stage == Stage::Leaving) return;
+
+    leave();
+    if (m_statements) m_statements->stop();
+    m_result.reset();
+    m_exitCode = exitCode;
+}
+
+void TestRun::leave() {
+    m_stage = Stage::Leaving;
+    m_trace.stop();
+}
+
+}  // namespace qs::app
+
+#include "moc_test_run.cpp"

@@ -1,0 +1,80 @@
+// Decides when a run is over, and whether it has passed. The functions do no I/O, and read no message.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "app/process/process_failure.h"
+#include "app/testing/run/fault_audit.h"
+
+namespace qs::app {
+
+/// If several kinds of failure apply, the first one in this list is the verdict.
+enum class VerdictKind : std::uint8_t {
+    Passed,
+    Stopped,  ///< SIGTERM has ended the run.
+    InvariantViolated,
+    ProgramFailed,
+    StepFailed,       ///< A step or a statement has failed, or a `fail` statement has marked the run as failed.
+    NeverConnected,   ///< The program has opened no session, so nothing was tested.
+    FaultNotAwaited,  ///< --terminate would stop the program right after the last fault.
+    FaultMissed,      ///< A fault has not reached the program.
+    ServiceExited,    ///< With --terminate, the program has exited after a fault.
+    ServiceVanished,  ///< With --terminate, the program has not reconnected after the last fault.
+};
+/// Returns the keyword, such as "program-failed".
+std::string_view toString(VerdictKind kind);
+/// Returns 0, ExitRefused or ExitViolation.
+int exitCodeOf(VerdictKind kind);
+
+struct Verdict {
+    VerdictKind kind = VerdictKind::Passed;
+    VirtualTime time = {};     ///< The moment of the failure, in the clock of the trace.
+    std::string message = {};  ///< An explanation for people. It is empty if the run has passed.
+
+    bool hasPassed() const { return kind == VerdictKind::Passed; }
+};
+
+/// The state of the processes of the program that a run has started.
+struct ProgramState {
+    bool isRunning = false;     ///< The first process is running.
+    bool hasProcesses = false;  ///< Any of its processes is running.
+    VirtualTime firstProcessEnd = VirtualTime::never();
+    std::optional<ProcessFailure> failure = {};        ///< How the first process has failed.
+    std::optional<ProcessFailure> lateFailure = {};    ///< How a process that has outlived the first one has failed.
+    std::optional<ProcessFailure> daemonFailure = {};  ///< How a daemon that took a client with it has failed.
+};
+
+/// What the steps or statements of a run have done.
+struct StepsState {
+    bool haveEnded = false;
+    std::optional<trace::Verdict> failure = {};  ///< The first failed step or statement, or the first `fail`.
+    std::string unawaitedFault = {};             ///< With --terminate, the last fault if no waiting step follows it.
+    bool isExitExpected = false;                 ///< An `expect exit` step has completed.
+};
+
+/// What a verdict depends on, besides the FaultAudit. Times are in the clock of the trace.
+struct RunFacts {
+    VirtualTime now = {};
+    VirtualTime startTime = {};  ///< When the run began in a cluster that was already running, or 0.
+    bool startsProgram = false;
+    bool terminatesProgram = false;
+    bool isOver = false;  ///< The run has ended. Otherwise, the program still has time to reconnect.
+    bool wasStopped = false;
+    bool hasUnexpectedViolation = false;
+    std::optional<trace::Verdict> firstViolation = {};  ///< Unset if the violation precedes the trace.
+    ProgramState program = {};
+    StepsState steps = {};
+};
+
+/// Returns the failure that counts as that of the program, or nullopt if there is none.
+std::optional<ProcessFailure> programFailure(const RunFacts& facts, const FaultAudit& audit);
+/// Returns true while the program is running. A background process that does not use the cluster does not count,
+/// because it may never exit. The daemon of a build tool is an example.
+bool isProgramActive(const RunFacts& facts, const FaultAudit& audit);
+/// Returns true if the run has failed, or has nothing left to wait for.
+bool canEndRun(const RunFacts& facts, const FaultAudit& audit);
+
+Verdict judgeRun(const RunFacts& facts, const FaultAudit& audit);
+
+}  // namespace qs::app
