@@ -19,20 +19,27 @@ Result<std::string> readOrCreateText(const QString& file) {
     return std::string("# Accepted findings of quorumscope fault-test: OUTCOME FAULT OPERATION PATH\n");
 }
 
+bool isValidLine(const std::vector<command::Token>& words) {
+    const std::size_t expectedCount = words.back().text == "ready" ? 3 : 4;
+    return words.size() == expectedCount && parseEnum<FaultOutcome>(words[0].text) &&
+           parseEnum<RequestFault>(words[1].text);
+}
+
 }  // namespace
 
 Result<QStringList> readAcceptedFindings(const QString& file) {
     const auto text = readOrCreateText(file);
     QS_TRY(text);
+
     QStringList out;
     for (int number = 0; const QByteArray& line : QByteArray::fromStdString(*text).split('\n')) {
         ++number;
         const auto words = command::tokenize(line.trimmed().toStdString(), true);
         if (words && words->empty()) continue;
-        const bool isComplete = words && words->size() == (words->back().text == "ready" ? 3 : 4);
-        if (!isComplete || !parseEnum<FaultOutcome>(words->at(0).text) || !parseEnum<RequestFault>(words->at(1).text))
+        if (!words || !isValidLine(*words))
             return Error{fmt::format("{}:{}", file.toStdString(), number),
                          "expected a line such as \"different response-lost setData /counter\""};
+
         QStringList canonical;
         for (const command::Token& word : *words)
             canonical << QString::fromStdString(command::quoteIfNeeded(word.text));
@@ -46,10 +53,14 @@ Result<void> addAcceptedFindings(const QString& file, const QStringList& lines) 
     QLockFile lock(file + QStringLiteral(".lock"));  // Several shards can finish at the same time.
     if (!lock.tryLock(LockTimeoutMs) && lock.error() == QLockFile::LockFailedError)
         return Error{file.toStdString(), "another process is changing the file"};
+
     const auto known = readAcceptedFindings(file);
-    const auto before = known ? readOrCreateText(file) : known.error();
+    QS_TRY(known);
+    const auto before = readOrCreateText(file);
     QS_TRY(before);
-    std::string text = before->empty() || before->ends_with('\n') ? *before : *before + '\n';
+
+    std::string text = *before;
+    if (!text.empty() && !text.ends_with('\n')) text += '\n';
     for (const QString& line : std::set(lines.begin(), lines.end()))
         if (!known->contains(line)) text += line.toStdString() + '\n';
     return saveFile(file, text);

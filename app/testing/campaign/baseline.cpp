@@ -34,7 +34,8 @@ QSet<QString> commonWords(const std::vector<ProgramHistory>& runs, Texts textsOf
         for (const std::string& text : textsOf(run))
             for (const QRegularExpressionMatch& word : wordExpression().globalMatch(masked(text)))
                 words.insert(word.captured());
-        out = &run == &runs.front() ? words : out & words;
+        const bool isFirst = &run == &runs.front();
+        out = isFirst ? words : out & words;
     }
     return out;
 }
@@ -78,16 +79,21 @@ void Baseline::learn(const std::string& pattern, const std::vector<ProgramHistor
         const std::size_t count = findZnodes(runs.front().data, pattern, data).size();
         const bool isConstant = std::ranges::all_of(
             runs, [&](const ProgramHistory& run) { return findZnodes(run.data, pattern, data).size() == count; });
-        if (isConstant) m_expectations.push_back({pattern, data, count});
-        if (!isConstant) m_variablePaths.insert(pattern);
+        if (isConstant) {
+            m_expectations.push_back({.path = pattern, .data = data, .count = count});
+        } else {
+            m_variablePaths.insert(pattern);
+        }
         return isConstant;
     };
+
     if (!expect(std::nullopt)) {
         // The next random name can have a shape that no run has shown yet.
-        if (tree::baseName(pattern).find('*') != std::string_view::npos)
-            m_ignoredPaths.push_back(pattern.substr(0, pattern.rfind('/')) + "/*");
+        const bool hasRandomName = tree::baseName(pattern).find('*') != std::string_view::npos;
+        if (hasRandomName) m_ignoredPaths.push_back(pattern.substr(0, pattern.rfind('/')) + "/*");
         return;
     }
+
     const auto valuesIn = [&pattern](const ProgramHistory& run) {
         std::set<std::string> out;
         for (const auto& znode : findZnodes(run.data, pattern))
@@ -98,6 +104,7 @@ void Baseline::learn(const std::string& pattern, const std::vector<ProgramHistor
     std::set<std::string> values;
     for (const std::string& value : valuesIn(runs.front()))
         values.insert(generalized(value, constantWords));
+
     if (values.size() > MaxValuesPerPattern) {
         m_variablePaths.insert(pattern);
     } else {
@@ -112,40 +119,62 @@ std::string Baseline::patternOf(const std::string& path) const {
 bool Baseline::isIgnored(std::string_view path) const {
     return std::ranges::any_of(m_ignoredPaths, [path](const std::string& pattern) {
         const std::size_t depth = tree::pathDepth(pattern);
-        return depth == 0 ||
-               (depth <= tree::pathDepth(path) && matchesPathGlob(tree::ancestorAtDepth(path, depth), pattern));
+        if (depth == 0) return true;
+        return depth <= tree::pathDepth(path) && matchesPathGlob(tree::ancestorAtDepth(path, depth), pattern);
     });
 }
 
 std::vector<DataDifference> Baseline::compare(const FinalData& znodes) const {
+    std::vector<DataDifference> out = findUnmetExpectations(znodes);
+    std::ranges::move(findUnknownZnodes(znodes), std::back_inserter(out));
+    return out;
+}
+
+std::vector<DataDifference> Baseline::findUnmetExpectations(const FinalData& znodes) const {
     std::vector<DataDifference> out;
     std::set<std::string_view> hasKnownData;
     for (const ZnodeCount& expected : m_expectations) {
+        if (expected.data) {
+            for (const auto& znode : findZnodes(znodes, expected.path, expected.data))
+                hasKnownData.insert(znode->first);
+        }
+
         const std::size_t count = countZnodes(znodes, expected);
-        for (const auto& znode : findZnodes(znodes, expected.path, expected.data))
-            if (expected.data) hasKnownData.insert(znode->first);
-        if (count != expected.count && (out.empty() || out.back().expected.path != expected.path))
-            out.push_back({expected, count, m_examples.at(expected.path)});
+        const bool isListed = !out.empty() && out.back().expected.path == expected.path;
+        if (count != expected.count && !isListed)
+            out.push_back({.expected = expected, .count = count, .example = m_examples.at(expected.path)});
     }
-    for (DataDifference& difference : out)
-        for (const auto& znode : findZnodes(znodes, difference.expected.path))
-            if (!hasKnownData.contains(znode->first))
-                difference = {difference.expected, difference.count, znode->second, true};
-    std::set<std::string_view> hasKnownPath;
+
+    for (DataDifference& difference : out) {
+        for (const auto& znode : findZnodes(znodes, difference.expected.path)) {
+            if (hasKnownData.contains(znode->first)) continue;
+            difference.example = znode->second;
+            difference.hasUnexpectedData = true;
+        }
+    }
+    return out;
+}
+
+std::vector<DataDifference> Baseline::findUnknownZnodes(const FinalData& znodes) const {
+    std::set<std::string_view> knownPaths;
     const auto markKnown = [&](const std::string& pattern) {
         const auto found = findZnodes(znodes, pattern);
         for (const auto& znode : found)
-            hasKnownPath.insert(znode->first);
+            knownPaths.insert(znode->first);
         return found.size();
     };
     for (const auto& [pattern, example] : m_examples)
         markKnown(pattern);
+
+    std::vector<DataDifference> out;
     for (const auto& [path, znode] : znodes) {
-        if (znode.isOptional || hasKnownPath.contains(path) || isIgnored(path)) continue;
+        if (znode.isOptional || knownPaths.contains(path) || isIgnored(path)) continue;
+
         // The general pattern also matches the next run's name, but it must not match an expected znode.
         std::string pattern = patternOf(path);
         if (!findZnodes(m_examples, pattern).empty()) pattern = masked(path).toLatin1().toStdString();
-        out.push_back({{pattern, std::nullopt, 0}, markKnown(pattern), znode});
+        const ZnodeCount none{.path = pattern, .data = std::nullopt, .count = 0};
+        out.push_back({.expected = none, .count = markKnown(pattern), .example = znode});
     }
     return out;
 }

@@ -36,6 +36,9 @@ public:
 private:
     void learn(const std::string& pattern, const std::vector<ProgramHistory>& runs);
     bool isIgnored(std::string_view path) const;
+    std::vector<DataDifference> findUnmetExpectations(const FinalData& znodes) const;
+    /// Returns the znodes whose paths no run without faults has had.
+    std::vector<DataDifference> findUnknownZnodes(const FinalData& znodes) const;
 
     std::vector<std::string> m_ignoredPaths;
     QSet<QString> m_pathWords;                     ///< The words that occur in the paths of every run.

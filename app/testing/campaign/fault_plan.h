@@ -17,10 +17,17 @@ struct InjectionPoint {
     bool isWrite = false;
 };
 
+/// The option that leaves a run out.
+enum class Exclusion : std::uint8_t { None, Faults, MaxRuns, Only, Shard };
+/// Returns the name of the option without dashes in front, such as "max-runs".
+std::string_view toString(Exclusion exclusion);
+
 struct PlannedRun {
     std::size_t point = 0;  ///< An index into the points.
     command::Inject inject;
-    QString excludedBy = {};  ///< The option that leaves this run out, or empty.
+    Exclusion exclusion = Exclusion::None;
+
+    bool isSelected() const { return exclusion == Exclusion::None; }
 };
 
 /// Returns the points in the order of their requests. Of a loop, they are the first two requests and the last.

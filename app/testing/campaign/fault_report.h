@@ -5,8 +5,8 @@
 #include <QCoreApplication>
 #include <QJsonObject>
 
+#include "app/testing/campaign/explanation.h"
 #include "app/testing/campaign/fault_plan.h"
-#include "app/testing/campaign/judgment.h"
 
 namespace qs::app {
 
@@ -14,8 +14,9 @@ namespace qs::app {
 struct FaultRun {
     PlannedRun plan;
     Judgment judgment = {};  ///< The judgment of the first attempt.
-    int attemptCount = 0;    ///< The attempts that have reached the fault.
-    int failureCount = 0;    ///< The attempts that have failed with the same outcome.
+    Explanation explanation = {};
+    int attemptCount = 0;  ///< The attempts that have reached the fault.
+    int failureCount = 0;  ///< The attempts that have failed with the same outcome.
     bool isAccepted = false;
     bool hasDoubleLimit = false;  ///< A program that seems to hang may only be slow.
     bool wasSlow = false;         ///< The last attempt has taken more than a quarter of its time limit.
@@ -44,12 +45,15 @@ public:
     QStringList notes;
     QString error;  ///< Why the test is incomplete, or empty.
     bool allowsErrors = false;
+    bool usesFixture = false;  ///< The texts name the arguments of the marker of pytest instead of options.
 
     /// Returns true if the run makes the test fail.
     bool counts(const FaultRun& run) const;
     /// Returns the findings that make the test fail, worst first.
     std::vector<Finding> findings() const;
     int countOf(FaultOutcome outcome) const;
+    /// Requires: `run` is an element of `runs`.
+    std::size_t indexOf(const FaultRun& run) const { return static_cast<std::size_t>(&run - runs.data()); }
 
     QString toText() const;
     QJsonObject toJson() const;
@@ -59,6 +63,9 @@ public:
 private:
     static QString describe(const Finding& finding);
     QString headline() const;
+    /// Returns the headline and the number of runs with each outcome.
+    QString summary() const;
+    QString describeMissed(const FaultRun& run) const;
     /// Returns `notes`, and what was left out or tolerated.
     QStringList allNotes() const;
 };

@@ -40,4 +40,10 @@ struct FaultTestOptions {
     bool isService() const { return !readyCommand.isEmpty() || !requiredZnodes.empty(); }
 };
 
+/// Returns how the user writes the option `name`: "--max-runs" in a shell, or "max_runs=" in the marker of pytest.
+inline QString spellOption(QString name, bool usesFixture) {
+    if (usesFixture) return name.replace(u'-', u'_') + u'=';
+    return QStringLiteral("--") + name;
+}
+
 }  // namespace qs::app

@@ -17,6 +17,29 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Removes the line of the temporary scenario, which the user never sees.
+QString withoutLocation(const std::string& message) {
+    static const QRegularExpression location(uR"(^.*/run\.scenario:\d+: )"_s);
+    return QString::fromStdString(message).remove(location);
+}
+
+/// Returns the last diagnostic of a run that has ended without a verdict.
+Error errorFromOutput(const QString& output) {
+    const QString reason = output.section(u"quorumscope: "_s, -1).trimmed();
+    return plainError(reason.isEmpty() ? u"a run ended without a result"_s : reason);
+}
+
+bool hasZnode(const tree::Tree& tree, const std::string& pattern) {
+    bool isFound = false;
+    tree.forEach(
+        [&](std::string_view path, const tree::Znode&) { isFound = isFound || matchesPathGlob(path, pattern); });
+    return isFound;
+}
+
+}  // namespace
+
 QStringList trialCommand(const FaultTestOptions& options, const QString& scenario, const QString& trace) {
     QStringList out;
     const auto add = [&out](const QString& option, const QString& value) {
@@ -27,8 +50,10 @@ QStringList trialCommand(const FaultTestOptions& options, const QString& scenari
         add(u"--zookeeper-trace"_s, trace);
         return options.program + out;
     }
-    out << (trace.isEmpty() ? u"quorumscope"_s : QCoreApplication::applicationFilePath()) << u"run"_s << scenario;
-    if (!trace.isEmpty()) out << u"--json"_s;
+
+    const bool isForUser = trace.isEmpty();
+    out << (isForUser ? u"quorumscope"_s : QCoreApplication::applicationFilePath()) << u"run"_s << scenario;
+    if (!isForUser) out << u"--json"_s;
     if (options.isService()) out << u"--terminate"_s;
     add(u"--trace"_s, trace);
     add(u"--ready"_s, options.readyCommand);
@@ -53,12 +78,12 @@ Result<void> FaultTrial::start(const std::string& steps, VirtualTime limit) {
         return Error{"cannot create a temporary directory", m_directory.errorString().toStdString()};
     const QString scenario = m_directory.filePath(u"run.scenario"_s);
     QS_TRY(saveFile(scenario, trialScenario(m_options, "Fault test", steps)));
+
     m_age.start();
     if (m_options.usesFixture) m_deadline.setRemainingTime(limit.ms());  // A fixture cannot end its test.
-    return m_process.start({trialCommand(m_options, scenario, recordingPath()),
-                            {{TemporaryRootEnvVar, m_directory.path()}},
-                            false,
-                            ProgramProcess::Output::Captured});
+    return m_process.start({.arguments = trialCommand(m_options, scenario, recordingPath()),
+                            .variables = {{TemporaryRootEnvVar, m_directory.path()}},
+                            .output = ProgramProcess::Output::Captured});
 }
 
 bool FaultTrial::poll() {
@@ -70,7 +95,9 @@ bool FaultTrial::poll() {
         if (isTooLarge()) m_stopReason = RunResult::Ending::TooLarge;
         if (m_stopReason) m_process.requestExit();
     }
-    if ((m_stopReason || !m_process.isRunning()) && m_killTime.isForever()) m_killTime.setRemainingTime(ExitTimeoutMs);
+
+    const bool isEnding = m_stopReason || !m_process.isRunning();
+    if (isEnding && m_killTime.isForever()) m_killTime.setRemainingTime(ExitTimeoutMs);
     if (m_killTime.hasExpired()) m_process.kill();
     return !m_process.hasProcesses();
 }
@@ -84,56 +111,73 @@ bool FaultTrial::isTooLarge() const {
     return total > MaxTotalBytes || QFileInfo(recordingPath()).size() > MaxRecordingBytes;
 }
 
-QJsonObject FaultTrial::verdict() const {
-    return QJsonDocument::fromJson(m_process.captured(QProcess::StandardOutput).trimmed().split('\n').last()).object();
+std::optional<RunOutcome> FaultTrial::outcome() const {
+    if (m_options.usesFixture) return std::nullopt;
+    const QByteArray lastLine = m_process.captured(QProcess::StandardOutput).trimmed().split('\n').last();
+    return RunOutcome::fromJson(QJsonDocument::fromJson(lastLine).object());
 }
 
 bool FaultTrial::hasViolation() const {
-    return verdict().value(u"exitCode") == ExitViolation;
+    const auto reported = outcome();
+    return reported && reported->verdict.kind == VerdictKind::InvariantViolated;
 }
 
-RunResult::Ending FaultTrial::ending() const {
+QString FaultTrial::output() const {
+    QByteArray out = m_process.captured(QProcess::StandardError);
+    if (m_options.usesFixture) out += m_process.captured(QProcess::StandardOutput);
+    return QString::fromUtf8(out);
+}
+
+Result<RunResult::Ending> FaultTrial::ending() const {
     using enum RunResult::Ending;
+    if (m_options.usesFixture) {
+        if (!QFile::exists(recordingPath())) return errorFromOutput(output());
+        return m_stopReason.value_or(m_process.failure() ? Failed : Succeeded);
+    }
+
+    const auto reported = outcome();
+    const auto ending = reported ? endingOf(*reported) : std::nullopt;
+    if (reported && !ending) return plainError(withoutLocation(reported->verdict.message));
     if (m_stopReason) return *m_stopReason;
-    if (!m_process.failure()) return Succeeded;
-    const QString step = verdict().value(u"failedStep").toString();
-    if (m_options.usesFixture || verdict().value(u"programFailed").toBool()) return Failed;
-    if (step.isEmpty()) return Succeeded;  // Only the audit has failed, and the history shows what was tested.
-    return step.startsWith(u"expect exit") ? TimedOut : CheckFailed;
+    if (!reported || reported->exitCode > ExitRefused) return errorFromOutput(output());
+    return *ending;
 }
 
 /// `quorumscope run` speaks only English, so its usual verdicts are put into the UI language here.
-QString FaultTrial::message() const {
-    if (m_options.usesFixture) return tr("the test failed");
-    QString text = verdict().value(u"message").toString().remove(QRegularExpression(uR"(^.*/run\.scenario:\d+: )"_s));
-    for (const auto& [pattern, format] :
-         {std::pair(uR"(^the program .* exited with code (\d+)$)"_s, tr("the program exited with code %1")),
-          {uR"(^(/.*) does not exist on the leader after \w+$)"_s, tr("%1 did not exist at the time limit")},
-          {uR"(^the (--\w+) command )"_s, tr("the %1 command failed")}})
-        if (const auto match = QRegularExpression(pattern).match(text); match.hasMatch())
-            return format.arg(match.captured(1));
-    return text;
+QString FaultTrial::describe(const RunOutcome& outcome, const ProgramHistory& history) const {
+    if (outcome.verdict.kind == VerdictKind::ProgramFailed && outcome.programExitCode)
+        return tr("the program exited with code %1").arg(*outcome.programExitCode);
+
+    if (outcome.verdict.kind == VerdictKind::StepFailed && outcome.failedStep) {
+        using enum scenario::ExpectProgram::Condition;
+        const auto* probe = std::get_if<scenario::ExpectProgram>(&*outcome.failedStep);
+        if (probe && probe->condition == Ready) return tr("the %1 command failed").arg(u"--ready");
+        if (probe && probe->condition == Check) return tr("the %1 command failed").arg(u"--check");
+
+        // The step also fails if the znode exists, but its owner is gone.
+        const auto* znode = std::get_if<scenario::ExpectZnode>(&*outcome.failedStep);
+        if (znode && !outcome.hasProgramFailed && !hasZnode(history.lastTree, znode->path))
+            return tr("%1 did not exist at the time limit").arg(QString::fromStdString(znode->path));
+    }
+    return withoutLocation(outcome.verdict.message);
 }
 
 Result<RunResult> FaultTrial::result() const {
-    const bool usesFixture = m_options.usesFixture;
-    const QString output =
-        QString::fromUtf8(m_process.captured(QProcess::StandardError) +
-                          (usesFixture ? m_process.captured(QProcess::StandardOutput) : QByteArray()));
-    if (hasViolation() || verdict().value(u"failedStep").toString().startsWith(u"expect leader"))
-        return plainError(message());
-    const bool hasRun = usesFixture ? QFile::exists(recordingPath())
-                                    : m_stopReason || verdict().value(u"exitCode").toInt(ExitBadInput) <= ExitRefused;
-    if (!hasRun) {
-        const QString reason = output.section(u"quorumscope: "_s, -1).trimmed();
-        return plainError(reason.isEmpty() ? u"a run ended without a result"_s : reason);
-    }
+    const auto ended = ending();
+    QS_TRY(ended);
     auto opened = openTrace(recordingPath());
     QS_TRY(opened);
     trace::Recording recording = std::move(opened).value();
     auto history = readProgramHistory(recording);
     QS_TRY(history);
-    return RunResult{ending(), std::move(history).value(), message(), output, VirtualTime::ofMs(elapsedMs())};
+
+    RunResult out{.ending = *ended,
+                  .history = std::move(history).value(),
+                  .output = output(),
+                  .duration = VirtualTime::ofMs(elapsedMs())};
+    if (m_options.usesFixture) out.message = tr("the test failed");
+    if (const auto reported = outcome()) out.message = describe(*reported, out.history);
+    return out;
 }
 
 }  // namespace qs::app

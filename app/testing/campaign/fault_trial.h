@@ -4,7 +4,6 @@
 #include <QCoreApplication>
 #include <QDeadlineTimer>
 #include <QElapsedTimer>
-#include <QJsonObject>
 #include <QTemporaryDir>
 
 #include "app/process/program_process.h"
@@ -37,9 +36,11 @@ public:
     QString recordingPath() const { return m_directory.filePath(QStringLiteral("run.qsrec")); }
 
 private:
-    QJsonObject verdict() const;
-    RunResult::Ending ending() const;
-    QString message() const;
+    /// Returns nullopt if the run has printed no verdict. A fixture never does.
+    std::optional<RunOutcome> outcome() const;
+    QString output() const;
+    Result<RunResult::Ending> ending() const;
+    QString describe(const RunOutcome& outcome, const ProgramHistory& history) const;
     bool isTooLarge() const;
 
     const FaultTestOptions& m_options;

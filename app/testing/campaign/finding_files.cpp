@@ -17,6 +17,35 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Deletes the default directories beyond the newest ones, unless their fault test is still running.
+void deleteOldDirectories(const QDir& parent) {
+    constexpr qsizetype MaxDirectories = 20;
+    static const QRegularExpression ownName(uR"(^fault-test-\d{8}-\d{6}-\d+$)"_s);
+    const QStringList newestFirst = parent.entryList(QDir::Dirs | QDir::NoSymLinks, QDir::Time).filter(ownName);
+    for (const QString& old : newestFirst.mid(MaxDirectories)) {
+        const qint64 pid = old.section(u'-', -1).toLongLong();
+        if (processKeyOf(pid) == 0) QDir(parent.filePath(old)).removeRecursively();
+    }
+}
+
+/// Returns a name such as "3-setData-response-lost".
+QString baseNameOf(const PlannedRun& plan) {
+    const RequestPattern& request = plan.inject.request;
+    const std::string operation = request.operation.empty() ? "ready" : request.operation;
+    return QString::fromStdString(fmt::format("{}-{}-{}", plan.point + 1, operation, toString(plan.inject.fault)));
+}
+
+std::string scenarioTitleOf(const command::Inject& inject) {
+    const RequestPattern& request = inject.request;
+    const std::string moment =
+        request.operation.empty() ? "while it is idle" : "at " + request.operation + ' ' + request.path;
+    return fmt::format("The program survives {} {}", toString(inject.fault), moment);
+}
+
+}  // namespace
+
 FindingFiles::FindingFiles(const FaultTestOptions& options) : m_options(options), m_directory(options.outputDirectory) {
     const QString time = QDateTime::currentDateTime().toString(u"yyyyMMdd-HHmmss");
     if (m_directory.isEmpty())
@@ -24,41 +53,35 @@ FindingFiles::FindingFiles(const FaultTestOptions& options) : m_options(options)
 }
 
 QString FindingFiles::pathOf(const QString& name) const {
-    constexpr qsizetype MaxDirectories = 20;
-    static const QRegularExpression own(uR"(^fault-test-\d{8}-\d{6}-\d+$)"_s);
-    if (!QFileInfo::exists(m_directory) && QDir().mkpath(m_directory) && m_options.outputDirectory.isEmpty()) {
-        const QDir parent = QFileInfo(m_directory).dir();
-        for (const QString& old :
-             parent.entryList(QDir::Dirs | QDir::NoSymLinks, QDir::Time).filter(own).mid(MaxDirectories))
-            if (processKeyOf(old.section(u'-', -1).toLongLong()) == 0) QDir(parent.filePath(old)).removeRecursively();
-    }
+    const bool isNew = !QFileInfo::exists(m_directory) && QDir().mkpath(m_directory);
+    if (isNew && m_options.outputDirectory.isEmpty()) deleteOldDirectories(QFileInfo(m_directory).dir());
     return QDir(m_directory).filePath(name);
 }
 
 Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QString& recording, VirtualTime limit) {
     constexpr qint64 MaxSavedBytes = qint64{512} << 20U;
     const command::Inject& inject = run.plan.inject;
-    const std::string operation = inject.request.operation.empty() ? "ready" : inject.request.operation;
-    const QString name =
-        QString::fromStdString(fmt::format("{}-{}-{}", run.plan.point + 1, operation, toString(inject.fault)));
-    const std::string moment =
-        inject.request.operation.empty() ? "while it is idle" : "at " + operation + ' ' + inject.request.path;
-    const std::string title = fmt::format("The program survives {} {}", toString(inject.fault), moment);
+    const QString name = baseNameOf(run.plan);
+
     const QString scenario = pathOf(name + u".scenario"_s);
-    QS_TRY(saveFile(
-        scenario, trialScenario(m_options, title, scenarioSteps(&inject, limit, m_options, run.judgment.differences))));
+    const std::string steps = scenarioSteps(&inject, limit, m_options, run.judgment.differences);
+    QS_TRY(saveFile(scenario, trialScenario(m_options, scenarioTitleOf(inject), steps)));
     run.scenarioFile = scenario;
     run.reproduction = shellCommand(trialCommand(m_options, scenario));
     if (m_savedBytes > MaxSavedBytes) return {};
+
     const VirtualTime time = result.history.events[*result.history.fault].time;
-    const QString message = asSentence(run.judgment.title) + u' ' + run.judgment.description;
-    const auto copy =
-        keepRecording(recording, name, trace::Verdict{time, message.toStdString(), {{time, command::format(inject)}}});
+    const QString message = asSentence(symptomTitle(run.judgment.symptom)) + u' ' + run.explanation.description;
+    const trace::Verdict verdict{
+        .time = time, .message = message.toStdString(), .faults = {{time, command::format(inject)}}};
+    const auto copy = keepRecording(recording, name, verdict);
     QS_TRY(copy);
     run.recordingFile = *copy;
     m_savedBytes += QFileInfo(*copy).size() + result.output.size();
-    QS_TRY(saveFile(pathOf(name + u".log"_s), result.output.toUtf8()));
-    run.outputFile = pathOf(name + u".log"_s);
+
+    const QString log = pathOf(name + u".log"_s);
+    QS_TRY(saveFile(log, result.output.toUtf8()));
+    run.outputFile = log;
     return {};
 }
 

@@ -1,9 +1,11 @@
-// Decides what a fault has done to a program, and explains it. It names a cause only if the recording proves it.
+// Decides what a fault has done to a program. It names a cause only if the recording proves it. The functions do no
+// I/O, and read no message. explanation.h puts their result into words.
 #pragma once
 
-#include <QStringList>
+#include <QString>
 
 #include "app/testing/campaign/baseline.h"
+#include "app/testing/run/run_outcome.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::app {
@@ -16,11 +18,22 @@ inline bool isFailure(FaultOutcome outcome) {
     return outcome < FaultOutcome::Passed;
 }
 
-// These return texts in the UI language.
-QString outcomeTitle(FaultOutcome outcome);
-QString faultTitle(RequestFault fault);
-/// Describes the request that triggers the fault, such as "setData /counter (occurrence 2)".
-QString requestTitle(const command::Inject& inject);
+/// What a failure looks like. The runs of one finding share a request and a symptom.
+enum class Symptom : std::uint8_t {
+    None,
+    ProgramFailed,
+    Hang,
+    DifferentData,
+    NotRecovered,
+    CheckFailed,
+    // The recording proves the following causes.
+    RetryGotNodeExists,
+    RetryGotBadVersion,
+    RetryGotNoNode,
+    OrphanedEphemeral,
+    MissingEphemeral,
+    WriteAppliedTwice,
+};
 
 /// How one run of the program has ended.
 struct RunResult {
@@ -29,25 +42,30 @@ struct RunResult {
         Failed,       ///< The program has exited with an error, or a service has exited.
         TimedOut,     ///< The program was still running at the time limit.
         CheckFailed,  ///< A condition of --ready, --znode or --check did not hold.
+        AuditFailed,  ///< Only the audit of `quorumscope run` has failed. The history shows what was tested.
         TooLarge,     ///< The program was stopped because of the amount of its requests.
     };
     Ending ending = Ending::Succeeded;
     ProgramHistory history;
-    QString message = {};  ///< The verdict of `quorumscope run`, or empty if that has passed.
+    QString message = {};  ///< The verdict of `quorumscope run` in the UI language, or empty if that has passed.
     QString output = {};   ///< The end of the program's output.
     VirtualTime duration = {};
+
+    bool hasProgramSucceeded() const { return ending == Ending::Succeeded || ending == Ending::AuditFailed; }
 };
+
+/// Returns the ending of a run that has played the steps of scenarioSteps(). Returns nullopt if the run says nothing
+/// about the program, because the servers have violated an invariant or have elected no leader.
+std::optional<RunResult::Ending> endingOf(const RunOutcome& outcome);
 
 struct Judgment {
     FaultOutcome outcome = FaultOutcome::NotRun;
-    QString title = {};          ///< Empty unless the outcome is a failure.
-    QString description = {};    ///< Full sentences.
-    bool hasKnownCause = false;  ///< The title names a pattern that the recording proves.
-    std::vector<DataDifference> differences = {};
-    QList<QStringList> data = {};    ///< The differences as rows: the znode, without faults, and with this fault.
-    QList<QStringList> events = {};  ///< The events around the fault as rows: the time, the client, what, the result.
-    qsizetype faultRow = -1;         ///< The row of `events` that is the fault.
-    QString lesson = {};             ///< The name of the built-in lesson that explains the cause, if there is one.
+    Symptom symptom = Symptom::None;               ///< None unless the outcome is a failure.
+    std::vector<DataDifference> differences = {};  ///< The first few.
+    /// The program has failed after it reconnected so late that its session had expired too.
+    bool hasReturnedTooLate = false;
+
+    bool hasKnownCause() const { return symptom >= Symptom::RetryGotNodeExists; }
 };
 
 /// Compares a run with those without faults. The final data of a service is not compared, because it never finishes.

@@ -5,7 +5,7 @@
 #include <QJsonObject>
 #include <QProcess>
 
-#include "app/testing/campaign/judgment.h"
+#include "app/testing/campaign/explanation.h"
 
 namespace qs::app {
 

@@ -48,18 +48,6 @@ def run_fault_test(item: Any, options: Sequence[str], output: Path) -> subproces
                           errors="replace", check=False)
 
 
-def in_marker_terms(report: str) -> str:
-    """Replaces the options that a report mentions with arguments of the marker, and omits those that the marker lacks."""
-    def convert(line: re.Match[str]) -> str:
-        return re.sub(r" --(faults|only|ignore|accepted|max-runs|jobs|timeout)\b( (?=\d))?",
-                      lambda option: f" {option[1].replace('-', '_')}=", line[0])
-
-    for advice in (", --allow-errors", "; raise --session-timeout", " A longer --session-timeout prevents that.",
-                   ", or test it as a service with --ready or --znode"):
-        report = report.replace(advice, "")
-    return re.sub(r"(?m)^\S.*", convert, report)  # The indented lines contain commands.
-
-
 def statements_of(scenario: str | None, prefix: str) -> list[str]:
     """Returns the lines of a finding's scenario that start with the prefix. The test itself replaces the other steps."""
     lines = Path(scenario).read_text(encoding="utf-8").splitlines() if scenario else []

@@ -17,7 +17,7 @@ from typing import Any, Generator
 import pytest
 
 from ._cluster import RECORDINGS, ZooKeeperCluster
-from ._fault_test import SESSION_TIMEOUT_MS, in_marker_terms, marker_options, run_fault_test, statements_of
+from ._fault_test import SESSION_TIMEOUT_MS, marker_options, run_fault_test, statements_of
 from ._process import QuorumscopeError
 
 MAX_NAME_LENGTH = 100
@@ -106,8 +106,8 @@ def pytest_runtest_setup(item: Any) -> None:
         run_test(item)  # If the test skips or fails without faults, that is the better explanation.
         item._quorumscope_has_findings = done.returncode != 0
         if done.returncode != 0:
-            pytest.fail(in_marker_terms(done.stdout + (done.stderr if done.returncode != 1 else "")), pytrace=False)
-        item.add_report_section("call", "fault test", in_marker_terms(done.stdout))
+            pytest.fail(done.stdout + (done.stderr if done.returncode != 1 else ""), pytrace=False)
+        item.add_report_section("call", "fault test", done.stdout)
 
     item.runtest = run_and_report
 

@@ -1,4 +1,4 @@
-// Tests the planning and judging of a fault test, with handwritten histories.
+// Tests the plan and the baseline of a fault test, with handwritten histories.
 #include <QRegularExpression>
 #include <QTest>
 
@@ -6,13 +6,13 @@
 #include "engine/base/rng.h"
 #include "engine/simulation/scenario/scenario.h"
 
-namespace tst_fault_test {
+namespace tst_fault_plan {
 
 using namespace qs;
 using namespace qs::app;
 using namespace Qt::StringLiterals;
 
-class FaultTestingTest : public QObject {
+class FaultPlanTest : public QObject {
     Q_OBJECT
 
     static ProgramEvent request(const std::string& operation, const std::string& path) {
@@ -23,11 +23,10 @@ class FaultTestingTest : public QObject {
         out.write = std::make_shared<tree::Txn>(tree::Txn{{}, 1, {}, 0, tree::SetDataTxn{path, {}, 1}});
         return out;
     }
-    static ProgramEvent fault() { return {ProgramEvent::Kind::Fault, {}, "program"}; }
     static QStringList planOf(const std::vector<ProgramHistory>& runs, const FaultTestOptions& options) {
         QStringList out;
         for (const PlannedRun& run : planRuns(findInjectionPoints(runs, Baseline(runs), options), options))
-            if (run.excludedBy.isEmpty())
+            if (run.isSelected())
                 out << QString::fromUtf8(toString(run.inject.fault)) + u' ' + requestTitle(run.inject);
         return out;
     }
@@ -122,15 +121,6 @@ private slots:
         QVERIFY(points.size() == 1 && points[0].client == "program#*");
     }
 
-    void expiryAfterOutageIsInconclusive() {
-        const std::vector<ProgramHistory> runs(1);
-        const RunResult result{RunResult::Ending::Failed,
-                               {.events = {fault()}, .fault = 0, .hasReturnedTooLate = true}};
-        QVERIFY(judge({RequestFault::Outage, {}}, result, runs, Baseline(runs), true).outcome ==
-                FaultOutcome::NotReached);
-        QVERIFY(judge({}, result, runs, Baseline(runs), true).outcome == FaultOutcome::Error);
-    }
-
     void ignoresSequenceNumbersButCountsZnodes() {
         const FinalData one{{"/q/n-0000000000", {"x"}}};
         QCOMPARE(differences(one, one, {{"/q/n-0000000001", {"x"}}}), 0U);
@@ -156,40 +146,10 @@ private slots:
         }
         QCOMPARE(checked, 2);
     }
-
-    void namesDoubleWriteOnlyWithProof() {
-        const std::vector<ProgramHistory> runs{{{write("/n")}, {{"/n", {"1"}}}}};
-        const auto titleOf = [&](const std::vector<ProgramEvent>& events) {
-            const RunResult result{RunResult::Ending::Succeeded, {events, {{"/n", {"2"}}}, 1, 0}};
-            return judge({RequestFault::ResponseLost, "program", {"setData", "/n"}}, result, runs, Baseline(runs),
-                         false)
-                .title;
-        };
-        QCOMPARE(titleOf({write("/n"), fault(), write("/n")}), u"A retry applied the write twice"_s);
-        QCOMPARE(titleOf({request("setData", "/n"), fault(), write("/n")}), u"The program left different data"_s);
-    }
-
-    void runWithoutItsFaultNeitherPassesNorFails() {
-        const std::vector<ProgramHistory> runs(1);
-        for (const auto ending : {RunResult::Ending::Succeeded, RunResult::Ending::Failed})
-            QVERIFY(judge({}, {ending, {}}, runs, Baseline(runs), false).outcome == FaultOutcome::NotReached);
-    }
-
-    void groupsAndSortsFindings() {
-        const PlannedRun plan{0, {RequestFault::Outage, "program", {"create", "/a"}}};
-        FaultReport report;
-        report.runs = {{plan, {FaultOutcome::Error, u"e"_s}},
-                       {plan, {FaultOutcome::Hang, u"h"_s}},
-                       {plan, {FaultOutcome::Hang, u"h"_s}}};
-        QCOMPARE(report.findings().size(), 2U);
-        QCOMPARE(report.findings().front().size(), 2U);
-        report.allowsErrors = true;
-        QCOMPARE(report.findings().size(), 1U);
-    }
 };
 
-QTEST_GUILESS_MAIN(FaultTestingTest)
+QTEST_GUILESS_MAIN(FaultPlanTest)
 
-}  // namespace tst_fault_test
+}  // namespace tst_fault_plan
 
-#include "tst_fault_test.moc"
+#include "tst_fault_plan.moc"

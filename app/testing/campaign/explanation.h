@@ -1,0 +1,30 @@
+// Puts the judgment of one run into words. All texts are in the UI language, and no decision depends on them.
+#pragma once
+
+#include <QStringList>
+
+#include "app/testing/campaign/fault_test_options.h"
+#include "app/testing/campaign/judgment.h"
+
+namespace qs::app {
+
+QString outcomeTitle(FaultOutcome outcome);
+/// Returns an empty string for Symptom::None.
+QString symptomTitle(Symptom symptom);
+QString faultTitle(RequestFault fault);
+/// Describes the request that triggers the fault, such as "setData /counter (occurrence 2)".
+QString requestTitle(const command::Inject& inject);
+
+struct Explanation {
+    QString description = {};        ///< Full sentences.
+    QList<QStringList> data = {};    ///< The differences as rows: the znode, without faults, and with this fault.
+    QList<QStringList> events = {};  ///< The events around the fault as rows: the time, the client, what, the result.
+    qsizetype faultRow = -1;         ///< The row of `events` that is the fault.
+    QString lesson = {};             ///< The name of the built-in lesson that explains the cause, if there is one.
+};
+
+/// `judgment` is the result of judge() for this run.
+Explanation explain(const Judgment& judgment, const command::Inject& inject, const RunResult& run,
+                    const FaultTestOptions& options);
+
+}  // namespace qs::app

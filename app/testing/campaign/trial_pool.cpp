@@ -1,0 +1,48 @@
+#include "app/testing/campaign/trial_pool.h"
+
+#include <QThread>
+#include <QTimer>
+#include <algorithm>
+#include <map>
+
+#include "app/common/plain_error.h"
+
+namespace qs::app {
+
+TrialPool::TrialPool(const FaultTestOptions& options, QString directory, std::function<bool()> isInterrupted)
+    : m_options(options), m_directory(std::move(directory)), m_isInterrupted(std::move(isInterrupted)) {}
+
+Result<void> TrialPool::run(const std::vector<Task>& tasks, int jobs, const Handler& handle) const {
+    constexpr int WakeUpIntervalMs = 20;
+    QTimer wakeUp;  // The limits of a trial expire without an event.
+    wakeUp.start(WakeUpIntervalMs);
+
+    std::map<std::size_t, FaultTrial> trials;  // By their index in `tasks`.
+    const auto hasRoom = [&] {
+        const auto isBusy = [this](const auto& each) { return each.second.elapsedMs() < m_busyMs; };
+        return std::ssize(trials) < jobs && std::ranges::count_if(trials, isBusy) < QThread::idealThreadCount();
+    };
+
+    std::size_t next = 0;
+    while (next < tasks.size() || !trials.empty()) {
+        if (m_isInterrupted()) return plainError(tr("the test was interrupted, so the results are incomplete"));
+
+        if (next < tasks.size() && hasRoom()) {
+            FaultTrial& trial = trials.try_emplace(next, m_options, m_directory).first->second;
+            QS_TRY(trial.start(tasks[next].steps, tasks[next].limit));
+            ++next;
+            continue;
+        }
+
+        const auto ended = std::ranges::find_if(trials, [](auto& each) { return each.second.poll(); });
+        if (ended == trials.end()) {
+            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+            continue;
+        }
+        QS_TRY(handle(ended->first, ended->second));
+        trials.erase(ended);
+    }
+    return {};
+}
+
+}  // namespace qs::app

@@ -1,0 +1,36 @@
+// Makes the runs of one stage of a fault test, several at a time.
+#pragma once
+
+#include <functional>
+
+#include "app/testing/campaign/fault_trial.h"
+
+namespace qs::app {
+
+class TrialPool {
+    Q_DECLARE_TR_FUNCTIONS(TrialPool)
+public:
+    /// See FaultTrial::start().
+    struct Task {
+        std::string steps;
+        VirtualTime limit;
+    };
+    /// Receives the index of a task and its trial, which has ended.
+    using Handler = std::function<Result<void>(std::size_t, const FaultTrial&)>;
+
+    /// `options` must outlive this object. The trials get their directories in `directory`.
+    TrialPool(const FaultTestOptions& options, QString directory, std::function<bool()> isInterrupted);
+
+    /// A trial that is older than this is probably waiting, and leaves its core to the next.
+    void setBusyTime(qint64 ms) { m_busyMs = ms; }
+    /// Runs at most `jobs` tasks at a time. Stops at the first error, and kills the trials that are in progress.
+    Result<void> run(const std::vector<Task>& tasks, int jobs, const Handler& handle) const;
+
+private:
+    const FaultTestOptions& m_options;
+    const QString m_directory;
+    const std::function<bool()> m_isInterrupted;
+    qint64 m_busyMs = 0;
+};
+
+}  // namespace qs::app
