@@ -6,23 +6,33 @@ namespace qs::app {
 
 namespace {
 
+bool isRequestLogMessage(MessageKind kind, MessagePurpose purpose) {
+    const MessageType& type = typeOf(kind);
+    return type.purpose == purpose && type.protocols.has(&ProtocolTraits::hasRequestLog);
+}
+
+/// Whether a leader has to wait for the acknowledgment of such a message.
+bool isOpenProposal(MessageKind kind) {
+    const MessageType& type = typeOf(kind);
+    return type.purpose == MessagePurpose::Proposal && !type.isAlreadyCommitted &&
+           type.protocols.has(&ProtocolTraits::hasLeader);
+}
+
 /// Returns the type of the ZAB event that corresponds to a Multi-Paxos or Raft record, or else the record's own type.
 std::size_t zabEventTypeOf(const trace::Record& record) {
-    const auto typeOf = [](const trace::Event& event) { return event.index(); };
+    const auto indexOf = [](const trace::Event& event) { return event.index(); };
     const auto* sent = trace::as<trace::MessageSent>(record);
     const auto* received = trace::as<trace::MessageReceived>(record);
     const auto* role = trace::as<trace::RoleChanged>(record);
-    if (trace::establishesLeader(record)) return typeOf(trace::EpochEstablished{});
-    if (trace::as<trace::BallotStarted>(record) || (role && role->phase == trace::Phase::Elected))
-        return typeOf(trace::EpochProposed{});
-    if (isOneOf<trace::BallotPromised, trace::VoteSaved>(record.event)) return typeOf(trace::VoteChanged{});
-    if (trace::as<trace::SlotProposed>(record)) return typeOf(trace::Proposed{});
-    if (trace::as<trace::SlotAccepted>(record)) return typeOf(trace::Persisted{});
-    if (received && (received->kind == MessageKind::Accepted || received->kind == MessageKind::Appended))
-        return typeOf(trace::ProposalAcked{});
-    if (sent && (sent->kind == MessageKind::Entries || sent->kind == MessageKind::Snapshot ||
-                 sent->kind == MessageKind::Rejected || sent->kind == MessageKind::InstallSnapshot))
-        return typeOf(trace::SyncChosen{});
+
+    if (trace::establishesLeader(record)) return indexOf(trace::EpochEstablished{});
+    if (trace::as<trace::BallotStarted>(record) || (role && isNewlyElected(role->phase)))
+        return indexOf(trace::EpochProposed{});
+    if (isOneOf<trace::BallotPromised, trace::VoteSaved>(record.event)) return indexOf(trace::VoteChanged{});
+    if (trace::as<trace::SlotProposed>(record)) return indexOf(trace::Proposed{});
+    if (trace::as<trace::SlotAccepted>(record)) return indexOf(trace::Persisted{});
+    if (received && isRequestLogMessage(received->kind, MessagePurpose::Ack)) return indexOf(trace::ProposalAcked{});
+    if (sent && isRequestLogMessage(sent->kind, MessagePurpose::Sync)) return indexOf(trace::SyncChosen{});
     return record.event.index();
 }
 
@@ -34,14 +44,9 @@ bool StopCondition::isMetBy(const trace::Record& record) const {
         case Kind::Event:
             return nodeMatches && (record.event.index() == eventTypeIndex || zabEventTypeOf(record) == eventTypeIndex);
         case Kind::RoleChange: {
-            // A replica enters these phases only when it takes on a new role.
-            using enum trace::Phase;
             const auto* changed = trace::as<trace::RoleChanged>(record);
             if (!nodeMatches || !changed) return false;
-            const trace::Phase phase = changed->phase;
-            if (isRaftPhase(phase)) return !trace::establishesLeader(record);
-            return phase == Election || phase == Discovery || phase == PreVote || phase == Recovery ||
-                   (phase == Accept && changed->role != trace::Role::Leading);
+            return typeOf(changed->phase).startsRole && !trace::establishesLeader(record);
         }
         case Kind::Committed: {
             const auto* committed = trace::as<trace::Committed>(record);
@@ -49,10 +54,8 @@ bool StopCondition::isMetBy(const trace::Record& record) const {
         }
         case Kind::BlockedProposal: {
             const auto* sent = trace::as<trace::MessageSent>(record);
-            return nodeMatches && sent &&
-                   (sent->kind == MessageKind::Proposal || sent->kind == MessageKind::Accept ||
-                    sent->kind == MessageKind::AppendEntries) &&
-                   !sent->opensSession && sent->expectedAt.isNever();
+            if (!nodeMatches || !sent) return false;
+            return isOpenProposal(sent->kind) && !sent->opensSession && sent->expectedAt.isNever();
         }
         case Kind::Time:
         case Kind::Violation:

@@ -22,6 +22,15 @@ std::string_view enumName(Enum value, const std::string_view (&names)[Count]) {
     return index < Count ? names[index] : "?";
 }
 
+/// Returns the row of `value` in a table with one row for each enumerator. If `value` is not an enumerator, returns a
+/// default row with the name "?".
+template <class Enum, class Row, std::size_t Count>
+const Row& enumRow(Enum value, const Row (&rows)[Count]) {
+    static constexpr Row Unknown{.name = "?"};
+    const auto index = static_cast<std::size_t>(value);
+    return index < Count ? rows[index] : Unknown;
+}
+
 /// Returns the enumerator for which toString() returns `name`, or nullopt if there is none.
 template <class Enum>
 std::optional<Enum> parseEnum(std::string_view name) {

@@ -4,18 +4,31 @@
 
 namespace qs {
 
+const MessageType& typeOf(MessageKind kind) {
+    using namespace protocol_sets;
+    static constexpr MessageType Rows[] = {
+#define MESSAGE(Kind, Name, Protocols, Purpose, Part, Payload, ...) \
+    {.name = (Name),                                                \
+     .protocols = (Protocols),                                      \
+     .purpose = MessagePurpose::Purpose,                            \
+     .phase = SequencePhase::Part,                                  \
+     .payload = MessagePayload::Payload,                            \
+     __VA_ARGS__},
+#include "engine/base/message_kinds.def"
+#undef MESSAGE
+    };
+    static_assert(std::size(Rows) == static_cast<std::size_t>(LastMessageKind) + 1, "LastMessageKind is out of date");
+    return enumRow(kind, Rows);
+}
+
+bool carriesPath(MessageKind kind) {
+    const MessageType& type = typeOf(kind);
+    const bool canHoldTxn = type.payload == MessagePayload::Packet || type.payload == MessagePayload::Version;
+    return type.purpose == MessagePurpose::Proposal && canHoldTxn;
+}
+
 std::string_view toString(MessageKind v) {
-    static constexpr std::string_view Names[] = {
-        "NOTIFICATION", "FOLLOWERINFO",  "OBSERVERINFO", "LEADERINFO",  "ACKEPOCH",
-        "DIFF",         "TRUNC",         "SNAP",         "NEWLEADER",   "ACK",
-        "UPTODATE",     "PROPOSAL",      "COMMIT",       "INFORM",      "REQUEST",
-        "PING",         "REVALIDATE",    "SYNC",         "SNAPDATA",    "PREPARE",
-        "PROMISE",      "REJECT",        "ACCEPT",       "ACCEPTED",    "CHOSEN",
-        "ASK",          "END",           "WRITE",        "KEPT",        "READ",
-        "DIGEST",       "LIST",          "PREVOTE",      "FORWARD",     "HEARTBEAT",
-        "ENTRIES",      "SNAPSHOT",      "PREVOTED",     "REQUESTVOTE", "VOTED",
-        "DENIED",       "APPENDENTRIES", "APPENDED",     "REJECTED",    "INSTALLSNAPSHOT"};
-    return enumName(v, Names);
+    return typeOf(v).name;
 }
 
 std::optional<MessageKind> parseMessageKind(std::string_view text) {

@@ -70,7 +70,9 @@ const ProtocolTraits& traitsOf(Protocol protocol) {
                                          .positionName = "index",
                                          .hasZnodes = true,
                                          .hasLeader = true,
-                                         .hasRequestLog = true};
+                                         .hasRequestLog = true,
+                                         .hasPassiveFollowers = true,
+                                         .leadsOnceElected = true};
     static constexpr ProtocolTraits Unknown{.keyword = "?", .name = "?"};
     switch (protocol) {
         case Protocol::Zab:
@@ -85,6 +87,12 @@ const ProtocolTraits& traitsOf(Protocol protocol) {
             return Raft;
     }
     return Unknown;
+}
+
+bool ProtocolSet::has(bool ProtocolTraits::*capability) const {
+    for (const Protocol each : AllProtocols)
+        if (contains(each) && traitsOf(each).*capability) return true;
+    return false;
 }
 
 std::string formatTerm(Protocol protocol, std::uint32_t number, NodeId leader) {

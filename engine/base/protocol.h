@@ -45,6 +45,11 @@ struct ProtocolTraits {
     /// Whether that log holds requests, which every server executes (engine/protocols/request_log). The zxid of a write
     /// is then its position in the log, and every pair of servers is connected.
     bool hasRequestLog = false;
+    /// Whether a follower only answers other nodes until its election timeout makes it a candidate. It remains a
+    /// follower while it knows no leader (Raft, sections 5.1 and 5.2).
+    bool hasPassiveFollowers = false;
+    /// Whether the winner of an election is the leader at once. Otherwise, it has to complete a recovery first.
+    bool leadsOnceElected = false;
     /// Whether the nodes are proposers, acceptors and learners (PaxosRules), which agree on a single value.
     bool hasRoles = false;
     /// Whether servers can be added and removed.
@@ -58,6 +63,34 @@ struct ProtocolTraits {
     constexpr bool isLeaderless() const { return hasZnodes && !hasLeader; }
 };
 const ProtocolTraits& traitsOf(Protocol protocol);
+
+/// The protocols that share a message, a timer or a keyword.
+class ProtocolSet {
+public:
+    constexpr ProtocolSet() = default;
+    constexpr explicit ProtocolSet(Protocol protocol) : m_bits(1U << static_cast<unsigned>(protocol)) {}
+
+    constexpr ProtocolSet operator|(ProtocolSet other) const {
+        other.m_bits |= m_bits;
+        return other;
+    }
+    constexpr bool empty() const { return m_bits == 0; }
+    constexpr bool contains(Protocol protocol) const { return (m_bits & ProtocolSet(protocol).m_bits) != 0; }
+    /// Whether any of the protocols has the capability.
+    bool has(bool ProtocolTraits::*capability) const;
+
+private:
+    unsigned m_bits = 0;
+};
+
+/// The sets of one protocol each, from which the rows of a table are composed, as in `Paxos | MultiPaxos`.
+namespace protocol_sets {
+inline constexpr ProtocolSet Zab{Protocol::Zab};
+inline constexpr ProtocolSet Paxos{Protocol::Paxos};
+inline constexpr ProtocolSet Eventual{Protocol::Eventual};
+inline constexpr ProtocolSet MultiPaxos{Protocol::MultiPaxos};
+inline constexpr ProtocolSet Raft{Protocol::Raft};
+}  // namespace protocol_sets
 
 /// Formats the term with this number and leader, such as "2" for an epoch or "2.1" for a ballot.
 std::string formatTerm(Protocol protocol, std::uint32_t number, NodeId leader);

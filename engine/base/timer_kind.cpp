@@ -4,12 +4,25 @@
 
 namespace qs {
 
+const TimerType& typeOf(TimerKind kind) {
+    using namespace protocol_sets;
+    static constexpr TimerType Rows[] = {
+#define TIMER(Kind, Name, Protocols, Purpose, Scope, Description, ...) \
+    {.name = (Name),                                                   \
+     .protocols = (Protocols),                                         \
+     .purpose = TimerPurpose::Purpose,                                 \
+     .scope = TimerScope::Scope,                                       \
+     .description = (Description),                                     \
+     __VA_ARGS__},
+#include "engine/base/timer_kinds.def"
+#undef TIMER
+    };
+    static_assert(std::size(Rows) == static_cast<std::size_t>(LastTimerKind) + 1, "LastTimerKind is out of date");
+    return enumRow(kind, Rows);
+}
+
 std::string_view toString(TimerKind v) {
-    static constexpr std::string_view Names[] = {"notification", "finalizeWait", "initLimit",   "leaderTick",
-                                                 "syncLimit",    "redial",       "sessionTick", "containers",
-                                                 "readOnlyWait", "repeat",       "backoff",     "ask",
-                                                 "compare",      "heartbeat",    "election"};
-    return enumName(v, Names);
+    return typeOf(v).name;
 }
 
 std::optional<TimerKind> parseTimerKind(std::string_view text) {

@@ -66,8 +66,8 @@ private:
             m_nodes[r.node].applied = reset->txn;
         } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
             m_nodes[r.node].leads = role->role == trace::Role::Leading;
-            // A Multi-Paxos replica keeps serving while its leader changes.
-            if (role->phase >= trace::Phase::PreVote) m_nodes[r.node].epoch = role->epoch;
+            // A replica with a request log keeps serving while its leader changes.
+            if (traitsOf(role->phase).hasRequestLog) m_nodes[r.node].epoch = role->epoch;
         } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
             m_nodes[r.node].serving = true;
             m_nodes[r.node].epoch = serving->epoch;

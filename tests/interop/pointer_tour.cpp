@@ -40,10 +40,10 @@ struct DrawnMessage {
     int lastFrame = 0;
 
     /// Raft announces a commit with an AppendEntries or a heartbeat that has no entries.
-    MessageCategory purpose() const {
+    MessagePurpose purpose() const {
         const bool isEmptyAppend = message.kind == MessageKind::AppendEntries && message.slot()->count == 0;
-        if (isEmptyAppend || message.kind == MessageKind::Heartbeat) return MessageCategory::Commit;
-        return messageCategoryOf(message.kind);
+        if (isEmptyAppend || message.kind == MessageKind::Heartbeat) return MessagePurpose::Commit;
+        return typeOf(message.kind).purpose;
     }
 };
 
@@ -54,7 +54,7 @@ public:
         canvas.installEventFilter(this);
     }
 
-    std::vector<DrawnMessage> drawn(MessageCategory purpose) const {
+    std::vector<DrawnMessage> drawn(MessagePurpose purpose) const {
         std::vector<DrawnMessage> out;
         for (const auto& [seq, each] : m_messages)
             if (each.purpose() == purpose) out.push_back(each);
@@ -203,21 +203,21 @@ class PointerTour : public QObject {
 
     /// Checks that the frames show one write on its way to each follower, and every cause before its effect.
     static void verifyWrite(const FrameLog& frames, Zxid zxid, int nodeCount) {
-        const auto firstOnEachLink = [&](MessageCategory purpose) {
+        const auto firstOnEachLink = [&](MessagePurpose purpose) {
             std::map<NodeId, DrawnMessage> byFollower;
             for (const DrawnMessage& each : frames.drawn(purpose))
                 if (each.message.zxid() >= zxid)
-                    byFollower.emplace(purpose == MessageCategory::Ack ? each.from : each.message.to, each);
+                    byFollower.emplace(purpose == MessagePurpose::Ack ? each.from : each.message.to, each);
             return byFollower;
         };
-        const auto proposals = firstOnEachLink(MessageCategory::Proposal);
-        const auto acks = firstOnEachLink(MessageCategory::Ack);
-        auto commits = firstOnEachLink(MessageCategory::Commit);
+        const auto proposals = firstOnEachLink(MessagePurpose::Proposal);
+        const auto acks = firstOnEachLink(MessagePurpose::Ack);
+        auto commits = firstOnEachLink(MessagePurpose::Commit);
         // Raft's commits name no entry. The last one on each link follows that of the client's session.
-        for (const DrawnMessage& each : frames.drawn(MessageCategory::Commit))
+        for (const DrawnMessage& each : frames.drawn(MessagePurpose::Commit))
             if (each.message.zxid() == Zxid{}) commits.insert_or_assign(each.message.to, each);
         // Under load, Raft announces the commit together with later entries.
-        for (const DrawnMessage& each : frames.drawn(MessageCategory::Proposal)) {
+        for (const DrawnMessage& each : frames.drawn(MessagePurpose::Proposal)) {
             const bool isAppend = each.message.kind == MessageKind::AppendEntries;
             if (isAppend && each.message.slot()->slot - each.message.slot()->count >= zxid.value)
                 commits.emplace(each.message.to, each);
@@ -330,13 +330,13 @@ private slots:
 
         // The first frames may still show acknowledgments to the old leader, for a client that has reconnected.
         const auto acksToNewLeader = [&] {
-            std::vector<DrawnMessage> out = frames.drawn(MessageCategory::Ack);
+            std::vector<DrawnMessage> out = frames.drawn(MessagePurpose::Ack);
             std::erase_if(out, [&](const DrawnMessage& ack) { return ack.message.to == leader; });
             return out;
         };
         // Nothing is in flight while the followers write the new leader's first entry to their disks.
         AWAIT(!acksToNewLeader().empty() && isAtRest(4));
-        const std::vector<DrawnMessage> votes = frames.drawn(MessageCategory::Vote);
+        const std::vector<DrawnMessage> votes = frames.drawn(MessagePurpose::Vote);
         const std::vector<DrawnMessage> acks = acksToNewLeader();
 
         // A new leader hears from two other voters before any follower acknowledges it.
@@ -387,7 +387,7 @@ private slots:
         const VirtualTime present = index().extent().endTime;
         AWAIT(index().isLive() && index().now() >= present);
         STEP(verifyWrite(frames, lastWriteOn(index().leader()), 3));
-        QCOMPARE(frames.drawn(MessageCategory::Ack).size(), 2U);
+        QCOMPARE(frames.drawn(MessagePurpose::Ack).size(), 2U);
     }
 };
 

@@ -18,6 +18,8 @@ LITERAL = r'((?:"(?:[^"\\]|\\.)*"\s*)+)'
 PHRASE = re.compile(r'PHRASE\(\w+,\s*' + LITERAL + r'\)')
 # The ID, name and invariant that a checker passes to its base class constructor.
 CHECK = re.compile(r'Checker\(\s*(?:"[A-Z]-\d+"|id),\s*' + LITERAL + r',\s*' + LITERAL)
+# The description in a row of engine/base/timer_kinds.def.
+TIMER = re.compile(r'^TIMER\(\w+,\s*"\w+",[^"]*' + LITERAL, re.MULTILINE)
 # A call to tr() or trPlural() (engine/trace/text/description.h), a comment for translators, or any other comment.
 PATTERN = re.compile(r'\btr(Plural)?\(\s*' + LITERAL + r'|(//:.*)|//.*')
 # lupdate options for each language. English needs only the plural forms.
@@ -35,14 +37,15 @@ def lupdate():
 
 
 def engine_strings(root):
-    """Returns the engine's phrases (engine/base/phrases.h), invariant texts, fault texts and record descriptions as
-    source code that lupdate can scan."""
+    """Returns the engine's phrases (engine/base/phrases.h), invariant texts, the texts of faults and timers, and record
+    descriptions as source code that lupdate can scan."""
     def found(files, pattern):
         for file in sorted(glob.glob(os.path.join(root, "engine", files))):
             with open(file, encoding="utf-8") as text:
                 yield from pattern.findall(text.read())
     texts = [("Phrases", literal) for literal in found("base/phrases_*.def", PHRASE)]
     texts += [("Checks", literal) for pair in found("invariants/*.cpp", CHECK) for literal in pair]
+    texts += [("Trace", literal) for literal in found("base/timer_kinds.def", TIMER)]
     lines = ['QT_TRANSLATE_NOOP("%s", %s);' % text for text in texts]
     for plural, literal, comment in [*found("base/faults.def", PATTERN), *found("trace/text/*.cpp", PATTERN)]:
         lines.append('QT_TRANSLATE%s_NOOP("Trace", %s);' % ("_N" if plural else "", literal) if literal else comment)

@@ -10,19 +10,21 @@
 
 namespace qs::app {
 
-using trace::Phase;
 using trace::Role;
 
 namespace {
 
 StepDownReason reasonForTimeout(trace::TimerKind timer, Role previousRole) {
-    switch (timer) {
-        case trace::TimerKind::LeaderTimeout:
-        case trace::TimerKind::Election:
+    const TimerType& type = typeOf(timer);
+    if (!type.detectsSilence) return StepDownReason::Unknown;
+
+    switch (type.purpose) {
+        case TimerPurpose::LeaderTimeout:
+        case TimerPurpose::ElectionTimeout:
             return StepDownReason::LeaderTimeout;
-        case trace::TimerKind::Init:
+        case TimerPurpose::Sync:
             return previousRole == Role::Leading ? StepDownReason::NoFollowers : StepDownReason::SyncTimeout;
-        case trace::TimerKind::LeaderTick:
+        case TimerPurpose::Heartbeat:
             return StepDownReason::QuorumLost;
         default:
             return StepDownReason::Unknown;
@@ -202,9 +204,10 @@ private:
         };
         const overload caption{
             [&](const trace::RoleChanged& e) {
-                if (isRaftPhase(e.phase)) return raftRole(e);
+                if (traitsOf(e.phase).hasPassiveFollowers) return roleInTerm(e);
                 if (e.role == Role::Leading) return stepIf(true);
-                return e.phase == Phase::Prepare || hasAbandonedBallot() ? none() : role(e);
+                const bool entersBallot = typeOf(e.phase).purpose == PhasePurpose::Election;
+                return entersBallot || hasAbandonedBallot() ? none() : role(e);
             },
             [&](const trace::BallotStarted&) { return stepIf(true); },
             [&](const trace::BallotAbandoned&) { return stepIf(true); },
@@ -212,7 +215,7 @@ private:
                 return stepIf(e.ballot.proposer() != m_r.node && e.ballot == ballotOf(node));
             },
             [&](const trace::SlotProposed& e) {
-                return node.phase == Phase::Accept || node.phase == Phase::Replication ? slotProposed(e) : none();
+                return typeOf(node.phase).purpose == PhasePurpose::Replication ? slotProposed(e) : none();
             },
             [&](const trace::VoteSaved& e) {
                 return stepIf(e.voteFor && e.voteFor != m_r.node && node.role == Role::Looking);
@@ -225,9 +228,10 @@ private:
                 return changesNothing || isExecutedBefore(e.zxid.value) ? none() : committed(e);
             },
             [&](const trace::MessageSent& e) {
-                using enum MessageKind;
-                return stepIf(e.kind == Entries || e.kind == Snapshot || e.kind == Denied || e.kind == Rejected ||
-                              e.kind == InstallSnapshot);
+                // A refused ballot gets its caption when the proposer abandons it.
+                const MessageType& type = typeOf(e.kind);
+                const bool isNotableRefusal = type.isRefusal && type.subject != MessageSubject::Ballot;
+                return stepIf(type.purpose == MessagePurpose::Sync || isNotableRefusal);
             },
             [](const trace::MessageReceived&) { return none(); },
             [&]<class E>(const E&) { return trace::InFamily<E, trace::PaxosEvents> ? none() : buildForAnyProtocol(); },
@@ -235,15 +239,16 @@ private:
         return std::visit(caption, m_r.event);
     }
 
-    std::optional<Caption> raftRole(const trace::RoleChanged& e) const {
+    /// Captions a role change in a protocol whose followers stay followers when they lose their leader.
+    std::optional<Caption> roleInTerm(const trace::RoleChanged& e) const {
         const NodeState& node = m_before.node(m_r.node);
         const bool hasNewTerm = node.role != Role::Down && e.epoch.value > node.term;
-        const bool isFollower = e.phase == Phase::Waiting || (e.leader && e.leader != m_r.node);
+        const bool isFollower = typeOf(e.phase).purpose == PhasePurpose::Waiting || (e.leader && e.leader != m_r.node);
         // A follower that adopts a term gets a caption for its vote.
         if (isFollower && node.role != Role::Leading) return hasNewTerm ? none() : role(e);
         if (isFollower && !hasNewTerm) return role(e);
         std::optional<Caption> out = make(CaptionKind::SlotStep);
-        if (node.phase != Phase::PreCandidate) out->reason = StepDownReason::LeaderTimeout;
+        if (typeOf(node.phase).purpose != PhasePurpose::PreVote) out->reason = StepDownReason::LeaderTimeout;
         return out;
     }
 
@@ -350,7 +355,9 @@ private:
 
     /// Returns a caption if a Paxos acceptor rejects the message's value because it has promised a higher ballot.
     std::optional<Caption> rejected(const trace::MessageReceived& e) const {
-        if (e.kind != trace::MessageKind::Accept || !m_context.records.contains(e.sent)) return none();
+        const MessageType& type = typeOf(e.kind);
+        const bool proposesValue = type.purpose == MessagePurpose::Proposal && type.payload == MessagePayload::Ballot;
+        if (!proposesValue || !m_context.records.contains(e.sent)) return none();
         const auto& sent = std::get<trace::MessageSent>(m_context.records.at(e.sent).event);
         const bool isLate = sent.ballot()->ballot < m_before.paxos().node(m_r.node).minAcceptableBallot();
         return isLate ? paxosStep() : none();
@@ -504,7 +511,8 @@ private:
             out->uncommittedProposalCount = m_before.uncommittedProposalCount(m_r.node);
             return out;
         }
-        if (e.role == Role::Leading && e.phase == Phase::Discovery && node.role == Role::Looking) return elected();
+        const bool startsDiscovery = typeOf(e.phase).purpose == PhasePurpose::Discovery;
+        if (e.role == Role::Leading && startsDiscovery && node.role == Role::Looking) return elected();
         if (node.role != Role::Looking || (e.role != Role::Following && e.role != Role::Observing)) return none();
         std::optional<Caption> out = make(CaptionKind::LeaderFound);
         out->otherNode = e.leader;

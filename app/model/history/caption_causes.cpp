@@ -9,13 +9,6 @@ namespace {
 /// The maximum number of cause links to follow.
 constexpr int MaxChainLength = 4096;
 
-/// Returns whether the timer fires when no message has arrived for too long.
-bool isLivenessTimer(trace::TimerKind timer) {
-    return timer == trace::TimerKind::LeaderTimeout || timer == trace::TimerKind::LeaderTick ||
-           timer == trace::TimerKind::Init || timer == trace::TimerKind::SessionTick ||
-           timer == trace::TimerKind::Election;
-}
-
 class CauseFinder {
 public:
     CauseFinder(const Caption& caption, const CaptionLog& log, const RecordStore& records)
@@ -42,7 +35,7 @@ public:
             if (const auto* sent = trace::as<trace::MessageSent>(r); sent && (sent->ballot() || sent->slot())) {
                 if (const std::uint64_t captioned = captionInSameStep(r)) return captioned;
             }
-            if (const auto* fired = trace::as<trace::TimerFired>(r); fired && isLivenessTimer(fired->timer))
+            if (const auto* fired = trace::as<trace::TimerFired>(r); fired && typeOf(fired->timer).detectsSilence)
                 return blockingFault(r);
             if (const auto* received = trace::as<trace::MessageReceived>(r)) {
                 if (const std::uint64_t healed = unblockingHeal(r, *received)) return healed;

@@ -62,9 +62,12 @@ struct NodeState : trace::LogPosition {
     tree::Tree tree;
 };
 
-/// Returns the Multi-Paxos ballot that the node runs, follows or has promised. Unset if there is none.
+/// Returns the Multi-Paxos ballot that the node runs, follows or has promised, or its Raft term with the leader. Unset
+/// if there is none.
 inline Ballot ballotOf(const NodeState& node) {
-    return node.phase > trace::Phase::PreVote ? Ballot::of(node.term, node.leader) : Ballot{};
+    const ProtocolTraits& traits = traitsOf(node.phase);
+    const bool isBetweenBallots = traits.hasBallots && typeOf(node.phase).purpose == PhasePurpose::PreVote;
+    return traits.hasRequestLog && !isBetweenBallots ? Ballot::of(node.term, node.leader) : Ballot{};
 }
 
 /// A message that has been sent but not yet received.

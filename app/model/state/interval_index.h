@@ -45,7 +45,7 @@ struct NodeSpan {
     bool isFrozen = false;
     bool isServing = false;
     /// A Raft node is the leader from its election on. Any other node counts as the leader only while it serves.
-    bool leads() const { return role == trace::Role::Leading && (isServing || isRaftPhase(phase)); }
+    bool leads() const { return role == trace::Role::Leading && (isServing || traitsOf(phase).leadsOnceElected); }
     bool operator==(const NodeSpan&) const = default;
 };
 

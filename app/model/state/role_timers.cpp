@@ -4,33 +4,28 @@ namespace qs::app {
 
 bool isTimerActiveInRole(trace::TimerKind kind, const NodeState& node) {
     using trace::Role;
-    using trace::TimerKind;
+    const PhasePurpose phase = typeOf(node.phase).purpose;
+    const bool isLeader = node.role == Role::Leading;
     const bool isLearner = node.role == Role::Following || node.role == Role::Observing;
-    const bool isJoining = node.phase == trace::Phase::Discovery || node.phase == trace::Phase::Synchronization;
-    switch (kind) {
-        case TimerKind::Notification:
-        case TimerKind::FinalizeWait:
-        case TimerKind::ReadOnlyWait:
+    const bool hasPassiveFollowers = traitsOf(node.phase).hasPassiveFollowers;
+
+    switch (typeOf(kind).scope) {
+        case TimerScope::OnDemand:
+            return true;
+        case TimerScope::Looking:
             return node.role == Role::Looking;
-        case TimerKind::Init:
-        case TimerKind::Redial:
-            return isJoining;
-        case TimerKind::LeaderTick:
-        case TimerKind::ContainerTick:
-            return node.role == Role::Leading;
-        case TimerKind::SessionTick:
-            return node.role == Role::Leading || node.isReadOnly;
-        case TimerKind::LeaderTimeout:
+        case TimerScope::Joining:
+            return phase == PhasePurpose::Discovery || phase == PhasePurpose::Synchronization;
+        case TimerScope::Leader:
+            return isLeader;
+        case TimerScope::LeaderOrReadOnly:
+            return isLeader || node.isReadOnly;
+        case TimerScope::Learner:
             return isLearner;
-        case TimerKind::Election:
-            return (ballotOf(node) || isRaftPhase(node.phase)) && node.role != Role::Leading;
-        case TimerKind::Heartbeat:
-            return !isLearner || !isRaftPhase(node.phase);
-        case TimerKind::Retransmit:
-        case TimerKind::Backoff:
-        case TimerKind::Ask:
-        case TimerKind::AntiEntropy:
-            return true;  // The other protocols set these timers on demand
+        case TimerScope::NonLeader:
+            return !isLeader && (hasPassiveFollowers || ballotOf(node));
+        case TimerScope::ActiveNode:
+            return !isLearner || !hasPassiveFollowers;
     }
     return false;
 }

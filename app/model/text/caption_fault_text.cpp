@@ -278,7 +278,7 @@ private:
         if (!needsOrder())
             return {title, what,
                     tr("This is within the fault model. Nodes retransmit their messages and ignore duplicates.")};
-        if (m_c.messageKind == trace::MessageKind::Notification)
+        if (typeOf(m_c.messageKind).isRepeatedVote)
             return {title, what,
                     tr("Votes are resent until a leader is elected, so this can only delay the election.")};
         return {title, what, tr("This is outside the fault model. ZAB assumes reliable FIFO channels, such as TCP.")};

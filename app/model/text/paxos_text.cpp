@@ -102,6 +102,20 @@ PaxosStatus paxosStatus(const ClusterState& state, const trace::Tables& tables) 
     return PaxosText(state, tables).status();
 }
 
+QString ballotMessageText(MessageKind kind, const trace::SentBallot& content, const trace::Tables& tables) {
+    QString out = toQString(kind);
+    if (content.ballot) out += u' ' + toQString(content.ballot);
+    const QString value = toQString(tables.text(content.value));
+    if (content.isFaulty) return PaxosText::tr("%1, vote unreadable").arg(out);
+    if (content.requestsBallot) return PaxosText::tr("%1 for a new ballot").arg(out);
+    if (kind == MessageKind::Promise && content.other)
+        return PaxosText::tr("%1 %4: accepted %2 in %3", "an acceptor has accepted a value in a ballot")
+            .arg(toQString(kind), value, toQString(content.other), toQString(content.ballot));
+    if (kind == MessageKind::Promise) return PaxosText::tr("%1: nothing", "an acceptor has accepted nothing").arg(out);
+    if (kind == MessageKind::Reject) return PaxosText::tr("%1, promised %2").arg(out, toQString(content.other));
+    return value.isEmpty() ? out : out + u' ' + value;
+}
+
 Ballot effectivePromise(const ClusterState& state, NodeId acceptor) {
     const PaxosNodeState& node = state.paxos().node(acceptor);
     if (state.node(acceptor).isAlive) return node.minAcceptableBallot();

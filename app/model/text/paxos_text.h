@@ -25,6 +25,9 @@ struct PaxosStatus {
 };
 PaxosStatus paxosStatus(const ClusterState& state, const trace::Tables& tables);
 
+/// Describes a Paxos message with its content, such as "REJECT 1.1, promised 2.2".
+QString ballotMessageText(MessageKind kind, const trace::SentBallot& content, const trace::Tables& tables);
+
 /// Returns the ballot below which the acceptor rejects messages. If it is down, returns the promise that it will
 /// recover from disk.
 Ballot effectivePromise(const ClusterState& state, NodeId acceptor);

@@ -57,20 +57,6 @@ struct ProposalItem {
     bool operator==(const ProposalItem&) const = default;
 };
 
-/// The phases of ZAB, followed by those of Paxos and Raft.
-enum class SequencePhase : std::uint8_t {
-    None,
-    Election,
-    Discovery,
-    Synchronization,
-    Broadcast,
-    PreVote,
-    Prepare,
-    Accept,
-    Learn,
-    Replication
-};
-
 /// The phases of the rows of a sequence diagram that the kind of a message does not determine. If a member is nullopt,
 /// the row continues the phase of the previous row.
 struct SequencePhases {

@@ -11,14 +11,18 @@ class RoleText {
 public:
     static QString text(const NodeState& node, const StoreRules& store) {
         if (node.standing == NodeState::Standing::Removed) return tr("Removed");
-        if (!node.isAlive)
-            return node.wasShutDown ? tr("Stopped") : node.hasStarted ? tr("Crashed") : tr("Not started");
+        if (!node.isAlive) return downText(node);
         if (node.isFrozen) return tr("Frozen");
         if (node.standing == NodeState::Standing::Joining) return tr("Joining");
-        if (node.phase == trace::Phase::PreCandidate) return tr("Pre-candidate");
-        if (node.phase == trace::Phase::Candidate) return tr("Candidate");
-        if (isRaftPhase(node.phase) && node.isVoter)
-            return node.role == trace::Role::Leading ? tr("Leader") : tr("Follower");
+
+        // Passive followers are not looking for a leader, so their roles do not have ZooKeeper's names.
+        if (traitsOf(node.phase).hasPassiveFollowers) {
+            const PhasePurpose purpose = typeOf(node.phase).purpose;
+            if (purpose == PhasePurpose::PreVote) return tr("Pre-candidate");
+            if (purpose == PhasePurpose::Election) return tr("Candidate");
+            if (node.isVoter) return node.role == trace::Role::Leading ? tr("Leader") : tr("Follower");
+        }
+
         switch (node.role) {
             case trace::Role::Looking:
                 if (ballotOf(node) && node.leader == node.id) return tr("Candidate");
@@ -34,6 +38,12 @@ public:
                 break;
         }
         return tr("Starting");
+    }
+
+private:
+    static QString downText(const NodeState& node) {
+        if (node.wasShutDown) return tr("Stopped");
+        return node.hasStarted ? tr("Crashed") : tr("Not started");
     }
 };
 

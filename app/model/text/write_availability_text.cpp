@@ -68,8 +68,10 @@ private:
             return tr("Writes are unavailable with only %1.").arg(minorityVotersText(running, m_membership));
         if (elected) return electedText(elected);
         const auto hasNoticed = [this](NodeId id) {
-            return !isRaftPhase(m_state.node(id).phase) || m_state.node(id).phase == trace::Phase::PreCandidate ||
-                   m_state.node(id).phase == trace::Phase::Candidate;
+            const Phase phase = m_state.node(id).phase;
+            const PhasePurpose purpose = typeOf(phase).purpose;
+            const bool hasTimedOut = purpose == PhasePurpose::PreVote || purpose == PhasePurpose::Election;
+            return hasTimedOut || !traitsOf(phase).hasPassiveFollowers;
         };
         if (hasConnectedQuorum && std::ranges::none_of(running.nodes(), hasNoticed))
             return tr("Writes are unavailable until a node times out and wins an election.");

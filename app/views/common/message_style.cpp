@@ -10,79 +10,42 @@
 
 namespace qs::app {
 
-MessageCategory messageCategoryOf(MessageKind kind) {
-    switch (kind) {
-        case MessageKind::Notification:
-        case MessageKind::PreVote:
-        case MessageKind::Prepare:
-        case MessageKind::Promise:
-        case MessageKind::Reject:
-        case MessageKind::PreVoted:
-        case MessageKind::RequestVote:
-        case MessageKind::Voted:
-        case MessageKind::Denied:
-            return MessageCategory::Vote;
-        case MessageKind::FollowerInfo:
-        case MessageKind::ObserverInfo:
-        case MessageKind::LeaderInfo:
-        case MessageKind::AckEpoch:
-        case MessageKind::Diff:
-        case MessageKind::Trunc:
-        case MessageKind::Snap:
-        case MessageKind::SnapData:
-        case MessageKind::NewLeader:
-        case MessageKind::UpToDate:
-        case MessageKind::Entries:
-        case MessageKind::Snapshot:
-        case MessageKind::Rejected:
-        case MessageKind::InstallSnapshot:
-            return MessageCategory::Sync;
-        case MessageKind::Proposal:
-        case MessageKind::Inform:
-        case MessageKind::Accept:
-        case MessageKind::AppendEntries:
-        case MessageKind::Write:
-            return MessageCategory::Proposal;
-        case MessageKind::Ack:
-        case MessageKind::Accepted:
-        case MessageKind::Appended:
-        case MessageKind::Kept:
-            return MessageCategory::Ack;
-        case MessageKind::Commit:
-        case MessageKind::Chosen:
-            return MessageCategory::Commit;
-        case MessageKind::Request:
-        case MessageKind::Forward:
-        case MessageKind::Ask:
-        case MessageKind::Revalidate:
-        case MessageKind::End:
-        case MessageKind::Sync:
-        case MessageKind::Read:
-        case MessageKind::List:
-            return MessageCategory::Request;
-        case MessageKind::Digest:
-        case MessageKind::Ping:
-        case MessageKind::Heartbeat:
-            return MessageCategory::Heartbeat;
-    }
-    return MessageCategory::Request;
+namespace {
+
+QString slotMessageLabel(const MessageType& type, const QString& name, const trace::SentSlot& content) {
+    if (type.subject == MessageSubject::Ballot) return name + u' ' + toQString(content.ballot);
+
+    if (type.subject == MessageSubject::Entries && content.count == 0)
+        return QCoreApplication::translate("MessageLabel", "%1 (empty)").arg(name);
+    if (type.subject == MessageSubject::Entries && content.count > 1)
+        return QStringLiteral("%1 #%2-%3").arg(name).arg(content.slot + 1 - content.count).arg(content.slot);
+
+    // Of the heartbeats that carry a term instead of a ballot, only the replies name an entry.
+    const bool namesEntryOfTerm = !content.ballot.proposer() && content.slot != 0;
+    if (type.purpose == MessagePurpose::Heartbeat && namesEntryOfTerm)
+        return QCoreApplication::translate("MessageLabel", "%1 reply").arg(name);
+
+    if (type.subject == MessageSubject::None || content.slot == 0) return name;
+    return QStringLiteral("%1 #%2").arg(name).arg(content.slot);
 }
 
-QColor colorOf(MessageCategory shape, const Theme& t) {
-    switch (shape) {
-        case MessageCategory::Vote:
+}  // namespace
+
+QColor colorOf(MessagePurpose purpose, const Theme& t) {
+    switch (purpose) {
+        case MessagePurpose::Vote:
             return t.vote;
-        case MessageCategory::Sync:
+        case MessagePurpose::Sync:
             return t.sync;
-        case MessageCategory::Proposal:
+        case MessagePurpose::Proposal:
             return t.proposal;
-        case MessageCategory::Ack:
+        case MessagePurpose::Ack:
             return t.ack;
-        case MessageCategory::Commit:
+        case MessagePurpose::Commit:
             return t.commit;
-        case MessageCategory::Request:
+        case MessagePurpose::Request:
             return t.request;
-        case MessageCategory::Heartbeat:
+        case MessagePurpose::Heartbeat:
             return t.heartbeat;
     }
     return t.mutedText;
@@ -110,7 +73,7 @@ QColor candidateColor(NodeId candidate, const Theme& t) {
 }
 
 NodeId candidateOf(const trace::MessageSent& message) {
-    if (message.slot() && (message.kind == MessageKind::Prepare || message.kind == MessageKind::Promise))
+    if (message.slot() && typeOf(message.kind).phase == SequencePhase::Prepare)
         return message.slot()->ballot.proposer();
     const trace::SentVote* vote = message.vote();
     return vote && vote->senderRole == trace::Role::Looking ? vote->voteFor : NodeId();
@@ -122,39 +85,25 @@ QString messageName(const trace::MessageSent& message) {
 }
 
 QString messageName(MessageKind kind) {
-    return kind == MessageKind::Notification ? QStringLiteral("VOTE") : toQString(kind);
+    return typeOf(kind).payload == MessagePayload::Vote ? QStringLiteral("VOTE") : toQString(kind);
 }
 
 QString messageLabel(const trace::MessageSent& message) {
+    const MessageType& type = typeOf(message.kind);
     QString name = messageName(message.kind);
     if (const trace::SentBallot* ballot = message.ballot())
         return ballot->ballot ? name + u' ' + toQString(ballot->ballot) : name;
-    if (const trace::SentSlot* content = message.slot()) {
-        using enum MessageKind;
-        if (message.kind == Prepare || message.kind == Promise || message.kind == Reject)
-            return name + u' ' + toQString(content->ballot);
-        if (message.kind == AppendEntries && content->count == 0)
-            return QCoreApplication::translate("MessageLabel", "%1 (empty)").arg(name);
-        if (message.kind == AppendEntries && content->count > 1)
-            return QStringLiteral("%1 #%2-%3").arg(name).arg(content->slot + 1 - content->count).arg(content->slot);
-        if (message.kind == Heartbeat && !content->ballot.proposer() && content->slot != 0)
-            return QCoreApplication::translate("MessageLabel", "%1 reply").arg(name);
-        const bool namesSlot = content->slot != 0 && message.kind != PreVote && message.kind != Heartbeat;
-        return namesSlot ? QStringLiteral("%1 #%2").arg(name).arg(content->slot) : name;
+    if (const trace::SentSlot* content = message.slot()) return slotMessageLabel(type, name, *content);
+
+    if (const trace::SentVote* vote = message.vote()) {
+        if (!vote->voteFor) return name;
+        const QString pattern = candidateOf(message) ? QCoreApplication::translate("MessageLabel", "VOTE for %1")
+                                                     : QCoreApplication::translate("MessageLabel", "REPLY: %1 leads");
+        return pattern.arg(vote->voteFor.value);
     }
-    if (const trace::SentVote* vote = message.vote(); vote && vote->voteFor)
-        return (candidateOf(message) ? QCoreApplication::translate("MessageLabel", "VOTE for %1")
-                                     : QCoreApplication::translate("MessageLabel", "REPLY: %1 leads"))
-            .arg(vote->voteFor.value);
-    if (message.vote()) return name;
-    // The zxid of a DIFF is the leader's commit point, which would read as a transaction that the DIFF carries.
-    if (message.kind == MessageKind::Diff) return name;
-    // The zxid field of these packets holds an epoch.
-    const bool holdsEpoch = message.kind == MessageKind::FollowerInfo || message.kind == MessageKind::ObserverInfo ||
-                            message.kind == MessageKind::LeaderInfo;
-    return holdsEpoch || trace::isHeartbeat(message.kind) || message.zxid() == Zxid{}
-               ? name
-               : name + u' ' + toQString(message.zxid());
+
+    const bool namesZxid = type.subject == MessageSubject::Position || type.subject == MessageSubject::LastZxid;
+    return namesZxid && message.zxid() != Zxid{} ? name + u' ' + toQString(message.zxid()) : name;
 }
 
 QString moreMessagesSuffix(int count) {

@@ -10,10 +10,7 @@ class QPainter;
 
 namespace qs::app {
 
-/// Message categories. All messages in a category are drawn the same way.
-enum class MessageCategory { Vote, Sync, Proposal, Ack, Commit, Request, Heartbeat };
-MessageCategory messageCategoryOf(MessageKind kind);
-QColor colorOf(MessageCategory shape, const Theme& theme);
+QColor colorOf(MessagePurpose purpose, const Theme& theme);
 QColor colorOf(trace::Role role, const Theme& theme);
 /// Returns the color of the votes for a candidate.
 QColor candidateColor(NodeId candidate, const Theme& theme);

@@ -56,7 +56,7 @@ command::MessageSelector selectorByContent(const InboxItem& item) {
 /// Returns true if messages of this kind are repeated with the same content. A vote, for example, is resent until the
 /// election ends.
 bool isRepeated(MessageKind kind) {
-    return kind == MessageKind::Notification || kind == MessageKind::PreVote || trace::isHeartbeat(kind);
+    return typeOf(kind).isRepeatedVote || trace::isHeartbeat(kind);
 }
 
 /// Returns a selector that matches only the message in `item`. If another message could have the same sender, receiver,
@@ -107,13 +107,15 @@ using Lane = std::tuple<NodeId, trace::Channel, std::uint64_t>;
 /// Returns true if a Paxos timer appears to be canceled. The trace does not record cancellations, so a timer counts as
 /// canceled if it is overdue or if a quorum has already accepted the ballot that it would resend.
 bool wasCancelled(TimerKind kind, const TimerState& timer, NodeId node, const TraceIndex& index) {
-    if (kind != TimerKind::Retransmit && kind != TimerKind::Backoff && kind != TimerKind::Ask) return false;
+    const TimerPurpose purpose = typeOf(kind).purpose;
+    if (purpose != TimerPurpose::Retransmission && purpose != TimerPurpose::Retry) return false;
     if (timer.dueAt < index.now()) return true;
-    if (!traitsOf(index.settings().protocol).hasRoles) return false;
+    if (purpose != TimerPurpose::Retransmission || !traitsOf(index.settings().protocol).hasRoles) return false;
+
     const PaxosState& paxos = index.shownState().paxos();
     const PaxosNodeState& view = paxos.node(node);
     const auto ballot = paxos.ballots().find(view.ballot);
-    return kind == TimerKind::Retransmit && view.learnedValue.index != 0 && ballot != paxos.ballots().end() &&
+    return view.learnedValue.index != 0 && ballot != paxos.ballots().end() &&
            paxos.rules().isQuorum(ballot->second.acceptedBy);
 }
 
@@ -234,28 +236,12 @@ InboxAction disableIfNotPermitted(const InboxAction& action, const CommandSink& 
 
 // --- Text ----------------------------------------------------------------------------------------------------------
 
-namespace {
-
-QString ballotText(MessageKind kind, const trace::SentBallot& content, const trace::Tables& tables) {
-    QString out = toQString(kind);
-    if (content.ballot) out += u' ' + toQString(content.ballot);
-    const QString value = toQString(tables.text(content.value));
-    if (content.isFaulty) return Inbox::tr("%1, vote unreadable").arg(out);
-    if (content.requestsBallot) return Inbox::tr("%1 for a new ballot").arg(out);
-    if (kind == MessageKind::Promise && content.other)
-        return Inbox::tr("%1 %4: accepted %2 in %3", "an acceptor has accepted a value in a ballot")
-            .arg(toQString(kind), value, toQString(content.other), toQString(content.ballot));
-    if (kind == MessageKind::Promise) return Inbox::tr("%1: nothing", "an acceptor has accepted nothing").arg(out);
-    if (kind == MessageKind::Reject) return Inbox::tr("%1, promised %2").arg(out, toQString(content.other));
-    return value.isEmpty() ? out : out + u' ' + value;
-}
-
-}  // namespace
-
 QString inboxItemText(const InboxItem& item, const TraceIndex& index) {
-    if (item.isTimer())
-        return item.timerKind == TimerKind::Retransmit ? Inbox::tr("timer: resend")
-                                                       : Inbox::tr("timer %1").arg(toQString(item.timerKind));
+    if (item.isTimer()) {
+        if (typeOf(item.timerKind).purpose == TimerPurpose::Retransmission) return Inbox::tr("timer: resend");
+        return Inbox::tr("timer %1").arg(toQString(item.timerKind));
+    }
+
     const trace::MessageSent& m = item.message;
     if (const auto* vote = m.vote()) {
         if (vote->senderRole != trace::Role::Looking)
@@ -263,7 +249,7 @@ QString inboxItemText(const InboxItem& item, const TraceIndex& index) {
         return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(toQString(vote->voteFor)).arg(vote->round)
                              : Inbox::tr("leader query");
     }
-    if (const auto* ballot = m.ballot()) return ballotText(m.kind, *ballot, index.tables());
+    if (const auto* ballot = m.ballot()) return ballotMessageText(m.kind, *ballot, index.tables());
     QString out = toQString(m.kind);
     if (m.slot()) return (out + u' ' + slotMessageDetail(m.kind, *m.slot(), index.tables())).trimmed();
     if (m.zxid() != Zxid{}) out += u' ' + toQString(m.zxid());

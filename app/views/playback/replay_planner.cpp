@@ -129,7 +129,7 @@ private:
             const trace::Record& record = m_records.at(seq);
             std::visit(overload{
                            [&](const trace::MessageSent& e) {
-                               const bool forwards = messageCategoryOf(e.kind) == MessageCategory::Request;
+                               const bool forwards = typeOf(e.kind).purpose == MessagePurpose::Request;
                                if (forwards && record.node == m_record.node && m_forwardSeq == 0) m_forwardSeq = seq;
                            },
                            [&](const trace::MessageReceived& e) {
@@ -167,22 +167,20 @@ private:
             if (!applied || applied->zxid != m_zxid) continue;
 
             const auto* input = trace::as<trace::MessageReceived>(m_records.at(m_records.startOfStep(seq)));
-            if (input && (input->kind == MessageKind::AppendEntries || input->kind == MessageKind::Heartbeat))
-                m_commitMessages.insert(input->sent);
+            if (input && typeOf(input->kind).carriesCommitIndex) m_commitMessages.insert(input->sent);
         }
     }
 
     /// Messages can be cumulative, so this accepts the first one of its kind on each link that covers the zxid.
     bool replicates(NodeId from, const trace::MessageSent& message) {
-        using enum MessageCategory;
-        const MessageCategory category = messageCategoryOf(message.kind);
-        if (category != Proposal && category != Ack && category != Commit) return false;
+        using enum MessagePurpose;
+        const MessagePurpose purpose = typeOf(message.kind).purpose;
+        if (purpose != Proposal && purpose != Ack && purpose != Commit) return false;
         if (message.zxid() < m_zxid || message.zxid().epoch() != m_zxid.epoch()) return false;
 
-        // These messages concern a single slot, and may overtake each other.
-        const bool isForOneSlot = message.kind == MessageKind::Accept || message.kind == MessageKind::Accepted;
+        const bool isForOneSlot = typeOf(message.kind).subject == MessageSubject::OneSlot;
         if (isForOneSlot && message.zxid() != m_zxid) return false;
-        return m_replicated.emplace(from, message.to, category).second;
+        return m_replicated.emplace(from, message.to, purpose).second;
     }
 
     /// Apache's notifications are recorded by a proxy, which may see later transactions first.
@@ -198,7 +196,7 @@ private:
     std::uint64_t m_forwardSeq = 0;
     Zxid m_zxid;
     std::set<std::uint64_t> m_commitMessages;
-    std::set<std::tuple<NodeId, NodeId, MessageCategory>> m_replicated;
+    std::set<std::tuple<NodeId, NodeId, MessagePurpose>> m_replicated;
     std::map<NodeId, Zxid> m_lastApplied;
     std::set<ConnectionId> m_notified;
 };
@@ -237,12 +235,12 @@ public:
 
 private:
     bool isDrawn(const trace::MessageSent& message) const {
-        using enum MessageCategory;
-        const MessageCategory category = messageCategoryOf(message.kind);
-        const bool acknowledgesNewLeader = category == Ack && message.zxid().counter() == 0;
-        if (category == Vote || category == Sync || acknowledgesNewLeader) return true;
+        using enum MessagePurpose;
+        const MessagePurpose purpose = typeOf(message.kind).purpose;
+        const bool acknowledgesNewLeader = purpose == Ack && message.zxid().counter() == 0;
+        if (purpose == Vote || purpose == Sync || acknowledgesNewLeader) return true;
 
-        return category != Heartbeat && category != Request && !message.opensSession && !m_isUnderLoad;
+        return purpose != Heartbeat && purpose != Request && !message.opensSession && !m_isUnderLoad;
     }
 
     const TraceIndex& m_index;

@@ -94,7 +94,9 @@ bool isOnOtherLine(const QRectF& box, const InFlightMessage& flight, const Topol
 QString suffixOfStack(const trace::MessageSent& first, const trace::MessageSent& last, int count, bool areDuplicates) {
     if (areDuplicates || candidateOf(first)) return QStringLiteral(" ×%1").arg(count);
     // Any number after an empty DIFF would read as its content.
-    if (first.kind == MessageKind::Diff && count == 2) return QStringLiteral(", ") + messageName(last);
+    const MessageType& type = typeOf(first.kind);
+    const bool isSyncWithoutSubject = type.purpose == MessagePurpose::Sync && type.subject == MessageSubject::None;
+    if (isSyncWithoutSubject && count == 2) return QStringLiteral(", ") + messageName(last);
     return moreMessagesSuffix(count - 1);
 }
 
@@ -300,9 +302,13 @@ void MessageCardLayer::placeVoteDots(std::vector<Stack>& stacks, const TopologyL
     std::erase_if(stacks, [&](const Stack& stack) {
         const InFlightMessage& flight = *stack.first;
         const NodeId candidate = candidateOf(flight.message);
-        if ((!candidate && flight.message.kind != MessageKind::PreVote) || flight.sentSeq == m_highlighted ||
-            flight.sentSeq == m_hovered || (motion == MotionMode::Paused && &flight == next))
-            return false;
+        const bool isPreVote = typeOf(flight.message.kind).isRepeatedVote && flight.message.slot();
+        if (!candidate && !isPreVote) return false;
+
+        const bool isPointedAt = flight.sentSeq == m_highlighted || flight.sentSeq == m_hovered;
+        const bool isNextStep = motion == MotionMode::Paused && &flight == next;
+        if (isPointedAt || isNextStep) return false;
+
         const QLineF line = linkLine(layout, {flight.from, flight.message.to});
         const QSizeF size = QSizeF(VoteDotSize, VoteDotSize) * layout.scale;
         const qreal progress = motion == MotionMode::Static ? 0.2 : shownProgress(flight, m_state, time);
@@ -371,7 +377,7 @@ void MessageCardLayer::paintPillOrDot(QPainter& p, const PlacedCard& card, const
     const NodeId candidate = candidateOf(flight.message);
     QColor color = candidate               ? candidateColor(candidate, theme)
                    : flight.message.vote() ? theme.ack
-                                           : colorOf(messageCategoryOf(flight.message.kind), theme);
+                                           : colorOf(typeOf(flight.message.kind).purpose, theme);
     if (color == theme.proposal && !traitsOf(m_index.settings().protocol).hasLeader) color = theme.accent;
     if (isHighlighted(card)) {
         const qreal radius = card.box.height() / 2 + 2;

@@ -18,7 +18,7 @@ MessageVisibilityFilter::MessageVisibilityFilter(const TraceIndex& index, bool i
 
 bool MessageVisibilityFilter::isMessageVisible(const InFlightMessage& flight, const ViewState& state) const {
     const MessageKind kind = flight.message.kind;
-    const Links& links = kind == MessageKind::Notification || kind == MessageKind::PreVote ? m_open : m_visible;
+    const Links& links = typeOf(kind).isRepeatedVote ? m_open : m_visible;
     if (!NodeSet{links[flight.from.value]}.contains(flight.message.to)) return false;
 
     if (state.replay()) return state.replay()->flights.contains(flight.sentSeq);

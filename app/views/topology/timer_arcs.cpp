@@ -11,31 +11,25 @@ namespace {
 /// Returns true if the timer applies to the node's current role. The container timer is excluded because it runs for a
 /// minute by default, so its arc would appear not to move.
 bool isRelevant(TimerKind kind, const NodeState& node) {
-    return kind != TimerKind::ContainerTick && isTimerActiveInRole(kind, node);
+    return typeOf(kind).purpose != TimerPurpose::Cleanup && isTimerActiveInRole(kind, node);
 }
 
-QColor colorOf(TimerKind kind, const Theme& theme) {
-    switch (kind) {
-        case TimerKind::Notification:
-        case TimerKind::FinalizeWait:
-        case TimerKind::ReadOnlyWait:
-        case TimerKind::Retransmit:
-        case TimerKind::Backoff:
-        case TimerKind::Ask:
+QColor colorOf(TimerPurpose purpose, const Theme& theme) {
+    switch (purpose) {
+        case TimerPurpose::Vote:
+        case TimerPurpose::Retransmission:
+        case TimerPurpose::Retry:
             return theme.vote;
-        case TimerKind::Init:
-        case TimerKind::Redial:
-        case TimerKind::AntiEntropy:
+        case TimerPurpose::Sync:
             return theme.sync;
-        case TimerKind::LeaderTick:
-        case TimerKind::Heartbeat:
-        case TimerKind::ContainerTick:
+        case TimerPurpose::Heartbeat:
+        case TimerPurpose::Cleanup:
             return theme.leaderNode;
-        case TimerKind::SessionTick:
+        case TimerPurpose::SessionExpiry:
             return theme.request;
-        case TimerKind::LeaderTimeout:
+        case TimerPurpose::LeaderTimeout:
             return theme.followerNode;
-        case TimerKind::Election:
+        case TimerPurpose::ElectionTimeout:
             return theme.accent;
     }
     return theme.mutedText;
@@ -62,14 +56,13 @@ void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, const Topolo
     constexpr int FullCircle = 360 * 16;
     const QRectF box = nodeRect(layout, node);
     qreal inset = layout.hasCards() ? 3 : 5;
+    const qreal plainWidth = layout.hasCards() ? 1.6 : 2.2;
     p.setBrush(Qt::NoBrush);
     for (const TimerArc& arc : arcs) {
-        const bool isProminent = arcs.size() == 1 && arc.kind == TimerKind::Election;
-        p.setPen(QPen(colorOf(arc.kind, theme),
-                      isProminent         ? 3.5 * layout.scale
-                      : layout.hasCards() ? 1.6
-                                          : 2.2,
-                      Qt::SolidLine, Qt::FlatCap));
+        const TimerPurpose purpose = typeOf(arc.kind).purpose;
+        const bool isProminent = arcs.size() == 1 && purpose == TimerPurpose::ElectionTimeout;
+        const qreal width = isProminent ? 3.5 * layout.scale : plainWidth;
+        p.setPen(QPen(colorOf(purpose, theme), width, Qt::SolidLine, Qt::FlatCap));
         if (layout.hasCards()) {
             const QPointF start = box.bottomLeft() + QPointF(8, -inset);
             p.drawLine(start, start + QPointF((box.width() - 16) * arc.remainingFraction, 0));

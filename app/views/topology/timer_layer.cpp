@@ -15,7 +15,7 @@ std::vector<TimerArc> TimerLayer::visibleArcs(const TopologyScene& scene, const 
                                               VirtualTime now) const {
     if (scene.paxos) return {};  // For Paxos, only the tooltip lists the timers.
     std::vector<TimerArc> arcs = timerArcs(node, now);
-    const TimerKind shown = isRaftPhase(node.phase) ? TimerKind::Election : TimerKind::FinalizeWait;
+    const TimerKind shown = traitsOf(node.phase).hasPassiveFollowers ? TimerKind::Election : TimerKind::FinalizeWait;
     if (node.id != m_state.selectedNode())
         std::erase_if(arcs, [shown](const TimerArc& arc) { return arc.kind != shown; });
     return arcs;

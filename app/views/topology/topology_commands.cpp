@@ -96,11 +96,12 @@ void TopologyCommands::fillItemMenu(QMenu& menu, DirectedLink item) const {
     if (node.isVoter && isTimerActiveInRole(TimerKind::Election, node))
         addCommand(menu, tr("Time out now"), command::FireTimer{TimerKind::Election, command::selectNode(node.id)},
                    !node.isFrozen);
-    if (isRaftPhase(node.phase)) {
+    if (traitsOf(node.phase).hasPassiveFollowers) {
         // The `followers` selector would omit the followers that know no leader.
         command::NodeSelection followers;
         for (const auto& [id, each] : m_index.nodes()) {
-            const bool isFollower = each.role == trace::Role::Following || each.phase == trace::Phase::Waiting;
+            const bool isFollower =
+                each.role == trace::Role::Following || typeOf(each.phase).purpose == PhasePurpose::Waiting;
             if (isFollower && each.isVoter && each.isAlive && !each.isFrozen) continue;
             followers.excluded.push_back(NodeSelector::of(id));
         }

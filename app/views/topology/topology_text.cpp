@@ -28,39 +28,7 @@ QString TopologyText::formatAge(VirtualTime span) {
 }
 
 QString TopologyText::describeTimer(TimerKind kind) {
-    switch (kind) {
-        case TimerKind::Notification:
-            return tr("resends its vote");
-        case TimerKind::FinalizeWait:
-            return tr("stops waiting for a better vote");
-        case TimerKind::Init:
-            return tr("times out while joining (initLimit)");
-        case TimerKind::LeaderTick:
-            return tr("pings followers and checks for a quorum");
-        case TimerKind::LeaderTimeout:
-            return tr("times out waiting for the leader (syncLimit)");
-        case TimerKind::Redial:
-            return tr("retries connecting to the leader");
-        case TimerKind::SessionTick:
-            return tr("checks for expired sessions");
-        case TimerKind::ContainerTick:
-            return tr("checks for empty containers");
-        case TimerKind::ReadOnlyWait:
-            return tr("enters read-only mode");
-        case TimerKind::Retransmit:
-            return tr("resends unanswered messages");
-        case TimerKind::Backoff:
-            return tr("starts its next ballot");
-        case TimerKind::Ask:
-            return tr("asks for the chosen value");
-        case TimerKind::AntiEntropy:
-            return tr("sends its digest to its peers (anti-entropy)");
-        case TimerKind::Heartbeat:
-            return tr("sends heartbeats and resends unanswered messages");
-        case TimerKind::Election:
-            return tr("gives up on the current leader or candidate");
-    }
-    return {};
+    return QCoreApplication::translate("Trace", typeOf(kind).description);
 }
 
 QString TopologyText::formatNodes(NodeSet set) {

@@ -81,18 +81,10 @@ SystemTexts SystemTexts::forStore(const StoreRules& rules) {
 }
 
 SystemTexts textsOf(const compare::SystemPlan& system) {
-    switch (system.config.protocol) {
-        case Protocol::Zab:
-            return SystemTexts::forZab(system);
-        case Protocol::MultiPaxos:
-        case Protocol::Raft:
-            return SystemTexts::forRequestLog(system);
-        case Protocol::Eventual:
-            return SystemTexts::forStore(system.config.eventualSettings.rules);
-        case Protocol::Paxos:  // It has no znodes to compare.
-            break;
-    }
-    return {};
+    const ProtocolTraits& traits = traitsOf(system.config.protocol);
+    if (!traits.hasZnodes) return {};  // There is nothing to compare.
+    if (traits.isLeaderless()) return SystemTexts::forStore(system.config.eventualSettings.rules);
+    return traits.hasRequestLog ? SystemTexts::forRequestLog(system) : SystemTexts::forZab(system);
 }
 
 }  // namespace

@@ -145,14 +145,15 @@ private:
         if (trace::as<trace::Committed>(r)) ++t.committedOperations;
         if (const auto* sync = trace::as<trace::SyncChosen>(r)) ++t.syncCountsByMode[sync->mode];
         if (const auto* received = trace::as<trace::MessageReceived>(r)) {
-            if (received->kind == MessageKind::Entries) ++t.syncCountsByMode[trace::SyncMode::Diff];
-            if (received->kind == MessageKind::Snapshot || received->kind == MessageKind::InstallSnapshot)
-                ++t.syncCountsByMode[trace::SyncMode::Snap];
+            // A request log has no SyncChosen event.
+            const MessageType& type = typeOf(received->kind);
+            const bool bringsUpToDate = type.purpose == MessagePurpose::Sync && !type.isRefusal;
+            if (bringsUpToDate && type.protocols.has(&ProtocolTraits::hasRequestLog))
+                ++t.syncCountsByMode[type.carriesSnapshot ? trace::SyncMode::Snap : trace::SyncMode::Diff];
         }
         if (const auto* e = trace::as<trace::EntriesAppended>(r); e && e->removed > 0)
             ++t.syncCountsByMode[trace::SyncMode::Trunc];
-        if (const auto* e = trace::as<trace::RoleChanged>(r); e && e->phase == trace::Phase::Elected)
-            m_elected = r.node;
+        if (const auto* e = trace::as<trace::RoleChanged>(r); e && isNewlyElected(e->phase)) m_elected = r.node;
         if (trace::establishesLeader(r)) {
             if (m_leader) ++t.epochChanges;
             if (m_leader && m_leader != r.node) ++t.leaderChanges;

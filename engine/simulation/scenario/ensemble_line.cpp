@@ -37,9 +37,10 @@ public:
     EnsembleReader(LineReader& in, simulator::SimulatorConfig& config) : m_in(in), m_config(config) {}
 
     void readAll() {
-        if (m_config.protocol == Protocol::Paxos) return readPaxos();
-        if (m_config.protocol == Protocol::Eventual) return readEventual();
-        if (traitsOf(m_config.protocol).hasRequestLog) return readRequestLog();
+        const ProtocolTraits& traits = traitsOf(m_config.protocol);
+        if (traits.hasRoles) return readPaxos();
+        if (traits.isLeaderless()) return readEventual();
+        if (traits.hasRequestLog) return readRequestLog();
         readZab();
     }
 
@@ -289,7 +290,7 @@ std::string formatEnsembleLine(const simulator::SimulatorConfig& c) {
     const std::string shared =
         fmt::format("seed={} latency={} fsync={}", c.seed, formatDuration(c.latency), formatDuration(c.fsyncTime));
     std::string out = fmt::format("ensemble {} ", c.protocol);
-    if (c.protocol == Protocol::Paxos) {
+    if (traitsOf(c.protocol).hasRoles) {
         const PaxosRules& rules = c.paxosSettings.rules;
         out += rules.proposers == rules.acceptors
                    ? fmt::format("replicas={}", rules.acceptors.size())
@@ -300,7 +301,7 @@ std::string formatEnsembleLine(const simulator::SimulatorConfig& c) {
         if (rules.variant != ProtocolVariant::None) out += fmt::format(" variant={}", rules.variant);
         return out;
     }
-    if (c.protocol == Protocol::Eventual) {
+    if (traitsOf(c.protocol).isLeaderless()) {
         const StoreRules& rules = c.eventualSettings.rules;
         out += fmt::format("replicas={} {} antiEntropy={}", c.voterCount, shared,
                            formatDuration(c.eventualSettings.antiEntropyInterval));

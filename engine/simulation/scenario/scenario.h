@@ -72,8 +72,10 @@ struct ShowExplanation {
 };
 /// Returns true if messages of this kind carry a transaction or its zxid, so that an `on NODES sent` step can match
 /// them by znode path.
-constexpr bool refersToTxn(MessageKind kind) {
-    return carriesPath(kind) || kind == MessageKind::Ack || kind == MessageKind::Commit;
+inline bool refersToTxn(MessageKind kind) {
+    const MessageType& type = typeOf(kind);
+    const bool followsProposal = type.purpose == MessagePurpose::Ack || type.purpose == MessagePurpose::Commit;
+    return carriesPath(kind) || (followsProposal && type.payload == MessagePayload::Packet);
 }
 /// `on NODES EVENT` waits until the event occurs on one of the selected nodes.
 struct WaitForEvent {

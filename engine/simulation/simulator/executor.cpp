@@ -206,8 +206,8 @@ public:
 
     Response run(const command::SetFault& c) {
         const bool hasPath = c.fault.kind == FaultKind::Hold && c.fault.on && !c.fault.text.empty();
-        const MessageKind kind = c.fault.messageKind().value_or(MessageKind::Proposal);
-        if (hasPath && !carriesPath(kind) && kind != MessageKind::Accept && kind != MessageKind::AppendEntries)
+        const std::optional<MessageKind> kind = c.fault.messageKind();
+        if (hasPath && kind && typeOf(*kind).purpose != MessagePurpose::Proposal)
             return reject(makeText<Phrase::KindHasNoPath>());
         return CommandExecutor::run(c);
     }

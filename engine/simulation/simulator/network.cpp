@@ -64,7 +64,8 @@ void Network::updateTrafficCount(InFlightMessage& flight) {
 
 void Network::updateTrafficCount(InFlightMessage& flight, bool busy) {
     if (busy == flight.countsAsTraffic) return;
-    (isElectionMessage(flight.kind) ? m_traffic.electionMessages : m_traffic.replicationMessages) += busy ? 1 : -1;
+    auto& count = typeOf(flight.kind).isElectionTraffic ? m_traffic.electionMessages : m_traffic.replicationMessages;
+    count += busy ? 1 : -1;
     ++m_traffic.changeCount;
     flight.countsAsTraffic = busy;
 }

@@ -278,7 +278,7 @@ void NodeManager::handle(const TimerDue& due) {
     it->second.overdue = node.timersHeld;
     if (node.timersHeld) return;
     m_journal->setCause(it->second.timerSetSeq);
-    m_network->setRetransmitting(isRetransmitTimer(due.timer));
+    m_network->setRetransmitting(typeOf(due.timer).retransmits);
     fireTimer(due.node, due.timer);
     m_network->setRetransmitting(false);
 }

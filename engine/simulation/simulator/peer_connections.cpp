@@ -148,8 +148,8 @@ void PeerConnections::receive(InFlightMessage& flight, Message& message) {
     if (isDown || (flight.channel == Channel::Quorum && !isOpen(flight.connection, flight.to))) {
         const auto reason = isDown ? trace::DropReason::ReceiverDown : trace::DropReason::ConnectionBroken;
         m_journal->write(flight.to, trace::MessageDropped{flight.sentSeq, reason, flight.channel});
-        if (flight.kind == MessageKind::Notification && m_nodes->config().isProduction && !node.process &&
-            !node.poweredOff)
+        const bool isNotification = typeOf(flight.kind).payload == MessagePayload::Vote;
+        if (isNotification && m_nodes->config().isProduction && !node.process && !node.poweredOff)
             sendControl(flight.to, flight.from, 0, m_journal->cause(), VoteRefused{});
         // A machine that has restarted after a power failure resets the connections that it no longer knows.
         Connection* c = find(flight.connection);

@@ -246,17 +246,4 @@ TimeLimits timeLimitsOf(const SimulatorConfig& config) {
     return out;
 }
 
-bool isElectionMessage(trace::MessageKind kind) {
-    using enum trace::MessageKind;
-    const bool isDiscovery = kind == FollowerInfo || kind == ObserverInfo || kind == LeaderInfo || kind == AckEpoch;
-    const bool isTransfer = kind == Diff || kind == Trunc || kind == Snap || kind == SnapData;
-    const bool isVote = kind == Notification || kind == PreVote || kind == PreVoted || kind == RequestVote ||
-                        kind == Voted || kind == Denied;
-    return isVote || isDiscovery || isTransfer || kind == NewLeader || kind == UpToDate;
-}
-
-bool isRetransmitTimer(TimerKind timer) {
-    return timer == TimerKind::Notification || timer == TimerKind::Retransmit || timer == TimerKind::Heartbeat;
-}
-
 }  // namespace qs::simulator

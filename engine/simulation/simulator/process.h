@@ -194,9 +194,5 @@ bool affectsPath(const Message& message, std::string_view pattern);
 bool opensSession(const Message& message, const trace::Interner& known);
 /// Returns the election and sync time limits for an ensemble with this configuration.
 TimeLimits timeLimitsOf(const SimulatorConfig& config);
-/// Returns true if this message kind belongs to election, discovery or synchronization.
-bool isElectionMessage(trace::MessageKind kind);
-/// Returns true if this timer only retransmits earlier messages.
-bool isRetransmitTimer(TimerKind timer);
 
 }  // namespace qs::simulator

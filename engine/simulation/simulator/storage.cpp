@@ -378,9 +378,10 @@ bool isLogFile(const std::string& name) {
 }
 
 AnyStorage::AnyStorage(Protocol protocol) {
-    if (protocol == Protocol::Paxos) m_storage.emplace<PaxosStorage>();
-    if (protocol == Protocol::Eventual) m_storage.emplace<EventualStorage>();
-    if (traitsOf(protocol).hasRequestLog)
+    const ProtocolTraits& traits = traitsOf(protocol);
+    if (traits.hasRoles) m_storage.emplace<PaxosStorage>();
+    if (traits.isLeaderless()) m_storage.emplace<EventualStorage>();
+    if (traits.hasRequestLog)
         std::visit([this]<class Consensus>(Consensus) { m_storage.emplace<RequestLogStorage<Consensus>>(); },
                    registry::consensusModuleOf(protocol));
 }

@@ -9,63 +9,48 @@ namespace qs::command {
 
 namespace {
 
-/// Returns the protocol's bit in the keyword table.
-constexpr unsigned bitOf(Protocol protocol) {
-    return 1U << static_cast<unsigned>(protocol);
-}
-
-constexpr unsigned Zab = bitOf(Protocol::Zab);
-constexpr unsigned Paxos = bitOf(Protocol::Paxos);
-constexpr unsigned Store = bitOf(Protocol::Eventual);
-constexpr unsigned Multi = bitOf(Protocol::MultiPaxos);
-constexpr unsigned Raft = bitOf(Protocol::Raft);
+using namespace protocol_sets;
 
 struct Row {
-    unsigned protocols;  ///< A bit mask of the protocols that support the keywords.
+    ProtocolSet protocols;  ///< The protocols that support the keywords.
     KeywordKind kind;
     std::string_view keywords;  ///< A space-separated list of keywords.
 };
 
 constexpr Row Table[] = {
     {Zab, KeywordKind::CommandVerb, "add-server remove-server"},
-    {Zab | Multi | Raft, KeywordKind::CommandVerb, "reset recipe lock holder expire response inject"},
-    {Zab | Multi | Raft | Store, KeywordKind::CommandVerb, "client conn name skew"},
+    {Zab | MultiPaxos | Raft, KeywordKind::CommandVerb, "reset recipe lock holder expire response inject"},
+    {Zab | MultiPaxos | Raft | Eventual, KeywordKind::CommandVerb, "client conn name skew"},
     {Paxos, KeywordKind::CommandVerb, "propose"},
-    {Zab | Multi | Raft, KeywordKind::NodeRoleSelector, "observers"},
-    {Zab | Multi | Raft | Store, KeywordKind::NodeRoleSelector, "leader follower followers"},
+    {Zab | MultiPaxos | Raft, KeywordKind::NodeRoleSelector, "observers"},
+    {Zab | MultiPaxos | Raft | Eventual, KeywordKind::NodeRoleSelector, "leader follower followers"},
     {Paxos, KeywordKind::NodeRoleSelector, "proposers acceptors learners"},
-    {Zab, KeywordKind::Message,
-     "NOTIFICATION FOLLOWERINFO OBSERVERINFO LEADERINFO ACKEPOCH DIFF TRUNC SNAP SNAPDATA NEWLEADER ACK UPTODATE "
-     "PROPOSAL COMMIT INFORM REQUEST PING REVALIDATE SYNC END"},
-    {Paxos | Multi, KeywordKind::Message, "PREPARE PROMISE REJECT ACCEPT ACCEPTED CHOSEN ASK"},
-    {Multi | Raft, KeywordKind::Message, "PREVOTE FORWARD HEARTBEAT"},
-    {Multi, KeywordKind::Message, "ENTRIES SNAPSHOT"},
-    {Raft, KeywordKind::Message, "PREVOTED REQUESTVOTE VOTED DENIED APPENDENTRIES APPENDED REJECTED INSTALLSNAPSHOT"},
-    {Store, KeywordKind::Message, "WRITE KEPT READ DIGEST LIST"},
-    {Zab, KeywordKind::Timer, "notification finalizeWait initLimit leaderTick syncLimit redial readOnlyWait"},
-    {Zab | Multi | Raft, KeywordKind::Timer, "sessionTick containers"},
-    {Paxos, KeywordKind::Timer, "ask"},
-    {Paxos | Multi, KeywordKind::Timer, "backoff"},
-    {Multi | Raft, KeywordKind::Timer, "heartbeat election"},
-    {Paxos | Store, KeywordKind::Timer, "repeat"},
-    {Store, KeywordKind::Timer, "compare"},
-    {Zab | Multi | Raft | Store, KeywordKind::MessageFilter, "path zxid"},
+    {Zab | MultiPaxos | Raft | Eventual, KeywordKind::MessageFilter, "path zxid"},
     {Zab, KeywordKind::Event, "logged acked"},
-    {Zab | Multi | Raft, KeywordKind::Event, "proposed durable committed applied looking established"},
-    {Zab | Multi | Raft | Store, KeywordKind::Event, "serving snapshot"},
+    {Zab | MultiPaxos | Raft, KeywordKind::Event, "proposed durable committed applied looking established"},
+    {Zab | MultiPaxos | Raft | Eventual, KeywordKind::Event, "serving snapshot"},
     {Paxos, KeywordKind::Event, "accepted chosen learned"},
-    {Paxos | Multi, KeywordKind::Event, "promised"},
+    {Paxos | MultiPaxos, KeywordKind::Event, "promised"},
     {Zab, KeywordKind::Expectation, "epoch sync voters"},
-    {Zab | Multi | Raft, KeywordKind::Expectation, "leader committed fired"},
-    {Zab | Multi | Raft | Store, KeywordKind::Expectation, "response responses present absent converged"},
+    {Zab | MultiPaxos | Raft, KeywordKind::Expectation, "leader committed fired"},
+    {Zab | MultiPaxos | Raft | Eventual, KeywordKind::Expectation, "response responses present absent converged"},
     {Paxos, KeywordKind::Expectation, "chosen learned"},
-    {Paxos | Multi, KeywordKind::Expectation, "ballots"},
-    {Zab | Multi | Raft, KeywordKind::Role, "looking leading observing"},
-    {Zab | Multi | Raft | Store, KeywordKind::Role, "following"},
+    {Paxos | MultiPaxos, KeywordKind::Expectation, "ballots"},
+    {Zab | MultiPaxos | Raft, KeywordKind::Role, "looking leading observing"},
+    {Zab | MultiPaxos | Raft | Eventual, KeywordKind::Role, "following"},
 };
 
-/// Returns the bit mask of protocols that support the keyword, or 0 if all do.
-unsigned supportingProtocols(KeywordKind kind, std::string_view keyword) {
+/// Returns the protocols that support the keyword, or an empty set if all do.
+ProtocolSet supportingProtocols(KeywordKind kind, std::string_view keyword) {
+    if (kind == KeywordKind::Message) {
+        const std::optional<MessageKind> message = parseMessageKind(keyword);
+        return message ? typeOf(*message).protocols : ProtocolSet();
+    }
+    if (kind == KeywordKind::Timer) {
+        const std::optional<TimerKind> timer = parseTimerKind(keyword);
+        return timer ? typeOf(*timer).protocols : ProtocolSet();
+    }
+
     for (const Row& row : Table) {
         if (row.kind != kind) continue;
         for (std::string_view rest = row.keywords; !rest.empty();) {
@@ -74,23 +59,28 @@ unsigned supportingProtocols(KeywordKind kind, std::string_view keyword) {
             rest.remove_prefix(std::min(end + 1, rest.size()));
         }
     }
-    return 0;
+    return {};
 }
 
-Text namesOf(unsigned protocols) {
+Text protocolName(Protocol protocol) {
+    const ProtocolTraits& traits = traitsOf(protocol);
+    return traits.isLeaderless() ? makeText<Phrase::ApStoreName>() : Text(traits.name);
+}
+
+Text namesOf(ProtocolSet protocols) {
+    std::vector<Protocol> listed = protocolsWith(nullptr);
+    std::erase_if(listed, [protocols](Protocol each) { return !protocols.contains(each); });
+
     Text out;
-    const std::pair<unsigned, Text> names[] = {{Zab, "ZAB"},
-                                               {Paxos, "Paxos"},
-                                               {Multi, "Multi-Paxos"},
-                                               {Raft, "Raft"},
-                                               {Store, makeText<Phrase::ApStoreName>()}};
-    for (const auto& [bit, name] : names) {
-        if ((protocols & bit) == 0) continue;
-        const bool isLast = protocols == bit;
-        protocols &= ~bit;
-        out = out.empty() ? name
-              : isLast    ? makeText<Phrase::Conjunction>(out, name)
-                          : makeText<Phrase::Enumeration>(out, name);
+    for (const Protocol each : listed) {
+        const Text name = protocolName(each);
+        if (each == listed.front()) {
+            out = name;
+        } else if (each == listed.back()) {
+            out = makeText<Phrase::Conjunction>(out, name);
+        } else {
+            out = makeText<Phrase::Enumeration>(out, name);
+        }
     }
     return out;
 }
@@ -102,7 +92,7 @@ std::optional<UnsupportedKeyword> checkKeyword(Protocol protocol, KeywordKind ki
     if (supportsKeyword(protocol, kind, canonical)) return std::nullopt;
     return UnsupportedKeyword{
         keyword, makeText<Phrase::UnsupportedByProtocol>(keyword, namesOf(supportingProtocols(kind, canonical)),
-                                                         namesOf(bitOf(protocol)))};
+                                                         protocolName(protocol))};
 }
 
 /// Finds the first keyword in a command that the protocol does not support.
@@ -162,8 +152,8 @@ private:
 }  // namespace
 
 bool supportsKeyword(Protocol protocol, KeywordKind kind, std::string_view keyword) {
-    const unsigned owners = supportingProtocols(kind, keyword);
-    return owners == 0 || (owners & bitOf(protocol)) != 0;
+    const ProtocolSet owners = supportingProtocols(kind, keyword);
+    return owners.empty() || owners.contains(protocol);
 }
 
 std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, KeywordKind kind,

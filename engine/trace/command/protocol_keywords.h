@@ -1,6 +1,7 @@
-// Keywords that apply only to some protocols: commands, node roles, message types, timers and scenario events. One
-// table in protocol_keywords.cpp lists them all. The command and scenario parsers reject keywords that the ensemble's
-// protocol does not support. Otherwise, a scenario step could wait forever for an event that cannot occur.
+// Keywords that apply only to some protocols: commands, node roles, message types, timers and scenario events. The
+// tables of messages and timers in engine/base name their protocols, and protocol_keywords.cpp lists the rest. The
+// command and scenario parsers reject keywords that the ensemble's protocol does not support. Otherwise, a scenario
+// step could wait forever for an event that cannot occur.
 #pragma once
 
 #include <optional>

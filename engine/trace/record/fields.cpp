@@ -37,56 +37,17 @@ void ensureContentMatchesKind(MessageSent& message) {
     const auto ensureContent = [&]<class Content>(Content) {
         if (!std::holds_alternative<Content>(message.content)) message.content = Content{};
     };
-    switch (message.kind) {
-        case MessageKind::Notification:
+    switch (typeOf(message.kind).payload) {
+        case MessagePayload::Vote:
             return ensureContent(SentVote{});
-        case MessageKind::FollowerInfo:
-        case MessageKind::ObserverInfo:
-        case MessageKind::LeaderInfo:
-        case MessageKind::AckEpoch:
-        case MessageKind::Diff:
-        case MessageKind::Trunc:
-        case MessageKind::Snap:
-        case MessageKind::NewLeader:
-        case MessageKind::Ack:
-        case MessageKind::UpToDate:
-        case MessageKind::Proposal:
-        case MessageKind::Commit:
-        case MessageKind::Inform:
-        case MessageKind::Request:
-        case MessageKind::Ping:
-        case MessageKind::Revalidate:
-        case MessageKind::Sync:
-        case MessageKind::SnapData:
-        case MessageKind::End:
+        case MessagePayload::Packet:
             return ensureContent(SentPacket{});
-        case MessageKind::Prepare:
-        case MessageKind::Promise:
-        case MessageKind::Reject:
-        case MessageKind::Accept:
-        case MessageKind::Accepted:
-        case MessageKind::Chosen:
-        case MessageKind::Ask:
-            return message.slot() ? void() : ensureContent(SentBallot{});
-        case MessageKind::Write:
-        case MessageKind::Kept:
-        case MessageKind::Read:
-        case MessageKind::Digest:
-        case MessageKind::List:
+        case MessagePayload::Ballot:
+            if (!message.slot()) ensureContent(SentBallot{});
+            return;
+        case MessagePayload::Version:
             return ensureContent(SentVersion{});
-        case MessageKind::PreVote:
-        case MessageKind::Forward:
-        case MessageKind::Heartbeat:
-        case MessageKind::Entries:
-        case MessageKind::Snapshot:
-        case MessageKind::PreVoted:
-        case MessageKind::RequestVote:
-        case MessageKind::Voted:
-        case MessageKind::Denied:
-        case MessageKind::AppendEntries:
-        case MessageKind::Appended:
-        case MessageKind::Rejected:
-        case MessageKind::InstallSnapshot:
+        case MessagePayload::Slot:
             return ensureContent(SentSlot{});
     }
 }

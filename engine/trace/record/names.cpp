@@ -32,13 +32,6 @@ std::string formatNodeStatus(Protocol protocol, NodeId node, const NodeProgress&
     return out + (serving ? " serving" : "") + (frozen ? " frozen" : "");
 }
 
-std::string_view toString(Phase v) {
-    static constexpr std::string_view Names[] = {
-        "none",     "election", "discovery", "synchronization", "broadcast", "pre-vote", "prepare",
-        "recovery", "accept",   "waiting",   "pre-candidate",   "candidate", "elected",  "replication"};
-    return enumName(v, Names);
-}
-
 std::string_view toString(EntryKind v) {
     static constexpr std::string_view Names[] = {"gap", "leadership", "request", "expiry", "cleanup"};
     return enumName(v, Names);
@@ -100,7 +93,7 @@ std::string_view toString(ClientProcessState v) {
 }
 
 bool isHeartbeat(MessageKind kind) {
-    return kind == MessageKind::Ping || kind == MessageKind::Digest || kind == MessageKind::Heartbeat;
+    return typeOf(kind).purpose == MessagePurpose::Heartbeat;
 }
 
 bool establishesLeader(const Record& record) {

@@ -19,6 +19,7 @@
 #include "engine/base/ids.h"
 #include "engine/base/message_kind.h"
 #include "engine/base/overload.h"
+#include "engine/base/phase.h"
 #include "engine/base/protocol.h"
 #include "engine/base/text.h"
 #include "engine/base/timer_kind.h"
@@ -39,31 +40,8 @@ enum class Channel : std::uint8_t {
     Datagram,  ///< Messages may be lost, duplicated or reordered.
 };
 enum class Role : std::uint8_t { Down, Looking, Following, Leading, Observing };
-enum class Phase : std::uint8_t {
-    None,
-    // ZAB
-    Election,
-    Discovery,
-    Synchronization,
-    Broadcast,
-    // Multi-Paxos
-    PreVote,   ///< The replica knows of neither a leader nor a candidate.
-    Prepare,   ///< Phase 1, as the candidate or as an acceptor.
-    Recovery,  ///< The leader is proposing the entries of earlier ballots again.
-    Accept,    ///< Phase 2.
-    // Raft
-    Waiting,  ///< The replica is a follower that knows no leader.
-    PreCandidate,
-    Candidate,
-    Elected,  ///< The leader's no-op is not committed yet.
-    Replication,
-};
-
-constexpr bool isRaftPhase(Phase phase) {
-    return phase >= Phase::Waiting;
-}
-
 using qs::MessageKind;
+using qs::Phase;
 using qs::TimerKind;
 enum class PersistedKind : std::uint8_t { Txn, Truncation, Snapshot, AcceptedEpoch, CurrentEpoch };
 enum class SyncMode : std::uint8_t { Diff, Trunc, Snap };
@@ -678,9 +656,8 @@ inline const FaultChanged* asFault(const Record& r, FaultKind kind) {
 
 std::string_view toString(Channel v);
 std::string_view toString(Role v);  ///< Returns the uppercase name, such as "LOOKING" or "DOWN".
-std::string_view toString(Phase v);
 std::string_view toString(ExitKind v);
-using qs::toString;  // Keeps the overloads for IDs, MessageKind and TimerKind visible in this namespace.
+using qs::toString;  // Keeps the overloads for IDs, MessageKind, Phase and TimerKind visible in this namespace.
 std::string_view toString(EntryKind v);
 std::string_view toString(PersistedKind v);
 std::string_view toString(SyncMode v);

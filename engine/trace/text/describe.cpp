@@ -259,8 +259,19 @@ public:
     // --- ZAB -------------------------------------------------------------------------------------------------------
 
     Description operator()(const RoleChanged& e) const {
-        if (isRaftPhase(e.phase)) return raftRole(e);
-        if (e.phase >= Phase::PreVote) return multiPaxosRole(e);
+        switch (typeOf(e.phase).protocol.value_or(DefaultProtocol)) {
+            case Protocol::Raft:
+                return raftRole(e);
+            case Protocol::MultiPaxos:
+                return multiPaxosRole(e);
+            case Protocol::Zab:
+            case Protocol::Paxos:  // These two have no phases.
+            case Protocol::Eventual:
+                break;
+        }
+        return zabRole(e);
+    }
+    Description zabRole(const RoleChanged& e) const {
         switch (e.role) {
             case Role::Down:
                 return tr("is down");

@@ -32,7 +32,7 @@ bool isShownByDefault(const Record& record) {
             [](const Persisted& e) { return e.what == PersistedKind::Truncation || e.what == PersistedKind::Snapshot; },
             // Hide the read of an empty disk, which happens whenever a replica first starts.
             [](const DiskRead& e) { return e.last != Zxid{} || e.torn || e.unfinished; },
-            [](const PacketRejected& e) { return e.kind != MessageKind::Notification; },
+            [](const PacketRejected& e) { return !typeOf(e.kind).isRepeatedVote; },
             [](const VotesRead& e) { return e.promised || e.isFaulty; },
             // A lock holder writes repeatedly. Show only its first write, which reveals its token, and writes with a
             // stale token.

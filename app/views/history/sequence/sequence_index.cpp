@@ -24,18 +24,16 @@ bool isInEventFamily(const trace::Record& record) {
 
 /// Whether the record is a durable write, a truncation, a step of a leader's recovery, or a skipped slot.
 bool isNotableSlotEvent(const trace::Record& record) {
-    const auto* proposed = trace::as<trace::SlotProposed>(record);
-    const auto* executed = trace::as<trace::SlotExecuted>(record);
-    const auto* appended = trace::as<trace::EntriesAppended>(record);
-    return isInEventFamily<trace::EventFamily<trace::SlotAccepted, trace::VoteSaved, trace::SnapshotInstalled>>(
-               record) ||
-           (appended && appended->removed > 0) || (executed && !executed->hasEffect) ||
-           (proposed && (proposed->from || proposed->kind == trace::EntryKind::Gap));
+    if (const auto* appended = trace::as<trace::EntriesAppended>(record)) return appended->removed > 0;
+    if (const auto* executed = trace::as<trace::SlotExecuted>(record)) return !executed->hasEffect;
+    if (const auto* proposed = trace::as<trace::SlotProposed>(record))
+        return proposed->from || proposed->kind == trace::EntryKind::Gap;
+    return isInEventFamily<trace::EventFamily<trace::SlotAccepted, trace::VoteSaved, trace::SnapshotInstalled>>(record);
 }
 
 /// Returns the vote in a notification or a pre-vote, or nullopt for any other message.
 std::optional<trace::SentVote> voteIn(const trace::MessageSent& message) {
-    if (message.kind == MessageKind::PreVote && message.slot())
+    if (typeOf(message.kind).isRepeatedVote && message.slot())
         return trace::SentVote{message.zxid(), {}, message.slot()->ballot.round(), trace::Role::Looking, {}};
     return message.vote() ? std::optional(*message.vote()) : std::nullopt;
 }
@@ -79,7 +77,7 @@ void SequenceIndex::apply(const trace::Record& r) {
     } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
         // If the vote that was drawn got lost, draw the repetition that arrives instead.
         const bool replacesLostVote =
-            received->kind == MessageKind::Notification && m_linksWithLostVote.erase({received->from, r.node}) > 0;
+            typeOf(received->kind).isRepeatedVote && m_linksWithLostVote.erase({received->from, r.node}) > 0;
         if (replacesLostVote && m_records.contains(received->sent) && !m_rowsInFlight.contains(received->sent))
             addRow(r.seq, Message, SequencePhase::Election);
         endMessage(received->sent, r.seq);
@@ -99,7 +97,10 @@ void SequenceIndex::apply(const trace::Record& r) {
         setRole(r.node, trace::Role::Down);
         addRow(r.seq, Note, SequencePhase::None);
     } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
-        if (setRole(r.node, role->role) || role->phase == trace::Phase::Candidate)
+        // A follower without a leader already has the role Looking when it becomes a candidate.
+        const bool becomesCandidate =
+            traitsOf(role->phase).hasPassiveFollowers && typeOf(role->phase).purpose == PhasePurpose::Election;
+        if (setRole(r.node, role->role) || becomesCandidate)
             addRow(r.seq, Note, m_phases.roleChange.value_or(lastPhase()));
     } else if (const auto* persisted = trace::as<trace::Persisted>(r)) {
         const bool isEpoch = persisted->what == trace::PersistedKind::AcceptedEpoch ||
@@ -169,72 +170,35 @@ bool SequenceIndex::isRepeatedVote(Link link, const trace::SentVote& vote) {
 }
 
 SequencePhase SequenceIndex::phaseOf(const trace::MessageSent& message) {
-    using enum MessageKind;
-    switch (message.kind) {
-        case Notification:
-        case RequestVote:
-        case Voted:
-            return SequencePhase::Election;
-        case PreVote:
-        case PreVoted:
-            return SequencePhase::PreVote;
-        case FollowerInfo:
-        case ObserverInfo:
-        case LeaderInfo:
-        case AckEpoch:
-            return SequencePhase::Discovery;
-        case Diff:
-        case Trunc:
-        case Snap:
-            m_synchronizing.insert(message.to);
-            return SequencePhase::Synchronization;
-        case NewLeader:
-            m_synchronizing.erase(message.to);
-            return SequencePhase::Synchronization;
-        case SnapData:
-        case UpToDate:
-            return SequencePhase::Synchronization;
-        case Ack:  // The ACK of NEWLEADER has counter 0.
-            return message.zxid().counter() == 0 ? SequencePhase::Synchronization : SequencePhase::Broadcast;
-        case Proposal:
-        case Commit:
-        case Inform:
-            return m_synchronizing.contains(message.to) ? SequencePhase::Synchronization : SequencePhase::Broadcast;
-        case Request:
-        case Sync:
-        case Revalidate:
-            return SequencePhase::Broadcast;
-        case Prepare:
-        case Promise:
-            return SequencePhase::Prepare;
-        case AppendEntries:
-        case Appended:
-        case Rejected:
-        case InstallSnapshot:
-            return SequencePhase::Replication;
-        case Accept:
-        case Accepted:
-            return SequencePhase::Accept;
-        case Forward:
-        case Chosen:
-            return m_phases.decision.value_or(lastPhase());
-        case Ask:
-        case Entries:
-        case Snapshot:
-            return SequencePhase::Learn;
-        case Ping:
-        case Heartbeat:
-        case Reject:
-        case Denied:
-        case End:
-        case Write:
-        case Kept:
-        case Read:
-        case Digest:
-        case List:
-            break;
-    }
+    const MessageType& type = typeOf(message.kind);
+    if (isPartOfSynchronization(message)) return SequencePhase::Synchronization;
+    if (type.phase != SequencePhase::None) return type.phase;
+
+    const bool forwardsRequest = type.purpose == MessagePurpose::Request && message.kind != MessageKind::End;
+    if (forwardsRequest || type.purpose == MessagePurpose::Commit) return m_phases.decision.value_or(lastPhase());
     return lastPhase();
+}
+
+/// ZAB uses the messages of its broadcast phase to synchronize a learner too, from DIFF, TRUNC or SNAP until NEWLEADER.
+bool SequenceIndex::isPartOfSynchronization(const trace::MessageSent& message) {
+    switch (message.kind) {
+        case MessageKind::Diff:
+        case MessageKind::Trunc:
+        case MessageKind::Snap:
+            m_synchronizing.insert(message.to);
+            return true;
+        case MessageKind::NewLeader:
+            m_synchronizing.erase(message.to);
+            return true;
+        case MessageKind::Ack:  // The ACK of NEWLEADER has counter 0.
+            return message.zxid().counter() == 0;
+        case MessageKind::Proposal:
+        case MessageKind::Commit:
+        case MessageKind::Inform:
+            return m_synchronizing.contains(message.to);
+        default:
+            return false;
+    }
 }
 
 }  // namespace qs::app

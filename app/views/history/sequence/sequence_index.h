@@ -62,6 +62,7 @@ private:
     bool setRole(NodeId node, trace::Role role);
     bool isRepeatedVote(Link link, const trace::SentVote& vote);
     SequencePhase phaseOf(const trace::MessageSent& message);
+    bool isPartOfSynchronization(const trace::MessageSent& message);
     SequencePhase lastPhase() const { return m_rows.empty() ? SequencePhase::None : m_rows.back().phase; }
 
     const RecordStore& m_records;

@@ -210,7 +210,7 @@ void SequencePainter::paintArrow(const SequenceRowContent& content, const QRectF
     const auto from = m_geometry.lifelines.find(content.from);
     const auto to = m_geometry.lifelines.find(content.to);
     if (from == m_geometry.lifelines.end() || to == m_geometry.lifelines.end()) return;
-    const QColor color = colorOf(content.category, m_theme);
+    const QColor color = colorOf(content.purpose, m_theme);
     const qreal direction = to->second > from->second ? 1 : -1;
     const bool isStub = content.delivery != Delivered && content.delivery != InFlight;
     const qreal y = rect.bottom() - 4.5;

@@ -48,7 +48,7 @@ SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
     const trace::Record& record = m_index.records().at(received ? received->sent : row.seq);
     const auto& message = std::get<trace::MessageSent>(record.event);
     SequenceRowContent out{record.node, message.to, messageName(message), messageDetail(message),
-                           messageCategoryOf(message.kind)};
+                           typeOf(message.kind).purpose};
     const ClusterState& state =
         !m_ignoresCursor && row.seq <= m_index.shownState().seq() ? m_index.shownState() : m_index.liveState();
     if (const auto flight = state.inFlightMessages().find(row.seq); flight != state.inFlightMessages().end()) {
@@ -82,10 +82,11 @@ QString SequenceText::messageDetail(const trace::MessageSent& message) const {
     if (message.txn()) return brief + u' ' + TxnText::summarize(tables.txn(message.txn())->body);
     const trace::SentPacket* packet = message.packet();
     if (!packet) return brief;
-    if (message.kind == MessageKind::FollowerInfo || message.kind == MessageKind::ObserverInfo)
-        return tr("accepted epoch %1").arg(packet->zxid.epoch().value);
-    if (message.kind == MessageKind::LeaderInfo) return tr("new epoch %1").arg(packet->zxid.epoch().value);
-    if (message.kind == MessageKind::AckEpoch) return tr("last zxid %1").arg(toQString(packet->zxid));
+
+    const MessageSubject subject = typeOf(message.kind).subject;
+    if (subject == MessageSubject::AcceptedEpoch) return tr("accepted epoch %1").arg(packet->zxid.epoch().value);
+    if (subject == MessageSubject::NewEpoch) return tr("new epoch %1").arg(packet->zxid.epoch().value);
+    if (subject == MessageSubject::LastZxid) return tr("last zxid %1").arg(toQString(packet->zxid));
     return message.kind == MessageKind::End ? tr("(connection closed)") : brief;
 }
 

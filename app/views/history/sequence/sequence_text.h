@@ -17,7 +17,7 @@ struct SequenceRowContent {
     NodeId to;       ///< The receiver. Null for the lifeline of the clients.
     QString name;    ///< The message type or operation, such as "PROPOSAL". Empty unless the row is an arrow.
     QString detail;  ///< The rest of the label, such as "1:4 /config=v2".
-    MessageCategory category = MessageCategory::Request;
+    MessagePurpose purpose = MessagePurpose::Request;
     Delivery delivery = Delivery::Delivered;
 };
 

@@ -4,7 +4,6 @@
 
 #include "app/model/run/live_command_sink.h"
 #include "app/model/run/view_context.h"
-#include "app/views/common/message_style.h"
 #include "app/views/playback/caption_controller.h"
 #include "app/views/playback/history_player.h"
 #include "app/views/playback/playback_controller.h"
@@ -75,10 +74,10 @@ struct FastCluster : CommandSink {
         return drawnMs;
     }
 
-    int countLegible(const std::map<std::uint64_t, int>& drawnMs, MessageCategory category) const {
+    int countLegible(const std::map<std::uint64_t, int>& drawnMs, MessagePurpose purpose) const {
         return static_cast<int>(std::ranges::count_if(drawnMs, [&](const auto& each) {
             const auto& message = std::get<trace::MessageSent>(run.index.records().at(each.first).event);
-            return messageCategoryOf(message.kind) == category && each.second >= 500;
+            return typeOf(message.kind).purpose == purpose && each.second >= 500;
         }));
     }
 
@@ -112,8 +111,8 @@ private slots:
         QVERIFY(cluster.captions.captionText().explanation.contains(u"replay"));
 
         const auto drawnMs = cluster.watch(8000);
-        QCOMPARE(cluster.countLegible(drawnMs, MessageCategory::Request), 1);
-        QCOMPARE(cluster.countLegible(drawnMs, MessageCategory::Ack), 2);
+        QCOMPARE(cluster.countLegible(drawnMs, MessagePurpose::Request), 1);
+        QCOMPARE(cluster.countLegible(drawnMs, MessagePurpose::Ack), 2);
         QCOMPARE(drawnMs.size(), 7U);  // Each follower also receives a proposal and a commit.
         QVERIFY(cluster.run.index.isLive());
     }
@@ -199,7 +198,7 @@ private slots:
         cluster.watch(1000);
         cluster.submit(command::parse("kill leader").value());  // It bypasses the window.
 
-        QVERIFY(cluster.countLegible(cluster.watch(30'000), MessageCategory::Vote) >= 2);
+        QVERIFY(cluster.countLegible(cluster.watch(30'000), MessagePurpose::Vote) >= 2);
         QVERIFY(cluster.run.index.isLive() && cluster.run.index.leader());
     }
 
@@ -238,7 +237,7 @@ private slots:
 
         cluster.state.setCursor(start);
         cluster.playback.pauseAction()->trigger();
-        QCOMPARE(cluster.countLegible(cluster.watch(20'000), MessageCategory::Commit), 4);
+        QCOMPARE(cluster.countLegible(cluster.watch(20'000), MessagePurpose::Commit), 4);
         QVERIFY(cluster.run.index.isLive());
 
         cluster.state.setCursor(start);
