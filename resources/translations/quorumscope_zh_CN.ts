@@ -8499,28 +8499,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>消息已到达。</translation>
     </message>
     <message>
-        <source>%1, vote unreadable</source>
-        <translation>%1，无法读取已接受的值</translation>
-    </message>
-    <message>
-        <source>%1 for a new ballot</source>
-        <translation>%1（请求发起新一轮提案）</translation>
-    </message>
-    <message>
-        <source>%1 %4: accepted %2 in %3</source>
-        <comment>an acceptor has accepted a value in a ballot</comment>
-        <translation>%1 %4：曾接受 %2（提案编号 %3）</translation>
-    </message>
-    <message>
-        <source>%1: nothing</source>
-        <comment>an acceptor has accepted nothing</comment>
-        <translation>%1：无</translation>
-    </message>
-    <message>
-        <source>%1, promised %2</source>
-        <translation>%1，已承诺 %2</translation>
-    </message>
-    <message>
         <source>timer: resend</source>
         <translation>定时器：重发</translation>
     </message>
@@ -10548,6 +10526,28 @@ token (czxid) %4</source>
         <source>%1 or %2</source>
         <comment>the last two names of nodes</comment>
         <translation>%1 或 %2</translation>
+    </message>
+    <message>
+        <source>%1, vote unreadable</source>
+        <translation>%1，无法读取已接受的值</translation>
+    </message>
+    <message>
+        <source>%1 for a new ballot</source>
+        <translation>%1（请求发起新一轮提案）</translation>
+    </message>
+    <message>
+        <source>%1 %4: accepted %2 in %3</source>
+        <comment>an acceptor has accepted a value in a ballot</comment>
+        <translation>%1 %4：曾接受 %2（提案编号 %3）</translation>
+    </message>
+    <message>
+        <source>%1: nothing</source>
+        <comment>an acceptor has accepted nothing</comment>
+        <translation>%1：无</translation>
+    </message>
+    <message>
+        <source>%1, promised %2</source>
+        <translation>%1，已承诺 %2</translation>
     </message>
 </context>
 <context>
@@ -18196,58 +18196,6 @@ token (czxid) %4</source>
         <translation>%1 分钟</translation>
     </message>
     <message>
-        <source>resends its vote</source>
-        <translation>重发选票</translation>
-    </message>
-    <message>
-        <source>stops waiting for a better vote</source>
-        <translation>停止等待更优的选票</translation>
-    </message>
-    <message>
-        <source>times out while joining (initLimit)</source>
-        <translation>加入集群超时（initLimit）</translation>
-    </message>
-    <message>
-        <source>pings followers and checks for a quorum</source>
-        <translation>向 Follower 发送心跳，并检查是否仍有多数派支持</translation>
-    </message>
-    <message>
-        <source>times out waiting for the leader (syncLimit)</source>
-        <translation>等待 Leader 超时（syncLimit）</translation>
-    </message>
-    <message>
-        <source>retries connecting to the leader</source>
-        <translation>重试连接 Leader</translation>
-    </message>
-    <message>
-        <source>checks for expired sessions</source>
-        <translation>检查过期会话</translation>
-    </message>
-    <message>
-        <source>checks for empty containers</source>
-        <translation>检查是否有空的容器节点</translation>
-    </message>
-    <message>
-        <source>enters read-only mode</source>
-        <translation>进入只读模式</translation>
-    </message>
-    <message>
-        <source>resends unanswered messages</source>
-        <translation>重发未获响应的消息</translation>
-    </message>
-    <message>
-        <source>starts its next ballot</source>
-        <translation>发起下一轮提案</translation>
-    </message>
-    <message>
-        <source>asks for the chosen value</source>
-        <translation>查询选定的值</translation>
-    </message>
-    <message>
-        <source>sends its digest to its peers (anti-entropy)</source>
-        <translation>向其他节点发送数据摘要（反熵）</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>无</translation>
     </message>
@@ -18384,10 +18332,6 @@ token (czxid) %4</source>
         <translation>&lt;1 秒</translation>
     </message>
     <message>
-        <source>sends heartbeats and resends unanswered messages</source>
-        <translation>发送心跳并重发未得到响应的消息</translation>
-    </message>
-    <message>
         <source>This state is inferred from the server&apos;s network traffic.</source>
         <translation>此状态根据服务器的网络流量推断。</translation>
     </message>
@@ -18400,10 +18344,6 @@ token (czxid) %4</source>
     <message>
         <source>Node %1 is not running. Data synced to its disk is preserved.</source>
         <translation>节点 %1 未运行。已同步到磁盘的数据仍然保留。</translation>
-    </message>
-    <message>
-        <source>gives up on the current leader or candidate</source>
-        <translation>放弃当前的 Leader 或候选者</translation>
     </message>
     <message>
         <source>no link to the leader</source>
@@ -19862,6 +19802,66 @@ token (czxid) %4</source>
     <message>
         <source>the arrival of message #%1 was not recorded</source>
         <translation>未记录消息 #%1 是否到达</translation>
+    </message>
+    <message>
+        <source>resends its vote</source>
+        <translation>重发选票</translation>
+    </message>
+    <message>
+        <source>stops waiting for a better vote</source>
+        <translation>停止等待更优的选票</translation>
+    </message>
+    <message>
+        <source>times out while joining (initLimit)</source>
+        <translation>加入集群超时（initLimit）</translation>
+    </message>
+    <message>
+        <source>pings followers and checks for a quorum</source>
+        <translation>向 Follower 发送心跳，并检查是否仍有多数派支持</translation>
+    </message>
+    <message>
+        <source>times out waiting for the leader (syncLimit)</source>
+        <translation>等待 Leader 超时（syncLimit）</translation>
+    </message>
+    <message>
+        <source>retries connecting to the leader</source>
+        <translation>重试连接 Leader</translation>
+    </message>
+    <message>
+        <source>checks for expired sessions</source>
+        <translation>检查过期会话</translation>
+    </message>
+    <message>
+        <source>checks for empty containers</source>
+        <translation>检查是否有空的容器节点</translation>
+    </message>
+    <message>
+        <source>enters read-only mode</source>
+        <translation>进入只读模式</translation>
+    </message>
+    <message>
+        <source>resends unanswered messages</source>
+        <translation>重发未获响应的消息</translation>
+    </message>
+    <message>
+        <source>starts its next ballot</source>
+        <translation>发起下一轮提案</translation>
+    </message>
+    <message>
+        <source>asks for the chosen value</source>
+        <translation>查询选定的值</translation>
+    </message>
+    <message>
+        <source>sends its digest to its peers (anti-entropy)</source>
+        <translation>向其他节点发送数据摘要（反熵）</translation>
+    </message>
+    <message>
+        <source>sends heartbeats and resends unanswered messages</source>
+        <translation>发送心跳并重发未得到响应的消息</translation>
+    </message>
+    <message>
+        <source>gives up on the current leader or candidate</source>
+        <translation>放弃当前的 Leader 或候选者</translation>
     </message>
 </context>
 <context>
