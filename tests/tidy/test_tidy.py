@@ -42,8 +42,16 @@ class Tree(unittest.TestCase):
 
 
 class Protocols(Tree):
-    def findings(self, path, text, allowed=()):
-        return protocols.check(self.tree(**{path: text}), set(allowed))
+    TABLES = {
+        "engine/base/message_kinds.def": 'MESSAGE(Voted, "VOTED", Raft, Vote)\nMESSAGE(End, "END", Zab, Request)\n'
+                                         'MESSAGE(Accept, "ACCEPT", Paxos | MultiPaxos, Proposal)\n',
+        "engine/base/phases.def": 'PHASE(None, "none", std::nullopt, None)\nPHASE(Waiting, "waiting", Raft, Waiting)\n',
+        "engine/base/timer_kinds.def": 'TIMER(Redial, "redial", Zab, Sync)\n'
+                                       'TIMER(SessionTick, "sessionTick", Zab | MultiPaxos | Raft, SessionExpiry)\n',
+    }
+
+    def findings(self, path, text, allowed=(), allowed_indirect=()):
+        return protocols.check(self.tree(**self.TABLES, **{path: text}), set(allowed), set(allowed_indirect))
 
     def test_each_kind_of_test_is_found(self):
         for text in ("p == Protocol::Zab", "qs::Protocol::Zab != p", "case Protocol::Paxos:", "state.slotLog()"):
@@ -58,6 +66,27 @@ class Protocols(Tree):
 
     def test_the_list_must_shrink(self):
         self.assert_one_finding(self.findings("app/model/a.cpp", "", ["app/model/a.cpp"]), "no longer tests")
+        self.assert_one_finding(self.findings("app/model/a.cpp", "", (), ["app/model/a.cpp"]), "ALLOWED_INDIRECT")
+
+    def test_each_kind_of_indirect_test_is_found(self):
+        for text in ("k == MessageKind::Voted", "trace::MessageKind::Accept != k", "case TimerKind::Redial:",
+                     "phase >= trace::Phase::Waiting", "using enum MessageKind; return k == Voted;", "state.raft()"):
+            self.assert_one_finding(self.findings("app/model/a.cpp", "\n" + text), "app/model/a.cpp:2: ", "typeOf()")
+
+    def test_purposes_and_shared_rows_are_not_indirect_tests(self):
+        for text in ("typeOf(Phase::Waiting).purpose == PhasePurpose::Waiting", "t == TimerKind::SessionTick",
+                     "k == MessageKind::End", "p != Phase::None", "send(MessageKind::Voted)", "p == OtherPhase::Waiting",
+                     "MessageKind k; return state == Voted;", "using enum MessageKind; return s == State::Voted;"):
+            self.assertEqual(self.findings("app/model/a.cpp", text), [], text)
+
+    def test_files_of_one_protocol_may_test_only_indirectly(self):
+        self.assertEqual(self.findings("app/model/state/raft_state.cpp", "k == MessageKind::Voted"), [])
+        self.assert_one_finding(self.findings("app/model/state/raft_state.cpp", "p == Protocol::Zab"), "ProtocolTraits")
+
+    def test_each_list_allows_only_its_own_tests(self):
+        path, text = "app/model/a.cpp", "p == Protocol::Zab && k == MessageKind::Voted"
+        self.assert_one_finding(self.findings(path, text, allowed=[path]), "typeOf()")
+        self.assert_one_finding(self.findings(path, text, allowed_indirect=[path]), "ProtocolTraits")
 
 
 class Portable(Tree):
