@@ -68,7 +68,7 @@ public:
             case CaptionKind::MembershipStep:
                 return membershipStep();
             default:
-                break;  // CaptionFormatter handles these caption kinds.
+                break;  // captionText() passes these kinds to other functions.
         }
         QS_CHECK(false);
         return {};

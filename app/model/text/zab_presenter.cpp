@@ -85,7 +85,7 @@ public:
 
     bool hasOrderedLinks() const override { return true; }
     TxnNotation txnNotation() const override { return TxnNotation::Zxid; }
-    /// The captions that only ZAB's events cause are in caption_text.cpp.
+    /// The captions that only ZAB's events cause are in caption_election_text.cpp and caption_request_text.cpp.
     std::optional<CaptionText> captionOf(const Caption&, const TraceIndex&) const override { return std::nullopt; }
     QString statusText(const TraceIndex& index) const override { return writeAvailabilityText(index.shownState()); }
     QString termLabel(NodeId leader, std::uint32_t term) const override {

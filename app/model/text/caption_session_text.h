@@ -1,0 +1,11 @@
+// Caption text for clients, their sessions and their watches.
+#pragma once
+
+#include "app/model/text/caption_text.h"
+
+namespace qs::app {
+
+/// Returns an empty text for any other kind of caption.
+CaptionText sessionCaptionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests);
+
+}  // namespace qs::app
