@@ -24,7 +24,7 @@ ALLOWED = {
     "app/model/history/caption.cpp",
     "app/model/state/cluster_state.cpp",
     "app/model/state/cluster_state.h",
-    "app/views/history/txn_log/log_grid.cpp",
+    "app/views/history/txn_log/log_content.cpp",
     "engine/base/protocol.cpp",
     "engine/simulation/cli/report.cpp",
     "engine/simulation/fuzz/fuzz_run.cpp",

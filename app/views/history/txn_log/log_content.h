@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QStringList>
+#include <memory>
 
 #include "app/views/history/txn_log/grid_geometry.h"
 #include "app/views/history/txn_log/log_snapshot.h"
@@ -83,5 +84,8 @@ public:
     virtual LogFrame frame(std::size_t first, std::size_t last, bool hasText) const = 0;
     virtual LogCellDetails details(GridCell cell) const = 0;
 };
+
+/// Creates the content for the protocol of `index`.
+std::unique_ptr<LogContent> makeLogContent(const TraceIndex& index);
 
 }  // namespace qs::app

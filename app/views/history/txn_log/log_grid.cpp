@@ -9,48 +9,18 @@
 #include <QToolTip>
 #include <QWheelEvent>
 #include <algorithm>
-#include <array>
 #include <cmath>
 
 #include "app/common/plain_text.h"
 #include "app/common/slow_motion.h"
 #include "app/model/store/replay.h"
-#include "app/model/text/role_text.h"
 #include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
 #include "app/views/common/catching_up.h"
-#include "app/views/history/txn_log/raft_log_content.h"
-#include "app/views/history/txn_log/slot_log_content.h"
-#include "app/views/history/txn_log/zab_log_content.h"
 
 namespace qs::app {
 
 namespace {
-
-/// Cell width for each zoom level, in unscaled pixels: a bar, the zxid, and the zxid with short or long content.
-constexpr std::array<int, 4> CellWidths{6, 64, 150, 280};
-constexpr int TermCellWidth = 90;  ///< Replaces the third width if LogContent::isColoredByTerm().
-constexpr int MaxRowHeight = 20;
-constexpr int MinRowHeight = 16;
-constexpr int RowStatusWidth = 210;
-constexpr int ShortRowStatusWidth = 84;
-constexpr int MinWidthForRowStatus = 900;
-constexpr int MinWidthForRoles = 560;
-constexpr int MinContentCellWidth = 112;
-
-std::unique_ptr<LogContent> makeLogContent(const TraceIndex& index) {
-    switch (index.settings().protocol) {
-        case Protocol::MultiPaxos:
-            return std::make_unique<SlotLogContent>(index);
-        case Protocol::Raft:
-            return std::make_unique<RaftLogContent>(index);
-        case Protocol::Zab:
-        case Protocol::Paxos:  // These two have no log, and show other grids instead.
-        case Protocol::Eventual:
-            break;
-    }
-    return std::make_unique<ZabLogContent>(index);
-}
 
 std::uint64_t subjectKeyOf(const LogContent& content, const TraceIndex& index, const ViewState& state) {
     const Replay* replay = state.replay();
@@ -85,8 +55,8 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
     const auto rebuild = [this] {
         m_content = makeLogContent(m_index);
+        m_layout.setContent(*m_content);
         if (!m_content->readNewRecords()) m_catchUpTimer.start();
-        m_examinedColumns = 0;
         m_columnKey = 0;
         m_follow = true;
         updateMetrics();
@@ -128,7 +98,7 @@ void LogGrid::paintEvent(QPaintEvent*) {
     const GridPainter painter = gridPainter();
     painter.paintColumns(p);
     if (const auto subject = subjectColumn()) painter.paintSubject(p, *subject);
-    if (const auto current = currentCell()) painter.paintCurrentCell(p, gridCellOf(*current), hasFocus());
+    if (const auto current = currentCell()) painter.paintCurrentCell(p, m_layout.gridCellOf(*current), hasFocus());
     painter.paintRowLabels(p, m_state.selectedNode());
     if (m_content->shownColumnCount() > 0) return;
     p.setPen(theme.mutedText);
@@ -137,110 +107,31 @@ void LogGrid::paintEvent(QPaintEvent*) {
                tr("No transactions yet. Each one will appear as a column."));
 }
 
-// --- Sizes and scrolling -------------------------------------------------------------------------------------------
-
-GridGeometry LogGrid::gridGeometry() const {
-    return {m_metrics,
-            viewport()->size(),
-            m_rows.size(),
-            m_content->columnCount(),
-            horizontalScrollBar()->value(),
-            verticalScrollBar()->value(),
-            m_sessionColumns};
-}
+// --- Scrolling -----------------------------------------------------------------------------------------------------
 
 void LogGrid::updateMetrics() {
-    const QFontMetrics metrics(uiFont(FontSize::Small, true));
-    m_metrics.cellWidth = scaled(CellWidths[static_cast<std::size_t>(m_zoom)]);
-    if (m_zoom == 2 && m_content->isColoredByTerm()) m_metrics.cellWidth = scaled(TermCellWidth);
-    const bool isWidest = m_zoom + 1 == std::ssize(CellWidths);
-    m_metrics.narrowCellWidth = isWidest ? m_metrics.cellWidth : std::min(m_metrics.cellWidth, scaled(CellWidths[1]));
-    m_metrics.headerHeight = scaled(19);
-    m_metrics.statusWidth = width() < scaled(MinWidthForRowStatus) ? scaled(12) : scaled(RowStatusWidth);
-    if (m_content->isColoredByTerm() && width() >= scaled(MinWidthForRowStatus) * 2 / 3)
-        m_metrics.statusWidth = std::max(m_metrics.statusWidth, scaled(ShortRowStatusWidth));
-    m_metrics.rowHeaderWidth = 0;
-    for (const QString& role : allRoleLabels())
-        m_metrics.rowHeaderWidth = std::max(m_metrics.rowHeaderWidth, metrics.horizontalAdvance(role) + scaled(46));
-    const bool fitsAllRows = heightFor(0) + std::ssize(m_content->replicas()) * scaled(MinRowHeight) <= height();
-    if (m_zoom == 2 && width() < scaled(MinWidthForRoles) && fitsAllRows) {
-        // Side by side, three entries say more than the roles, which the topology shows too.
-        m_metrics.rowHeaderWidth = scaled(BadgeOnlyHeaderWidth);
-        const int third = gridGeometry().bodyRect().width() / 3;
-        m_metrics.cellWidth = std::min(m_metrics.cellWidth, std::max(third, scaled(MinContentCellWidth)));
-    }
+    m_layout.updateMetrics();
     updateScrollBars();
     updateGeometry();
     viewport()->update();
 }
 
-int LogGrid::heightFor(std::size_t rows) const {
-    return m_metrics.headerHeight + static_cast<int>(rows) * scaled(MaxRowHeight) +
-           horizontalScrollBar()->sizeHint().height();
-}
-
-QSize LogGrid::minimumSizeHint() const {
-    const int rows = m_content->isColoredByTerm() ? std::min(5, static_cast<int>(m_content->replicas().size())) : 0;
-    return {m_metrics.rowHeaderWidth, std::max(heightFor(1), heightFor(0) + rows * scaled(MinRowHeight))};
-}
-
-void LogGrid::findSessionColumns() {
-    // A new leader can still insert or replace entries near the end.
-    constexpr std::size_t UnsettledColumns = 64;
-    std::size_t column = m_examinedColumns - std::min(m_examinedColumns, UnsettledColumns);
-    m_sessionColumns.erase(std::ranges::lower_bound(m_sessionColumns, column), m_sessionColumns.end());
-    for (m_examinedColumns = m_content->columnCount(); column < m_examinedColumns; ++column)
-        if (m_content->isSessionColumn(column)) m_sessionColumns.push_back(column);
-}
-
 void LogGrid::updateRows() {
-    const std::vector<NodeId>& replicas = m_content->replicas();
-    const int space = gridGeometry().bodyRect().height();
-    const int capacity = std::max(1, space / scaled(MinRowHeight));
-    const bool merges = std::ssize(replicas) > capacity;
-    const auto [first, last] = gridGeometry().visibleColumns();
-    const LogFrame frame = merges ? m_content->frame(first, last, m_zoom > 0) : LogFrame();
-    const auto leads = [&](std::size_t replica) {
-        return m_index.node(replicas[replica]).role == trace::Role::Leading;
-    };
-    const auto looksOf = [&](std::size_t replica) {
-        const NodeState& node = m_index.node(replicas[replica]);
-        const LogFrame::Row& row = frame.rows[replica];
-        return std::tie(node.role, node.isFrozen, row.cells, row.commitColumn, row.endNote, row.matchColumn,
-                        row.nextColumn);
-    };
-    m_rows.clear();
-    for (std::size_t replica = 0; replica < replicas.size(); ++replica) {
-        auto row = std::ranges::find_if(m_rows, [&](const auto& each) {
-            return merges && !leads(replica) && looksOf(each.front()) == looksOf(replica);
-        });
-        if (row == m_rows.end()) row = m_rows.emplace(merges && leads(replica) ? m_rows.begin() : row);
-        row->push_back(replica);
-    }
-    m_metrics.rowHeight = std::clamp(space / std::min(capacity, static_cast<int>(replicas.size())),
-                                     scaled(MinRowHeight), scaled(MaxRowHeight));
-    verticalScrollBar()->setRange(0, std::max(0, static_cast<int>(m_rows.size()) - capacity) * m_metrics.rowHeight);
-    verticalScrollBar()->setPageStep(capacity * m_metrics.rowHeight);
-    verticalScrollBar()->setSingleStep(m_metrics.rowHeight);
-}
+    m_layout.updateRows();
 
-std::optional<GridCell> LogGrid::contentCellAt(QPoint point) const {
-    const auto cell = gridGeometry().cellAt(point);
-    return cell ? GridCell{m_rows[cell->row].front(), cell->column} : cell;
-}
-
-GridCell LogGrid::gridCellOf(GridCell contentCell) const {
-    const auto row =
-        std::ranges::find_if(m_rows, [&](const auto& each) { return std::ranges::count(each, contentCell.row) > 0; });
-    return {static_cast<std::size_t>(row - m_rows.begin()), contentCell.column};
+    const int capacity = m_layout.rowCapacity();
+    const int rowHeight = gridGeometry().metrics.rowHeight;
+    verticalScrollBar()->setRange(0, std::max(0, static_cast<int>(rows().size()) - capacity) * rowHeight);
+    verticalScrollBar()->setPageStep(capacity * rowHeight);
+    verticalScrollBar()->setSingleStep(rowHeight);
 }
 
 void LogGrid::updateScrollBars() {
-    findSessionColumns();
+    m_layout.findSessionColumns();
     const GridGeometry grid = gridGeometry();
     horizontalScrollBar()->setRange(0, grid.maxScrollX());
     horizontalScrollBar()->setPageStep(std::max(1, grid.bodyRect().width()));
-    horizontalScrollBar()->setSingleStep(std::max(16, m_metrics.cellWidth));
+    horizontalScrollBar()->setSingleStep(std::max(16, grid.metrics.cellWidth));
     if (m_follow) followLatest();
     updateRows();
 }
@@ -263,11 +154,10 @@ void LogGrid::followLatest() {
 }
 
 void LogGrid::zoomBy(int steps, int x) {
-    const int zoom = std::clamp(m_zoom + steps, 0, static_cast<int>(CellWidths.size()) - 1);
-    if (zoom == m_zoom) return;
     const GridGeometry before = gridGeometry();
+    if (!m_layout.zoomBy(steps)) return;
+
     const bool followed = m_follow;
-    m_zoom = zoom;
     m_follow = false;
     updateMetrics();
     horizontalScrollBar()->setValue(scrollAfterZoom(before, gridGeometry(), x));
@@ -331,7 +221,7 @@ std::optional<GridCell> LogGrid::currentCell() const {
 void LogGrid::setCurrent(GridCell cell) {
     m_row = cell.row;
     m_columnKey = m_content->keyOf(cell.column);
-    const QPoint scroll = gridGeometry().scrollPositionFor(gridCellOf(cell));
+    const QPoint scroll = gridGeometry().scrollPositionFor(m_layout.gridCellOf(cell));
     horizontalScrollBar()->setValue(scroll.x());
     if (hasFocus()) verticalScrollBar()->setValue(scroll.y());  // A selection in another view must not hide the leader.
     setAccessibleDescription(m_content->details(cell).toolTip);
@@ -369,14 +259,14 @@ void LogGrid::goTo(std::uint64_t seq) {
 }
 
 void LogGrid::mousePressEvent(QMouseEvent* event) {
-    const auto cell = contentCellAt(event->position().toPoint());
+    const auto cell = m_layout.contentCellAt(event->position().toPoint());
     if (!cell) return;
     setCurrent(*cell);
     if (event->button() == Qt::LeftButton) selectCurrent();
 }
 
 void LogGrid::mouseDoubleClickEvent(QMouseEvent* event) {
-    const auto cell = contentCellAt(event->position().toPoint());
+    const auto cell = m_layout.contentCellAt(event->position().toPoint());
     if (cell) goTo(m_content->details(*cell).recordSeq);
 }
 
@@ -435,22 +325,23 @@ void LogGrid::fillMenu(QMenu& menu, GridCell cell) {
 void LogGrid::contextMenuEvent(QContextMenuEvent* event) {
     const GridGeometry grid = gridGeometry();
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
-    const auto cell = byKey ? currentCell() : contentCellAt(event->pos());
+    const auto cell = byKey ? currentCell() : m_layout.contentCellAt(event->pos());
     if (!cell) return;
     setCurrent(*cell);
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     fillMenu(*menu, *cell);
-    menu->popup(byKey ? viewport()->mapToGlobal(grid.cellRect(gridCellOf(*cell)).center()) : event->globalPos());
+    menu->popup(byKey ? viewport()->mapToGlobal(grid.cellRect(m_layout.gridCellOf(*cell)).center())
+                      : event->globalPos());
 }
 
 bool LogGrid::viewportEvent(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QAbstractScrollArea::viewportEvent(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     const GridGeometry grid = gridGeometry();
-    if (const auto cell = contentCellAt(help->pos())) {
+    if (const auto cell = m_layout.contentCellAt(help->pos())) {
         QToolTip::showText(help->globalPos(), m_content->details(*cell).toolTip, viewport(),
-                           grid.cellRect(gridCellOf(*cell)));
+                           grid.cellRect(m_layout.gridCellOf(*cell)));
     } else {
         QToolTip::hideText();
     }

@@ -10,7 +10,7 @@
 #include "app/model/store/view_state.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/single_shot_timer.h"
-#include "app/views/history/txn_log/grid_painter.h"
+#include "app/views/history/txn_log/log_grid_layout.h"
 
 class QMenu;
 
@@ -23,8 +23,8 @@ public:
 
     const LogContent& content() const { return *m_content; }
     bool isCatchingUp() const { return m_catchUpTimer.isActive(); }
-    GridGeometry gridGeometry() const;
-    const GridRows& rows() const { return m_rows; }
+    GridGeometry gridGeometry() const { return m_layout.geometry(); }
+    const GridRows& rows() const { return m_layout.rows(); }
     /// Returns true if the grid scrolls automatically to the latest transaction at the cursor.
     bool isFollowing() const { return m_follow; }
     /// Makes the cells wider (+1) or narrower (-1), keeping the content at viewport coordinate `x` in place. If
@@ -38,10 +38,9 @@ public:
     /// Returns the column that the caption discusses, if any. The grid frames it and keeps it in view.
     std::optional<std::size_t> subjectColumn() const;
 
-    /// The preferred height fits all rows, and the minimum height fits one. Rows that are colored by term are rarely
-    /// equal, so up to five of them always fit.
-    QSize sizeHint() const override { return {700, heightFor(m_content->replicas().size())}; }
-    QSize minimumSizeHint() const override;
+    /// The preferred height fits all rows.
+    QSize sizeHint() const override { return {700, m_layout.heightFor(m_content->replicas().size())}; }
+    QSize minimumSizeHint() const override { return m_layout.minimumSize(); }
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -59,13 +58,8 @@ private:
     void onCursorMoved();
     void syncSelection();
     void updateMetrics();
-    int heightFor(std::size_t rows) const;
     void updateScrollBars();
     void updateRows();
-    void findSessionColumns();
-    /// These functions convert between the rows of the grid and those of the content.
-    std::optional<GridCell> contentCellAt(QPoint point) const;
-    GridCell gridCellOf(GridCell contentCell) const;
     /// Returns the scroll position that shows the latest transactions, but does not hide the subject.
     int followedScrollX() const;
     void followLatest();
@@ -75,18 +69,14 @@ private:
     void goTo(std::uint64_t seq);
     void fillMenu(QMenu& menu, GridCell cell);
     std::uint64_t shownSeq() const { return m_index.shownState().seq(); }
-    GridPainter gridPainter() const { return {m_index, *m_content, m_rows, gridGeometry(), themeOf(palette())}; }
+    GridPainter gridPainter() const { return {m_index, *m_content, rows(), gridGeometry(), themeOf(palette())}; }
 
     const TraceIndex& m_index;
     ViewState& m_state;
     std::unique_ptr<LogContent> m_content;
     /// Calls onUpdated() again while there are records left to index.
     SingleShotTimer m_catchUpTimer{this, &LogGrid::onUpdated};
-    GridMetrics m_metrics;
-    GridRows m_rows;
-    std::vector<std::size_t> m_sessionColumns;
-    std::size_t m_examinedColumns = 0;  ///< How many columns findSessionColumns() has examined.
-    int m_zoom = 2;
+    LogGridLayout m_layout{m_index, *m_content, *this};
     bool m_follow = true;
     bool m_showsPlaceholder = false;  ///< Whether the last frame said "Catching up".
     std::size_t m_row = 0;

@@ -1,0 +1,23 @@
+#include "app/views/history/txn_log/log_content.h"
+
+#include "app/views/history/txn_log/raft_log_content.h"
+#include "app/views/history/txn_log/slot_log_content.h"
+#include "app/views/history/txn_log/zab_log_content.h"
+
+namespace qs::app {
+
+std::unique_ptr<LogContent> makeLogContent(const TraceIndex& index) {
+    switch (index.settings().protocol) {
+        case Protocol::MultiPaxos:
+            return std::make_unique<SlotLogContent>(index);
+        case Protocol::Raft:
+            return std::make_unique<RaftLogContent>(index);
+        case Protocol::Zab:
+        case Protocol::Paxos:  // These two have no log, and show other grids instead.
+        case Protocol::Eventual:
+            break;
+    }
+    return std::make_unique<ZabLogContent>(index);
+}
+
+}  // namespace qs::app
