@@ -84,9 +84,8 @@ private:
             case StepDownReason::Unknown:
                 break;
         }
-        return m_c.otherNode ? (single() ? tr("It no longer follows node %1.") : tr("They no longer follow node %1."))
-                                   .arg(otherNode())
-                             : tr("There was no previous leader.", "leader");
+        if (!m_c.otherNode) return tr("There was no previous leader.", "leader");
+        return (single() ? tr("It no longer follows node %1.") : tr("They no longer follow node %1.")).arg(otherNode());
     }
 
     CaptionText stepsDown() const {

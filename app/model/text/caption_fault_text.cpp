@@ -110,9 +110,9 @@ private:
         if (!m_c.nodes.empty()) {
             const bool single = m_c.nodes.size() == 1;
             const bool haveJoined = (m_c.nodes.bits() & (e->voters | e->observers)) != 0;
-            const QString title =
-                haveJoined ? (single ? tr("Node %1 joined the ensemble") : tr("Nodes %1 joined the ensemble"))
-                           : (single ? tr("Node %1 left the ensemble") : tr("Nodes %1 left the ensemble"));
+            const QString joined = single ? tr("Node %1 joined the ensemble") : tr("Nodes %1 joined the ensemble");
+            const QString left = single ? tr("Node %1 left the ensemble") : tr("Nodes %1 left the ensemble");
+            const QString& title = haveJoined ? joined : left;
             return {title.arg(nodeListPhrase(m_c.nodes)), tr("The new configuration is committed."),
                     tr("A quorum is now %1.").arg(quorumText(e->voters))};
         }

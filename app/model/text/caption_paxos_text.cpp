@@ -112,12 +112,15 @@ private:
         const QString proposer = nodePhrase(e.ballot.proposer(), m_tables);
         const auto ballot = m_paxos.ballots().find(e.ballot);
         const bool isProposed = ballot != m_paxos.ballots().end() && ballot->second.value.index != 0;
-        const QString why =
-            isProposed ? status()
-            : m_c.paxos.acceptorsNeeded == 0
-                ? tr("A quorum has promised. %1 can propose once the promises arrive.").arg(proposer)
-                : tr("%1 needs %n more promise(s) to propose a value.", nullptr, m_c.paxos.acceptorsNeeded)
-                      .arg(proposer);
+        const int needed = m_c.paxos.acceptorsNeeded;
+        QString why;
+        if (isProposed) {
+            why = status();
+        } else if (needed == 0) {
+            why = tr("A quorum has promised. %1 can propose once the promises arrive.").arg(proposer);
+        } else {
+            why = tr("%1 needs %n more promise(s) to propose a value.", nullptr, needed).arg(proposer);
+        }
         return {title.arg(nodes(), toQString(e.ballot)), promiseDetails(proposer), why};
     }
 
@@ -146,12 +149,13 @@ private:
                         ? tr("The promises contain no value, so it proposes its own.")
                         : tr("No promise reported a value, so it can use its own."),
                     tr("It asks the acceptors to accept %1 in ballot %2.").arg(value, toQString(e.ballot))};
-        const QString what =
-            m_c.paxos.isReportedByQuorum
-                ? tr("A quorum reported accepting the value in ballot %1.").arg(toQString(e.from))
-                : (hasCompetingValue(e) ? tr("%1 accepted the value in ballot %2, the highest reported.")
-                                        : tr("%1's promise reported accepting the value in ballot %2."))
-                      .arg(nodePhrase(e.reporter, m_tables), toQString(e.from));
+
+        const QString byOneAcceptor = hasCompetingValue(e)
+                                          ? tr("%1 accepted the value in ballot %2, the highest reported.")
+                                          : tr("%1's promise reported accepting the value in ballot %2.");
+        const QString what = m_c.paxos.isReportedByQuorum
+                                 ? tr("A quorum reported accepting the value in ballot %1.").arg(toQString(e.from))
+                                 : byOneAcceptor.arg(nodePhrase(e.reporter, m_tables), toQString(e.from));
         const bool knows = m_c.paxos.isReportedByQuorum || m_c.paxos.hasLearnedChosenValue;
         if (m_c.paxos.value.index == 0 || m_c.paxos.value == e.value)
             return {tr("%1 proposes %2 again").arg(node(), value), what,
@@ -184,12 +188,17 @@ private:
     CaptionText abandoned(const trace::BallotAbandoned& e) const {
         constexpr int LivelockThreshold = 3;
         const bool retries = m_c.paxos.value.index != 0 && !m_c.paxos.hasLearnedChosenValue;
-        const QString why = !retries ? tr("%1 has nothing left to propose, so it does not retry.").arg(node())
-                            : m_c.paxos.abandonedBallotCount >= LivelockThreshold
-                                ? tr("%n ballot(s) in a row failed because the proposers preempt each other. This "
-                                     "livelock is safe, but can last forever.",
-                                     nullptr, m_c.paxos.abandonedBallotCount)
-                                : tr("%1 retries with a higher ballot.").arg(node());
+        QString why;
+        if (!retries) {
+            why = tr("%1 has nothing left to propose, so it does not retry.").arg(node());
+        } else if (m_c.paxos.abandonedBallotCount >= LivelockThreshold) {
+            why =
+                tr("%n ballot(s) in a row failed because the proposers preempt each other. This "
+                   "livelock is safe, but can last forever.",
+                   nullptr, m_c.paxos.abandonedBallotCount);
+        } else {
+            why = tr("%1 retries with a higher ballot.").arg(node());
+        }
         return {tr("Ballot %1 is rejected").arg(toQString(e.ballot)),
                 tr("%1 has promised a higher ballot, %2.").arg(nodePhrase(e.by, m_tables), toQString(e.promised)), why};
     }
@@ -251,10 +260,14 @@ private:
     CaptionText learned(const trace::ValueLearned& e) const {
         const auto* cause = trace::as<trace::MessageReceived>(m_index.records().at(m_c.record.cause));
         const QString title = single() ? tr("%1 learns that %2 is chosen") : tr("%1 learn that %2 is chosen");
-        const QString what = cause && cause->kind == MessageKind::Accepted
-                                 ? tr("A quorum reported accepting the value in ballot %1.").arg(toQString(e.ballot))
-                             : cause ? tr("%1 announced it.").arg(nodePhrase(cause->from, m_tables))
-                                     : tr("It was chosen in ballot %1.").arg(toQString(e.ballot));
+        QString what;
+        if (!cause) {
+            what = tr("It was chosen in ballot %1.").arg(toQString(e.ballot));
+        } else if (cause->kind == MessageKind::Accepted) {
+            what = tr("A quorum reported accepting the value in ballot %1.").arg(toQString(e.ballot));
+        } else {
+            what = tr("%1 announced it.").arg(nodePhrase(cause->from, m_tables));
+        }
         return {title.arg(nodes(), text(e.value)), what, status()};
     }
 

@@ -90,12 +90,14 @@ public:
     static CaptionText format(const ClientFault& e, const QString& client, const TraceIndex& index) {
         if (const NodeSet cut = e.unreachableNodes; !cut.empty()) {
             const bool isIsolated = index.membership().allMembers().without(cut).empty();
-            return {
-                (isIsolated ? tr("%1 is isolated", "a client") : tr("%1 is partly isolated", "a client")).arg(client),
-                tr("It cannot communicate with %1.", "nodes").arg(nodesPhrase(cut, index.tables())),
-                index.shownState().isLeaderless() ? tr("It can use any server that it can still reach.")
-                : isIsolated ? tr("If the fault outlasts the session timeout, the session expires.")
-                             : tr("To keep its session, it must reach a server that is in contact with the leader.")};
+            const QString title =
+                isIsolated ? tr("%1 is isolated", "a client") : tr("%1 is partly isolated", "a client");
+            QString outlook =
+                isIsolated ? tr("If the fault outlasts the session timeout, the session expires.")
+                           : tr("To keep its session, it must reach a server that is in contact with the leader.");
+            if (index.shownState().isLeaderless()) outlook = tr("It can use any server that it can still reach.");
+            return {title.arg(client),
+                    tr("It cannot communicate with %1.", "nodes").arg(nodesPhrase(cut, index.tables())), outlook};
         }
         if (e.delay.us != 0)
             return {tr("%1 has a slow link", "a client").arg(client),

@@ -95,11 +95,14 @@ public:
 private:
     static QString describeRole(const NodeState& n) {
         if (!ballotOf(n)) return tr("Node %1 is looking for a leader.").arg(n.id.value);
-        const QString pattern = n.role == trace::Role::Leading   ? tr("Node %1 is the leader of ballot %2.")
-                                : n.role != trace::Role::Looking ? tr("Node %1 follows the leader of ballot %2.")
-                                : n.leader == n.id               ? tr("Node %1 collects promises for ballot %2.")
-                                                                 : tr("Node %1 has promised ballot %2.");
-        return pattern.arg(toQString(n.id), toQString(ballotOf(n)));
+
+        const auto withBallot = [&n](const QString& pattern) {
+            return pattern.arg(toQString(n.id), toQString(ballotOf(n)));
+        };
+        if (n.role == trace::Role::Leading) return withBallot(tr("Node %1 is the leader of ballot %2."));
+        if (n.role != trace::Role::Looking) return withBallot(tr("Node %1 follows the leader of ballot %2."));
+        if (n.leader == n.id) return withBallot(tr("Node %1 collects promises for ballot %2."));
+        return withBallot(tr("Node %1 has promised ballot %2."));
     }
 
     static QString voteCountLabel(int votes, const Membership& membership) {

@@ -78,10 +78,12 @@ bool canWrite(const PartitionSide& side, const ClusterState& state) {
 
 SideStatus stateOf(const PartitionSide& side, const ClusterState& state) {
     if (canWrite(side, state)) return SideStatus::HasQuorum;
-    if (state.isLeaderless())
-        return side.runningVoters.empty()                                   ? SideStatus::NoQuorum
-               : side.runningVoters.size() >= state.storeRules().readQuorum ? SideStatus::ReadOnly
-                                                                            : SideStatus::CannotAcknowledge;
+    if (state.isLeaderless()) {
+        if (side.runningVoters.empty()) return SideStatus::NoQuorum;
+        const bool canRead = side.runningVoters.size() >= state.storeRules().readQuorum;
+        return canRead ? SideStatus::ReadOnly : SideStatus::CannotAcknowledge;
+    }
+
     const auto isServing = [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).isServing; };
     if (state.membership().isQuorum(side.runningVoters)) {
         // A Multi-Paxos node keeps its clients while it looks for a leader.

@@ -33,10 +33,13 @@ public:
         }
         if (rules.acceptors.contains(n.id)) {
             out << describePromise(effectivePromise(index.shownState(), n.id), n.isAlive, bool(node.pendingPromise));
-            out << (node.isAcceptedValueUnreadable ? tr("The accepted value is unreadable.")
-                    : node.acceptedValue.index != 0
-                        ? tr("Accepted %1 in ballot %2.").arg(text(node.acceptedValue), toQString(node.acceptedBallot))
-                        : tr("No value accepted."));
+            if (node.isAcceptedValueUnreadable) {
+                out << tr("The accepted value is unreadable.");
+            } else if (node.acceptedValue.index != 0) {
+                out << tr("Accepted %1 in ballot %2.").arg(text(node.acceptedValue), toQString(node.acceptedBallot));
+            } else {
+                out << tr("No value accepted.");
+            }
         }
         if (node.learnedValue.index != 0) return out << tr("Learned that %1 was chosen.").arg(text(node.learnedValue));
         if (n.isAlive && rules.learners.contains(n.id)) out << tr("Has not learned the chosen value yet.");
@@ -65,11 +68,11 @@ public:
 private:
     static QString describePromise(Ballot promise, bool isAlive, bool isPersisting) {
         if (!promise) return isAlive ? tr("No promise made yet.") : tr("No promise is stored on disk.");
-        const QString pattern =
-            !isAlive       ? tr("The promise to reject ballots below %1 is stored on disk.")
-            : isPersisting ? tr("Promising to reject ballots below %1. The reply is sent once the promise is on disk.")
-                           : tr("Promised to reject ballots below %1.");
-        return pattern.arg(toQString(promise));
+
+        const QString ballot = toQString(promise);
+        if (!isAlive) return tr("The promise to reject ballots below %1 is stored on disk.").arg(ballot);
+        if (!isPersisting) return tr("Promised to reject ballots below %1.").arg(ballot);
+        return tr("Promising to reject ballots below %1. The reply is sent once the promise is on disk.").arg(ballot);
     }
 };
 

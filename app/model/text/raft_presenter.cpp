@@ -241,9 +241,9 @@ public:
         if (isCommitted && !canCommit) return std::nullopt;
 
         const NodeSet counted = isElection ? state.votes : knownHolders(owner, entry, index);
-        const QString title = isElection
-                                  ? tr("node %1 in term %2").arg(owner.value).arg(state.currentTerm())
-                                  : (isCommitted ? tr("entry %1 committed") : tr("entry %1 appended")).arg(entry);
+        const QString entryTitle = isCommitted ? tr("entry %1 committed") : tr("entry %1 appended");
+        const QString title =
+            isElection ? tr("node %1 in term %2").arg(owner.value).arg(state.currentTerm()) : entryTitle.arg(entry);
         const QString count = (isElection ? tr("%1 of %2 votes") : tr("%1 of %2 copies"))
                                   .arg(counted.size())
                                   .arg(index.membership().voters.size());
