@@ -51,7 +51,8 @@ public:
         });
     }
     State validate(QString& text, int&) const override {
-        return text.isEmpty() ? Intermediate : command::isValidClientName(text.toStdString()) ? Acceptable : Invalid;
+        if (text.isEmpty()) return Intermediate;
+        return command::isValidClientName(text.toStdString()) ? Acceptable : Invalid;
     }
 };
 
@@ -269,9 +270,9 @@ void SessionView::refreshActions() {
     const std::string client = currentClient();
     const bool external = client.empty() || m_model->externalConnectionOf(currentSession());
     m_close->setEnabled(m_readOnlyReason.isEmpty() && !external);
-    m_close->setToolTip(m_close->isEnabled()          ? commandText(closeRequest(client))
-                        : !m_readOnlyReason.isEmpty() ? m_readOnlyReason
-                                                      : tr("Only the client that opened the session can close it."));
+    const QString refusal =
+        m_readOnlyReason.isEmpty() ? tr("Only the client that opened the session can close it.") : m_readOnlyReason;
+    m_close->setToolTip(m_close->isEnabled() ? commandText(closeRequest(client)) : refusal);
     m_expire->setEnabled(m_readOnlyReason.isEmpty() && expireCommand().session &&
                          !m_model->hasExpired(m_view->currentIndex()));
     m_expire->setToolTip(m_readOnlyReason.isEmpty() ? commandText(expireCommand()) : m_readOnlyReason);

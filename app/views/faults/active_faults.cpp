@@ -41,12 +41,15 @@ std::vector<CutSets> groupCuts(std::set<std::pair<NodeId, NodeId>> links, bool b
     return out;
 }
 
+QString cutPattern(const CutSets& sets, bool bothWays) {
+    if (!bothWays) return ActiveFaultList::tr("One-way cut from %1 to %2: messages are queued");
+    if (sets.from.size() != 1) return ActiveFaultList::tr("Nodes %1 are partitioned from %2");
+    if (sets.to.size() != 1) return ActiveFaultList::tr("Node %1 is isolated from %2");
+    return ActiveFaultList::tr("Link between %1 and %2 is cut: messages are queued");
+}
+
 ActiveFault cutFault(const CutSets& sets, bool bothWays, const TraceIndex& index) {
-    const bool isPair = sets.from.size() == 1 && sets.to.size() == 1;
-    const QString text = !bothWays ? ActiveFaultList::tr("One-way cut from %1 to %2: messages are queued")
-                         : isPair  ? ActiveFaultList::tr("Link between %1 and %2 is cut: messages are queued")
-                         : sets.from.size() == 1 ? ActiveFaultList::tr("Node %1 is isolated from %2")
-                                                 : ActiveFaultList::tr("Nodes %1 are partitioned from %2");
+    const QString text = cutPattern(sets, bothWays);
     return {
         text.arg(nodeNameListText(sets.from, index.tables()), nodeNameListText(sets.to, index.tables())),
         ActiveFaultList::tr("Heal"),

@@ -144,7 +144,8 @@ QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& ac
     listNodes();
     connect(&m_index, &TraceIndex::membershipChanged, box, listNodes);
     const QString firstNode = nodeDisplayName(m_index.nodes().begin()->first, m_index.tables());
-    setNodes(box, !hasRoles ? first : first == u"leader" ? firstNode : u"all"_s);
+    const QString withoutLeader = first == u"leader" ? firstNode : u"all"_s;
+    setNodes(box, hasRoles ? withoutLeader : first);
     connect(box, &QComboBox::currentTextChanged, this, &FaultPalette::refresh);
     connect(box->lineEdit(), &QLineEdit::returnPressed, this, &FaultPalette::apply);
     return box;

@@ -47,6 +47,12 @@ std::vector<command::Command> bridge(const std::vector<NodeId>& nodes, const std
                        toNodeSelection(std::vector<NodeId>(middle + 1, nodes.end())))};
 }
 
+std::size_t minNodeCountOf(NetworkShape shape) {
+    if (shape == NetworkShape::Ring) return 4;
+    if (shape == NetworkShape::Bridge || shape == NetworkShape::Chain) return 3;
+    return 2;
+}
+
 }  // namespace
 
 command::NodeSelection toNodeSelection(const std::vector<NodeId>& nodes) {
@@ -79,9 +85,7 @@ NetworkShapeText networkShapeText(NetworkShape shape) {
 NetworkShapePlan planNetworkShape(NetworkShape shape, const ClusterState& state, const CommandSink& sink) {
     const std::vector<NodeId> nodes = nodesOf(state);
     const std::size_t n = nodes.size();
-    const std::size_t minNodes = shape == NetworkShape::Ring                                     ? 4
-                                 : shape == NetworkShape::Bridge || shape == NetworkShape::Chain ? 3
-                                                                                                 : 2;
+    const std::size_t minNodes = minNodeCountOf(shape);
     if (n < minNodes) return {{}, Shapes::tr("Requires at least %n node(s).", nullptr, static_cast<int>(minNodes))};
     if (shape == NetworkShape::IsolatedLeader && !state.leader()) return {{}, Shapes::tr("There is no leader.")};
 

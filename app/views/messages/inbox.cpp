@@ -26,10 +26,10 @@ bool carriesTxnAbout(const trace::MessageSent& message, const std::string& patte
 }
 
 bool holdMatches(const Fault& hold, const InboxItem& item, const TraceIndex& index) {
-    return hold.from == item.sender && hold.to == item.node &&
-           hold.messageKind().value_or(item.message.kind) == item.message.kind &&
-           hold.zxid().value_or(item.message.zxid()) == item.message.zxid() &&
-           (hold.text.empty() || carriesTxnAbout(item.message, hold.text, index));
+    if (hold.from != item.sender || hold.to != item.node) return false;
+    if (hold.messageKind() && hold.messageKind() != item.message.kind) return false;
+    if (hold.zxid() && hold.zxid() != item.message.zxid()) return false;
+    return hold.text.empty() || carriesTxnAbout(item.message, hold.text, index);
 }
 
 const Fault* holdOf(const InboxItem& item, const TraceIndex& index) {

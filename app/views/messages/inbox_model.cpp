@@ -135,10 +135,10 @@ QVariant InboxModel::data(const QModelIndex& index, int role) const {
         return tr("%1, %2", "a message and its route")
             .arg(inboxItemText(*item, m_index), inboxRouteText(*item, m_index));
     if (index.column() == StateColumn) return inboxStateText(*item, m_index.now());
-    if (item->isTimer())
-        return index.column() == TypeColumn     ? tr("timer")
-               : index.column() == DetailColumn ? toQString(item->timerKind)
-                                                : QString();
+    if (item->isTimer()) {
+        if (index.column() == TypeColumn) return tr("timer");
+        return index.column() == DetailColumn ? toQString(item->timerKind) : QString();
+    }
     const trace::MessageSent& message = item->message;
     switch (index.column()) {
         case TypeColumn:

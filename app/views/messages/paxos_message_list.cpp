@@ -103,11 +103,9 @@ private:
         const bool isFilled = isPossible && isHighlighted(item, isSelected);
         drawRoundedRect(painter, QPen(isFilled ? theme.accent : theme.controlBorder, 1),
                         isFilled ? theme.accent : theme.surface, QRectF(box).adjusted(0.5, 0.5, -0.5, -0.5), 6);
-        drawText(painter, uiFont(FontSize::Table),
-                 !isPossible ? theme.downNode
-                 : isFilled  ? theme.textOnAccent
-                             : theme.text,
-                 box, Qt::AlignCenter, item.isTimer() ? PaxosMessageList::tr("Fire") : PaxosMessageList::tr("Deliver"));
+        const QColor& enabledColor = isFilled ? theme.textOnAccent : theme.text;
+        drawText(painter, uiFont(FontSize::Table), isPossible ? enabledColor : theme.downNode, box, Qt::AlignCenter,
+                 item.isTimer() ? PaxosMessageList::tr("Fire") : PaxosMessageList::tr("Deliver"));
     }
 
     const ViewContext m_context;
@@ -245,9 +243,8 @@ bool PaxosMessageList::viewportEvent(QEvent* event) {
     const InboxItem& item = *m_model.itemAt(row);
     const bool isDrop = buttonRects(visualRect(row)).dropButton.contains(help->pos());
     const InboxAction action = isDrop ? permittedDrop(item, m_context) : permittedDeliver(item, m_context);
-    const QString description = isDrop           ? tr("Drop the message so that it never arrives.")
-                                : item.isTimer() ? tr("Fire the timer now.")
-                                                 : tr("Deliver only this message now.");
+    QString description = item.isTimer() ? tr("Fire the timer now.") : tr("Deliver only this message now.");
+    if (isDrop) description = tr("Drop the message so that it never arrives.");
     QToolTip::showText(help->globalPos(),
                        m_model.data(row).toString() + u'\n' + (action.command ? description : action.disabledReason),
                        this);

@@ -39,8 +39,9 @@ void AutoReplay::setAnimationVisible(bool isVisible) {
 bool AutoReplay::isEnabled() const {
     const Capabilities& capabilities = m_live.capabilities();
     const bool isViewingHistory = m_state.cursor() && !m_state.isReplayingAction();
-    return !capabilities.hasTimeControl && !capabilities.isReadOnly && m_live.speedSetting().replaysActions &&
-           m_isAnimationVisible && !m_state.shownRecipe() && !isViewingHistory;
+    const bool runsInRealTime = !capabilities.hasTimeControl && !capabilities.isReadOnly;
+    const bool showsLiveAnimation = m_isAnimationVisible && !m_state.shownRecipe() && !isViewingHistory;
+    return runsInRealTime && m_live.speedSetting().replaysActions && showsLiveAnimation;
 }
 
 void AutoReplay::readNewRecords() {

@@ -98,7 +98,11 @@ void CaptionController::followComparison() {
     if (const BranchComparison* comparison = m_live.branches().comparison())
         connect(comparison, &BranchComparison::changed, this, [this] {
             stopAtCaptionOfOtherRun();
-            m_index.isLive() ? refreshThrottled() : refreshNow();
+            if (m_index.isLive()) {
+                refreshThrottled();
+            } else {
+                refreshNow();
+            }
         });
     refreshNow();
 }
@@ -407,9 +411,9 @@ quint64 CaptionController::displayedCause() const {
 void CaptionController::goTo(const Cursor& cursor) {
     dismissNotice();
     const Caption* caption = m_index.captions().captionAt(cursor.recordSeq);
-    m_state.selectRecord(m_state.isPresenting()                                        ? 0
-                         : caption && m_index.captions().cursorFor(*caption) == cursor ? caption->record.seq
-                                                                                       : cursor.recordSeq);
+    const bool isAtCaption = caption && m_index.captions().cursorFor(*caption) == cursor;
+    const std::uint64_t seq = isAtCaption ? caption->record.seq : cursor.recordSeq;
+    m_state.selectRecord(m_state.isPresenting() ? 0 : seq);
     m_state.setCursor(cursor);
 }
 

@@ -186,10 +186,13 @@ void HistoryPlayer::advanceTime(qint64 wallUs) {
     const bool isSlowMotion = m_live.speedSetting().autoSlowMotion || m_state.isPresenting();
     const VirtualTime until = isSlowMotion ? std::min(reached, next) : reached;
     m_backlogUs = std::max(0.0, m_backlogUs - static_cast<double>((until - now).us) / factor);
-    const std::optional<Cursor> nextCaption =
-        m_live.speedSetting().pausesAtCaptions  ? m_index.captions().nextCaptionCursor(seq)
-        : m_state.isPresenting() && isPlaying() ? m_index.captions().nextNarrationCursor(seq)
-                                                : std::nullopt;
+
+    std::optional<Cursor> nextCaption;
+    if (m_live.speedSetting().pausesAtCaptions) {
+        nextCaption = m_index.captions().nextCaptionCursor(seq);
+    } else if (m_state.isPresenting() && isPlaying()) {
+        nextCaption = m_index.captions().nextNarrationCursor(seq);
+    }
     if (nextCaption && m_index.records().at(nextCaption->recordSeq).at <= until) {
         m_state.setCursor(nextCaption);
         return stop();

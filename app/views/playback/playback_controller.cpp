@@ -34,6 +34,14 @@ void makeExclusive(QMenu& menu) {
         group->addAction(action);
 }
 
+/// Whether a heartbeat of the leader is certain to arrive at another voter.
+bool exchangesHeartbeats(const ClusterState& state) {
+    const NodeId leader = state.leader();
+    if (!leader || state.node(leader).isFrozen) return false;
+    if (reachableVoters(leader, state).size() <= 1) return false;
+    return state.faults().of(FaultKind::Hold).empty() && state.faults().of(FaultKind::Timers).empty();
+}
+
 }  // namespace
 
 QString speedText(double speed) {
@@ -319,10 +327,7 @@ void PlaybackController::step() {
     if (!speedSetting().paused) return setPaused(true);
     if (speedSetting().manualDelivery && traitsOf(m_index.settings().protocol).hasRoles) return stepManually();
     // The backend's step skips heartbeats, so it would never reach those that the user has asked to see.
-    const ClusterState& live = m_index.liveState();
-    if (m_state.arePingsShown() && live.leader() && !live.node(live.leader()).isFrozen &&
-        reachableVoters(live.leader(), live).size() > 1 && live.faults().of(FaultKind::Hold).empty() &&
-        live.faults().of(FaultKind::Timers).empty())
+    if (m_state.arePingsShown() && exchangesHeartbeats(m_index.liveState()))
         return runUntil(stopAtNextEvent<trace::MessageReceived>());
     emit stepMessageRequested();
 }

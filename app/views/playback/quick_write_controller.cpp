@@ -129,9 +129,9 @@ void QuickWriteController::addPinnedClient(NodeId node) {
 }
 
 void QuickWriteController::write(const WriteRequest& params) {
-    const std::string client = !params.client.empty() ? params.client
-                               : params.node          ? clientAt(params.node)
-                                                      : guiClientName(m_context.run.clients.requests);
+    std::string client = params.client;
+    if (client.empty()) client = params.node ? clientAt(params.node) : guiClientName(m_context.run.clients.requests);
+
     const std::pair created(client, params.path);
     const bool exists = find(params.path) || m_created == created;
     command::ClientRequest request = exists ? setRequest(params.path, params.data, -1)

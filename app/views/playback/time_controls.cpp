@@ -133,9 +133,11 @@ void TimeControls::refreshTimeSoon() {
 void TimeControls::refreshTime() {
     m_isClockStale = false;
     showTime(m_index.now().us);
-    clockLabel().setToolTip(m_live.capabilities().hasTimeControl ? tr("Virtual time of the ensemble")
-                            : m_live.capabilities().isReadOnly   ? tr("Time since the run started")
-                                                                 : tr("Time since the servers started"));
+
+    const Capabilities& capabilities = m_live.capabilities();
+    if (capabilities.hasTimeControl) return clockLabel().setToolTip(tr("Virtual time of the ensemble"));
+    clockLabel().setToolTip(capabilities.isReadOnly ? tr("Time since the run started")
+                                                    : tr("Time since the servers started"));
 }
 
 }  // namespace qs::app

@@ -249,17 +249,22 @@ void showWatches(ClientCard& card, const PlacedClient& client, VirtualTime now) 
         card.requestText += QStringLiteral(" → ") + readDataText(*last->getResult);
     card.showsWatch = true;
     const QString path = TxnText::elidedPath(watches.newestPath);
-    card.responseText = wasNotified(client) ? type + u' ' + TxnText::elidedPath(watches.lastEventPath)
-                        : watches.hasOthers ? CardText::tr("watching %1 and more").arg(path)
-                                            : CardText::tr("watching %1").arg(path);
+    if (wasNotified(client)) {
+        card.responseText = type + u' ' + TxnText::elidedPath(watches.lastEventPath);
+    } else if (watches.hasOthers) {
+        card.responseText = CardText::tr("watching %1 and more").arg(path);
+    } else {
+        card.responseText = CardText::tr("watching %1").arg(path);
+    }
 }
 
 /// Returns the request or response of a built-in client that is in flight at `now`, if any.
 std::optional<ClientMessage> messageInFlight(const PlacedClient& client, VirtualTime now) {
     const std::optional<RequestOutcome>& last = client.lastRequest;
-    if (!last || !client.connection || client.isExternal || client.linkState != ClientLinkState::Good ||
-        last->cancelReason || !last->isOutcomeKnown)
-        return {};
+    const bool hasWorkingLink = client.connection && client.linkState == ClientLinkState::Good;
+    const bool hasResponse = last && !last->cancelReason && last->isOutcomeKnown;
+    if (client.isExternal || !hasWorkingLink || !hasResponse) return {};
+
     ClientMessage out{ClientMessage::Kind::Response, QStringLiteral("RESPONSE"), last->respondedAt};
     if (last->respondedAt.isNever()) {
         if (last->receivedAt != VirtualTime()) return {};
@@ -304,9 +309,12 @@ bool hasRecentActivity(const PlacedClient& client, VirtualTime now) {
 bool hasCardPrecedence(const PlacedClient& a, const PlacedClient& b, VirtualTime now) {
     const auto hasStaleRead = [](const PlacedClient& reader, const PlacedClient& other) {
         const std::optional<RequestOutcome>& last = reader.lastRequest;
-        return last && last->getResult && last->getResult->unappliedWriteCount > 0 && other.lastRequest &&
-               other.lastRequest->requestedAt <= last->respondedAt &&
-               last->requestedAt <= other.lastRequest->respondedAt && !wasNotified(other);
+        const bool isStale = last && last->getResult && last->getResult->unappliedWriteCount > 0;
+        if (!isStale || !other.lastRequest) return false;
+
+        const bool requestsOverlap =
+            other.lastRequest->requestedAt <= last->respondedAt && last->requestedAt <= other.lastRequest->respondedAt;
+        return requestsOverlap && !wasNotified(other);
     };
     if (hasStaleRead(a, b) != hasStaleRead(b, a)) return hasStaleRead(a, b);
 

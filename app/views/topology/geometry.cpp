@@ -61,9 +61,12 @@ qreal distanceToSegment(QPointF p, const QLineF& line) {
 
 QRectF nodeRect(const TopologyLayout& layout, NodeId node) {
     const auto box = layout.nodeBoxSizes.find(node);
-    const QSizeF size = layout.hasCards()                  ? layout.cardSize
-                        : box != layout.nodeBoxSizes.end() ? box->second
-                                                           : QSizeF(2, 2) * layout.nodeRadius;
+    QSizeF size = QSizeF(2, 2) * layout.nodeRadius;
+    if (layout.hasCards()) {
+        size = layout.cardSize;
+    } else if (box != layout.nodeBoxSizes.end()) {
+        size = box->second;
+    }
     return {layout.nodeCenters.at(node) - QPointF(size.width(), size.height()) / 2, size};
 }
 

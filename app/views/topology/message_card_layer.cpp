@@ -50,9 +50,12 @@ bool isDuplicate(const InFlightMessage& a, const InFlightMessage& b, VirtualTime
     constexpr qreal Tolerance = 0.02;
     const trace::SentBallot* one = a.message.ballot();
     const trace::SentBallot* other = b.message.ballot();
-    return a.message.kind == b.message.kind && one && other && one->ballot == other->ballot &&
-           one->other == other->other && one->value == other->value && a.isBlocked == b.isBlocked &&
-           std::abs(a.progressAt(time) - b.progressAt(time)) < Tolerance;
+    if (!one || !other || a.message.kind != b.message.kind) return false;
+
+    const bool haveSameContent =
+        one->ballot == other->ballot && one->other == other->other && one->value == other->value;
+    if (!haveSameContent || a.isBlocked != b.isBlocked) return false;
+    return std::abs(a.progressAt(time) - b.progressAt(time)) < Tolerance;
 }
 
 /// Returns the card's center when the message has traveled the fraction `progress` of the link. The card covers neither
@@ -176,7 +179,8 @@ bool MessageCardLayer::positionCard(PlacedCard& card, const InFlightMessage& fli
     const QSizeF size = sizeOf(routeText, flight);
     // Place a stationary card at the acceptor's end of the link, where the links are farthest apart.
     const bool isToAcceptor = scene.paxos->rules.acceptors.contains(flight.message.to);
-    const qreal part = moves ? progress : isToAcceptor ? 1 : 0;
+    const qreal acceptorEnd = isToAcceptor ? 1 : 0;
+    const qreal part = moves ? progress : acceptorEnd;
     std::optional<QRectF> wider = findFreeBox(line, size, part);
     if (!wider) wider = shiftVertically(boxAt(line, size, part), layout);
     if (!wider) return false;
@@ -332,7 +336,8 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
     m_omittedMessageCount = 0;
     m_corner = layout.tallyArea.topRight() - QPointF(12, 12) * layout.scale;
     const auto progressOf = [&](const InFlightMessage& flight) {
-        return motion != MotionMode::Static ? shownProgress(flight, m_state, time) : flight.isBlocked ? 0 : 0.5;
+        if (motion != MotionMode::Static) return shownProgress(flight, m_state, time);
+        return flight.isBlocked ? 0.0 : 0.5;
     };
     const auto moves = [motion](const InFlightMessage& flight) {
         return motion == MotionMode::Moving && !flight.isBlocked;
@@ -345,12 +350,16 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
             !hasRoles() && was != before.end() && was->messageCount == count && !was->preferredBox.isNull();
         PlacedCard card{flight->sentSeq, {}, count, isKnown ? was->text : messageLabel(flight->message), false, 0};
         if (!isKnown && count > 1) card.text += suffixOfStack(flight->message, last->message, count, hasRoles());
-        const QSizeF size = hasRoles()                              ? sizeOf(card.text, *flight)
-                            : isKnown && m_pillScale == fontScale() ? was->preferredBox.size()
-                                                                    : pillSize(card.text);
-        card.preferredBox = hasRoles()
-                                ? boxAt(linkLine(layout, {flight->from, flight->message.to}), size, progressOf(*flight))
-                                : pillAt(layout, *flight, size, progressOf(*flight));
+
+        if (hasRoles()) {
+            const QSizeF size = sizeOf(card.text, *flight);
+            card.preferredBox = boxAt(linkLine(layout, {flight->from, flight->message.to}), size, progressOf(*flight));
+        } else {
+            const bool keepsSize = isKnown && m_pillScale == fontScale();
+            const QSizeF size = keepsSize ? was->preferredBox.size() : pillSize(card.text);
+            card.preferredBox = pillAt(layout, *flight, size, progressOf(*flight));
+        }
+
         if (keepsPositions && !moves(*flight) && keepPosition(card, before)) {
             m_cards.push_back(std::move(card));
         } else {
@@ -375,9 +384,8 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
 void MessageCardLayer::paintPillOrDot(QPainter& p, const PlacedCard& card, const InFlightMessage& flight,
                                       const Theme& theme) const {
     const NodeId candidate = candidateOf(flight.message);
-    QColor color = candidate               ? candidateColor(candidate, theme)
-                   : flight.message.vote() ? theme.ack
-                                           : colorOf(typeOf(flight.message.kind).purpose, theme);
+    QColor color = flight.message.vote() ? theme.ack : colorOf(typeOf(flight.message.kind).purpose, theme);
+    if (candidate) color = candidateColor(candidate, theme);
     if (color == theme.proposal && !traitsOf(m_index.settings().protocol).hasLeader) color = theme.accent;
     if (isHighlighted(card)) {
         const qreal radius = card.box.height() / 2 + 2;

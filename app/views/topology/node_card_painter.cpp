@@ -145,7 +145,8 @@ private:
         for (const NodeCardData::Field& each : m_node.data.fields)
             labelWidth = std::max(labelWidth, widthOf(each.label, uiFont(FontSize::Small)) + 8 * m_scale);
         line.setLeft(line.left() + labelWidth);
-        const QColor color = !m_node.alive ? m_theme.mutedText : field.isCommitPoint ? m_theme.statusOk : m_theme.text;
+        QColor color = field.isCommitPoint ? m_theme.statusOk : m_theme.text;
+        if (!m_node.alive) color = m_theme.mutedText;
         write(line, field.value, uiFont(FontSize::Small, true), color, Qt::ElideMiddle);
         return line;
     }

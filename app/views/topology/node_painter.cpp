@@ -61,7 +61,11 @@ public:
         const QString& heading = showsVote ? node.detailText : node.roleText;
         add(heading, headingFont(heading, widthInPartition(node.id, layout)), false);
         m_details = m_lines.size();
-        node.candidacy ? addCandidacy(*node.candidacy) : add(node.detailText, uiFont(FontSize::Body), false);
+        if (node.candidacy) {
+            addCandidacy(*node.candidacy);
+        } else {
+            add(node.detailText, uiFont(FontSize::Body), false);
+        }
         for (const QString& fault : node.faultDescriptions)
             add(fault, uiFont(FontSize::Small), true);
         // Faults take the space of the process.
@@ -91,12 +95,10 @@ public:
             const Line& line = m_lines[i];
             p.fillRect(line.box.adjusted(-2, 0, 2, 0), background);
             if (line.fault) paintWarningIcon(p, line.box, theme);
-            drawText(p, line.font,
-                     line.fault      ? theme.statusError
-                     : i < m_details ? roleColor(node, theme)
-                                     : theme.mutedText,
-                     line.box.adjusted(line.fault ? WarningIconWidth : 0, 0, 1, 0), Qt::AlignLeft | Qt::AlignVCenter,
-                     line.text);
+            QColor color = i < m_details ? roleColor(node, theme) : theme.mutedText;
+            if (line.fault) color = theme.statusError;
+            drawText(p, line.font, color, line.box.adjusted(line.fault ? WarningIconWidth : 0, 0, 1, 0),
+                     Qt::AlignLeft | Qt::AlignVCenter, line.text);
         }
     }
 
@@ -253,7 +255,9 @@ private:
         m_box = QRectF(left, top, width, height);
         for (Line& line : m_lines) {
             const qreal free = width - line.box.width();
-            const qreal indent = side == LabelSide::Right ? 0 : side == LabelSide::Left ? free : free / 2;
+            qreal indent = free / 2;
+            if (side == LabelSide::Right) indent = 0;
+            if (side == LabelSide::Left) indent = free;
             line.box.moveTopLeft({left + indent, top});
             top += line.box.height();
         }
@@ -393,7 +397,8 @@ QPointF clientSymbolCenter(const TopologyLayout& layout, const NodeItem& node, s
     const qreal r = layout.nodeRadius + ClientSymbolGap;
     const bool aside = layout.labelSides.at(node.id) == LabelSide::Below;
     const bool left = c.x() < layout.sideOf(node.id).center.x();
-    const qreal towards = !aside ? M_PI / 2 : left ? M_PI : 0;
+    const qreal outward = left ? M_PI : 0;
+    const qreal towards = aside ? outward : M_PI / 2;
     const auto count = static_cast<qreal>(std::min(node.clients.size(), MaxClientSymbols));
     const qreal angle = towards + (static_cast<qreal>(i) - (count - 1) / 2) * ClientSymbolStep / r;
     return c + QPointF(std::cos(angle), std::sin(angle)) * r;

@@ -91,13 +91,19 @@ private:
         }
     }
 
+    static int ringRowCount(int nodeCount) {
+        if (nodeCount <= 2) return 1;
+        if (nodeCount == 3) return 2;
+        return nodeCount <= 6 ? 3 : 4;
+    }
+
     /// Arranges three nodes in a triangle, four in a diamond, and more in a ring that starts at the top. Each box has
     /// two lines of text below it.
     void placeRing() {
         const std::vector<NodeId> nodes = m_rules.allNodes().nodes();
         const auto count = static_cast<int>(nodes.size());
         const qreal lines = (LinesBelow * PaxosLineHeight + 4) * m_scale;
-        const int rows = count <= 2 ? 1 : count == 3 ? 2 : count <= 6 ? 3 : 4;
+        const int rows = ringRowCount(count);
         const qreal height =
             std::clamp(m_area.height() / rows - lines - 4, MinBoxHeight * m_scale, BoxHeight * m_scale);
         const QSizeF size(std::min(BoxWidth * m_scale, m_area.width() * (count > 6 ? 0.22 : 0.3)), height);

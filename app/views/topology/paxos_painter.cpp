@@ -62,15 +62,17 @@ private:
         const QString text = elideWords(m_paxos.headline, font, area.width() - 2 * (edge + half) - gap);
         const qreal width = metrics.horizontalAdvance(text) + 2 * (edge + half) + gap + 2;
         const QRectF box(area.center().x() - width / 2, area.top(), width, area.height());
-        const bool isPlain = !m_paxos.headlineValue && !m_paxos.headlineReportsViolation;
         const int number = m_paxos.headlineValue.index;
-        m_p.setPen(QPen(m_paxos.headlineReportsViolation ? m_theme.statusError
-                        : isPlain                        ? m_theme.border
-                                                         : valueColor(number, m_theme),
-                        1.5));
-        m_p.setBrush(m_paxos.headlineReportsViolation ? m_theme.errorTint
-                     : isPlain                        ? m_theme.surface
-                                                      : valueFill(number, m_theme));
+        if (m_paxos.headlineReportsViolation) {
+            m_p.setPen(QPen(m_theme.statusError, 1.5));
+            m_p.setBrush(m_theme.errorTint);
+        } else if (m_paxos.headlineValue) {
+            m_p.setPen(QPen(valueColor(number, m_theme), 1.5));
+            m_p.setBrush(valueFill(number, m_theme));
+        } else {
+            m_p.setPen(QPen(m_theme.border, 1.5));
+            m_p.setBrush(m_theme.surface);
+        }
         m_p.drawRoundedRect(box, 6, 6);
         const QPointF mark(box.left() + edge + half, box.center().y());
         if (half > 0) paintValueMarker(m_p, number, mark, half, valueColor(number, m_theme));
@@ -142,11 +144,15 @@ private:
     void paintVotes(const NodeItem& node, const PaxosNodeItem& info, const QRectF& box) {
         const QColor ink = node.alive ? m_theme.text : m_theme.downNode;
         const QColor pale = node.alive ? m_theme.mutedText : m_theme.downNode;
-        const QString promised = info.promisedBallot.isEmpty()
-                                     ? node.alive ? tr("no promise yet") : tr("no promise on disk")
-                                 : !node.alive              ? tr("promise on disk")
-                                 : info.isPersistingPromise ? tr("writing promise")
-                                                            : tr("promised");
+        QString promised;
+        if (info.promisedBallot.isEmpty()) {
+            promised = node.alive ? tr("no promise yet") : tr("no promise on disk");
+        } else if (node.alive) {
+            promised = info.isPersistingPromise ? tr("writing promise") : tr("promised");
+        } else {
+            promised = tr("promise on disk");
+        }
+
         const qreal left = box.left() + 16 * m_scale;
         if (box.height() < FullPaxosBoxHeight * m_scale) {
             PaxosValueLabel line(m_theme);
@@ -171,10 +177,8 @@ private:
             .add(info.promisedBallot, normalFont(true), ink)
             .paint(m_p, {vote.left() + 6, box.top() + box.height() * 0.31});
         const QColor color = valueColor(info.acceptedValue.index, m_theme);
-        QPen frame(info.isValueUnreadable ? m_theme.statusError
-                   : info.acceptedValue   ? color
-                                          : m_theme.controlBorder,
-                   1.5);
+        QPen frame(info.acceptedValue ? color : m_theme.controlBorder, 1.5);
+        if (info.isValueUnreadable) frame.setColor(m_theme.statusError);
         if (!info.acceptedValue || info.isValueUnreadable) frame.setDashPattern({3, 2.5});
         m_p.setPen(frame);
         m_p.setBrush(info.acceptedValue && !info.isValueUnreadable ? valueFill(info.acceptedValue.index, m_theme)

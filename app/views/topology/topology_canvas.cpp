@@ -201,7 +201,11 @@ void TopologyCanvas::refreshScene(bool animate) {
 void TopologyCanvas::repaintChanges(bool animate) {
     if (!isVisible()) return;
     refreshScene(animate);
-    if (nodeLayout().isCompact) return m_scene == m_cache.scene() ? void() : update();
+    if (nodeLayout().isCompact) {
+        if (m_scene != m_cache.scene()) update();
+        return;
+    }
+
     const bool messagesMoved = !m_reducedMotion && std::min(m_paintedTime, m_time) < m_traffic.lastArrivalTime;
     if (messagesMoved || m_traffic != m_paintedTraffic || m_scene != m_cache.scene()) return update();
     const bool skipsTimers = m_reducedMotion && m_time >= m_paintedTime && m_time - m_paintedTime < ReducedMotionStep;
@@ -215,7 +219,9 @@ void TopologyCanvas::placeMessages() {
     if (m_manualDelivery && m_highlightNext && m_scene.paxos && m_index.isLive())
         if (const InFlightMessage* next = nextToDeliver(m_index.liveState(), marked)) marked = next->sentSeq;
     using enum MessageCardLayer::MotionMode;
-    const auto motion = m_reducedMotion ? Static : m_paused || !m_index.isLive() ? Paused : Moving;
+    auto motion = m_paused || !m_index.isLive() ? Paused : Moving;
+    if (m_reducedMotion) motion = Static;
+
     std::vector<QRectF> occupied = m_cache.occupiedAreas();
     if (!m_overlayRect.isEmpty()) occupied.push_back(camera().toScene(m_overlayRect));
     for (const QRectF& button : m_controls.boxes())
@@ -261,9 +267,14 @@ SpotlightCircle TopologyCanvas::spot() const {
 
 /// Returns true if a button is visible or may have to appear.
 bool TopologyCanvas::needsControls() const {
+    const bool showsButtons = !m_controls.boxes().empty();
+    if (showsButtons || isZoomed()) return true;
+
+    const bool isPartitioned = !m_scene.sides.empty();
+    if (isPartitioned || m_state.selectedNode()) return true;
+
     const auto hasButton = [](const LinkItem& link) { return link.hasHalo || link.isCut(); };
-    return !m_controls.boxes().empty() || m_state.selectedNode() || isZoomed() || !m_scene.sides.empty() ||
-           std::ranges::any_of(m_scene.links, hasButton);
+    return std::ranges::any_of(m_scene.links, hasButton);
 }
 
 void TopologyCanvas::updateControls() {

@@ -71,7 +71,8 @@ QAction* TopologyCommands::addCommand(QMenu& menu, const QString& text, const co
     // The tooltip shows the command, which identifies nodes by number. Omit the command for Paxos, where the view shows
     // node names instead.
     const bool hasNumbers = !traitsOf(m_index.settings().protocol).hasRoles;
-    action->setToolTip(!reason.isEmpty() ? reason : hasNumbers ? commandText(command) : QString());
+    const bool showsCommand = reason.isEmpty() && hasNumbers;
+    action->setToolTip(showsCommand ? commandText(command) : reason);
     action->setEnabled(enabled && reason.isEmpty());
     QObject::connect(action, &QAction::triggered, action, [this, command] { m_sink.submit(command); });
     return action;

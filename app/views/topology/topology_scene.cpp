@@ -285,10 +285,13 @@ void makeCompact(TopologyScene& scene, const std::vector<PlacedClient>& clients,
             if (client.node == node.id && client.connection && !client.name.empty()) names.push_back(client.name);
         if (names.empty()) continue;
         node.hasSelectedClient = std::ranges::find(names, selectedClient) != names.end();
-        node.clientsText = node.hasSelectedClient ? clientListName(selectedClient)
-                           : names.size() == 1
-                               ? clientListName(names.front())
-                               : TopologyText::tr("%n client(s)", nullptr, static_cast<int>(names.size()));
+        if (node.hasSelectedClient) {
+            node.clientsText = clientListName(selectedClient);
+        } else if (names.size() == 1) {
+            node.clientsText = clientListName(names.front());
+        } else {
+            node.clientsText = TopologyText::tr("%n client(s)", nullptr, static_cast<int>(names.size()));
+        }
     }
 }
 

@@ -69,10 +69,14 @@ QString TopologyText::toolTip(const InFlightMessage& f, const TraceIndex& index,
     QStringList lines{tr("%1 → %2: %3").arg(nodeDisplayName(f.from, index.tables()), receiver, content)};
     const VirtualTime sent = index.records().contains(f.sentSeq) ? index.records().at(f.sentSeq).at : f.startAt;
     lines << tr("Sent %1 ms ago.").arg(millisecondsText(now - sent));
-    lines << (f.isBlocked ? tr("This message is held or its link is cut. Delivery resumes when the fault is cleared.")
-              : isManual  ? tr("Waiting for manual delivery.")
-                          : tr("Arrives in %1 ms.")
-                               .arg(millisecondsText(VirtualTime{std::max<std::int64_t>(0, (f.endAt - now).us)})));
+    if (f.isBlocked) {
+        lines << tr("This message is held or its link is cut. Delivery resumes when the fault is cleared.");
+    } else if (isManual) {
+        lines << tr("Waiting for manual delivery.");
+    } else {
+        const VirtualTime remaining = std::max(VirtualTime{}, f.endAt - now);
+        lines << tr("Arrives in %1 ms.").arg(millisecondsText(remaining));
+    }
     return lines.join(QLatin1Char('\n'));
 }
 

@@ -22,6 +22,13 @@ constexpr QSizeF CompactBaseSize(610, 320);
 constexpr qreal MinEnlargedScale = 1.5;
 constexpr int AnimationMs = 300;
 
+QSizeF minSceneSize(int nodeCount, bool hasRoles) {
+    if (hasRoles) return {760, 400};
+    if (nodeCount <= 3) return {420, 250};
+    if (nodeCount <= 6) return {560, 300};
+    return {840, 330};
+}
+
 }  // namespace
 
 TopologyView::TopologyView(Membership members, PaxosRules roles, QWidget* parent)
@@ -78,13 +85,10 @@ void TopologyView::relayout() {
     const auto scaleToFit = [area = QSizeF(contentsRect().size())](QSizeF scene) {
         return std::floor(std::min(area.width() / scene.width(), area.height() / scene.height()) * Steps) / Steps;
     };
-    const int nodes = m_members.allMembers().size();
-    const QSizeF minSize = hasRoles()   ? QSizeF(760, 400)
-                           : nodes <= 3 ? QSizeF(420, 250)
-                           : nodes <= 6 ? QSizeF(560, 300)
-                                        : QSizeF(840, 330);
+    const QSizeF minSize = minSceneSize(m_members.allMembers().size(), hasRoles());
+    const QSizeF baseSize = hasRoles() ? PaxosBaseSize : BaseSize;
     const qreal wanted = m_isEnlarged ? std::max(MinEnlargedScale, scaleToFit(EnlargedBaseSize))
-                                      : std::max(fontScale(), scaleToFit(hasRoles() ? PaxosBaseSize : BaseSize));
+                                      : std::max(fontScale(), scaleToFit(baseSize));
     // A scene that does not fit shrinks, but not below the default font size.
     const qreal fit = m_isCompact ? std::max(1.0, scaleToFit(CompactBaseSize) / fontScale())
                                   : std::clamp(scaleToFit(minSize), 1.0, wanted) / fontScale();
@@ -109,9 +113,13 @@ void TopologyView::updateLayout(const Membership& members, bool animate) {
 void TopologyView::placeNodes(bool animate) {
     m_animation.stop();
     const qreal labelHeight = m_hasClientLabels ? QFontMetricsF(uiFont(FontSize::Small)).height() : 0;
-    m_to = hasRoles()    ? computePaxosLayout(m_roles, sceneSize(), fontScale())
-           : m_isCompact ? computeCompactLayout(m_members, m_sides, sceneSize(), labelHeight, fontScale())
-                         : computeCardLayout(m_members, m_sides, sceneSize(), fontScale(), m_hasProcessLabels);
+    if (hasRoles()) {
+        m_to = computePaxosLayout(m_roles, sceneSize(), fontScale());
+    } else if (m_isCompact) {
+        m_to = computeCompactLayout(m_members, m_sides, sceneSize(), labelHeight, fontScale());
+    } else {
+        m_to = computeCardLayout(m_members, m_sides, sceneSize(), fontScale(), m_hasProcessLabels);
+    }
     m_from = animate ? m_layout : m_to;
     m_layout = animate ? interpolateLayouts(m_from, m_to, 0) : m_to;
     m_cards.reset();

@@ -158,7 +158,8 @@ QString TimeChart::legend(bool brief, bool widest) const {
         const QString value = curve.points.isEmpty() ? u"–"_s : m_descriptor.formatValue(curve.points.last().y());
         const QString latest = widest ? u"00000"_s : value;
         const bool isOnlyCurve = curve.name.isEmpty();
-        const QString name = isOnlyCurve ? latest : brief ? curve.shortName : tr("%1 %2").arg(curve.name, latest);
+        QString name = latest;
+        if (!isOnlyCurve) name = brief ? curve.shortName : tr("%1 %2").arg(curve.name, latest);
         // <nobr> keeps the symbol of a curve and its name on one line.
         parts << u"<nobr>%1 %2</nobr>"_s.arg(colored(pen.color(), legendSymbolOf(pen)), name.toHtmlEscaped());
     }

@@ -77,10 +77,10 @@ private:
     QStringList faultArguments(const FaultType& type, const QStringList& typed) const {
         using enum FaultParameter::Type;
         if (type.parameter.type == Messages) return messages(m_previousWords.first());
-        if (typed.isEmpty())
-            return type.scope == FaultScope::Client ? m_vocabulary.clients
-                   : type.scope == FaultScope::Link ? links()
-                                                    : nodes();
+        if (typed.isEmpty()) {
+            if (type.scope == FaultScope::Client) return m_vocabulary.clients;
+            return type.scope == FaultScope::Link ? links() : nodes();
+        }
         if (type.parameter.type == Nodes) return typed.size() == 1 ? QStringList{u"at"_s} : nodes();
         const QString word = toQString(type.syntax.word);
         if (!word.isEmpty() && typed.size() == 1) return {word};

@@ -112,9 +112,10 @@ void EventList::applyFilter() {
 
 void EventList::updatePlaceholder() {
     m_empty->setVisible(m_model.rowCount() == 0);
-    m_empty->setText(m_filter->text().trimmed().isEmpty() ? tr("No events yet.")
-                     : m_records.firstSeq() > 1           ? tr("No events in memory match the filter.")
-                                                          : tr("No events match the filter."));
+    if (m_filter->text().trimmed().isEmpty()) return m_empty->setText(tr("No events yet."));
+
+    const bool hasOlderEvents = m_records.firstSeq() > 1;
+    m_empty->setText(hasOlderEvents ? tr("No events in memory match the filter.") : tr("No events match the filter."));
 }
 
 void EventList::focusSearchField() {

@@ -268,11 +268,9 @@ void SequencePainter::paintHeader() {
             titles << nodeDisplayName(id, m_index.tables());
             if (showsRoles && (hasRoles || !node.isAlive || node.isFrozen))
                 titles.prepend(tr("%1: %2").arg(titles.first(), roleText(node)));
-            color = !showsRoles ? m_theme.text
-                                : colorOf(!node.isAlive ? trace::Role::Down
-                                          : hasRoles    ? node.role
-                                                        : trace::Role::Following,
-                                          m_theme);
+            trace::Role role = hasRoles ? node.role : trace::Role::Following;
+            if (!node.isAlive) role = trace::Role::Down;
+            color = showsRoles ? colorOf(role, m_theme) : m_theme.text;
         }
         while (titles.size() > 1 && widthOf(titles.first(), true) + scaled(24) > m_geometry.lifelineSpacing)
             titles.removeFirst();

@@ -112,9 +112,11 @@ SequenceRowContent SequenceText::clientContent(const trace::Record& record) cons
 
 QString SequenceText::foldText(const SequenceRow& row) {
     const auto countOf = [](std::uint32_t count) { return static_cast<int>(std::min<std::uint32_t>(count, INT_MAX)); };
-    const QString pings = tr("%n heartbeat(s)", nullptr, countOf(row.foldedPings));
-    const QString votes = tr("%n repeated vote(s)", nullptr, countOf(row.foldedVotes));
-    return row.foldedVotes == 0 ? pings : row.foldedPings == 0 ? votes : tr("%1 and %2").arg(pings, votes);
+    QString pings = tr("%n heartbeat(s)", nullptr, countOf(row.foldedPings));
+    QString votes = tr("%n repeated vote(s)", nullptr, countOf(row.foldedVotes));
+    if (row.foldedVotes == 0) return pings;
+    if (row.foldedPings == 0) return votes;
+    return tr("%1 and %2").arg(pings, votes);
 }
 
 QString SequenceText::toolTip(const SequenceRow& row) const {

@@ -118,9 +118,9 @@ TimeBandEvent& TimeBandIndex::add(TimeBandEvent::Kind kind, const trace::Record&
         // A crash and the end of the leader's band coincide. Other simultaneous events need space.
         const bool coincides = last.startTime == r.at && !isStep && last.isMark() && !next.isMark();
         constexpr double LabelWidth = 104;
-        next.x =
-            last.x +
-            (coincides ? 0 : std::max(widthOf(r.at - last.startTime), last.isMark() && next.isMark() ? LabelWidth : 0));
+        const double minGap = last.isMark() && next.isMark() ? LabelWidth : 0;
+        next.x = last.x;
+        if (!coincides) next.x += std::max(widthOf(r.at - last.startTime), minGap);
         m_events.push_back(next);
     }
     m_events.back().lastSeq = r.seq;
@@ -271,15 +271,14 @@ void TimeBandIndex::trackClientFault(const trace::Record& r) {
     };
     if (const auto* link = trace::asFault(r, FaultKind::ClientLink)) {
         const std::string& client = tables.text(link->text);
-        const auto fault = !link->on ? Recovered : link->clientFault().unreachableNodes.empty() ? Delayed : Cut;
+        const auto activeFault = link->clientFault().unreachableNodes.empty() ? Delayed : Cut;
+        const auto fault = link->on ? activeFault : Recovered;
         const bool wasFaulty = m_intervals->clientFault(client, r.seq - 1).isActive();
         if ((fault != Recovered || wasFaulty) && !isCausedByRename(r, *m_records)) mark(fault, client);
     } else if (const auto* changed = trace::as<trace::ClientChanged>(r)) {
         const bool runs = changed->state == trace::ClientProcessState::Running;
-        mark(runs                                                  ? Recovered
-             : changed->state == trace::ClientProcessState::Frozen ? Frozen
-                                                                   : Dead,
-             tables.text(changed->client));
+        const auto activeFault = changed->state == trace::ClientProcessState::Frozen ? Frozen : Dead;
+        mark(runs ? Recovered : activeFault, tables.text(changed->client));
     } else if (const auto command = connectionResetOf(r, tables)) {
         const auto* reset = std::get_if<command::ResetClient>(&*command);
         mark(ConnectionReset, reset ? reset->client : std::string());

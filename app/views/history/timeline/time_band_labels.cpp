@@ -10,6 +10,17 @@
 
 namespace qs::app {
 
+namespace {
+
+/// Returns "nodes 1, 2", or only the numbers for a brief label.
+QString nodeNumbers(NodeSet nodes, bool isBrief) {
+    if (isBrief) return nodeListText(nodes);
+    return (nodes.size() == 1 ? TimeBandLabels::tr("node %1") : TimeBandLabels::tr("nodes %1"))
+        .arg(nodeListText(nodes));
+}
+
+}  // namespace
+
 QString TimeBandLabels::commitLabel(const TimeBandEvent& event) const {
     constexpr std::size_t MaxDataLength = 12;
     if (const auto* chosen = trace::as<trace::ValueChosen>(m_index.records().at(event.lastSeq)))
@@ -21,7 +32,10 @@ QString TimeBandLabels::commitLabel(const TimeBandEvent& event) const {
     const auto* changed = std::get_if<tree::SetDataTxn>(&body);
     if (std::holds_alternative<tree::DeleteTxn>(body)) return tr("%1 deleted").arg(path);
     if (path.isEmpty()) return TxnText::describe(body);
-    const std::string_view value = created ? *created->data : changed ? *changed->data : std::string_view();
+
+    std::string_view value;
+    if (created) value = *created->data;
+    if (changed) value = *changed->data;
     const bool isShort = !value.empty() && value.size() <= MaxDataLength &&
                          std::ranges::all_of(value, [](char c) { return c > ' ' && c <= '~'; });
     return isShort ? QStringLiteral("%1 = %2").arg(path, toQString(value)) : path;
@@ -29,11 +43,9 @@ QString TimeBandLabels::commitLabel(const TimeBandEvent& event) const {
 
 QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) const {
     constexpr int MaxListedNodes = 2;  // A brief label shows a count if there are more nodes than this.
-    const QString numbers = isBrief && event.nodes.size() > MaxListedNodes
-                                ? tr("%n node(s)", nullptr, event.nodes.size())
-                            : isBrief                 ? nodeListText(event.nodes)
-                            : event.nodes.size() == 1 ? tr("node %1").arg(nodeListText(event.nodes))
-                                                      : tr("nodes %1").arg(nodeListText(event.nodes));
+    const bool showsCount = isBrief && event.nodes.size() > MaxListedNodes;
+    const QString numbers =
+        showsCount ? tr("%n node(s)", nullptr, event.nodes.size()) : nodeNumbers(event.nodes, isBrief);
     const QString nodes =
         traitsOf(m_index.settings().protocol).hasRoles ? nodesPhrase(event.nodes, m_index.tables()) : numbers;
     const bool begins = event.kind == TimeBandEvent::Kind::Fault;
@@ -102,9 +114,7 @@ QString TimeBandLabels::markLabel(const TimeBandEvent& event, bool isBrief) cons
         case TimeBandEvent::Kind::Joined:
         case TimeBandEvent::Kind::Left:
             return (event.kind == TimeBandEvent::Kind::Joined ? tr("%1 joined") : tr("%1 removed"))
-                .arg(isBrief
-                         ? nodeListText(event.nodes)
-                         : (event.nodes.size() == 1 ? tr("node %1") : tr("nodes %1")).arg(nodeListText(event.nodes)));
+                .arg(nodeNumbers(event.nodes, isBrief));
         case TimeBandEvent::Kind::LeaderChanged:
             break;
     }

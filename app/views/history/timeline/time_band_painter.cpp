@@ -51,10 +51,10 @@ bool isRecovery(const TimeBandEvent& event) {
 
 Icon iconOf(TimeBandEvent::ClientFault fault) {
     using enum TimeBandEvent::ClientFault;
-    return fault == Delayed  ? Icon::Slow
-           : fault == Frozen ? Icon::Freeze
-           : fault == Dead   ? Icon::Fault
-                             : Icon::Partition;
+    if (fault == Delayed) return Icon::Slow;
+    if (fault == Frozen) return Icon::Freeze;
+    if (fault == Dead) return Icon::Fault;
+    return Icon::Partition;
 }
 
 Icon iconOf(const TimeBandEvent& event) {
@@ -148,9 +148,8 @@ void TimeBandPainter::paintLeaderSpans(QPainter& p, double stripLeft) const {
     double right = m_geometry.toWidgetX(m_band.totalWidth());
     for (auto span = spans.rbegin(); span != spans.rend() && right > 0; ++span) {
         const double left = std::min(right, m_geometry.toWidgetX(m_band.events()[span->startEventIndex].x));
-        const QColor color = isLeaderless   ? m_theme.followerNode
-                             : span->leader ? m_theme.leaderNode
-                                            : m_theme.lookingNode;
+        QColor color = span->leader ? m_theme.leaderNode : m_theme.lookingNode;
+        if (isLeaderless) color = m_theme.followerNode;
         QStringList labels{m_text.spanLabel(*span)};
         // The scale is not linear, so the width of an election does not show its duration.
         if (!span->leader && span != spans.rbegin()) {
@@ -253,9 +252,9 @@ void TimeBandPainter::paintMarks(QPainter& p) const {
 
 void TimeBandPainter::paintSymbol(QPainter& p, const TimeBandEvent& event, double x) const {
     const bool good = event.kind == TimeBandEvent::Kind::Committed || isRecovery(event);
-    const QColor color = good                                                ? m_theme.statusOk
-                         : event.kind == TimeBandEvent::Kind::OutcomeUnknown ? m_theme.statusWarning
-                                                                             : m_theme.statusError;
+    const bool isUnknown = event.kind == TimeBandEvent::Kind::OutcomeUnknown;
+    const QColor& problemColor = isUnknown ? m_theme.statusWarning : m_theme.statusError;
+    const QColor color = good ? m_theme.statusOk : problemColor;
     const QPointF middle(x, m_geometry.markCenterY());
     p.setPen(QPen(color, 1.5));
     p.drawLine(middle, QPointF(x, m_geometry.barRowRect().top()));

@@ -30,7 +30,33 @@ QStaticText plainStaticText(const QString& text, const QFont& font) {
 QColor termColor(std::uint32_t term, const Theme& theme) {
     constexpr std::array Hues{55, 212, 140, 280, 28, 182, 325};
     const int hue = Hues[term % Hues.size()];
-    return term == 0 ? QColor() : QColor::fromHsl(hue, 200, theme.surface.lightness() < 128 ? 175 : 80);
+    const int lightness = theme.surface.lightness() < 128 ? 175 : 80;
+    return term == 0 ? QColor() : QColor::fromHsl(hue, 200, lightness);
+}
+
+QColor cellBarColor(CellState state, const Theme& theme) {
+    if (state == CellState::Committed) return theme.commit;
+    if (state == CellState::Truncated) return theme.statusError;
+    return theme.proposal;
+}
+
+QColor cellFrameColor(CellState state, const Theme& theme) {
+    if (state == CellState::Gap) return theme.mutedText;
+    if (state == CellState::Committed) return theme.statusOk;
+    if (state == CellState::Truncated) return theme.statusError;
+    return theme.proposal;
+}
+
+int cellFillAlpha(CellState state) {
+    if (state == CellState::Committed) return 58;
+    if (state == CellState::Unsynced) return 44;
+    return 0;
+}
+
+QColor rowBadgeColor(const NodeState& node, const Theme& theme) {
+    if (node.isFrozen) return theme.frozenNode;
+    if (node.isAlive) return colorOf(node.role, theme);
+    return node.wasShutDown ? theme.downNode : theme.statusError;
 }
 
 /// In a narrow cell, the height of the bar tells the states apart.
@@ -38,10 +64,7 @@ void paintCellBar(QPainter& p, CellState state, QRectF box, const Theme& theme, 
     if (state == CellState::Gap) return;
     if (state == CellState::Truncated) box.adjust(0, box.height() * 0.4, 0, -box.height() * 0.4);
     if (state < CellState::Committed) box.setTop(box.bottom() - box.height() * static_cast<int>(state) / 4);
-    p.fillRect(box, hue.isValid()                   ? hue
-                    : state == CellState::Committed ? theme.commit
-                    : state == CellState::Truncated ? theme.statusError
-                                                    : theme.proposal);
+    p.fillRect(box, hue.isValid() ? hue : cellBarColor(state, theme));
 }
 
 /// A path that cannot be elided between words keeps only its last name.
@@ -62,19 +85,14 @@ bool showsEndNote(const LogFrame::Row& row) {
 }  // namespace
 
 QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme, const QColor& hue) {
-    const bool isPending = state != CellState::Committed && state != CellState::Truncated;
-    const QColor color = hue.isValid()                   ? hue
-                         : state == CellState::Gap       ? theme.mutedText
-                         : isPending                     ? theme.proposal
-                         : state == CellState::Committed ? theme.statusOk
-                                                         : theme.statusError;
+    const QColor color = hue.isValid() ? hue : cellFrameColor(state, theme);
     paintCached(p, box, qHashMulti(0, static_cast<int>(state), color.rgba()), [&](QPainter& cache, const QRectF& at) {
         QPen outline(color, state == CellState::Truncated ? 1 : 1.3);
         if (state == CellState::InFlight || state == CellState::Unsynced) outline.setDashPattern({3, 2});
         if (state == CellState::Gap) outline.setDashPattern({1, 3});
         cache.setPen(state == CellState::Committed ? QPen(Qt::NoPen) : outline);
         QColor fill = color;
-        fill.setAlpha(state == CellState::Committed ? 58 : state == CellState::Unsynced ? 44 : 0);
+        fill.setAlpha(cellFillAlpha(state));
         cache.setBrush(fill.alpha() == 0 ? QBrush() : QBrush(fill));
         cache.drawRoundedRect(at, 3, 3);
         if (state == CellState::Truncated)
@@ -250,10 +268,7 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
         const QRect cell = m_grid.cellRect({row, 0});
         const QRect box(0, cell.y(), body.x(), cell.height());
         if (selected && nodes.contains(selected)) p.fillRect(box, m_theme.selectionBackground);
-        const QColor color = node.isFrozen      ? m_theme.frozenNode
-                             : node.isAlive     ? colorOf(node.role, m_theme)
-                             : node.wasShutDown ? m_theme.downNode
-                                                : m_theme.statusError;
+        const QColor color = rowBadgeColor(node, m_theme);
         const QRect badge(scaled(16), box.y() + 1, box.height() - 2, box.height() - 2);
         p.setFont(m_boldFont);
         p.setPen(color);

@@ -23,8 +23,8 @@ LogSnapshot::LogSnapshot(const TraceIndex& index, const TxnLogIndex& logIndex)
         const NodeState& replica = index.node(follower);
         const bool isObsolete = replica.leader != (kind == Ack ? message.to : flight.from) ||
                                 (kind != Ack && message.zxid() <= index.tables().zxid(replica.lastCommittedTxn));
-        if (!traffic.broadcast && !isObsolete && (kind == Proposal || kind == Inform || kind == Ack || kind == Commit))
-            traffic.broadcast = &flight;
+        const bool isBroadcast = kind == Proposal || kind == Inform || kind == Ack || kind == Commit;
+        if (isBroadcast && !isObsolete && !traffic.broadcast) traffic.broadcast = &flight;
     }
 }
 

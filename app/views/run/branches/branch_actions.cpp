@@ -41,9 +41,13 @@ BranchActions::BranchActions(const ViewContext& context, QWidget& window)
 void BranchActions::refresh() {
     const bool isReady = m_branches.mode() == BranchState::Mode::Ready;
     m_fork->setEnabled(isReady && !m_branches.isFull());
-    m_fork->setToolTip(m_branches.isFull() ? tr("This run has too many branches. Delete one to start another.")
-                       : isReady ? tr("Branch from here: try something else, and keep the current run (Ctrl+B)")
-                                 : tr("Branches require the simulator, outside a lesson or challenge."));
+    if (m_branches.isFull()) {
+        m_fork->setToolTip(tr("This run has too many branches. Delete one to start another."));
+    } else if (isReady) {
+        m_fork->setToolTip(tr("Branch from here: try something else, and keep the current run (Ctrl+B)"));
+    } else {
+        m_fork->setToolTip(tr("Branches require the simulator, outside a lesson or challenge."));
+    }
     m_sideBySide->setEnabled(isReady && (m_branches.all().size() > 1 || m_branches.protocols().size() > 1));
     m_sideBySide->setChecked(m_branches.comparison());
 }

@@ -168,7 +168,14 @@ public:
         constexpr int LastFrameMs = 3000;
         constexpr int MaxMinutes = 10;
         const QString title = m_slide.caption().title;
-        const int durationMs = m_isAtEnd ? LastFrameMs : std::exchange(m_title, title) != title ? CaptionMs : FrameMs;
+        int durationMs = FrameMs;
+        if (m_isAtEnd) {
+            durationMs = LastFrameMs;
+        } else if (title != m_title) {
+            m_title = title;
+            durationMs = CaptionMs;
+        }
+
         m_gif.addFrame(
             paintImage(m_slide.size(), m_slide.size().width(), [this](QPainter& p, int) { m_slide.paint(p); }),
             durationMs);
@@ -227,7 +234,11 @@ public:
         const bool hasCaptionFirst =
             cursor &&
             (stops.empty() || (cursor->recordSeq != 0 && cursor->recordSeq <= stops[m_nextStop].cursor.recordSeq));
-        hasCaptionFirst ? m_state.setCursor(cursor) : enterNextStop();
+        if (hasCaptionFirst) {
+            m_state.setCursor(cursor);
+        } else {
+            enterNextStop();
+        }
         updateProgress();
         return out;
     }

@@ -24,7 +24,9 @@ QString participantOf(NodeId node) {
 
 QString arrowOf(SequenceRowContent::Delivery delivery) {
     using enum SequenceRowContent::Delivery;
-    return delivery == Delivered ? u"->>"_s : delivery == Lost ? u"-x"_s : u"-->>"_s;
+    if (delivery == Delivered) return u"->>"_s;
+    if (delivery == Lost) return u"-x"_s;
+    return u"-->>"_s;
 }
 
 }  // namespace
@@ -82,10 +84,12 @@ QString SequenceExcerpt::toMermaid() const {
         const SequenceRowContent content = text.contentOf(row);
         const QString label = toMermaidText(content.name + u' ' + content.detail);
         const bool isLocal = row.kind == SequenceRow::Kind::Note && lifelines.contains(content.from);
-        lines << (content.name.isEmpty()
-                      ? u"Note over %1: %2"_s.arg(isLocal ? participantOf(content.from) : everyone, label)
-                      : participantOf(content.from) + arrowOf(content.delivery) + participantOf(content.to) + u": "_s +
-                            label);
+        if (content.name.isEmpty()) {
+            lines << u"Note over %1: %2"_s.arg(isLocal ? participantOf(content.from) : everyone, label);
+        } else {
+            const QString arrow = participantOf(content.from) + arrowOf(content.delivery) + participantOf(content.to);
+            lines << arrow + u": "_s + label;
+        }
     }
     return lines.join(u"\n    "_s) + u'\n';
 }

@@ -92,7 +92,8 @@ void SubtreeActions::setReadOnly(const QString& reason) {
 void SubtreeActions::updateWriteAction(QAction* action, bool possible, const QString& tip) {
     const bool isBusy = m_batch.isRunning();
     action->setEnabled(possible && m_readOnly.isEmpty() && !isBusy);
-    action->setToolTip(!m_readOnly.isEmpty() ? m_readOnly : isBusy ? tr("Busy: %1").arg(m_batch.title()) : tip);
+    if (!m_readOnly.isEmpty()) return action->setToolTip(m_readOnly);
+    action->setToolTip(isBusy ? tr("Busy: %1").arg(m_batch.title()) : tip);
 }
 
 void SubtreeActions::refresh() {

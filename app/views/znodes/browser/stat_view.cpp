@@ -10,6 +10,15 @@
 
 namespace qs::app {
 
+namespace {
+
+bool haveSameStat(const tree::Znode& a, const tree::Znode& b) {
+    const bool haveSameZxids = a.czxid == b.czxid && a.mzxid == b.mzxid && a.pzxid == b.pzxid;
+    return haveSameZxids && a.aversion == b.aversion && a.acl == b.acl;
+}
+
+}  // namespace
+
 using namespace Qt::StringLiterals;
 
 StatView::StatView(QWidget* parent, TxnNotation notation)
@@ -29,9 +38,8 @@ StatView::StatView(QWidget* parent, TxnNotation notation)
 }
 
 void StatView::setZnode(const std::string& path, const tree::Znode* znode, const QString& owner) {
-    const bool same = znode && m_znode && path == m_path && znode->mzxid == m_znode->mzxid &&
-                      znode->pzxid == m_znode->pzxid && znode->aversion == m_znode->aversion &&
-                      znode->czxid == m_znode->czxid && znode->acl == m_znode->acl && owner == m_owner;
+    const bool isSameZnode = znode && m_znode && path == m_path;
+    const bool same = isSameZnode && haveSameStat(*znode, *m_znode) && owner == m_owner;
     if (same || (!znode && !m_znode)) return;
     m_path = path;
     m_owner = owner;

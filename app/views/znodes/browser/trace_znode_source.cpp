@@ -93,7 +93,11 @@ void TraceZnodeSource::setTrees(const tree::Tree& tree, const std::optional<tree
             reportChanges(*otherBefore, *other);
         }
     }
-    other ? m_comparison.compare(tree, *other) : m_comparison.clear();
+    if (other) {
+        m_comparison.compare(tree, *other);
+    } else {
+        m_comparison.clear();
+    }
 }
 
 bool TraceZnodeSource::reportChanges(const tree::Tree& before, const tree::Tree& now) {
@@ -142,11 +146,12 @@ std::optional<ZnodeSource::Page> TraceZnodeSource::children(const std::string& p
     auto a = here.begin();
     auto b = there.begin();
     while (a != here.end() || b != there.end()) {
-        const int order = a == here.end() ? 1 : b == there.end() ? -1 : a->name.compare(b->name);
-        const std::string_view name = order <= 0 ? a->name : b->name;
+        const bool isHere = a != here.end() && (b == there.end() || a->name <= b->name);
+        const bool isThere = b != there.end() && (a == here.end() || b->name <= a->name);
+        const std::string_view name = isHere ? a->name : b->name;
         if (page.entries.size() == MaxEntriesPerPage) return Page{std::move(page.entries), std::string(name)};
-        const tree::Znode* left = order <= 0 ? a++->znode : nullptr;
-        const tree::Znode* right = order >= 0 ? b++->znode : nullptr;
+        const tree::Znode* left = isHere ? a++->znode : nullptr;
+        const tree::Znode* right = isThere ? b++->znode : nullptr;
         page.entries.push_back(combinedEntry(name, left, right));
     }
     return page;

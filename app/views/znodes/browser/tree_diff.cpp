@@ -31,9 +31,8 @@ bool haveSameFingerprint(const tree::Tree& a, const tree::Tree& b) {
 TreeDiff::TreeDiff(const tree::Tree& left, const tree::Tree& right) {
     if (haveSameFingerprint(left, right)) return;
     right.forEachDifference(left, [this](std::string_view path, const tree::Znode* here, const tree::Znode* there) {
-        const DifferenceKind kind = !there  ? DifferenceKind::OnlyLeft
-                                    : !here ? DifferenceKind::OnlyRight
-                                            : compare(*here, *there);
+        const DifferenceKind onlyOneSide = there ? DifferenceKind::OnlyRight : DifferenceKind::OnlyLeft;
+        const DifferenceKind kind = here && there ? compare(*here, *there) : onlyOneSide;
         if (kind != DifferenceKind::None) m_all.push_back({std::string(path), kind});
         return true;
     });

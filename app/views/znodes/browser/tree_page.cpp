@@ -47,7 +47,8 @@ public:
     void selectAll() override {
         const int pixelsPerStep = verticalScrollMode() == ScrollPerItem ? rowPixels() : 1;
         const int height = verticalScrollBar()->maximum() * pixelsPerStep + viewport()->height();
-        exceedsLimit(height) ? m_onLimitExceeded() : QTreeView::selectAll();
+        if (exceedsLimit(height)) return m_onLimitExceeded();
+        QTreeView::selectAll();
     }
 
 protected:
@@ -252,7 +253,11 @@ void TreePage::showFilterCount() {
 void TreePage::closeFind() {
     const std::string selected = currentPath();
     m_model->setFilter({}, {});
-    m_model->rowCount() > 0 ? showTree() : m_search->clear();
+    if (m_model->rowCount() > 0) {
+        showTree();
+    } else {
+        m_search->clear();
+    }
     selectIfVisible(selected);
     m_view->setFocus();
     scrollToCurrent();

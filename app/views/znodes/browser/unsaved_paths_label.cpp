@@ -41,7 +41,8 @@ UnsavedPathsLabel::UnsavedPathsLabel(QWidget* parent) : QLabel(parent) {
     setTextFormat(Qt::RichText);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     connect(this, &QLabel::linkActivated, this, [this](const QString& link) {
-        link == MoreLink ? showAllPathsMenu() : emit pathClicked(link.toStdString());
+        if (link == MoreLink) return showAllPathsMenu();
+        emit pathClicked(link.toStdString());
     });
     hide();
 }

@@ -297,7 +297,10 @@ void ZnodePanel::connectNavigationActions() {
     for (const auto signal :
          {&ZnodeActions::editorRequested, &ZnodeActions::historyRequested, &ZnodeActions::goToPathRequested,
           &ZnodeActions::searchRequested, &ZnodeActions::comparisonRequested}) {
-        connect(m_actions, signal, this, [this] { isVisible() ? activateWindow() : emit showRequested(); });
+        connect(m_actions, signal, this, [this] {
+            if (isVisible()) return activateWindow();
+            emit showRequested();
+        });
     }
     connect(m_actions, &ZnodeActions::historyRequested, this, [this] { openDetails(HistoryTab); });
     connect(m_actions, &ZnodeActions::editorRequested, this, [this] { openDetails(DataTab); });
@@ -342,8 +345,10 @@ bool ZnodePanel::handleKey(const QKeyEvent& event) {
         m_tree->goToDifference(!shift);
     } else if (event.key() == Qt::Key_L) {
         focusPathBar();
+    } else if (shift) {
+        m_tree->openSearch();
     } else {
-        shift ? m_tree->openSearch() : m_tree->openFilter();
+        m_tree->openFilter();
     }
     return true;
 }
@@ -484,9 +489,12 @@ void ZnodePanel::showDifferences() {
     const TreeDiff& diff = comparison.diff();
     const std::string path = m_tree->currentPath();
     const bool isAtDifference = diff.kindOf(path) != DifferenceKind::None;
-    const int next = isAtDifference ? diff.nextDifferenceIndex(path) : 0;
     const auto count = static_cast<int>(diff.differences().size());
-    const int current = !isAtDifference ? 0 : next == 0 ? count : next;
+    int current = 0;
+    if (isAtDifference) {
+        const int next = diff.nextDifferenceIndex(path);
+        current = next == 0 ? count : next;
+    }
     m_replicas->setDifferenceCounter(comparison.hasResult() ? std::optional(count) : std::nullopt, current);
 }
 
@@ -597,9 +605,10 @@ void ZnodePanel::onResponse(const RequestOutcome& response) {
     const bool isSave = response.request.verb == command::ClientVerb::Set;
     const bool inBatch = m_batch.isRunning() && !isSave;
     m_batch.handleResponse(response);
-    QString reason = refused                   ? rejectionReason(response.request, response.error)
-                     : response.isOutcomeKnown ? QString()
-                                               : tr("the connection was lost");
+
+    QString reason;
+    if (refused) reason = rejectionReason(response.request, response.error);
+    if (!response.isOutcomeKnown) reason = tr("the connection was lost");
     if (refused && response.error == tree::ErrorCode::NoAuth)
         reason = tr("%1 (right-click the znode and select ACL to sign in)").arg(reason);
     const std::string& path = response.request.path;

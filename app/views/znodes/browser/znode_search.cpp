@@ -107,9 +107,8 @@ void ZnodeSearch::report() {
 
 QString ZnodeSearch::statusText() const {
     if (m_state == State::None) return {};
-    const QString counts = isRunning()                 ? tr("%1 found, %2 searched...")
-                           : m_state == State::Stopped ? tr("Stopped: %1 found, %2 searched.")
-                                                       : tr("%1 found, %2 searched.");
+    QString counts = m_state == State::Stopped ? tr("Stopped: %1 found, %2 searched.") : tr("%1 found, %2 searched.");
+    if (isRunning()) counts = tr("%1 found, %2 searched...");
     QStringList sentences{m_rows == MaxMatches ? tr("Showing the first %1 matches. Refine your search.").arg(m_rows)
                                                : counts.arg(m_rows).arg(m_visited)};
     if (m_skipped > 0) sentences << tr("%1 skipped (access denied).").arg(m_skipped);

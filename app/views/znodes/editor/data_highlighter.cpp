@@ -84,9 +84,8 @@ qsizetype DataHighlighter::scanXml(const QString& text, qsizetype start, int& st
         ++from;
     }
     const bool isComment = state == InComment;
-    const QStringView closing = isComment                 ? QStringView(u"-->")
-                                : state == InDoubleQuotes ? QStringView(u"\"")
-                                                          : QStringView(u"'");
+    const QStringView quote = state == InDoubleQuotes ? QStringView(u"\"") : QStringView(u"'");
+    const QStringView closing = isComment ? QStringView(u"-->") : quote;
     const qsizetype end = text.indexOf(closing, from);
     if (end >= 0) state = isComment ? Outside : InTag;
     return color(start, end < 0 ? text.size() : end + closing.size(), isComment ? m_commentColor : m_stringColor);

@@ -237,9 +237,9 @@ void DataPane::showFormat() {
     const QSignalBlocker quiet(m_formatBox);
     const DataDisplayOptions view = m_text->displayOptions();
     const bool isListed = m_readOnlyFormat && m_readOnlyFormat != ReadOnlyFormat::Plain;
-    m_formatBox->setCurrentIndex(isListed           ? FirstReadOnlyFormat + static_cast<int>(*m_readOnlyFormat)
-                                 : m_readOnlyFormat ? static_cast<int>(DataFormat::Text)
-                                                    : static_cast<int>(view.format));
+    const DataFormat format = m_readOnlyFormat ? DataFormat::Text : view.format;
+    m_formatBox->setCurrentIndex(isListed ? FirstReadOnlyFormat + static_cast<int>(*m_readOnlyFormat)
+                                          : static_cast<int>(format));
     m_encoding->setText(encodingName(view.encoding));
     m_textColors->setDataFormat(view.format);
     m_pretty->setChecked(view.isPrettyPrinted || (view.format == DataFormat::Xml && m_prettyXml));

@@ -12,6 +12,24 @@
 
 namespace qs::app {
 
+namespace {
+
+QString describeFindScope(FindBar::Mode mode, const QString& folder) {
+    switch (mode) {
+        case FindBar::Mode::Search:
+            return FindBar::tr("Search all znodes");
+        case FindBar::Mode::Subtree:
+            return FindBar::tr("Search the subtree at %1").arg(folder);
+        case FindBar::Mode::Value:
+            return FindBar::tr("Find in this value");
+        case FindBar::Mode::Filter:
+            break;
+    }
+    return FindBar::tr("Filter the children of %1").arg(folder);
+}
+
+}  // namespace
+
 using namespace Qt::StringLiterals;
 
 FindBar::FindBar(QWidget* parent)
@@ -69,20 +87,16 @@ void FindBar::open(Mode mode, const QString& folder) {
 }
 
 void FindBar::setScopePath(const QString& folder) {
-    const QString description = m_mode == Mode::Search    ? tr("Search all znodes")
-                                : m_mode == Mode::Subtree ? tr("Search the subtree at %1").arg(folder)
-                                : m_mode == Mode::Value   ? tr("Find in this value")
-                                                          : tr("Filter the children of %1").arg(folder);
+    const QString description = describeFindScope(m_mode, folder);
     m_scopeLabel->setText(description);
     m_edit->setAccessibleName(description);
     m_isChanged = true;
 }
 
 void FindBar::updatePlaceholder() {
-    m_edit->setPlaceholderText(m_mode == Mode::Filter  ? tr("Filter by name")
-                               : m_mode == Mode::Value ? tr("Find text (Enter for next)")
-                               : includesData()        ? tr("Search paths and data")
-                                                       : tr("Search paths"));
+    if (m_mode == Mode::Filter) return m_edit->setPlaceholderText(tr("Filter by name"));
+    if (m_mode == Mode::Value) return m_edit->setPlaceholderText(tr("Find text (Enter for next)"));
+    m_edit->setPlaceholderText(includesData() ? tr("Search paths and data") : tr("Search paths"));
 }
 
 QString FindBar::text() const {
@@ -119,7 +133,11 @@ bool FindBar::eventFilter(QObject* watched, QEvent* event) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key == Qt::Key_Down || key == Qt::Key_Return || key == Qt::Key_Enter) {
             const bool starts = m_mode == Mode::Subtree && m_isChanged && key != Qt::Key_Down;
-            starts ? m_start->click() : emit focusResultsRequested();
+            if (starts) {
+                m_start->click();
+            } else {
+                emit focusResultsRequested();
+            }
             return true;
         }
     }

@@ -52,7 +52,11 @@ private:
         Value value = std::move(*std::static_pointer_cast<Value>(m_work.result()));
         const bool isWanted = std::exchange(m_isWanted, false);
         if (m_pending) startPending();
-        isWanted ? replace(std::move(value)) : destroyAsync(std::move(value));
+        if (isWanted) {
+            replace(std::move(value));
+        } else {
+            destroyAsync(std::move(value));
+        }
     }
     void replace(Value value) {
         if (m_result) destroyAsync(std::move(*m_result));

@@ -97,7 +97,11 @@ void ZnodeEditor::setHistoricalZnode(const std::string& path, const tree::Znode*
     storeDraft();
     reset(path);
     m_isHistorical = true;
-    znode ? load(*znode) : showDeleted();
+    if (znode) {
+        load(*znode);
+    } else {
+        showDeleted();
+    }
     if (m_drafts.contains(path)) m_notice->showMessage(tr("Click \"Go to live\" to return to your unsaved changes."));
     refreshState();
 }
@@ -236,7 +240,9 @@ void ZnodeEditor::showConflict() {
 }
 
 void ZnodeEditor::onTextChecked() {
-    m_document.baseZnode() && !m_document.latestZnode() && !m_document.inFlightData() ? showDeleted() : refreshState();
+    const bool wasDeleted = m_document.baseZnode() && !m_document.latestZnode();
+    if (wasDeleted && !m_document.inFlightData()) return showDeleted();
+    refreshState();
 }
 
 void ZnodeEditor::refreshState() {
@@ -251,9 +257,8 @@ void ZnodeEditor::refreshState() {
                                 isOpen);
     const QString command =
         isOpen ? GuiClient::requestPreviewText(setRequest(path(), "DATA", m_document.baseZnode()->version)) : QString();
-    m_save->setToolTip(!m_readOnly.isEmpty() ? m_readOnly
-                       : isOpen              ? tr("Save (Ctrl+S): %1").arg(command)
-                                             : tr("Save (Ctrl+S)"));
+    const QString saveTip = isOpen ? tr("Save (Ctrl+S): %1").arg(command) : tr("Save (Ctrl+S)");
+    m_save->setToolTip(m_readOnly.isEmpty() ? saveTip : m_readOnly);
     emit stateChanged();
 }
 
@@ -369,9 +374,12 @@ void ZnodeEditor::handleResponse(const std::string& path, const std::string& byt
     // For the shown znode, applyUpdate() completes a successful save once the selected replica has the data.
     if (path != m_document.path() || m_document.inFlightData() != bytes || problem.isEmpty()) return;
     m_document.cancelSaves();
-    const Offer offer = !m_document.latestZnode()  ? Offer::Create
-                        : m_document.hasConflict() ? Offer::Resolve
-                                                   : Offer::None;
+    Offer offer = Offer::None;
+    if (!m_document.latestZnode()) {
+        offer = Offer::Create;
+    } else if (m_document.hasConflict()) {
+        offer = Offer::Resolve;
+    }
     m_notice->showMessage((isOutcomeKnown ? tr("Not saved: %1") : tr("May not have been saved: %1")).arg(problem),
                           offer);
     refreshState();
