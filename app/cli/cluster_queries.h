@@ -1,7 +1,7 @@
 // Prints the state, settings and logs of named clusters, as text or as JSON. Each function returns an exit code.
 #pragma once
 
-#include "app/cli/options.h"
+#include "app/cli/arguments.h"
 #include "app/cluster/files/cluster.h"
 
 namespace qs::app {

@@ -7,8 +7,8 @@
 #include <cstdio>
 #include <cstring>
 
-#include "app/cli/cluster_commands.h"
-#include "app/cli/znode_commands.h"
+#include "app/cli/cluster_actions.h"
+#include "app/cli/znode_actions.h"
 #include "app/cluster/daemon/daemon_main.h"
 #include "app/cluster/files/cluster_config.h"
 #include "app/common/built_in_scenarios.h"

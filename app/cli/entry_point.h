@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/backend/simulator/simulator_backend.h"
-#include "app/cli/options.h"
+#include "app/cli/arguments.h"
 
 namespace qs::app {
 

@@ -1,7 +1,7 @@
 // The `export` subcommand.
 #pragma once
 
-#include "app/cli/options.h"
+#include "app/cli/arguments.h"
 
 namespace qs::app {
 

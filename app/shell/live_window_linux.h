@@ -1,7 +1,7 @@
 // Opens the ensemble specified on the command line and shows it live in a window.
 #pragma once
 
-#include "app/cli/options.h"
+#include "app/cli/arguments.h"
 
 namespace qs::app {
 

@@ -1,4 +1,4 @@
-#include "app/cli/cluster_commands.h"
+#include "app/cli/cluster_actions.h"
 
 #include <QDateTime>
 #include <QEventLoop>

@@ -1,9 +1,9 @@
 // Tests parseArguments(): the options it accepts, and its one-line error for invalid arguments.
 #include <QTest>
 
-#include "app/cli/options.h"
+#include "app/cli/arguments.h"
 
-namespace tst_options {
+namespace tst_arguments {
 
 using namespace qs;
 using namespace qs::app;
@@ -17,7 +17,7 @@ ParsedArguments parsed(const QString& line) {
 
 }  // namespace
 
-class TstOptions : public QObject {
+class TstArguments : public QObject {
     Q_OBJECT
 
 private slots:
@@ -198,8 +198,8 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstOptions)
+QTEST_APPLESS_MAIN(TstArguments)
 
-}  // namespace tst_options
+}  // namespace tst_arguments
 
-#include "tst_options.moc"
+#include "tst_arguments.moc"

@@ -1,4 +1,4 @@
-#include "app/cli/options.h"
+#include "app/cli/arguments.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>

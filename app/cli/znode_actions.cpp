@@ -1,4 +1,4 @@
-#include "app/cli/znode_commands.h"
+#include "app/cli/znode_actions.h"
 
 #include <sys/stat.h>
 #include <unistd.h>

@@ -1,7 +1,7 @@
 // Implements the subcommands of `quorumscope znode`.
 #pragma once
 
-#include "app/cli/options.h"
+#include "app/cli/arguments.h"
 
 namespace qs::app {
 

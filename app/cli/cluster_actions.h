@@ -1,7 +1,7 @@
 // Implements the subcommands of `quorumscope cluster`, except `open` and `daemon`.
 #pragma once
 
-#include "app/cli/options.h"
+#include "app/cli/arguments.h"
 #include "app/cluster/files/cluster.h"
 
 namespace qs::app {
