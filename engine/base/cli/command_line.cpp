@@ -5,16 +5,38 @@
 #include <cstring>
 #include <iostream>
 
+#include "engine/base/cli/spelling.h"
 #include "engine/base/format.h"
 #include "engine/base/parse_integer.h"
 #include "engine/base/printable.h"
 
 namespace qs::cli {
 
+namespace {
+
+/// A single dash is a word, which stands for the standard input or output.
+bool isOptionName(const std::string& argument) {
+    return argument.size() > 1 && argument.front() == '-';
+}
+
+std::string withoutValue(const std::string& option) {
+    return option.substr(0, option.find('='));
+}
+
+}  // namespace
+
 // --- Values --------------------------------------------------------------------------------------------------------
 
 OptionValue anyText(std::string& out) {
     return {[&out](const std::string& text) { return out = text, true; }};
+}
+
+OptionValue fileName(std::string& out) {
+    const auto store = [&out](const std::string& text) {
+        out = text;
+        return !text.empty();
+    };
+    return {store, "a file name"};
 }
 
 OptionValue appendedTo(std::vector<std::string>& out) {
@@ -126,6 +148,69 @@ std::vector<std::string> Command::visibleOptions() const {
     return out;
 }
 
+std::optional<Command> Command::findCommand(const std::string& name) const {
+    const auto found = m_app->get_subcommands([&name](CLI::App* app) { return app->get_name() == name; });
+    return found.empty() ? std::nullopt : std::optional(Command(found.front()));
+}
+
+std::optional<std::string> Command::similarCommand(const std::string& typed) const {
+    std::vector<std::string> names;
+    for (const Command each : visibleCommands())
+        names.push_back(each.name());
+    names.emplace_back("help");
+    return similarWord(typed, names);
+}
+
+std::size_t Command::positionalCount() const {
+    return static_cast<std::size_t>(std::ranges::count_if(m_app->get_options(), &CLI::Option::get_positional));
+}
+
+std::optional<std::size_t> Command::findSurplusWord(const std::vector<std::string>& arguments) const {
+    std::size_t wordCount = 0;
+    for (std::size_t i = 0; i < arguments.size(); ++i) {
+        if (!isOptionName(arguments[i])) {
+            if (++wordCount > positionalCount()) return i;
+            continue;
+        }
+
+        const std::string name = withoutValue(arguments[i]);
+        const CLI::Option* option = m_app->get_option_no_throw(name);
+        if (!option) return std::nullopt;
+
+        const bool lacksValue = option->get_expected_max() > 0 && name == arguments[i];
+        const bool precedesWord = i + 1 < arguments.size() && !isOptionName(arguments[i + 1]);
+        if (lacksValue && (precedesWord || option->get_expected_min() > 0)) ++i;
+    }
+    return std::nullopt;
+}
+
+Error Command::unknownCommandError(const std::string& typed) const {
+    if (const auto similar = similarCommand(typed))
+        return Error{{}, fmt::format("unknown subcommand '{}'; did you mean '{}'?", typed, *similar)};
+
+    std::string path = name();
+    for (const CLI::App* parent = m_app->get_parent(); parent; parent = parent->get_parent())
+        path.insert(0, parent->get_name() + " ");
+    return Error{{}, fmt::format("unknown subcommand '{}'; see '{} --help'", typed, path)};
+}
+
+std::optional<Error> Command::explainUnexpectedArgument() const {
+    if (m_app->remaining_size() == 0) return std::nullopt;
+    const std::string first = m_app->remaining().front();
+    if (!isOptionName(first)) {
+        const bool expectsCommand = !visibleCommands().empty() && positionalCount() == 0;
+        return expectsCommand ? std::optional(unknownCommandError(first)) : std::nullopt;
+    }
+
+    std::vector<std::string> names;
+    for (const CLI::Option* each : m_app->get_options())
+        if (!each->get_group().empty()) names.insert(names.end(), each->get_lnames().begin(), each->get_lnames().end());
+    const std::string typed = withoutValue(first);
+    const auto similar = similarWord(typed.substr(typed.starts_with("--") ? 2 : 1), names);
+    if (!similar || typed == "--" + *similar) return std::nullopt;
+    return Error{{}, fmt::format("unknown option '{}'; did you mean '--{}'?", typed, *similar)};
+}
+
 std::optional<Command> Command::selectedCommand() const {
     const std::vector<CLI::App*> selected = m_app->get_subcommands();
     return selected.empty() ? std::nullopt : std::optional(Command(selected.front()));
@@ -162,9 +247,35 @@ Command CommandLine::selected() const {
     return out;
 }
 
-Result<std::string> CommandLine::parse(const std::vector<std::string>& arguments) {
-    std::vector<std::string> tokens;
+Result<std::vector<std::string>> CommandLine::replaceHelpCommand(std::vector<std::string> arguments) const {
+    Command command = root();
+    std::vector<std::string> path;
+    bool asksForHelp = false;
     for (const std::string& argument : arguments) {
+        if (command.visibleCommands().empty() || isOptionName(argument)) break;
+        if (argument == "help") {
+            asksForHelp = true;
+            continue;
+        }
+
+        const std::optional<Command> next = command.findCommand(argument);
+        if (!next && asksForHelp) return command.unknownCommandError(argument);
+        if (!next) break;
+        command = *next;
+        path.push_back(argument);
+    }
+    if (!asksForHelp) return arguments;
+
+    path.emplace_back("--help");
+    return path;
+}
+
+Result<std::string> CommandLine::parse(const std::vector<std::string>& arguments) {
+    const auto expanded = replaceHelpCommand(arguments);
+    if (!expanded) return expanded.error();
+
+    std::vector<std::string> tokens;
+    for (const std::string& argument : *expanded) {
         // Handle an empty value such as "--trace=" here. CLI11 would consume the next argument as the value, and that
         // argument may be the input file.
         const bool hasEmptyValue = argument.starts_with("--") && argument.find('=') == argument.size() - 1;
@@ -178,7 +289,12 @@ Result<std::string> CommandLine::parse(const std::vector<std::string>& arguments
     } catch (const CLI::ParseError& failure) {
         error = Error{{}, failure.what()};
     }
-    if (error && m_app->remaining_size(true) > 0) return *error;
+
+    if (error && m_app->remaining_size(true) > 0) {
+        for (std::optional<Command> each = root(); each; each = each->selectedCommand())
+            if (const auto explained = each->explainUnexpectedArgument()) return *explained;
+        return *error;
+    }
     for (std::optional<Command> each = root(); each; each = each->selectedCommand())
         if (each->valueOf("--help")) return m_app->help();
     if (root().valueOf("--version")) return root().name() + " " QS_VERSION "\n";

@@ -26,6 +26,7 @@ struct OptionValue {
 };
 
 OptionValue anyText(std::string& out);
+OptionValue fileName(std::string& out);
 OptionValue appendedTo(std::vector<std::string>& out);
 OptionValue oneOf(std::string& out, const std::vector<std::string>& choices);
 /// Accepts decimal numbers from `min` to `max`. CLI11's own conversion would read "010" as octal.
@@ -73,6 +74,13 @@ public:
     std::vector<Command> visibleCommands() const;
     /// Returns the first long name of each option that the help lists, such as "--seed".
     std::vector<std::string> visibleOptions() const;
+    /// Returns the direct subcommand with this name, or nullopt if there is none.
+    std::optional<Command> findCommand(const std::string& name) const;
+    /// Returns the name of the visible subcommand that `typed` resembles, or nullopt if there is none.
+    std::optional<std::string> similarCommand(const std::string& typed) const;
+    /// `arguments` are those after the command's name. Returns the index of the first word for which no positional
+    /// argument is left. Returns nullopt if there is none, or if an unknown option precedes it.
+    std::optional<std::size_t> findSurplusWord(const std::vector<std::string>& arguments) const;
 
     // The following describe the parsed arguments, also after an error.
 
@@ -89,11 +97,16 @@ private:
     friend class CommandLine;
     explicit Command(CLI::App* app) : m_app(app) {}
     void addSwitch(const char* name, const char* help) const;
+    std::size_t positionalCount() const;
+    Error unknownCommandError(const std::string& typed) const;
+    /// Returns a better error than CLI11's for the first argument that this command did not expect, if there is one.
+    std::optional<Error> explainUnexpectedArgument() const;
 
     CLI::App* m_app;
 };
 
-/// The command line of a program. It has --version, and each command has --help.
+/// The command line of a program. It has --version, and each command has --help. Wherever a subcommand is expected,
+/// "help COMMAND..." means "COMMAND... --help".
 class CommandLine {
 public:
     CommandLine(const char* program, const char* description, const std::string& footer = {});
@@ -105,13 +118,15 @@ public:
 
     /// Parses the arguments that follow the program's name. Returns the text to print for --help or --version, or an
     /// empty string if the program should run. Those two options take precedence over invalid values, but not over
-    /// unknown options. An error is a single line.
+    /// unknown options. An error is a single line, and suggests the correct spelling of a subcommand or an option.
     Result<std::string> parse(const std::vector<std::string>& arguments);
     /// Like parse(), but prints the text or the error. Returns the exit code, which is 2 for an error, or nullopt if
     /// the program should run.
     std::optional<int> parseOrReport(int argc, char** argv);
 
 private:
+    Result<std::vector<std::string>> replaceHelpCommand(std::vector<std::string> arguments) const;
+
     std::unique_ptr<CLI::App> m_app;
 };
 
