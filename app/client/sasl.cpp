@@ -2,12 +2,12 @@
 
 #include <sasl/sasl.h>
 
-#include <QCoreApplication>
-#include <QFile>
 #include <QRegularExpression>
 #include <array>
 #include <memory>
 #include <mutex>
+
+#include "engine/base/platform/installation.h"
 
 namespace qs::app {
 
@@ -25,8 +25,9 @@ std::mutex libraryMutex;
 
 /// Loads the library's plugins, and returns whether one of them provides the mechanism.
 bool loadMechanism() {
-    const QString bundled = QCoreApplication::applicationDirPath() + QStringLiteral("/../lib/quorumscope/sasl2");
-    if (QFile::exists(bundled)) sasl_set_path(SASL_PATH_TYPE_PLUGIN, QFile::encodeName(bundled).data());
+    std::string bundled = (platform::installationRoot() / "lib/quorumscope/sasl2").string();
+    std::error_code error;
+    if (std::filesystem::exists(bundled, error)) sasl_set_path(SASL_PATH_TYPE_PLUGIN, bundled.data());
     if (sasl_client_init(nullptr) != SASL_OK) return false;
     for (const char** name = sasl_global_listmech(); name && *name; ++name)
         if (std::string_view(*name) == MechanismName) return true;

@@ -1,7 +1,7 @@
 #include "app/backend/local/local_backend.h"
 
-#include <QCoreApplication>
 #include <QDeadlineTimer>
+#include <QFile>
 #include <chrono>
 #include <functional>
 #include <numeric>
@@ -10,6 +10,7 @@
 #include "app/common/monotonic_clock.h"
 #include "app/net/listen_address.h"
 #include "engine/base/phrases.h"
+#include "engine/base/platform/installation.h"
 
 namespace qs::app {
 
@@ -35,8 +36,8 @@ Result<Text> notRunningError() {
 }  // namespace
 
 QString serverProgramPath(const ServerSet& servers) {
-    return QCoreApplication::applicationDirPath() +
-           (servers.isApache() ? u"/quorumscope-proxy"_s : u"/quorumscope-replica"_s);
+    const char* name = servers.isApache() ? "quorumscope-proxy" : "quorumscope-replica";
+    return QFile::decodeName(platform::siblingProgram(name).c_str());
 }
 
 trace::EnsembleSettings settingsOf(const LocalBackendOptions& options) {

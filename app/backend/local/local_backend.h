@@ -11,7 +11,7 @@
 
 namespace qs::app {
 
-/// Returns the path of quorumscope-replica or quorumscope-proxy, which are in the same directory as this executable.
+/// Returns the path of quorumscope-replica or quorumscope-proxy in this installation.
 QString serverProgramPath(const ServerSet& servers);
 
 struct LocalBackendOptions {

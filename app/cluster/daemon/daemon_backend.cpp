@@ -1,6 +1,6 @@
 #include "app/cluster/daemon/daemon_backend.h"
 
-#include <QCoreApplication>
+#include <QFile>
 #include <utility>
 
 #include "app/cluster/daemon/daemon_connection.h"
@@ -9,6 +9,7 @@
 #include "app/process/command_error.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
+#include "engine/base/platform/installation.h"
 #include "engine/invariants/checker.h"
 
 namespace qs::app {
@@ -37,7 +38,7 @@ client::ResponseWithClientName toResponse(const daemon_protocol::ClientResponse&
 }  // namespace
 
 QString quorumscopeProgramPath() {
-    return QCoreApplication::applicationDirPath() + u"/quorumscope"_s;
+    return QFile::decodeName(platform::siblingProgram("quorumscope").c_str());
 }
 
 DaemonBackend::~DaemonBackend() {

@@ -14,7 +14,7 @@
 
 namespace qs::app {
 
-/// Returns the path of the quorumscope program, which is in the same directory as this executable.
+/// Returns the path of the quorumscope program in this installation.
 QString quorumscopeProgramPath();
 
 struct DaemonBackendOptions {
