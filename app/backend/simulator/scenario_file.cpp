@@ -64,10 +64,10 @@ Result<scenario::Scenario> readScenario(const QString& file, io::PipePolicy pipe
     return reading.finish();
 }
 
-Result<std::vector<scenario::Scenario>> readBranches(const QString& file) {
-    const auto scenario = readScenario(file, io::PipePolicy::Allow);
-    if (!scenario) return scenario.error();
-    return scenario::expandBranches(*scenario);
+Result<std::vector<scenario::Scenario>> readBranches(const QString& file, const scenario::Selection& selection) {
+    const auto text = readText(file, io::PipePolicy::Allow);
+    if (!text) return text.error();
+    return scenario::parseBranches(*text, file.toStdString(), selection);
 }
 
 Result<void> writeScenario(const QString& file, const QString& text) {

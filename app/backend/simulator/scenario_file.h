@@ -10,7 +10,7 @@
 #include "app/common/history_extent.h"
 #include "engine/base/io/read_file.h"
 #include "engine/base/result.h"
-#include "engine/simulation/scenario/scenario.h"
+#include "engine/simulation/scenario/selection.h"
 #include "engine/trace/record/batch.h"
 #include "engine/trace/record/ensemble_settings.h"
 
@@ -35,9 +35,9 @@ bool isLesson(const scenario::Scenario& scenario);
 /// periodically with the percentage read. If it returns false, reading is canceled and an error is returned.
 Result<scenario::Scenario> readScenario(const QString& file, io::PipePolicy pipes = io::PipePolicy::Refuse,
                                         const std::function<bool(int percent)>& onProgress = {});
-/// Reads a scenario given on the command line, which may be a pipe. Returns one scenario per branch, or just the
-/// scenario if it has no branches.
-Result<std::vector<scenario::Scenario>> readBranches(const QString& file);
+/// Reads a scenario given on the command line, which may be a pipe. Returns one scenario per selected branch, or
+/// just the scenario if it has no branches.
+Result<std::vector<scenario::Scenario>> readBranches(const QString& file, const scenario::Selection& selection = {});
 /// Writes the file. An existing file is replaced only if all of `text` was written.
 Result<void> writeScenario(const QString& file, const QString& text);
 
