@@ -121,7 +121,7 @@ int runHeadless(const RunOptions& options, JunitFile& junit) {
 
     std::optional<scenario::ScenarioResult> result;
     if (options.readsStatements()) return runOnce(options, std::nullopt, result);
-    const auto branches = readBranches(options.scenarioPath);
+    const auto branches = readBranches(options.scenarioPath, options.selection);
     if (!branches) return failWith(branches.error().message());
     if (const int exitCode = exitCodeOf(checkBranches(options, *branches))) return exitCode;
 

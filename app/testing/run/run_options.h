@@ -6,6 +6,7 @@
 
 #include "app/backend/simulator/simulator_backend.h"
 #include "app/cluster/files/cluster.h"
+#include "engine/simulation/scenario/selection.h"
 
 namespace qs::app {
 
@@ -17,6 +18,7 @@ struct RunOptions {
     /// The simulator, a temporary cluster or a named one. A scenario's `ensemble` line overrides the first two.
     std::variant<SimulatorBackendOptions, ClusterPlan, NamedCluster> ensemble;
     QString scenarioPath;            ///< "-" selects the statements on standard input.
+    scenario::Selection selection;   ///< The branch and the parameters of the scenario.
     QStringList program;             ///< The program under test with its arguments, or empty.
     bool terminatesProgram = false;  ///< The program is stopped when the scenario ends.
     QString readyCommand;            ///< The shell command of `expect ready`.
