@@ -19,7 +19,7 @@ RULES = {
     r"(?<!Application::)\bexec\(|\bQEventLoop\b|\bprocessEvents\(":
         ("openDialog(), QMenu::popup() or a callback",
          ("app/cli/", "app/process/", "app/testing/", "app/shell/export_command_linux.",
-          "app/shell/snapshot_window.")),  # These have no outer loop.
+          "app/cluster/daemon/latest_run.", "app/shell/snapshot_window.")),  # These have no outer loop.
     r"\bQMessageBox::(about|critical|information|question|warning)\b|\bQ\w+Dialog::get\w+":
         ("showWarning(), openConfirmation() or openDialog()", ()),
     r"\b(setPopupMode|showMenu)\(": ("openMenuOnPress()", ("app/ui/widgets/builders.cpp",)),

@@ -2,6 +2,7 @@
 
 #include <signal.h>
 
+#include <QFileInfo>
 #include <QProcess>
 #include <QThread>
 #include <algorithm>
@@ -62,7 +63,48 @@ Result<void> ClusterLifecycle::execute(const command::Command& command) {
     return result ? Result<void>() : result.error();
 }
 
+Result<NodeId> ClusterLifecycle::findLeader() {
+    const auto now = report();
+    if (!now) return now.error();
+    return now->leader;
+}
+
+bool ClusterLifecycle::ignoresInheritedJvmFlags() const {
+    const QString setting = inheritedJvmFlags();
+    const auto set = m_cluster.servers();
+    if (setting.isEmpty() || !set || !set->isApache()) return false;
+
+    const auto entries = readConfigEntries(*set);
+    const auto hasFlags = [&setting](const ConfigEntry& each) {
+        return QString(each.key + u'=' + each.value).startsWith(setting);
+    };
+    return entries && std::ranges::none_of(*entries, hasFlags);
+}
+
 // --- The whole cluster
+
+Result<bool> ClusterLifecycle::configure(const ConfigChange& change) {
+    auto changed = m_cluster.configure(change);
+    if (!changed || !*changed) return changed;
+
+    QStringList keys = change.removedKeys;
+    for (const QString& setting : change.settings)
+        keys << setting.section(u'=', 0, 0);
+    logToCluster(m_cluster, LogEntry::Level::Info, u"changed the configuration: "_s + keys.join(u", "));
+    return true;
+}
+
+Result<QStringList> ClusterLifecycle::remove() {
+    const auto set = m_cluster.servers();
+    if (m_cluster.state() == Cluster::State::Running) QS_TRY(stop());
+    QS_TRY(m_cluster.remove());
+
+    QStringList kept{m_cluster.directory()};
+    for (const auto& [id, server] : set ? set->servers : ServerEntries())
+        kept << server.configPath << server.dataDir;
+    kept.removeIf([](const QString& path) { return !QFileInfo::exists(path); });
+    return kept;
+}
 
 Result<void> ClusterLifecycle::start(qint64 ownerPid) {
     const auto running = report();

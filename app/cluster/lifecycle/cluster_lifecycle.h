@@ -1,4 +1,4 @@
-// Starts, stops, restarts and resizes a named cluster. All calls block until the change is complete.
+// Starts, stops, resizes, configures and removes a named cluster. All calls block until the change is complete.
 #pragma once
 
 #include "app/cluster/daemon/daemon_connection.h"
@@ -27,6 +27,15 @@ public:
     /// Returns the new server once it is a member and is serving. Removes the server again if it fails to join.
     Result<NodeId> addServer(bool isObserver);
     Result<void> removeServer(NodeId server);
+    /// Changes the configuration files, and logs the keys. Returns whether any file has changed.
+    Result<bool> configure(const ConfigChange& change);
+    /// Stops the cluster and deletes it. Returns the paths that were kept, because they belong to the user.
+    Result<QStringList> remove();
+
+    /// Returns the leader, or a null ID if there is none.
+    Result<NodeId> findLeader();
+    /// Returns true if $SERVER_JVMFLAGS is set, but this Apache cluster has saved other Java options.
+    bool ignoresInheritedJvmFlags() const;
 
 private:
     Result<ServersReport> report();
