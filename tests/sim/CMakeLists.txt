@@ -1,4 +1,4 @@
-# Tests for quorumscope-sim: fuzzing campaigns, mutants, determinism and the command line.
+# Tests that use the driver quorumscope-sim: fuzzing campaigns, mutants, determinism and the command line.
 set(sim $<TARGET_FILE:quorumscope-sim>)
 set(python ${Python3_EXECUTABLE} -B)
 set(here ${CMAKE_CURRENT_SOURCE_DIR})

@@ -1,5 +1,5 @@
-"""Tests the quorumscope-sim command line: output and exit codes for --help, --version, invalid arguments, invalid files
-and failed expectations.
+"""Tests the subcommands that need only the engine, through the test driver: output and exit codes for --help, --version,
+invalid arguments, invalid files and failed expectations.
 
 usage: command_line.py SIM ROOT"""
 
@@ -64,12 +64,12 @@ class CommandLine(unittest.TestCase):
 
     def test_model_check_reports_search_results(self):
         initial = self.scenario(b"ensemble zab replicas=3\nexpect leader\n")
-        done = sim("model-check", "--scenario", initial, "--depth", "3", "--set", "crashes=1")
-        self.assertEqual(self.error_of("model-check", "--scenario", initial, "--set", "crashes=1"),
+        done = sim("model-check", "--scenario", initial, "--depth", "3", "--param", "crashes=1")
+        self.assertEqual(self.error_of("model-check", "--scenario", initial, "--param", "crashes=1"),
                          initial + ': cannot set unknown parameter "crashes"')
         self.assertEqual(done.returncode, 2)
         initial = self.scenario(b"param crashes=0\nensemble zab replicas=3\nexpect leader\n")
-        done = sim("model-check", "--scenario", initial, "--depth", "3", "--set", "crashes=1")
+        done = sim("model-check", "--scenario", initial, "--depth", "3", "--param", "crashes=1")
         self.assertEqual(done.returncode, 0, done)
         self.assertRegex(done.stdout, r"^depth 3, incomplete, \d+ transitions\n"
                                       r"\d+\.\d\d s CPU time, \d+ states per second\nno violation\n\d+ distinct states\n$")
@@ -82,7 +82,7 @@ class CommandLine(unittest.TestCase):
     def test_model_check_finds_paxos_violation(self):
         initial = os.path.join(ROOT, "resources/model_check/paxos.scenario")
         def model_check(*settings):
-            return sim("model-check", "--scenario", initial, "--depth", "200", *[word for s in settings for word in ("--set", s)])
+            return sim("model-check", "--scenario", initial, "--depth", "200", *[word for s in settings for word in ("--param", s)])
         done = model_check("acceptors=3", "values=1", "ballots=2")
         self.assertEqual(done.returncode, 0, done)
         self.assertTrue(done.stdout.endswith("no violation\n1681 distinct states\n"), done.stdout)
@@ -91,8 +91,8 @@ class CommandLine(unittest.TestCase):
         self.assertIn("VIOLATION P-01 after 12 events: coffee and tea were both chosen\n    propose P1 tea\n",
                       done.stdout)
         self.assertIn("reproduced in the simulator: P-01", done.stdout)
-        self.assertIn("from 1 to 4", self.error_of("model-check", "--scenario", initial, "--set", "values=5"))
-        self.assertIn("too many acceptors", self.error_of("model-check", "--scenario", initial, "--set", "ballots=9"))
+        self.assertIn("from 1 to 4", self.error_of("model-check", "--scenario", initial, "--param", "values=5"))
+        self.assertIn("too many acceptors", self.error_of("model-check", "--scenario", initial, "--param", "ballots=9"))
 
     def test_compare_reports_metrics_and_history(self):
         plan = os.path.join(ROOT, "resources/comparisons/one_partition_two_outcomes.comparison")
@@ -193,10 +193,10 @@ class CommandLine(unittest.TestCase):
         path = self.scenario(b'param who=1\nexpect leader\nbranch "a"\n  kill $who\nbranch "b"\n  kill 9\n')
         self.assertEqual(sim("run", path).returncode, 1)
         self.assertEqual(sim("run", path, "--branch", "a").returncode, 0)
-        self.assertEqual(sim("run", path, "--branch", "a", "--set", "who=9").returncode, 1)
+        self.assertEqual(sim("run", path, "--branch", "a", "--param", "who=9").returncode, 1)
         self.assertEqual(self.error_of("run", path, "--branch", "c"), path + ": no such branch: c")
-        self.assertEqual(self.error_of("run", path, "--set", "x=1"), path + ': cannot set unknown parameter "x"')
-        self.assertEqual(self.error_of("run", path, "--set", "x"), "--set: expected NAME=VALUE, found x")
+        self.assertEqual(self.error_of("run", path, "--param", "x=1"), path + ': cannot set unknown parameter "x"')
+        self.assertEqual(self.error_of("run", path, "--param", "x"), "--param expects NAME=VALUE, but got 'x'")
         out = os.path.join(self.folder, "trace")
         self.assertEqual(self.error_of("run", path, "--trace", out),
                          path + ": a trace can record only one branch; select one with --branch")

@@ -39,7 +39,7 @@ def model_check(sim, root, name, depth, bounds=(), extra=()):
     command = [sim, "model-check", "--scenario", os.path.join(root, "resources/model_check", name + ".scenario"),
                "--depth", str(depth), "--json"]
     for bound in bounds:
-        command += ["--set", bound]
+        command += ["--param", bound]
     done = subprocess.run(command + list(extra), capture_output=True, text=True)
     if done.returncode not in (0, VIOLATION):
         fail("%s: exit %d: %s" % (name, done.returncode, done.stderr))

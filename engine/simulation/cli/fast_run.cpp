@@ -1,0 +1,98 @@
+#include "engine/simulation/cli/fast_run.h"
+
+#include <filesystem>
+#include <iostream>
+
+#include "engine/base/io/output_file.h"
+#include "engine/base/printable.h"
+#include "engine/simulation/cli/scenario_files.h"
+#include "engine/simulation/cli/trace_json.h"
+#include "engine/simulation/scenario/scenario_runner.h"
+#include "engine/trace/recording/recorder.h"
+
+namespace qs::cli {
+
+namespace {
+
+/// Limits memory use, because the run keeps the whole trace in memory.
+constexpr std::uint64_t MaxTraceRecords = 10'000'000;
+
+bool keepsTrace(const FastRunOptions& options) {
+    return !options.traceFile.empty() || !options.traceJsonFile.empty();
+}
+
+Result<void> saveTrace(const FastRunOptions& options, scenario::ScenarioRunner& runner) {
+    const trace::Batch batch = runner.takeBatch();
+    const trace::EnsembleSettings settings = runner.simulator().ensembleSettings();
+    if (!options.traceFile.empty()) {
+        const auto recording = trace::encodeRecording(settings, batch);
+        if (!recording) return Error{options.traceFile, recording.error().message()};
+        QS_TRY(io::saveFile(options.traceFile, *recording, io::FileAccess::OwnerOnly));
+    }
+    if (options.traceJsonFile.empty()) return {};
+
+    // Keep a full copy of the trace tables, because the simulator evicts old entries from its own.
+    trace::Tables tables;
+    tables.setPaxosRoles(settings.paxosRules);
+    tables.append(batch.texts, batch.txns);
+    return io::saveFile(options.traceJsonFile, toJsonLines(batch, tables));
+}
+
+/// Plays one branch, saves its trace, appends to `transcript` and prints the result. Returns the exit code.
+Result<int> playBranch(const FastRunOptions& options, const scenario::Scenario& branch, std::string& transcript) {
+    using enum scenario::ScenarioRunner::TranscriptMode;
+    scenario::ScenarioRunner runner(branch, options.transcriptFile.empty() ? Narration : Full);
+    const bool isTraced = keepsTrace(options);
+    if (isTraced) runner.setTraceLimit(MaxTraceRecords, "for --trace and --trace-json");
+
+    while (!runner.finished()) {
+        runner.step();
+        // Discard the trace as the run proceeds, because a day-long recording may not fit in memory.
+        if (!isTraced) runner.takeBatch();
+        runner.takeCommands();
+        runner.takeResponses();
+        runner.simulator().takeClientOutput();
+    }
+
+    transcript += toPrintableLines(runner.transcript());
+    QS_TRY(saveTrace(options, runner));
+    std::cout << scenario::toText(branch, runner.report());
+    return runner.report().exitCode();
+}
+
+}  // namespace
+
+void addFastRunOptions(Command run, FastRunOptions& out) {
+    run.addOption("--branch", "NAME", "Run only this branch of the scenario", anyText(out.selection.branch));
+    run.addOption("--param", "NAME=VALUE", "Override a parameter of the scenario; may be repeated",
+                  parameterOverride(out.selection.parameters))
+        .repeatable();
+    run.addOption("--transcript", "OUT", "Write a human-readable transcript to OUT; implies --fast",
+                  fileName(out.transcriptFile));
+    run.addOption("--trace-json", "OUT", "Write the trace to OUT as JSON Lines; implies --fast",
+                  fileName(out.traceJsonFile));
+}
+
+Result<int> playAtFullSpeed(const FastRunOptions& options, const std::vector<scenario::Scenario>& branches) {
+    for (const std::string& output : {options.traceFile, options.traceJsonFile, options.transcriptFile}) {
+        std::error_code missing;
+        if (std::filesystem::equivalent(options.scenarioFile, output, missing))
+            return Error{output, "the output would overwrite the scenario"};
+    }
+    if (branches.size() > 1 && keepsTrace(options))
+        return Error{options.scenarioFile, "a trace can record only one branch; select one with --branch"};
+
+    int worst = 0;
+    std::string transcript;
+    for (const scenario::Scenario& branch : branches) {
+        if (branches.size() > 1) transcript += "=== " + toPrintable(branch.name.text) + "\n";
+        const Result<int> exitCode = playBranch(options, branch, transcript);
+        if (!exitCode) return exitCode.error();
+        worst = std::max(worst, *exitCode);
+    }
+
+    if (!options.transcriptFile.empty()) QS_TRY(io::saveFile(options.transcriptFile, transcript));
+    return worst;
+}
+
+}  // namespace qs::cli
