@@ -81,15 +81,15 @@ if(QS_SANITIZE)
   set_target_properties(app_model PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # They were compiled with -O0.
 endif()
 
-qs_module(client USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command engine/client/session common
-          net model/znodes LINKS PkgConfig::libsasl2)
+qs_module(client USES engine/base engine/base/io engine/base/platform engine/zookeeper/tree engine/trace/command
+          engine/client/session common net model/znodes LINKS PkgConfig::libsasl2)
 
 qs_module(cluster/files USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec
           engine/zookeeper/config engine/server/storage engine/server/control common net backend/local)
 qs_module(cluster/backup USES engine/base engine/trace/record engine/server/storage common)
 qs_module(cluster/history USES engine/trace/* engine/trace_reader recording)
-qs_module(cluster/daemon USES engine/base engine/base/platform engine/invariants common net process backend/api
-          backend/local cluster/files cluster/history)
+qs_module(cluster/daemon USES engine/base engine/base/platform engine/trace/recording engine/invariants common net
+          process backend/api backend/local cluster/files cluster/history)
 qs_module(cluster/lifecycle USES engine/base common process model/store cluster/files cluster/daemon)
 
 qs_module(backend_factory USES engine/base backend/simulator backend/local backend/recording cluster/daemon)
@@ -127,9 +127,9 @@ qs_module(views/run/export USES engine/base engine/base/io common ui/* model/* v
 
 set(precompiled qt_core)
 qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/trace/* engine/client/session
-          engine/server/control engine/simulation/simulator common net process recording backend/simulator model/store
-          model/znodes client cluster/files cluster/backup cluster/history cluster/daemon cluster/lifecycle testing/run
-          testing/campaign)
+          engine/server/control engine/simulation/simulator engine/simulation/cli common net process recording
+          backend/simulator model/store model/znodes client cluster/files cluster/backup cluster/daemon
+          cluster/lifecycle testing/run testing/campaign)
 
 set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator

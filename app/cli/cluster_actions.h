@@ -1,13 +1,11 @@
 // Implements the subcommands of `quorumscope cluster`, except `open` and `daemon`.
 #pragma once
 
-#include "app/cli/arguments.h"
-#include "app/cluster/files/cluster.h"
+#include "app/cli/cluster_command.h"
 
 namespace qs::app {
 
-ClusterPlan clusterPlanOf(const CommandLineOptions& options);
 /// Returns the exit code. Requires a QCoreApplication whose event loop is not running.
-int runClusterCommand(CommandLineOptions options);
+int runClusterCommand(ClusterOptions options);
 
 }  // namespace qs::app

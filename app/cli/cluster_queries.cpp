@@ -246,7 +246,7 @@ int printClusterConfig(const Cluster& cluster, const QStringList& keys, bool asJ
     return 0;
 }
 
-int printClusterLogs(const Cluster& cluster, const CommandLineOptions& options) {
+int printClusterLogs(const Cluster& cluster, const ClusterOptions& options) {
     constexpr int FollowIntervalMs = 100;
     for (ClusterLogReader reader(cluster);; QThread::msleep(FollowIntervalMs)) {
         for (const LogEntry& entry : reader.read()) {

@@ -1,7 +1,7 @@
 // Prints the state, settings and logs of named clusters, as text or as JSON. Each function returns an exit code.
 #pragma once
 
-#include "app/cli/arguments.h"
+#include "app/cli/cluster_command.h"
 #include "app/cluster/files/cluster.h"
 
 namespace qs::app {
@@ -14,6 +14,6 @@ int printClusterStatus(const Cluster& cluster, bool asJson);
 int printClusterAddress(const Cluster& cluster, bool asJson);
 /// Prints the settings with these keys, or all settings if there are no keys.
 int printClusterConfig(const Cluster& cluster, const QStringList& keys, bool asJson);
-int printClusterLogs(const Cluster& cluster, const CommandLineOptions& options);
+int printClusterLogs(const Cluster& cluster, const ClusterOptions& options);
 
 }  // namespace qs::app

@@ -2,28 +2,43 @@
 // a command that draws, it replaces itself with quorumscope-gui.
 #include <unistd.h>
 
-#include <QCoreApplication>
 #include <QFile>
-#include <QStandardPaths>
+#include <QFileInfo>
 #include <cerrno>
 
 #include "app/cli/entry_point.h"
+#include "app/common/save_file.h"
 #include "app/process/diagnostic.h"
+#include "engine/base/platform/installation.h"
 
 namespace {
 
 using namespace qs::app;
 
-/// Returns only on failure. The Python package has no GUI, so it uses that of any installation on the PATH.
-int startGui(int argc, char** argv, const CommandLineOptions&) {
-    const QCoreApplication application(argc, argv);
-    const QString name = QStringLiteral("quorumscope-gui");
-    QString path = QStandardPaths::findExecutable(name, {QCoreApplication::applicationDirPath()});
-    if (path.isEmpty()) path = QStandardPaths::findExecutable(name);
+/// Returns the GUI of this installation, or an empty string if there is none. The Python package has no GUI, so it uses
+/// that of any installation whose quorumscope is on the PATH.
+QString findGui() {
+    std::vector<std::filesystem::path> programs{qs::platform::executablePath()};
+    for (const QString& directory : qEnvironmentVariable("PATH").split(u':', Qt::SkipEmptyParts)) {
+        const QString program = QFileInfo(directory + QStringLiteral("/quorumscope")).canonicalFilePath();
+        if (!program.isEmpty()) programs.push_back(nativePath(program));
+    }
+
+    for (const std::filesystem::path& program : programs) {
+        const QString gui = QFile::decodeName(qs::platform::siblingProgram("quorumscope-gui", program).c_str());
+        if (QFileInfo(gui).isExecutable()) return gui;
+    }
+    return {};
+}
+
+/// Returns only on failure.
+int startGui(int, char** argv, const Invocation&) {
+    const QString path = findGui();
     if (path.isEmpty())
         return failWith(
-            "this command needs the desktop application, but quorumscope-gui is not on the PATH; install the bundle or "
+            "this command needs the desktop application, but no installation on the PATH has it; install the bundle or "
             "the Debian package");
+
     QByteArray program = QFile::encodeName(path);
     argv[0] = program.data();  // Recent versions of Qt find their plugins relative to this path.
     ::execv(argv[0], argv);

@@ -128,13 +128,11 @@ bool isClusterWithoutQuorum(const QString& ensemble) {
 /// Sends one request at a time. Each action returns why it has failed, or nullopt on success.
 class ZnodeCommand {
 public:
-    ZnodeCommand(const client::ConnectString& ensemble, const ZnodeOptions& options, const ZnodeInput& input,
-                 bool printsJson)
+    ZnodeCommand(const client::ConnectString& ensemble, const ZnodeOptions& options, const ZnodeInput& input)
         : m_client(ensemble),
           m_options(options),
           m_input(input),
-          m_path(options.path.isEmpty() && input.subtree ? input.subtree->rootPath : options.path.toStdString()),
-          m_printsJson(printsJson) {}
+          m_path(options.path.isEmpty() && input.subtree ? input.subtree->rootPath : options.path.toStdString()) {}
 
     int run() {
         for (const std::string& credentials : m_input.credentials) {
@@ -244,7 +242,7 @@ private:
     }
 
     void printJson(const QJsonDocument& document) const {
-        if (m_printsJson) printBytes(document.toJson());
+        if (m_options.printsJson) printBytes(document.toJson());
     }
 
     Result<void> access(command::ClientVerb verb) {
@@ -254,7 +252,7 @@ private:
         if (verb == command::ClientVerb::Get)
             json.insert(u"data"_s, dataJson(response->isDataNull ? tree::Data() : tree::Data(response->data)));
         printJson(QJsonDocument(json));
-        if (m_printsJson) return {};
+        if (m_options.printsJson) return {};
         if (verb == command::ClientVerb::Get) printBytes(response->data);
         if (verb != command::ClientVerb::Exists) return {};
         for (const auto& [name, value] : statFields(response->stat))
@@ -282,7 +280,7 @@ private:
                 names << QString::fromStdString(name);
         }
         printJson(QJsonDocument(QJsonArray::fromStringList(names)));
-        if (!m_printsJson) std::ranges::for_each(names, printLine);
+        if (!m_options.printsJson) std::ranges::for_each(names, printLine);
         return {};
     }
 
@@ -311,7 +309,7 @@ private:
         const auto response = send(request);
         if (!response) return response.error();
         const QString path = QString::fromStdString(response->path);
-        m_printsJson ? printJson(QJsonDocument(QJsonObject{{u"path"_s, path}})) : printLine(path);
+        m_options.printsJson ? printJson(QJsonDocument(QJsonObject{{u"path"_s, path}})) : printLine(path);
         return {};
     }
 
@@ -389,7 +387,7 @@ private:
         const int updated = copy.updatedCount();
         const int skipped = static_cast<int>(copy.file().znodes.size()) - created - updated;
         const QStringList unchecked = uncheckedLines(copy.file());
-        if (m_printsJson) {
+        if (m_options.printsJson) {
             return printJson(QJsonDocument(QJsonObject{{u"created"_s, created},
                                                        {u"updated"_s, updated},
                                                        {u"skipped"_s, skipped},
@@ -407,12 +405,11 @@ private:
     const ZnodeOptions& m_options;
     const ZnodeInput& m_input;
     const std::string m_path;
-    const bool m_printsJson;
 };
 
 }  // namespace
 
-int runZnodeCommand(const ZnodeOptions& options, bool printsJson) {
+int runZnodeCommand(const ZnodeOptions& options) {
     QString address = options.ensemble;
     if (Cluster::nameError(address).isEmpty()) {  // A connect string has a port, which no name can contain.
         const auto cluster = Cluster::open(address);
@@ -430,7 +427,7 @@ int runZnodeCommand(const ZnodeOptions& options, bool printsJson) {
     if (ensemble->servers.size() > NodeId::MaxTraceableId) return failWith("the connect string has too many servers");
     const auto input = readZnodeInput(options);
     if (!input) return failWith(input.error().message());
-    return ZnodeCommand(*ensemble, options, *input, printsJson).run();
+    return ZnodeCommand(*ensemble, options, *input).run();
 }
 
 }  // namespace qs::app

@@ -1,11 +1,11 @@
 // Implements the subcommands of `quorumscope znode`.
 #pragma once
 
-#include "app/cli/arguments.h"
+#include "app/cli/znode_command.h"
 
 namespace qs::app {
 
 /// Returns the exit code. Requires a QCoreApplication whose event loop is not running.
-int runZnodeCommand(const ZnodeOptions& options, bool printsJson);
+int runZnodeCommand(const ZnodeOptions& options);
 
 }  // namespace qs::app

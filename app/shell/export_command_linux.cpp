@@ -31,16 +31,15 @@ bool showsOneMoment(const ExportRequest& request) {
 }
 
 /// Returns the format and the span. If the span has no end, `to` is never().
-Result<ExportRequest> requestFor(const CommandLineOptions& options) {
-    const std::optional<ExportFormat> format = exportFormatOf(options.exportPath);
-    if (!format) return Error{options.exportPath.toStdString(), "expected .png, .svg, .pdf, .mmd, .gif or .html"};
-    const ExportRequest out{*format, options.exportsSequenceDiagram, options.exportFrom.value_or(VirtualTime()),
-                            options.exportTo.value_or(VirtualTime::never())};
+Result<ExportRequest> requestFor(const ExportOptions& options) {
+    const std::optional<ExportFormat> format = exportFormatOf(options.outputPath);
+    if (!format) return Error{options.outputPath.toStdString(), "expected .png, .svg, .pdf, .mmd, .gif or .html"};
+    const ExportRequest out{*format, options.isSequenceDiagram, options.from.value_or(VirtualTime()),
+                            options.to.value_or(VirtualTime::never())};
     const bool isView = showsOneMoment(out);
-    if (isView && (options.exportFrom || options.exportTo))
+    if (isView && (options.from || options.to))
         return Error{{}, "a picture of the view shows one moment; use --at, or add --sequence"};
-    if (!isView && options.exportTime)
-        return Error{{}, "this export shows a span; use --from and --to instead of --at"};
+    if (!isView && options.time) return Error{{}, "this export shows a span; use --from and --to instead of --at"};
     if (!isView && isStillFormat(*format) && !options.besideBranch.isEmpty())
         return Error{{}, "a sequence diagram shows one branch; remove --beside"};
     if (out.from > out.to) return Error{{}, "--from must not be later than --to"};
@@ -48,7 +47,7 @@ Result<ExportRequest> requestFor(const CommandLineOptions& options) {
 }
 
 /// Returns the saved view, with the changes that the options ask for.
-Result<scenario::SavedView> viewFor(const CommandLineOptions& options, const scenario::Scenario& file) {
+Result<scenario::SavedView> viewFor(const ExportOptions& options, const scenario::Scenario& file) {
     for (const QString& name : {options.branch, options.besideBranch}) {
         if (name.isEmpty() || scenario::findBranch(file.branches, name.toStdString())) continue;
         std::string known;
@@ -61,9 +60,9 @@ Result<scenario::SavedView> viewFor(const CommandLineOptions& options, const sce
     if (!options.besideBranch.isEmpty())
         out.besideBranch = scenario::findBranch(file.branches, options.besideBranch.toStdString());
     if (out.besideBranch == out.branch) return Error{{}, "a branch cannot be shown beside itself"};
-    if (options.exportTime) out.time = options.exportTime;
-    if (options.exportTime) out.recordSeq = 0;
-    out.showsSequenceDiagram = out.showsSequenceDiagram || options.exportsSequenceDiagram;
+    if (options.time) out.time = options.time;
+    if (options.time) out.recordSeq = 0;
+    out.showsSequenceDiagram = out.showsSequenceDiagram || options.isSequenceDiagram;
     return out;
 }
 
@@ -108,11 +107,11 @@ Result<HistoryUpdate> readSpan(trace::Recording& recording, VirtualTime from, Vi
     return out;
 }
 
-int exportRecording(const CommandLineOptions& options, ExportRequest request, const ThemeManager& theme) {
-    const std::string path = options.scenarioPath.toStdString();
+int exportRecording(const ExportOptions& options, ExportRequest request, const ThemeManager& theme) {
+    const std::string path = options.inputPath.toStdString();
     if (!options.branch.isEmpty() || !options.besideBranch.isEmpty())
         return failWith(path + ": a recording has no branches");
-    auto opened = openTrace(options.scenarioPath);
+    auto opened = openTrace(options.inputPath);
     if (!opened) return failWith(opened.error().message());
     trace::Recording recording = std::move(opened).value();
     if (const auto& problem = recording.problem(); problem && !recording.isUnfinished())
@@ -120,45 +119,44 @@ int exportRecording(const CommandLineOptions& options, ExportRequest request, co
     const VirtualTime start = recording.summary(recording.firstSegment()).startTime;
     const VirtualTime end = recording.summary(recording.lastSegment()).endTime;
     request.from = std::max(request.from, start);
-    request.to = options.exportTime.value_or(std::min(request.to, end));
+    request.to = options.time.value_or(std::min(request.to, end));
     if (request.from > request.to || request.to > end)
         return failWith(path + ": the requested time is outside the recording, which lasts from " + toString(start) +
                         " to " + toString(end));
     const auto span = readSpan(recording, showsOneMoment(request) ? request.to : request.from, request.to);
     if (!span) return failWith(path + ": " + span.error().message());
-    request.title = QFileInfo(options.scenarioPath).completeBaseName();
+    request.title = QFileInfo(options.inputPath).completeBaseName();
     const auto subject = std::make_shared<ExportedRun>(recording.header().settings, theme.theme());
-    subject->run().viewState.setSequenceDiagramShown(options.exportsSequenceDiagram);
+    subject->run().viewState.setSequenceDiagramShown(options.isSequenceDiagram);
     subject->run().apply(*span);
-    return runToEnd(*subject->exportTo(options.exportPath, request, fixedCursorAt(subject->run().index, request.to)));
+    return runToEnd(*subject->exportTo(options.outputPath, request, fixedCursorAt(subject->run().index, request.to)));
 }
 
 }  // namespace
 
-int runExport(const CommandLineOptions& options) {
-    const LanguageManager language(options.language);
+int runExport(const ExportOptions& options, const DisplayOptions& display) {
+    const LanguageManager language(display.language);
     ThemeManager theme;
-    theme.setTheme(options.theme.isEmpty() ? u"light"_s : options.theme);
+    theme.setTheme(display.theme.isEmpty() ? u"light"_s : display.theme);
     const auto wanted = requestFor(options);
-    if (wanted && isRecordedTrace(options.scenarioPath)) return exportRecording(options, *wanted, theme);
-    const auto file = wanted ? readScenario(options.scenarioPath, io::PipePolicy::Allow) : wanted.error();
+    if (wanted && isRecordedTrace(options.inputPath)) return exportRecording(options, *wanted, theme);
+    const auto file = wanted ? readScenario(options.inputPath, io::PipePolicy::Allow) : wanted.error();
     const auto view = file ? viewFor(options, *file) : file.error();
     if (!view) return failWith(view.error().message());
-    const bool selectsPart = options.exportFrom || options.exportTo || options.exportsSequenceDiagram ||
-                             !options.branch.isEmpty() || !options.besideBranch.isEmpty();
+    const bool selectsPart = options.from || options.to || options.isSequenceDiagram || !options.branch.isEmpty() ||
+                             !options.besideBranch.isEmpty();
     if (wanted->format == ExportFormat::Html && isLesson(*file) && !selectsPart) {
-        const auto job = exportLessonPage(*file, theme.theme(), options.exportPath);
+        const auto job = exportLessonPage(*file, theme.theme(), options.outputPath);
         return job ? runToEnd(**job) : failWith(job.error().message(), ExitRefused);
     }
     const BranchTree tree(*file, view->branch);
-    const VirtualTime until = options.exportTime.value_or(wanted->to);
+    const VirtualTime until = options.time.value_or(wanted->to);
     const auto played = playScenario(tree.runOf(view->branch), until);
     if (!played) return failWith(played.error().message());
     if (played->failure) return failWith(played->failure->message(), ExitRefused);
     ExportRequest request = *wanted;
     request.to = played->batch.endTime;
-    request.title =
-        file->name.text.empty() ? QFileInfo(options.scenarioPath).completeBaseName() : translated(file->name);
+    request.title = file->name.text.empty() ? QFileInfo(options.inputPath).completeBaseName() : translated(file->name);
     if (until.isNever() && request.to < std::max(request.from, view->time.value_or(VirtualTime())))
         return failWith(file->file + ": the requested time is after the end of the run, at " + toString(request.to));
 
@@ -173,7 +171,7 @@ int runExport(const CommandLineOptions& options) {
     const VirtualTime time = view->time.value_or(request.to);
     const Cursor cursor =
         view->recordSeq != 0 ? Cursor{time, view->recordSeq} : fixedCursorAt(subject->run().index, time);
-    return runToEnd(*subject->exportTo(options.exportPath, request, cursor));
+    return runToEnd(*subject->exportTo(options.outputPath, request, cursor));
 }
 
 }  // namespace qs::app

@@ -5,7 +5,6 @@
 #include <memory>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/cli/entry_point.h"
 #include "app/cluster/daemon/daemon_connection.h"
 #include "app/common/language_manager.h"
 #include "app/net/port_block.h"
@@ -37,48 +36,53 @@ void saveStartupMode(const AnyBackendOptions& backendOptions) {
 
 }  // namespace
 
-int runGuiApplication(const CommandLineOptions& options) {
-    UiSettings ui(options.language, options.theme);
-    if (isDataDirectoryPath(options.scenarioPath)) {
-        (new DataDirectoryWindow(options.scenarioPath, Preferences().historyLimits()))->show();
+int runGuiApplication(const Invocation& invocation) {
+    const auto* given = std::get_if<WindowOptions>(&invocation.options);
+    const auto* named = std::get_if<ClusterOptions>(&invocation.options);
+    const auto* remote = std::get_if<ConnectOptions>(&invocation.options);
+    const WindowOptions options = given ? *given : WindowOptions();
+
+    UiSettings ui(invocation.display.language, invocation.display.theme);
+    if (isDataDirectoryPath(options.path)) {
+        (new DataDirectoryWindow(options.path, Preferences().historyLimits()))->show();
         return QApplication::exec();
     }
-    SimulatorBackendOptions simulator =
-        simulatorOptions(options, options.clientPort.value_or(Preferences().clientPort()));
+    SimulatorBackendOptions simulator = simulatorOptionsOf(options.ensemble, Preferences().clientPort());
+    simulator.speed.paused = options.startsPaused;
+    simulator.speed.autoSlowMotion = !options.ensemble.speed;
     simulator.hasExampleTree = true;
     std::optional<FileBackendOptions> recording;
-    if (isRecordedTrace(options.scenarioPath)) {
-        const auto read = readFileBackendOptions(options.scenarioPath);
+    if (isRecordedTrace(options.path)) {
+        const auto read = readFileBackendOptions(options.path);
         if (!read) return failWith(read.error().message());
         recording = *read;
-    } else if (!options.scenarioPath.isEmpty()) {
-        const auto file = readScenario(options.scenarioPath, io::PipePolicy::Allow);
+    } else if (!options.path.isEmpty()) {
+        const auto file = readScenario(options.path, io::PipePolicy::Allow);
         if (!file) return failWith(file.error().message());
         simulator =
             withScenario(simulator, {*file, file->view && !isLesson(*file), 1, file->view ? file->view->branch : 0});
         const Text problem =
             portRangeError(simulator.clientPort, simulator.scenario->config.membership().allMembers().size());
-        if (options.clientPort && !problem.empty()) return failWith(problem.english);
+        if (options.ensemble.clientPort && !problem.empty()) return failWith(problem.english);
     }
     AnyBackendOptions backendOptions = recording ? AnyBackendOptions(*recording) : simulator;
-    if (options.subcommand == Subcommand::Cluster) {
-        const auto cluster = Cluster::open(options.clusterName);
+    if (named) {
+        const auto cluster = Cluster::open(named->name);
         const auto servers = cluster ? cluster->servers() : cluster.error();
         if (!servers) return failWith(servers.error().message());
         if (const auto error = DaemonConnection::checkRunning(*cluster).failure())
             return failWith(error->message(), ExitRefused);
         backendOptions = DaemonBackendOptions{*cluster, *servers};
     }
-    SessionSwitcher sessions(ui, simulator, options.clientPort);
+    SessionSwitcher sessions(ui, simulator, options.ensemble.clientPort);
     QObject::connect(&sessions, &SessionSwitcher::sessionReplaced, saveStartupMode);
-    const bool isRemote = !options.connectString.isEmpty();
-    const bool startsImmediately = !isRemote && QSettings().value(u"window/started"_s).toBool();
-    if (!isRemote) saveStartupMode(backendOptions);
-    const bool chosen = options.hasEnsembleOptions || simulator.scenario || !capabilitiesOf(backendOptions).isInMemory;
+    const bool startsImmediately = !remote && QSettings().value(u"window/started"_s).toBool();
+    if (!remote) saveStartupMode(backendOptions);
+    const bool chosen = options.hasChosenEnsemble || simulator.scenario || !capabilitiesOf(backendOptions).isInMemory;
     sessions.start(backendOptions, startsImmediately || chosen ? LiveSession::StartMode::Immediately
                                                                : LiveSession::StartMode::OnDemand);
     HostWindow& window = sessions.hostWindow();
-    if (isRemote) window.desktopState()->remotes->connectTo(options.connectString, &window);
+    if (remote) window.desktopState()->remotes->connectTo(remote->connectString, &window);
     return QApplication::exec();
 }
 

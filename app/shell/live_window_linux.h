@@ -7,6 +7,6 @@ namespace qs::app {
 
 /// Runs the event loop until the window is closed. Returns 0, or an exit code if the file or cluster cannot be opened.
 /// Requires: a QApplication exists and its event loop is not running yet.
-int runGuiApplication(const CommandLineOptions& options);
+int runGuiApplication(const Invocation& invocation);
 
 }  // namespace qs::app

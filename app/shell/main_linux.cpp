@@ -16,7 +16,7 @@
 #include "app/ui/style/theme.h"
 #include "app/workspaces/compare/compare_report.h"
 #include "app/workspaces/learn/worksheet.h"
-#include "engine/base/platform/platform.h"
+#include "engine/base/platform/installation.h"
 
 namespace {
 
@@ -25,7 +25,7 @@ using namespace qs::app;
 /// Makes the fonts of the relocatable bundle available. Does nothing in other installations. Must be called before the
 /// QApplication is created.
 void useBundledFonts() {
-    const auto config = qs::platform::executablePath().parent_path() / "../share/quorumscope/fonts/fonts.conf";
+    const auto config = qs::platform::installationRoot() / "share/quorumscope/fonts/fonts.conf";
     std::error_code error;
     if (!config.is_absolute() || !std::filesystem::exists(config, error)) return;
     if (!qEnvironmentVariableIsSet("FONTCONFIG_FILE"))
@@ -35,17 +35,17 @@ void useBundledFonts() {
 }
 
 /// Runs a comparison and writes its report.
-int report(const CommandLineOptions& options) {
-    const LanguageManager language(options.language);
+int report(const CompareOptions& options, const DisplayOptions& display) {
+    const LanguageManager language(display.language);
     applyTheme(lightTheme());
     return exitCodeOf(runAndWriteReport(options.comparisonPath, options.reportPath));
 }
 
 /// Renders the main window at one virtual time of a scenario to a PNG file. No display, clock or thread is involved, so
 /// the image is reproducible. Returns 0 on success, 1 if the file cannot be written, or 2 for an invalid scenario.
-int renderScreenshot(const CommandLineOptions& options) {
-    const auto scene = SnapshotWindow::open(
-        {options.scenarioPath, options.screenshotTime, options.theme, options.language, options.screenshotSize});
+int renderScreenshot(const WindowOptions& options, const DisplayOptions& display) {
+    const auto scene = SnapshotWindow::open({options.path, options.screenshotTime.value_or(qs::VirtualTime()),
+                                             display.theme, display.language, options.screenshotSize});
     if (!scene) return failWith(scene.error().message());
     const QPixmap image = (*scene)->window().grab();
     return exitCodeOf(saveFile(options.screenshotPath, [&image](QIODevice& out) { image.save(&out, "PNG"); }), 1);
@@ -53,25 +53,34 @@ int renderScreenshot(const CommandLineOptions& options) {
 
 /// Writes the worksheet of a lesson to a PDF file. Returns 0 on success, 1 if the file cannot be written, or 2 if the
 /// scenario is invalid or has no questions.
-int printWorksheet(const CommandLineOptions& options) {
-    const LanguageManager language(options.language);
+int printWorksheet(const WindowOptions& options, const DisplayOptions& display) {
+    const LanguageManager language(display.language);
     applyTheme(lightTheme());
-    const auto scenario = readScenario(options.scenarioPath, qs::io::PipePolicy::Allow);
+    const auto scenario = readScenario(options.path, qs::io::PipePolicy::Allow);
     if (!scenario) return failWith(scenario.error().message());
     if (!isLesson(*scenario))
-        return failWith(options.scenarioPath.toStdString() +
+        return failWith(options.path.toStdString() +
                         ": cannot create a worksheet because the scenario has no questions");
     return exitCodeOf(saveWorksheet(*scenario, options.worksheetPath), 1);
 }
 
 /// Renders a report, an export, a worksheet or a screenshot. Needs no display.
-int render(int argc, char** argv, const CommandLineOptions& options) {
+int render(int argc, char** argv, const Invocation& invocation) {
     qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication application(argc, argv);
     installFonts();
-    if (!options.reportPath.isEmpty()) return report(options);
-    if (options.subcommand == Subcommand::Export) return runExport(options);
-    return options.worksheetPath.isEmpty() ? renderScreenshot(options) : printWorksheet(options);
+
+    const DisplayOptions& display = invocation.display;
+    if (const auto* options = std::get_if<CompareOptions>(&invocation.options)) return report(*options, display);
+    if (const auto* options = std::get_if<ExportOptions>(&invocation.options)) return runExport(*options, display);
+    const auto& options = std::get<WindowOptions>(invocation.options);
+    return options.worksheetPath.isEmpty() ? renderScreenshot(options, display) : printWorksheet(options, display);
+}
+
+bool opensWindow(const Invocation& invocation) {
+    if (const auto* options = std::get_if<WindowOptions>(&invocation.options)) return !options->writesFile();
+    return std::holds_alternative<ClusterOptions>(invocation.options) ||
+           std::holds_alternative<ConnectOptions>(invocation.options);
 }
 
 /// Returns whether no display is configured. Qt would abort in that case, so the caller prints an error instead.
@@ -80,20 +89,18 @@ bool displayMissing() {
            qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM");
 }
 
-int window(int argc, char** argv, const CommandLineOptions& options) {
+int window(int argc, char** argv, const Invocation& invocation) {
     if (displayMissing()) return failWith("no display: set DISPLAY, or use a subcommand such as 'run' or 'cluster'");
     const QApplication application(argc, argv);
     QApplication::setDesktopFileName(QStringLiteral("quorumscope"));
     importIniSettings();
-    return runGuiApplication(options);
+    return runGuiApplication(invocation);
 }
 
-int draw(int argc, char** argv, const CommandLineOptions& options) {
+int draw(int argc, char** argv, const Invocation& invocation) {
     useJsonSettings();
     useBundledFonts();
-    const bool opensWindow = options.reportPath.isEmpty() && options.exportPath.isEmpty() &&
-                             options.worksheetPath.isEmpty() && options.screenshotPath.isEmpty();
-    return opensWindow ? window(argc, argv, options) : render(argc, argv, options);
+    return opensWindow(invocation) ? window(argc, argv, invocation) : render(argc, argv, invocation);
 }
 
 }  // namespace

@@ -132,5 +132,5 @@ int main(int argc, char** argv) {
         execute(label);
         typed.setEnabled(true);
     });
-    return runGuiApplication(std::get<CommandLineOptions>(parseArguments(QCoreApplication::arguments())));
+    return runGuiApplication(std::get<Invocation>(parseArguments(QCoreApplication::arguments())));
 }

@@ -257,7 +257,7 @@ private:
         plan.question = {translated(plan.question).toStdString()};
         std::erase_if(plan.script,
                       [&plan](const compare::TimedCommand& order) { return order.scheduledTime > plan.endTime; });
-        const QString command = u"quorumscope-sim compare FILE"_s;
+        const QString command = u"quorumscope compare FILE"_s;
         return paragraph(tr("To get exactly the same results, save these lines to a file and run %1.").arg(command)) +
                u"<pre class=\"recipe\">%1</pre>\n"_s.arg(QString::fromStdString(compare::format(plan)).toHtmlEscaped());
     }

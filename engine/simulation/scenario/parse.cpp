@@ -333,8 +333,7 @@ private:
         if (t.text == "linearizable" && traitsOf(protocol).hasLeader) return "S-01";
         const auto is = [&](const trace::CheckerStatus& c) { return c.id == t.text; };
         if (std::ranges::none_of(checks, is))
-            in.failExpected(
-                t, fmt::format("a check ID such as {} (see `quorumscope-sim list checks`)", checks.front().id));
+            in.failExpected(t, fmt::format("a check ID such as {} (see `quorumscope list checks`)", checks.front().id));
         return t.text;
     }
 

@@ -2,6 +2,7 @@
 #include <QTest>
 
 #include "app/cli/arguments.h"
+#include "app/cli/option_values.h"
 
 namespace tst_arguments {
 
@@ -15,6 +16,15 @@ ParsedArguments parsed(const QString& line) {
     return parseArguments(QStringList{u"quorumscope"_s} + line.split(u' ', Qt::SkipEmptyParts));
 }
 
+template <class Options>
+Options optionsOf(const QString& line) {
+    return std::get<Options>(std::get<Invocation>(parsed(line)).options);
+}
+
+std::string textOf(const QString& line) {
+    return std::get<TextRequested>(parsed(line)).text;
+}
+
 }  // namespace
 
 class TstArguments : public QObject {
@@ -22,99 +32,163 @@ class TstArguments : public QObject {
 
 private slots:
     void defaultsToThreeReplicasAndSeedOne() {
-        const auto result = parsed({});
-        const auto* options = std::get_if<CommandLineOptions>(&result);
-        QVERIFY(options);
-        QCOMPARE(options->voterCount, 3);
-        QCOMPARE(options->observerCount, 0);
-        QVERIFY(!options->clientPort);
-        QCOMPARE(options->seed, quint64(1));
-        QVERIFY(options->subcommand == Subcommand::None && !options->speed && options->scenarioPath.isEmpty());
+        const auto options = optionsOf<WindowOptions>({});
+        QCOMPARE(options.ensemble.voterCount, 3);
+        QCOMPARE(options.ensemble.observerCount, 0);
+        QVERIFY(!options.ensemble.clientPort);
+        QCOMPARE(options.ensemble.seed, quint64(1));
+        QVERIFY(!options.ensemble.speed && options.path.isEmpty());
     }
 
     void parsesHeadlessEnsemble() {
-        const auto result = parsed(
-            u"run - --backend sim --servers 5 --observers 2 --port 3000 --seed 42 "
-            u"--speed 0.5 --trace t"_s);
-        const auto* options = std::get_if<CommandLineOptions>(&result);
-        QVERIFY(options);
-        QVERIFY(options->subcommand == Subcommand::Run);
-        QCOMPARE(options->voterCount, 5);
-        QCOMPARE(options->observerCount, 2);
-        QCOMPARE(options->clientPort, std::optional<quint16>(3000));
-        QCOMPARE(options->seed, quint64(42));
-        QCOMPARE(options->speed.value_or(0), 0.5);
-        QCOMPARE(options->traceFile, u"t"_s);
+        const auto options = optionsOf<RunOptions>(
+            u"run - --backend sim --servers 5 --observers 2 --port 3000 --seed 42 --speed 0.5 --trace t"_s);
+        const auto& simulator = std::get<SimulatorBackendOptions>(options.ensemble);
+        QCOMPARE(simulator.config.voterCount, 5);
+        QCOMPARE(simulator.config.observerCount, 2);
+        QCOMPARE(simulator.clientPort, 3000);
+        QCOMPARE(simulator.config.seed, std::uint64_t{42});
+        QCOMPARE(simulator.speed.factor, 0.5);
+        QCOMPARE(options.traceFile, u"t"_s);
+    }
+
+    void parsesFastRun() {
+        const auto options =
+            optionsOf<cli::FastRunOptions>(u"run a --fast --seed 7 --branch b --param n=1 --trace t"_s);
+        QCOMPARE(options.selection.seed, std::optional<std::uint64_t>(7));
+        QCOMPARE(options.selection.branch, "b");
+        QCOMPARE(options.selection.parameters.at("n"), "1");
+        QCOMPARE(options.traceFile, "t");
+        QVERIFY(!optionsOf<cli::FastRunOptions>(u"run a --transcript t"_s).selection.seed);
     }
 
     void passesTrailingArgumentsOn() {
-        QCOMPARE(std::get<CommandLineOptions>(parsed(u"run a --backend local -- b --help -- c"_s)).program,
+        QCOMPARE(optionsOf<RunOptions>(u"run a --backend local -- b --help -- c"_s).program,
                  u"b --help -- c"_s.split(u' '));
         QStringList exec = u"quorumscope cluster exec run client a: create -e /a"_s.split(u' ');
-        const auto options = std::get<CommandLineOptions>(parseArguments(exec << u"two words"_s));
-        QCOMPARE(options.clusterName, u"run"_s);
+        const auto invocation = std::get<Invocation>(parseArguments(exec << u"two words"_s));
+        const auto& options = std::get<ClusterOptions>(invocation.options);
+        QCOMPARE(options.name, u"run"_s);
         QCOMPARE(options.command, u"client a: create -e /a \"two words\""_s);
     }
 
     void completesSubcommandsAndOptions() {
-        QCOMPARE(std::get<TextRequested>(parsed(u"--complete cluster re"_s)).text,
-                 "restart\nremove-server\nremove\nrecord\n");
-        QCOMPARE(std::get<TextRequested>(parsed(u"--complete cluster restart a --r"_s)).text, "--rolling\n");
+        QCOMPARE(textOf(u"--complete cluster re"_s), "restart\nremove-server\nremove\nrecord\n");
+        QCOMPARE(textOf(u"--complete cluster restart a --r"_s), "--rolling\n");
+        QCOMPARE(textOf(u"--complete f"_s), "fault-test\nfuzz\n");
+        QCOMPARE(textOf(u"--complete model-check --d"_s), "--depth\n");
+        QCOMPARE(textOf(u"--complete list s"_s), "scenarios\n");
+        QCOMPARE(textOf(u"--complete h"_s), "help\n");
+        QCOMPARE(textOf(u"--complete help cluster cr"_s), "create\n");
     }
 
     void parsesScreenshot() {
-        const auto result =
-            parsed(u"--scenario a.scenario --at 2500ms --screenshot o.png --theme dark --size 1280x800"_s);
-        const auto* options = std::get_if<CommandLineOptions>(&result);
-        QVERIFY(options);
-        QCOMPARE(options->scenarioPath, u"a.scenario"_s);
-        QCOMPARE(options->screenshotTime.us, 2'500'000);
-        QCOMPARE(options->screenshotPath, u"o.png"_s);
-        QCOMPARE(options->theme, u"dark"_s);
-        QCOMPARE(options->screenshotSize, QSize(1280, 800));
+        const QString line = u"--scenario a.scenario --at 2500ms --screenshot o.png --theme dark --size 1280x800"_s;
+        const auto options = optionsOf<WindowOptions>(line);
+        QCOMPARE(options.path, u"a.scenario"_s);
+        QCOMPARE(options.screenshotTime.value_or(VirtualTime()).us, 2'500'000);
+        QCOMPARE(options.screenshotPath, u"o.png"_s);
+        QCOMPARE(options.screenshotSize, QSize(1280, 800));
+        QCOMPARE(std::get<Invocation>(parsed(line)).display.theme, u"dark"_s);
     }
 
     void parsesReport() {
-        const auto result = parsed(u"compare a.comparison --report o.pdf --language zh_CN"_s);
-        const auto* options = std::get_if<CommandLineOptions>(&result);
-        QVERIFY(options);
-        QCOMPARE(options->comparisonPath, u"a.comparison"_s);
-        QCOMPARE(options->reportPath, u"o.pdf"_s);
+        const auto options = optionsOf<CompareOptions>(u"compare a.comparison --report o.pdf --language zh_CN"_s);
+        QCOMPARE(options.comparisonPath, u"a.comparison"_s);
+        QCOMPARE(options.reportPath, u"o.pdf"_s);
     }
 
     void parsesWorksheet() {
-        const auto result = parsed(u"a.scenario --worksheet o.pdf --language zh_CN"_s);
-        const auto* options = std::get_if<CommandLineOptions>(&result);
-        QVERIFY(options);
-        QCOMPARE(options->worksheetPath, u"o.pdf"_s);
-        QCOMPARE(options->scenarioPath, u"a.scenario"_s);
+        const auto options = optionsOf<WindowOptions>(u"a.scenario --worksheet o.pdf --language zh_CN"_s);
+        QCOMPARE(options.worksheetPath, u"o.pdf"_s);
+        QCOMPARE(options.path, u"a.scenario"_s);
+    }
+
+    void languageMayPrecedeSubcommand() {
+        QCOMPARE(std::get<Invocation>(parsed(u"--language zh_CN cluster list"_s)).display.language, u"zh_CN"_s);
     }
 
     /// Other machines can connect only if the user asks for it.
     void listensOnLoopbackByDefault() {
-        const auto usual = parsed({});
-        QCOMPARE(std::get<CommandLineOptions>(usual).listenAddress, QHostAddress(QHostAddress::LocalHost));
-        const auto open = parsed(u"--listen 0.0.0.0"_s);
-        QCOMPARE(std::get<CommandLineOptions>(open).listenAddress, QHostAddress(QHostAddress::AnyIPv4));
+        QCOMPARE(optionsOf<WindowOptions>({}).ensemble.listenAddress, QHostAddress(QHostAddress::LocalHost));
+        QCOMPARE(optionsOf<WindowOptions>(u"--listen 0.0.0.0"_s).ensemble.listenAddress,
+                 QHostAddress(QHostAddress::AnyIPv4));
     }
 
     void helpAndVersionTakePrecedence() {
         QVERIFY(std::holds_alternative<TextRequested>(parsed(u"--help --replicas x"_s)));
-        QVERIFY(std::get<TextRequested>(parsed(u"cluster restart --help"_s)).text.find("--rolling") !=
-                std::string::npos);
+        QVERIFY(textOf(u"cluster restart --help"_s).find("--rolling") != std::string::npos);
         QVERIFY(std::holds_alternative<TextRequested>(parsed(u"--version"_s)));
     }
 
+    void helpIsASubcommandAtEveryLevel() {
+        QCOMPARE(textOf(u"help"_s), textOf(u"--help"_s));
+        QCOMPARE(textOf(u"help fault-test"_s), textOf(u"fault-test --help"_s));
+        QCOMPARE(textOf(u"help cluster create"_s), textOf(u"cluster create --help"_s));
+        QCOMPARE(textOf(u"cluster help create"_s), textOf(u"cluster create --help"_s));
+        QCOMPARE(optionsOf<ClusterOptions>(u"cluster exec demo help"_s).command, u"help"_s);
+        QCOMPARE(optionsOf<ClusterOptions>(u"cluster status help"_s).name, u"help"_s);
+    }
+
     void emptyValueDoesNotConsumeTheNextArgument() {
-        const auto result = parsed(u"run --trace= a.scenario"_s);
-        QCOMPARE(std::get<CommandLineOptions>(result).traceFile, QString());
-        QCOMPARE(std::get<CommandLineOptions>(result).scenarioPath, u"a.scenario"_s);
+        const auto options = optionsOf<RunOptions>(u"run --trace= a.scenario"_s);
+        QCOMPARE(options.traceFile, QString());
+        QCOMPARE(options.scenarioPath, u"a.scenario"_s);
     }
 
     void repeatedOptionKeepsTheLastValueExceptForSet() {
-        const auto result = parsed(u"cluster create d --replicas 0 --servers 09 --set a=1 --set [b,c]"_s);
-        QCOMPARE(std::get<CommandLineOptions>(result).voterCount, 9);
-        QCOMPARE(std::get<CommandLineOptions>(result).settings, (QStringList{u"a=1"_s, u"[b,c]"_s}));
+        const auto options =
+            optionsOf<ClusterOptions>(u"cluster create d --replicas 0 --servers 09 --set a=1 --set [b,c]"_s);
+        QCOMPARE(options.plan.voters, 9);
+        QCOMPARE(options.plan.settings, (QStringList{u"a=1"_s, u"[b,c]"_s}));
+    }
+
+    void suggestsCorrection_data() {
+        QTest::addColumn<QString>("line");
+        QTest::addColumn<QString>("ending");
+        const auto add = [](const char* line, const char* ending) {
+            QTest::newRow(line) << QString::fromUtf8(line) << QString::fromUtf8(ending);
+        };
+        add("cluster stauts demo", "unknown subcommand 'stauts'; did you mean 'status'?");
+        add("cluster stat demo --json", "did you mean 'status'?");
+        add("znode craete demo /a", "did you mean 'create'?");
+        add("cluster xyz", "unknown subcommand 'xyz'; see 'quorumscope cluster --help'");
+        add("help cluster craete", "did you mean 'create'?");
+        add("help fuz", "did you mean 'fuzz'?");
+
+        add("clustr", "did you mean 'quorumscope cluster'?");
+        add("clustr list", "did you mean 'quorumscope cluster'?");
+        add("modelcheck --depth 2", "did you mean 'quorumscope model-check'?");
+        add("faulttest -- ./app", "did you mean 'quorumscope fault-test'?");
+        add("hlep", "did you mean 'quorumscope help'?");
+        add("status demo", "did you mean 'quorumscope cluster status'?");
+
+        add("--servres 5", "unknown option '--servres'; did you mean '--servers'?");
+        add("-servers 5", "did you mean '--servers'?");
+        add("cluster create demo --strat", "did you mean '--start'?");
+        add("run a --junt=o.xml", "unknown option '--junt'; did you mean '--junit'?");
+        add("fuzz --seed 1", "did you mean '--seeds'?");
+        add("fault-test --fautls outage -- ./app", "did you mean '--faults'?");
+
+        add("run x.scenario python3 app.py", "run: quorumscope run x.scenario -- python3 app.py");
+        add("fault-test python3 app.py --flag", "run: quorumscope fault-test -- python3 app.py --flag");
+        add("fault-test --check true --json true --help",
+            "run: quorumscope fault-test --check true --json -- true --help");
+        add("run --apache --terminate --junit=o x sh $a",
+            "run: quorumscope run --apache --terminate --junit=o x -- sh '$a'");
+        add("run a.scenario b.scenario", "not expected: b.scenario");
+    }
+    void suggestsCorrection() {
+        QFETCH(QString, line);
+        QFETCH(QString, ending);
+        const QString message = std::get<BadArguments>(parsed(line)).message;
+        QVERIFY2(message.endsWith(ending), qPrintable(message));
+    }
+
+    /// The report of the program under test must not be moved aside.
+    void missingSeparatorDoesNotClaimTheProgramsOptions() {
+        QCOMPARE(std::get<BadArguments>(parsed(u"run a --junit ours ./app --junit theirs"_s)).junitReportPath,
+                 u"ours"_s);
     }
 
     void rejectsInvalidArguments_data() {
@@ -158,7 +232,12 @@ private slots:
         QTest::newRow("unknown theme") << u"--theme pink"_s << u"'pink'"_s;
         QTest::newRow("headless screenshot") << u"run a --at 3s --screenshot o.png"_s << u"--screenshot"_s;
         QTest::newRow("trace without headless") << u"--trace t"_s << u"--trace"_s;
-        QTest::newRow("comparison without a report") << u"compare a"_s << u"--report"_s;
+        QTest::newRow("report as JSON") << u"compare a --report o.html --json"_s << u"--json"_s;
+        QTest::newRow("fast run with a program") << u"run a --fast -- b"_s << u"a program"_s;
+        QTest::newRow("fast run with a port") << u"run a --transcript t --port 3000"_s << u"--transcript"_s;
+        QTest::newRow("fast run with a setting") << u"run a --fast --set a=1"_s << u"--param"_s;
+        QTest::newRow("fast run of standard input") << u"run - --fast"_s << u"standard input"_s;
+        QTest::newRow("branch of standard input") << u"run - --branch a"_s << u"--branch"_s;
         QTest::newRow("JUnit without a scenario") << u"run - --junit o.xml"_s << u"--junit"_s;
         QTest::newRow("JUnit without headless") << u"a --junit o.xml"_s << u"--junit"_s;
         QTest::newRow("report without a comparison") << u"compare --report o.html"_s << u"FILE"_s;

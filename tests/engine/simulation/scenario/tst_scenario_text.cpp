@@ -347,9 +347,9 @@ private slots:
             "f.scenario:1:14: expected the end of the line (actions go on the next line), found \"kill\"");
         row("trailing token", "wait 1s now\n", "f.scenario:1:9: expected the end of the line, found \"now\"");
         row("no such check", "verify Z-99\n",
-            "f.scenario:1:8: expected a check ID such as Z-01 (see `quorumscope-sim list checks`), found \"Z-99\"");
+            "f.scenario:1:8: expected a check ID such as Z-01 (see `quorumscope list checks`), found \"Z-99\"");
         row("ZAB invariant in Paxos", "ensemble paxos\nverify linearizable\n",
-            "f.scenario:2:8: expected a check ID such as P-01 (see `quorumscope-sim list checks`), found "
+            "f.scenario:2:8: expected a check ID such as P-01 (see `quorumscope list checks`), found "
             "\"linearizable\"");
         row("timeout on nothing chosen", "ensemble paxos\nexpect nothing chosen within 5s\n",
             "f.scenario:2:23: expected the end of the line, found \"within\"");

@@ -1,0 +1,257 @@
+#include "app/cli/cluster_command.h"
+
+#include <QRegularExpression>
+
+#include "app/cli/option_values.h"
+#include "app/cli/usage.h"
+#include "engine/trace/command/tokens.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr const char* ManageGroup = "Manage clusters";
+constexpr const char* UseGroup = "Use clusters";
+
+constexpr const char* ClusterHelp =
+    "Examples:\n"
+    "  quorumscope cluster create demo --start\n"
+    "  quorumscope cluster status demo\n"
+    "  quorumscope cluster exec demo kill leader\n"
+    "  quorumscope cluster remove demo\n\n"
+    "Clusters are stored in $QUORUMSCOPE_HOME/clusters, by default in\n"
+    "~/.local/share/quorumscope/clusters.";
+
+/// Joins the words of a scenario command. A single argument is the whole command, and needs no quoting.
+QString joinedCommand(QStringList words) {
+    static const QRegularExpression needsQuotes(uR"(^$|[\s"#])"_s);
+    for (QString& word : words)
+        if (words.size() > 1 && word.contains(needsQuotes))
+            word = QString::fromStdString(command::quote(word.toStdString()));
+    return words.join(u' ');
+}
+
+}  // namespace
+
+ClusterParser::ClusterParser(cli::Command program, DisplayOptions& display)
+    : m_display(display),
+      m_command(program.addCommand("cluster", "Create, start, inspect and remove local clusters",
+                                   std::string(ClusterHelp) + ExitCodesHelp)) {
+    addCreate();
+    addLifecycleActions();
+    addOtherActions();
+}
+
+cli::Command ClusterParser::addAction(ClusterAction action, const char* name, const char* group,
+                                      const char* description, const char* examples) {
+    const cli::Command app = m_command.addCommand(name, description, std::string("Examples:\n") + examples, group);
+    m_actions[app] = action;
+    if (action != ClusterAction::List)
+        app.addOption("NAME", "", "Name of the cluster", anyText(m_options.name)).required();
+
+    // The window uses these options when it runs a command.
+    addLanguageOption(app, m_display).group("");
+    if (action == ClusterAction::Create || action == ClusterAction::Start)
+        app.addOption("--owner", "PID", "If this command starts the cluster, stop it when process PID exits",
+                      processId(m_options.ownerPid));
+
+    if (action == ClusterAction::Start || action == ClusterAction::Logs)
+        app.addOption("SERVER", "", "ID of one server (default: all)", serverId());
+    if (action == ClusterAction::Stop || action == ClusterAction::Restart)
+        app.addOption("SERVER", "", "ID of one server, or leader (default: all)", serverIdOrLeader());
+    return app;
+}
+
+cli::OptionValue ClusterParser::serverId() {
+    return integer(m_options.server, simulator::Bounds<int>{1, NodeId::MaxTraceableId});
+}
+
+cli::OptionValue ClusterParser::serverIdOrLeader() {
+    const cli::OptionValue id = serverId();
+    const auto store = [this, id](const std::string& text) {
+        m_options.selectsLeader = text == "leader";
+        return m_options.selectsLeader || id.store(text);
+    };
+    return {store, id.expected + ", or leader"};
+}
+
+void ClusterParser::addCreate() {
+    const cli::Command create =
+        addAction(ClusterAction::Create, "create", ManageGroup, "Create a cluster",
+                  "  quorumscope cluster create demo --start\n"
+                  "  quorumscope cluster create big --servers 5 --observers 2 --set tickTime=500\n"
+                  "  quorumscope cluster create real --apache /opt/apache-zookeeper-3.8.0-bin\n"
+                  "  quorumscope cluster create kafka --from-configs ~/kafka/config\n"
+                  "  quorumscope cluster create copy --restore backup/data --zxid 0x100000005\n\n"
+                  "Without --port, the cluster gets the first free ports from 2181 on that no other\n"
+                  "cluster has. \"--set -\" reads settings from standard input, which keeps secrets\n"
+                  "off the command line.");
+    create.addFlag("--start", "Start the cluster and print its connect string", m_options.startsCluster);
+    create.addOption("--from-configs", "DIR", "Use the existing ZooKeeper configuration files in DIR, or one file",
+                     fileName(m_existingConfigs));
+
+    const cli::Option restore =
+        create
+            .addOption("--restore", "PATH",
+                       "Start from a snapshot file or a server's data directory, which is only read. Repeat the option "
+                       "to add a separate dataLogDir",
+                       appendedTo(m_options.restorePaths))
+            .repeatable();
+    const auto zxid = [this](const QString& text) {
+        return (m_options.restoreZxid = parseZxid(text.toStdString())).has_value();
+    };
+    create
+        .addOption("--zxid", "ZXID", "With --restore: the last transaction to restore (default: the newest)",
+                   storedBy(zxid, u"a zxid such as 1:5 or 0x100000005"_s))
+        .needs(restore);
+
+    const auto history = [this](const QString& text) {
+        bool isNumber = false;
+        m_historyMiB = text.toInt(&isNumber);
+        return isNumber && m_historyMiB >= 0;
+    };
+    create.addOption("--history", "MIB", "The disk space for the cluster's history, in MiB (default: 512)",
+                     storedBy(history, u"a number of MiB, or 0 for no history"_s));
+    create.addFlag("--skip-port-check", "Create the cluster even if its client ports are in use", m_skipsPortCheck);
+    addEnsembleOptions(create, m_ensemble, EnsembleKinds::ProcessesOnly);
+    addServerOptions(create, m_ensemble);
+}
+
+void ClusterParser::addLifecycleActions() {
+    using enum ClusterAction;
+    addAction(Start, "start", ManageGroup, "Start a cluster or one server, and wait until it is serving",
+              "  quorumscope cluster start demo\n  quorumscope cluster start demo 2");
+    addAction(Stop, "stop", ManageGroup, "Shut down a cluster or one server gracefully, and keep its data",
+              "  quorumscope cluster stop demo\n  quorumscope cluster stop demo 2");
+
+    const cli::Command restart =
+        addAction(Restart, "restart", ManageGroup, "Restart a running cluster or one server",
+                  "  quorumscope cluster restart demo --rolling\n  quorumscope cluster restart demo leader");
+    restart.addFlag("--rolling", "Restart one server at a time, the leader last, without losing the quorum",
+                    m_options.isRolling);
+
+    const cli::Command add =
+        addAction(AddServer, "add-server", ManageGroup, "Add a server to a running cluster",
+                  "  quorumscope cluster add-server demo\n"
+                  "  quorumscope cluster add-server demo --observer\n\n"
+                  "The server gets the next unused ID and the settings of the others. It joins by\n"
+                  "dynamic reconfiguration, so clients can keep writing. This requires ZAB.");
+    add.addFlag("--observer", "Add an observer instead of a voter", m_options.addsObserver);
+
+    const cli::Command remove = addAction(RemoveServer, "remove-server", ManageGroup,
+                                          "Remove a server from a running cluster, and delete its data",
+                                          "  quorumscope cluster remove-server demo 4\n\n"
+                                          "At least two voters must remain. Removing the leader causes an election.");
+    remove.addOption("SERVER", "", "ID of the server, or leader", serverIdOrLeader()).required();
+
+    const cli::Command config =
+        addAction(Config, "config", ManageGroup, "Show or change the settings in the zoo.cfg files",
+                  "  quorumscope cluster config demo\n"
+                  "  quorumscope cluster config demo tickTime\n"
+                  "  quorumscope cluster config demo maxSessionTimeout=60000\n"
+                  "  quorumscope cluster config demo metricsProvider.httpPort=7000   # Prometheus\n"
+                  "  quorumscope cluster config demo admin.serverPort=8080           # admin server\n\n"
+                  "You can also edit the files. \"quorumscope cluster status NAME\" shows where they are.");
+    config
+        .addOption("SETTING", "", "KEY to show, KEY=VALUE to set, or - to read settings from standard input",
+                   appendedTo(m_options.settings))
+        .variadic();
+    config.addOption("--unset", "KEY", "Remove a setting; may be repeated", appendedTo(m_options.removedKeys))
+        .repeatable();
+    config.addFlag("--json", "Print JSON", m_options.printsJson);
+
+    addAction(Remove, "remove", ManageGroup, "Stop a cluster and delete its data", "  quorumscope cluster remove demo")
+        .addFlag("--if-exists", "Succeed if there is no such cluster", m_options.ignoresMissing);
+    addAction(Daemon, "daemon", "", "Start the daemon of a cluster", "");
+}
+
+void ClusterParser::addOtherActions() {
+    using enum ClusterAction;
+    const auto addQuery = [this](ClusterAction action, const char* name, const char* help, const char* examples) {
+        const cli::Command app = addAction(action, name, UseGroup, help, examples);
+        app.addFlag("--json", "Print JSON", m_options.printsJson);
+        return app;
+    };
+    addQuery(List, "list", "List all clusters", "  quorumscope cluster list --json");
+    addQuery(Status, "status", "Show the state of a cluster's servers",
+             "  quorumscope cluster status demo\n\n"
+             "The exit code is 0 if a leader and a quorum are serving, 1 if the cluster is\n"
+             "stopped or has no quorum, and 3 if an invariant was violated.");
+    addQuery(Address, "address", "Print the connect string of a running cluster",
+             "  zkCli.sh -server \"$(quorumscope cluster address demo)\"");
+    const cli::Command logs = addQuery(Logs, "logs", "Print the logs of all servers, merged by time",
+                                       "  quorumscope cluster logs demo --follow\n  quorumscope cluster logs demo 2");
+    logs.addFlag("-f,--follow", "Keep printing new lines", m_options.follows);
+
+    const cli::Command exec = addAction(Exec, "exec", UseGroup, "Inject a fault, or run any other scenario command",
+                                        "  quorumscope cluster exec demo kill leader\n"
+                                        "  quorumscope cluster exec demo freeze 2\n"
+                                        "  quorumscope cluster exec demo 'cut 1<->2'\n"
+                                        "  quorumscope cluster exec demo heal all\n"
+                                        "  quorumscope cluster exec demo expire client python3\n"
+                                        "  quorumscope cluster exec demo help");
+    exec.addOption("COMMAND", "", "The command; \"help\" lists all commands", anyText(m_options.command));
+
+    const cli::Command record =
+        addAction(Record, "record", UseGroup, "Save the stored history of the latest run, also after a stop or a crash",
+                  "  quorumscope cluster record demo failover.qsrec\n  quorumscope failover.qsrec");
+    record.addOption("FILE", "", "The recording to write", fileName(m_options.recordingPath)).required();
+
+    const cli::Command open =
+        addAction(Open, "open", UseGroup, "Show a running cluster in the window", "  quorumscope cluster open demo");
+    addThemeOption(open, m_display);
+}
+
+bool ClusterParser::takesCluster(cli::Command subcommand) const {
+    const auto found = m_actions.find(subcommand);
+    return found != m_actions.end() && found->second != ClusterAction::Create && found->second != ClusterAction::List;
+}
+
+void ClusterParser::takeScenarioCommand(QStringList& arguments) {
+    if (arguments.mid(0, 2) != QStringList{u"cluster"_s, u"exec"_s}) return;
+
+    // The command follows "cluster exec [--language LANGUAGE] NAME [--]".
+    const qsizetype start = arguments.value(2) == u"--language" ? 5 : 3;
+    if (arguments.value(start) == u"--") arguments.removeAt(start);
+    if (start >= arguments.size() || arguments.at(start).startsWith(u'-')) return;
+
+    m_options.command = joinedCommand(arguments.mid(start));
+    arguments.resize(start);
+}
+
+ClusterPlan ClusterParser::finishPlan(cli::Command create) const {
+    requireThat(m_options.startsCluster || !isGiven(create, "--owner"), u"--owner requires --start"_s);
+    if (isGiven(create, "--from-configs")) {
+        forbid(create,
+               {"--servers", "--observers", "--protocol", "--port", "--listen", "--set", "--production-times",
+                "--skip-port-check", "--apache", "--restore"},
+               u"--from-configs, whose files define the ensemble"_s);
+    }
+    requireThat(traitsOf(m_ensemble.protocol).hasZooKeeperFormats || !isGiven(create, "--restore"),
+                u"--restore requires --protocol zab"_s);
+    checkEnsembleOptions(create, m_ensemble);
+
+    ClusterPlan out = clusterPlanOf(m_ensemble);
+    out.checksPorts = !m_skipsPortCheck;
+    out.existingConfigs = m_existingConfigs;
+    out.historyMiB = m_historyMiB;
+    return out;
+}
+
+ClusterOptions ClusterParser::finish() const {
+    const std::optional<cli::Command> subcommand = m_command.selectedCommand();
+    if (!subcommand) throw UsageError{u"expected a subcommand; see 'quorumscope cluster --help'"_s};
+
+    ClusterOptions out = m_options;
+    out.action = m_actions.at(*subcommand);
+    requireThat(out.action != ClusterAction::Exec || !out.command.isEmpty(),
+                u"expected a command, such as 'kill leader'"_s);
+    if (out.isRolling) forbid(*subcommand, {"SERVER"}, u"--rolling, which restarts all servers"_s);
+    if (out.server != 0) forbid(*subcommand, {"--owner"}, u"a single server"_s);
+    if (out.action == ClusterAction::Create) out.plan = finishPlan(*subcommand);
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,23 @@
+#include "app/cli/compare_command.h"
+
+#include "app/cli/option_values.h"
+#include "app/cli/usage.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+CompareParser::CompareParser(cli::Command program, DisplayOptions& display) : m_text(cli::addCompareCommand(program)) {
+    command().addOption("--report", "OUT", "Write a report with charts instead, as HTML or PDF",
+                        fileName(m_reportPath));
+    addLanguageOption(command(), display);
+}
+
+CompareOptions CompareParser::finish() const {
+    const QString comparisonPath = QString::fromStdString(command().valueOf("FILE").value_or(""));
+    forbidOverwriting(command(), {"--report"}, comparisonPath);
+    if (!m_reportPath.isEmpty()) forbid(command(), {"--json", "--history"}, u"--report"_s);
+    return {.comparisonPath = comparisonPath, .reportPath = m_reportPath, .printResult = m_text.action};
+}
+
+}  // namespace qs::app

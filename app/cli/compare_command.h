@@ -1,0 +1,29 @@
+// `quorumscope compare`. The engine prints the result as text, and this file adds the report that the GUI draws.
+#pragma once
+
+#include "app/cli/display_options.h"
+#include "engine/simulation/cli/subcommand.h"
+
+namespace qs::app {
+
+struct CompareOptions {
+    QString comparisonPath;
+    QString reportPath;  ///< The HTML or PDF file to write, or empty to print the result.
+    cli::Action printResult;
+};
+
+class CompareParser {
+public:
+    CompareParser(cli::Command program, DisplayOptions& display);
+    Q_DISABLE_COPY_MOVE(CompareParser)
+
+    cli::Command command() const { return m_text.command; }
+    /// Returns the parsed options, or throws a UsageError.
+    CompareOptions finish() const;
+
+private:
+    const cli::Subcommand m_text;
+    QString m_reportPath;
+};
+
+}  // namespace qs::app

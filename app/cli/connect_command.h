@@ -1,0 +1,26 @@
+// `quorumscope connect`, which shows any running ensemble in the window.
+#pragma once
+
+#include "app/cli/display_options.h"
+
+namespace qs::app {
+
+struct ConnectOptions {
+    QString connectString;
+};
+
+class ConnectParser {
+public:
+    ConnectParser(cli::Command program, DisplayOptions& display);
+    Q_DISABLE_COPY_MOVE(ConnectParser)
+
+    cli::Command command() const { return m_command; }
+    /// Returns the parsed options, or throws a UsageError.
+    ConnectOptions finish() const;
+
+private:
+    const cli::Command m_command;
+    ConnectOptions m_options;
+};
+
+}  // namespace qs::app

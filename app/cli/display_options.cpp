@@ -1,0 +1,17 @@
+#include "app/cli/display_options.h"
+
+#include "app/cli/option_values.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+cli::Option addThemeOption(cli::Command command, DisplayOptions& out) {
+    return command.addOption("--theme", "THEME", "light or dark", oneOf(out.theme, {u"light"_s, u"dark"_s}));
+}
+
+cli::Option addLanguageOption(cli::Command command, DisplayOptions& out) {
+    return command.addOption("--language", "LANGUAGE", "en or zh_CN", oneOf(out.language, {u"en"_s, u"zh_CN"_s}));
+}
+
+}  // namespace qs::app

@@ -1,0 +1,19 @@
+// The options --theme and --language, which may also precede any subcommand.
+#pragma once
+
+#include <QString>
+
+#include "engine/base/cli/command_line.h"
+
+namespace qs::app {
+
+/// An empty value selects the saved setting (except in files that are rendered), and then the system's.
+struct DisplayOptions {
+    QString theme;     ///< "light" or "dark".
+    QString language;  ///< "en" or "zh_CN".
+};
+
+cli::Option addThemeOption(cli::Command command, DisplayOptions& out);
+cli::Option addLanguageOption(cli::Command command, DisplayOptions& out);
+
+}  // namespace qs::app

@@ -1,0 +1,49 @@
+// The options under the heading "Ensemble", which the window, `run` and `cluster create` share.
+#pragma once
+
+#include <QHostAddress>
+#include <QStringList>
+#include <optional>
+
+#include "app/backend/simulator/simulator_backend.h"
+#include "app/cluster/files/cluster.h"
+#include "engine/base/cli/command_line.h"
+
+namespace qs::app {
+
+struct EnsembleArguments {
+    Protocol protocol = DefaultProtocol;
+    int voterCount = 3;
+    int observerCount = 0;
+    std::optional<quint16> clientPort;  ///< The port of server 1. Each command has its own default.
+    QHostAddress listenAddress{QHostAddress::LocalHost};
+
+    // Only for the simulator.
+    quint64 seed = 1;
+    std::optional<double> speed;  ///< Virtual seconds per real second.
+
+    // Only for server processes.
+    QString apacheHome;    ///< The installation of Apache ZooKeeper, or empty for our own servers.
+    QStringList settings;  ///< KEY=VALUE lines for zoo.cfg.
+    bool usesProductionTimeouts = false;
+};
+
+enum class EnsembleKinds { ProcessesOnly, IncludingSimulator };
+
+/// Adds the protocol, the size and the client address. For the simulator, also adds --seed and --speed.
+void addEnsembleOptions(cli::Command command, EnsembleArguments& out, EnsembleKinds kinds);
+/// Adds --apache and --set.
+void addServerOptions(cli::Command command, QString& apacheHome, QStringList& settings);
+/// Also adds --production-times.
+void addServerOptions(cli::Command command, EnsembleArguments& out);
+
+/// Throws a UsageError if the options contradict each other.
+void checkEnsembleOptions(cli::Command command, const EnsembleArguments& options);
+/// Completes "--servers cannot be used with ..." if a scenario file defines the ensemble.
+QString scenarioDefinesEnsemble();
+
+ClusterPlan clusterPlanOf(const EnsembleArguments& options);
+/// The result has no scenario. `defaultPort` applies without --port.
+SimulatorBackendOptions simulatorOptionsOf(const EnsembleArguments& options, quint16 defaultPort);
+
+}  // namespace qs::app

@@ -1,0 +1,139 @@
+#include "app/cli/fault_test_command.h"
+
+#include "app/cli/ensemble_arguments.h"
+#include "app/cli/option_values.h"
+#include "app/cli/usage.h"
+#include "engine/base/enum_names.h"
+#include "engine/zookeeper/tree/tree.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr const char* FaultTestHelp =
+    "Examples:\n"
+    "  quorumscope fault-test -- ./my-program\n"
+    "  quorumscope fault-test --faults response-lost --junit result.xml -- ./my-program\n\n"
+    "The program after \"--\" must connect to the servers in ZOOKEEPER_HOSTS. It runs once\n"
+    "for each pair of a request and a fault, each time on a new cluster. A run fails if\n"
+    "the program leaves different data, hangs, or exits with an error.\n"
+    "For a service that never exits, use --ready or --znode.\n\n"
+    "In a PATTERN, * matches any text, and # matches a number.\n\n"
+    "Exit codes:\n"
+    "  0  There are no findings\n"
+    "  1  There are findings\n"
+    "  2  The test could not run\n"
+    "  3  An invariant was violated";
+
+cli::OptionValue znodePatterns(std::vector<std::string>& out) {
+    return {[&out](const std::string& text) { return tree::validatePath(out.emplace_back(text)) == nullptr; },
+            "a path such as /services/*"};
+}
+
+}  // namespace
+
+FaultTestParser::FaultTestParser(cli::Command program, DisplayOptions& display, QString& junitReportPath)
+    : m_command(program.addCommand(
+          "fault-test", "Try every fault at every request of a program, and report what breaks it", FaultTestHelp)) {
+    FaultTestOptions& out = m_options;
+    addFailureOptions();
+    addLimits();
+    m_command.addOption(
+        "--output", "DIR",
+        "Keep the scenarios, recordings and output of failed runs in DIR (default: in ./quorumscope-failures)",
+        fileName(out.outputDirectory));
+    m_command.addOption("--junit", "OUT", "Write the results as JUnit XML", fileName(junitReportPath));
+    m_command.addFlag("--json", "Print one JSON object per line", out.printsJson);
+
+    const auto sessionTimeout = [&out](const QString& text) {
+        out.sessionTimeout = parseDuration(text).value_or(VirtualTime());
+        return out.sessionTimeout.ms() >= 1000 && out.sessionTimeout.ms() <= 120'000;
+    };
+    m_command
+        .addOption("--session-timeout", "TIME", "The longest session timeout that the servers grant (default: 4s)",
+                   storedBy(sessionTimeout, u"a time from 1s to 120s"_s))
+        .group("Ensemble");
+    addServerOptions(m_command, out.apacheHome, out.settings);
+
+    // The window and the pytest plugin use these options.
+    addLanguageOption(m_command, display).group("");
+    m_command.addOption("--owner", "PID", "", processId(out.ownerPid)).group("");
+    m_command.addFlag("--pytest", "", out.usesFixture).group("");
+}
+
+void FaultTestParser::addFailureOptions() {
+    constexpr const char* Group = "What counts as a failure";
+    FaultTestOptions& out = m_options;
+    const auto judging = [this](const auto&... arguments) { return m_command.addOption(arguments...).group(Group); };
+    judging("--check", "COMMAND",
+            "A shell command that must succeed after the program has exited, or after a service has had the fault",
+            shellText(out.checkCommand));
+    judging("--ready", "COMMAND", "Test a service, which is ready when this shell command succeeds",
+            shellText(out.readyCommand));
+    judging("--znode", "PATTERN", "Test a service, which is ready when this znode exists; may be repeated",
+            znodePatterns(out.requiredZnodes))
+        .repeatable();
+    judging("--ignore", "PATTERN", "Do not compare these znodes and their descendants; may be repeated",
+            znodePatterns(out.ignoredZnodes))
+        .repeatable();
+    const cli::Option accepted =
+        judging("--accepted", "FILE", "The findings in FILE do not fail the test", fileName(out.acceptedFile));
+    m_command.addFlag("--accept", "Add all findings to the --accepted file", out.acceptsFindings)
+        .needs(accepted)
+        .group(Group);
+    m_command.addFlag("--allow-errors", "A program that exits with an error does not fail the test", out.allowsErrors)
+        .group(Group);
+}
+
+void FaultTestParser::addLimits() {
+    FaultTestOptions& out = m_options;
+    const auto faults = [&out](const QString& text) {
+        return std::ranges::all_of(text.split(u','), [&out](const QString& name) {
+            const auto fault = parseEnum<RequestFault>(name.toStdString());
+            if (fault) out.faults.insert(*fault);
+            return fault.has_value();
+        });
+    };
+    const auto shard = [&out](const QString& text) {
+        out.shard = text.section(u'/', 0, 0).toUInt();
+        out.shardCount = text.section(u'/', 1).toUInt();
+        return out.shard >= 1 && out.shard <= out.shardCount;
+    };
+    const auto timeout = [&out](const QString& text) {
+        out.timeout = parseDuration(text);
+        return out.timeout && out.timeout->ms() > 0 && out.timeout->ms() <= 86'400'000;
+    };
+
+    const auto add = [this](const auto&... arguments) { return m_command.addOption(arguments...).group("Limits"); };
+    add("--only", "PATTERN",
+        "Test only these requests, such as setData, '/lock/*' or 'delete /lock/*'; may be repeated",
+        cli::appendedTo(out.only))
+        .repeatable();
+    add("--faults", "LIST",
+        "Inject only these faults: request-lost, response-lost, disconnect, session-expired, leader-crash, outage",
+        storedBy(faults, u"a list of faults, such as request-lost,response-lost"_s));
+    add("--max-runs", "N", "Try at most N pairs of a request and a fault (default: 1000)",
+        cli::integer(out.maxRuns, 1, 100'000));
+    add("--shard", "I/N", "Split the runs into N parts, and make only those of part I",
+        storedBy(shard, u"a part such as 1/4"_s));
+    add("--jobs", "N", "Make at most N runs at a time (default: four per core, because most runs wait)",
+        cli::integer(out.jobs, 1, 64));
+    add("--timeout", "TIME",
+        "How long the program may take (default: 60s without faults; after a fault, derived from those runs)",
+        storedBy(timeout, u"a time such as 90s"_s));
+    m_command
+        .addFlag("--housekeeping", "Also test closeSession and the requests for /zookeeper", out.includesHousekeeping)
+        .group("Limits");
+}
+
+FaultTestOptions FaultTestParser::finish(const QStringList& program) const {
+    requireThat(!program.isEmpty(),
+                u"expected a program after --, as in 'quorumscope fault-test -- python3 worker.py'"_s);
+    FaultTestOptions out = m_options;
+    out.program = program;
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,26 @@
+// `quorumscope fault-test`, which app/testing/campaign implements.
+#pragma once
+
+#include "app/cli/display_options.h"
+#include "app/testing/campaign/fault_test_options.h"
+
+namespace qs::app {
+
+class FaultTestParser {
+public:
+    FaultTestParser(cli::Command program, DisplayOptions& display, QString& junitReportPath);
+    Q_DISABLE_COPY_MOVE(FaultTestParser)
+
+    cli::Command command() const { return m_command; }
+    /// Returns the parsed options, or throws a UsageError. `program` is what follows "--".
+    FaultTestOptions finish(const QStringList& program) const;
+
+private:
+    void addFailureOptions();
+    void addLimits();
+
+    const cli::Command m_command;
+    FaultTestOptions m_options;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,60 @@
+#include "app/cli/option_values.h"
+
+#include <QRegularExpression>
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+cli::OptionValue storedBy(std::function<bool(const QString&)> store, const QString& expected) {
+    return {[store = std::move(store)](const std::string& text) { return store(QString::fromStdString(text)); },
+            expected.toStdString()};
+}
+
+cli::OptionValue anyText(QString& out) {
+    return storedBy([&out](const QString& text) {
+        out = text;
+        return true;
+    });
+}
+
+cli::OptionValue fileName(QString& out) {
+    return storedBy([&out](const QString& text) { return !(out = text).isEmpty(); }, u"a file name"_s);
+}
+
+cli::OptionValue shellText(QString& out) {
+    return storedBy([&out](const QString& text) { return !(out = text.trimmed()).isEmpty(); }, u"a shell command"_s);
+}
+
+cli::OptionValue appendedTo(QStringList& out) {
+    return storedBy([&out](const QString& text) {
+        out.append(text);
+        return true;
+    });
+}
+
+cli::OptionValue oneOf(QString& out, const QStringList& choices) {
+    return storedBy([&out, choices](const QString& text) { return choices.contains(out = text); },
+                    choices.join(u" or "_s));
+}
+
+cli::OptionValue processId(qint64& out) {
+    return integer(out, simulator::Bounds<qint64>{1, std::numeric_limits<int>::max()});
+}
+
+cli::OptionValue virtualTime(std::optional<VirtualTime>& out) {
+    return storedBy([&out](const QString& text) { return (out = parseDuration(text)).has_value(); },
+                    u"a time such as 3s or 2500ms"_s);
+}
+
+std::optional<VirtualTime> parseDuration(const QString& text) {
+    static const QRegularExpression pattern(u"^(\\d{1,9})(?:\\.(\\d{1,3}))?(s|ms)$"_s);
+    const auto match = pattern.match(text);
+    if (!match.hasMatch()) return std::nullopt;
+    const qint64 whole = match.captured(1).toLongLong();
+    const qint64 fraction = match.captured(2).leftJustified(3, u'0').toLongLong();
+    const qint64 unitUs = match.captured(3) == u"s" ? 1'000'000 : 1'000;
+    return VirtualTime{whole * unitUs + fraction * unitUs / 1000};
+}
+
+}  // namespace qs::app

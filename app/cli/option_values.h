@@ -1,0 +1,34 @@
+// The kinds of value that the options of several commands accept.
+#pragma once
+
+#include <QStringList>
+#include <functional>
+#include <optional>
+
+#include "engine/base/cli/command_line.h"
+#include "engine/base/virtual_time.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
+
+namespace qs::app {
+
+/// `store` returns false if the value is invalid.
+cli::OptionValue storedBy(std::function<bool(const QString&)> store, const QString& expected = {});
+cli::OptionValue anyText(QString& out);
+cli::OptionValue fileName(QString& out);
+cli::OptionValue shellText(QString& out);
+cli::OptionValue appendedTo(QStringList& out);
+cli::OptionValue oneOf(QString& out, const QStringList& choices);
+cli::OptionValue processId(qint64& out);
+cli::OptionValue virtualTime(std::optional<VirtualTime>& out);
+
+template <class Out, class Number>
+cli::OptionValue integer(Out& out, simulator::Bounds<Number> bounds) {
+    return cli::integer([&out](std::uint64_t value) { out = static_cast<Number>(value); },
+                        static_cast<std::uint64_t>(bounds.min), static_cast<std::uint64_t>(bounds.max));
+}
+
+/// Parses a duration in s or ms with up to three decimals, such as "2.5s" or "2500ms". Returns nullopt if it is
+/// invalid.
+std::optional<VirtualTime> parseDuration(const QString& text);
+
+}  // namespace qs::app

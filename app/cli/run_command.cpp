@@ -1,0 +1,151 @@
+#include "app/cli/run_command.h"
+
+#include "app/cli/option_values.h"
+#include "app/cli/scenario_argument.h"
+#include "app/cli/usage.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr const char* RunHelp =
+    "Examples:\n"
+    "  quorumscope run test.scenario --junit result.xml -- ./my-test\n"
+    "  quorumscope run test.scenario --cluster demo\n"
+    "  quorumscope run test.scenario --fast\n"
+    "  printf 'kill leader\\nexpect leader\\n' | quorumscope run -\n\n"
+    "The program after \"--\" gets the connect string in ZOOKEEPER_HOSTS. A scenario calls\n"
+    "its sessions program, program#2 and so on. The run fails if the program fails or\n"
+    "never connects, or if a fault reaches nobody. It then keeps a recording.\n\n"
+    "A run takes real time, so that clients can connect. With --fast, the simulator runs\n"
+    "the scenario alone at full speed, and the same file always gives the same trace.\n\n"
+    "A scenario has one step per line. The steps below \"on\" run at an exact moment. This\n"
+    "scenario lets a write commit but drops its response, and then kills the leader:\n\n"
+    "  ensemble zab replicas=3\n"
+    "  on leader proposed path=/order within 60s\n"
+    "    drop response client program\n"
+    "  expect present path=/order on leader\n"
+    "  kill leader\n"
+    "  expect leader\n\n"
+    "Exit codes:\n"
+    "  0  The test passed\n"
+    "  1  The test failed\n"
+    "  2  The test could not run\n"
+    "  3  An invariant was violated";
+
+}  // namespace
+
+RunParser::RunParser(cli::Command program, QString& junitReportPath)
+    : m_command(program.addCommand("run", "Run a scenario in headless mode, for example in CI", RunHelp)) {
+    m_command
+        .addOption("FILE", "",
+                   "Scenario file, name of a built-in scenario, or - to read statements from standard input",
+                   fileName(m_options.scenarioPath))
+        .required();
+    m_command.addOption(
+        "--backend", "BACKEND",
+        "sim (the simulator) or local (a temporary local cluster). The default is local with a program, "
+        "--owner or --apache, and sim otherwise",
+        oneOf(m_backend, {u"sim"_s, u"local"_s}));
+    m_command.addOption("--cluster", "NAME", "Use this running cluster", anyText(m_clusterName));
+    m_command.addFlag("--fast", "Run the scenario in the simulator at full speed, without external clients", m_isFast);
+    cli::addFastRunOptions(m_command, m_fastOptions);
+
+    m_command.addOption("--junit", "OUT", "Write the result as JUnit XML", fileName(junitReportPath));
+    m_command.addOption("--trace", "FILE", "Write a recording of the run to FILE", anyText(m_options.traceFile));
+    m_command.addOption("--failure-trace", "FILE",
+                        "Keep the recording of a failed run as FILE (default: in ./quorumscope-failures)",
+                        fileName(m_options.failureTraceFile));
+
+    m_command.addFlag("--terminate",
+                      "Stop the program with SIGTERM once the scenario has ended and the program has had time to react",
+                      m_options.terminatesProgram);
+    m_command.addOption("--ready", "COMMAND", "The shell command of the step \"expect ready\"",
+                        shellText(m_options.readyCommand));
+    m_command.addOption("--check", "COMMAND", "The shell command of the step \"expect check\"",
+                        shellText(m_options.checkCommand));
+    m_command.addOption("--owner", "PID",
+                        "Test the running process PID instead of starting a program, and end when it exits",
+                        processId(m_options.ownerPid));
+
+    m_command.addFlag("--verbose", "Also print the connect string and the status of every invariant",
+                      m_options.isVerbose);
+    m_command.addFlag("--json", "Print one JSON object per line", m_options.printsJson);
+    addEnsembleOptions(m_command, m_ensemble, EnsembleKinds::IncludingSimulator);
+    addServerOptions(m_command, m_ensemble);
+}
+
+const char* RunParser::fastOption() const {
+    for (const char* option : {"--fast", "--transcript", "--trace-json"})
+        if (isGiven(m_command, option)) return option;
+    return nullptr;
+}
+
+decltype(RunOptions::ensemble) RunParser::chooseEnsemble(bool hasProgram) const {
+    if (isGiven(m_command, "--cluster")) {
+        requireThat(!m_clusterName.isEmpty(), u"--cluster expects a name"_s);
+        forbid(m_command,
+               {"--backend", "--servers", "--observers", "--protocol", "--port", "--listen", "--seed", "--speed",
+                "--set", "--production-times", "--apache"},
+               u"--cluster, because that cluster is already running"_s);
+        return NamedCluster{m_clusterName};
+    }
+
+    const bool prefersServers = hasProgram || isGiven(m_command, "--apache");
+    const bool usesServers = m_backend.isEmpty() ? prefersServers : m_backend == u"local";
+    if (usesServers) {
+        requireThat(traitsOf(m_ensemble.protocol).hasLeader,
+                    u"--protocol %1 requires --backend sim"_s.arg(QString::fromUtf8(toString(m_ensemble.protocol))));
+        forbid(m_command, {"--seed", "--speed"}, u"--backend local, which runs in real time; add --backend sim"_s);
+        return clusterPlanOf(m_ensemble);
+    }
+
+    forbid(m_command, {"--set", "--production-times", "--apache"}, u"the simulator; add --backend local"_s);
+    SimulatorBackendOptions simulator = simulatorOptionsOf(m_ensemble, SimulatorBackendOptions{}.clientPort);
+    simulator.busyPortPolicy = BusyPortPolicy::Fail;
+    simulator.prefersFreePorts = !m_ensemble.clientPort;
+    return simulator;
+}
+
+RunOptions RunParser::finish(const QStringList& program) const {
+    RunOptions out = m_options;
+    out.scenarioPath = resolveScenario(out.scenarioPath);
+    out.selection = m_fastOptions.selection;
+    out.program = program;
+    out.ensemble = chooseEnsemble(out.hasProgram());
+
+    checkEnsembleOptions(m_command, m_ensemble);
+    requireThat(!out.terminatesProgram || !program.isEmpty(), u"--terminate requires a program"_s);
+    if (!program.isEmpty()) forbid(m_command, {"--owner"}, u"a program"_s);
+    if (out.readsStatements()) {
+        forbid(m_command, {"--junit", "--branch", "--param"}, u"standard input; use a scenario file"_s);
+    } else {
+        forbid(m_command, {"--servers", "--observers", "--seed", "--protocol"}, scenarioDefinesEnsemble());
+    }
+    forbidOverwriting(m_command, {"--trace", "--failure-trace", "--junit"}, out.scenarioPath);
+    return out;
+}
+
+cli::FastRunOptions RunParser::finishFast(const QStringList& program) const {
+    const QString fast = QString::fromLatin1(fastOption());
+    const QString context = fast + u", which runs only the simulator, at full speed"_s;
+    requireThat(program.isEmpty(), u"a program cannot be used with "_s + context);
+    requireThat(m_backend != u"local", u"--backend local cannot be used with "_s + context);
+    requireThat(!m_options.readsStatements(), fast + u" cannot be used with standard input; use a scenario file"_s);
+    forbid(m_command, {"--set"}, fast + u"; use --param for a parameter of the scenario"_s);
+    forbid(m_command,
+           {"--cluster", "--junit", "--failure-trace", "--terminate", "--ready", "--check", "--owner", "--verbose",
+            "--json", "--port", "--listen", "--speed", "--apache", "--production-times"},
+           context);
+    forbid(m_command, {"--servers", "--observers", "--protocol"}, scenarioDefinesEnsemble());
+
+    cli::FastRunOptions out = m_fastOptions;
+    out.scenarioFile = resolveScenario(m_options.scenarioPath).toStdString();
+    out.traceFile = m_options.traceFile.toStdString();
+    if (isGiven(m_command, "--seed")) out.selection.seed = m_ensemble.seed;
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,40 @@
+// `quorumscope run`. It plays a scenario in real time, so that clients can connect (app/testing/run), or with --fast in
+// the simulator alone (engine/simulation/cli/fast_run.h).
+#pragma once
+
+#include "app/cli/ensemble_arguments.h"
+#include "app/testing/run/run_options.h"
+#include "engine/simulation/cli/fast_run.h"
+
+namespace qs::app {
+
+class RunParser {
+public:
+    RunParser(cli::Command program, QString& junitReportPath);
+    Q_DISABLE_COPY_MOVE(RunParser)
+
+    cli::Command command() const { return m_command; }
+    bool isFast() const { return fastOption() != nullptr; }
+
+    // These return the parsed options, or throw a UsageError. `program` is what follows "--".
+
+    /// Requires: !isFast().
+    RunOptions finish(const QStringList& program) const;
+    /// Requires: isFast().
+    cli::FastRunOptions finishFast(const QStringList& program) const;
+
+private:
+    /// Returns the given option that makes the run fast, or null if there is none.
+    const char* fastOption() const;
+    decltype(RunOptions::ensemble) chooseEnsemble(bool hasProgram) const;
+
+    const cli::Command m_command;
+    RunOptions m_options;
+    cli::FastRunOptions m_fastOptions;
+    EnsembleArguments m_ensemble;
+    QString m_backend;
+    QString m_clusterName;
+    bool m_isFast = false;
+};
+
+}  // namespace qs::app
