@@ -25,7 +25,8 @@ HEADER_ONLY_PACKAGES = {"asio", "cli11", "nlohmann_json"}
 # The package and directory that contain the license texts of a package without its own info/licenses directory.
 OTHER_LICENSE_LOCATIONS = {"libfreetype6": ("freetype", "info/licenses"), "libgcc": ("libgcc", "share/licenses"),
                            "libstdcxx": ("libstdcxx", "share/licenses")}
-QT_CONF = "[Paths]\nPrefix = ..\nPlugins = lib/quorumscope/plugins\nTranslations = share/quorumscope/translations\n"
+PROGRAM_DIRECTORIES = "bin", "libexec/quorumscope"
+QT_CONF = "[Paths]\nPrefix = %s\nPlugins = lib/quorumscope/plugins\nTranslations = share/quorumscope/translations\n"
 
 
 def run(*command):
@@ -89,8 +90,10 @@ def assemble(toolchain, tree, root):
     run("cmake", "--install", tree, "--prefix", root)
     bundle = Bundle(toolchain, root)
     shutil.rmtree(bundle.libraries)  # add_binary() copies these libraries again, with their dependencies.
-    for program in sorted(root.glob("bin/*")):
-        bundle.add_binary(program)
+    for directory in PROGRAM_DIRECTORIES:
+        for program in sorted((root / directory).iterdir()):
+            bundle.add_binary(program)
+        (root / directory / "qt.conf").write_text(QT_CONF % os.path.relpath(root, root / directory))
     for plugin in PLUGINS:
         bundle.add_binary(bundle.copy("lib/qt6/plugins/%s.so" % plugin, bundle.libraries / ("plugins/%s.so" % plugin)))
     bundle.add_binary(bundle.copy("lib/sasl2/libdigestmd5.so", bundle.libraries / "sasl2/libdigestmd5.so"))
@@ -98,8 +101,7 @@ def assemble(toolchain, tree, root):
     for font in FONTS:
         bundle.copy("fonts/%s.ttf" % font, data / ("fonts/%s.ttf" % font))
     bundle.copy("share/qt6/translations/qtbase_zh_CN.qm", data / "translations/qtbase_zh_CN.qm")
-    bundle.add_licenses(root / "share/licenses", "bin/quorumscope-gui links Qt Charts, so it is covered by GPL-3.0.\n")
-    (root / "bin/qt.conf").write_text(QT_CONF)
+    bundle.add_licenses(root / "share/licenses", "quorumscope-gui links Qt Charts, so it is covered by GPL-3.0.\n")
     shutil.copy(HERE.parent.parent / "resources/fonts/OFL.txt", root / "share/licenses")
     shutil.copy(HERE / "fonts.conf", data / "fonts")
     for name in "README.txt", "install-desktop-entry":
@@ -116,7 +118,7 @@ def normalize(member):
 
 
 def main(toolchain, tree, output):
-    version = run(tree / "bin/quorumscope-sim", "--version").split()[-1]
+    version = run(tree / "bin/quorumscope", "--version").split()[-1]
     name = "quorumscope-%s-linux-%s" % (version, os.uname().machine)
     archive = output / (name + ".tar.gz")
     with tempfile.TemporaryDirectory(dir=output) as temporary:

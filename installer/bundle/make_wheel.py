@@ -13,7 +13,7 @@ from pathlib import Path
 
 from make_bundle import HERE, MAX_GLIBC, Bundle, run
 
-PROGRAMS = "quorumscope", "quorumscope-proxy", "quorumscope-replica", "quorumscope-sim"
+PROGRAMS = "bin/quorumscope", "bin/quorumscope-replica", "libexec/quorumscope/quorumscope-proxy"
 # An ICU data archive without entries, as in ICU's stubdata.cpp: the header's size and magic number, a UDataInfo, and an
 # empty table of contents.
 EMPTY_ICU_DATA = struct.pack("<HBB HHBBBx4sB7x 8x 32x", 32, 0xda, 0x27, 20, 0, 0, 0, 2, b"ToCP", 1)
@@ -32,16 +32,17 @@ def assemble(toolchain, tree, project):
     shutil.copytree(HERE.parent / "python", project, ignore=shutil.ignore_patterns("__pycache__"))
     root = project / "quorumscope/_native"
     bundle = Bundle(toolchain, root)
-    (root / "bin").mkdir(parents=True)
-    for name in PROGRAMS:
-        bundle.add_binary(Path(shutil.copy(tree / "bin" / name, root / "bin")))
+    for program in (root / path for path in PROGRAMS):
+        program.parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(tree / "bin" / program.name, program)
+        bundle.add_binary(program)
     remove_icu_data(bundle)
     shutil.copytree(HERE.parent.parent / "resources/scenarios", root / "share/quorumscope/scenarios")
     bundle.add_licenses(root / "share/licenses")
 
 
 def main(toolchain, tree, output):
-    version = run(tree / "bin/quorumscope-sim", "--version").split()[-1]
+    version = run(tree / "bin/quorumscope", "--version").split()[-1]
     platform = "manylinux_%d_%d_%s" % (*MAX_GLIBC, os.uname().machine)
     with tempfile.TemporaryDirectory(dir=output) as temporary:
         project = Path(temporary, "project")

@@ -25,9 +25,13 @@ foreach(library fmt::fmt mimalloc)
     endif()
   endif()
 endforeach()
-set(programs quorumscope quorumscope-gui quorumscope-sim quorumscope-replica quorumscope-proxy)
-set_target_properties(${programs} PROPERTIES INSTALL_RPATH $ORIGIN/../${private_libraries})
-install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+# engine/base/platform/installation.h describes this layout, in which the programs find each other.
+set(public_programs quorumscope quorumscope-replica)
+set(internal_programs quorumscope-gui quorumscope-proxy)
+set_target_properties(${public_programs} PROPERTIES INSTALL_RPATH $ORIGIN/../${private_libraries})
+set_target_properties(${internal_programs} PROPERTIES INSTALL_RPATH $ORIGIN/../../${private_libraries})
+install(TARGETS ${public_programs} RUNTIME DESTINATION bin)
+install(TARGETS ${internal_programs} RUNTIME DESTINATION libexec/quorumscope)
 
 configure_file(quorumscope.desktop.in quorumscope.desktop @ONLY)
 configure_file(quorumscope.metainfo.xml.in org.quorumscope.quorumscope.metainfo.xml @ONLY)
@@ -40,7 +44,7 @@ install(FILES quorumscope.mime.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/mime/pac
 install(FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg
         DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
 
-# `quorumscope-sim list scenarios` reads this directory. The GUI has its own embedded copy.
+# `quorumscope list scenarios` reads this directory. The GUI has its own embedded copy.
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/quorumscope
         FILES_MATCHING PATTERN "*.scenario")
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/comparisons ${CMAKE_SOURCE_DIR}/resources/model_check
@@ -54,7 +58,7 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/changelog.gz DESTINATION ${CMAKE_INSTA
 # Man pages require help2man, so only the `manual` target builds them. `cmake --install` skips pages that were not
 # built.
 add_custom_target(manual)
-foreach(page quorumscope.1 quorumscope-sim.1 quorumscope-replica.8 quorumscope-proxy.8)
+foreach(page quorumscope.1 quorumscope-replica.8)
   get_filename_component(program ${page} NAME_WE)
   string(REGEX MATCH "[0-9]$" section ${page})
   set(packed ${CMAKE_CURRENT_BINARY_DIR}/${page}.gz)

@@ -3,7 +3,7 @@
 
 build=$root/build/release
 cmake_options=()
-headless_programs=(quorumscope quorumscope-sim quorumscope-replica quorumscope-proxy)
+headless_programs=(quorumscope quorumscope-replica quorumscope-proxy)
 programs=("${headless_programs[@]}" quorumscope-gui)
 # One job per core, and per 2 GiB of memory.
 jobs=${QS_JOBS:-$(awk -v cores="$(nproc)" '/^MemTotal:/ { n = int($2 / 2097152); print n < 1 ? 1 : n < cores ? n : cores }' /proc/meminfo)}
@@ -62,12 +62,11 @@ build_programs() {
     say 'the programs are in build/release/bin'
 }
 
-# Builds only what the window and its local clusters need.
 run() {
     local packages=("${build_packages[@]}")
     [[ -n ${WAYLAND_DISPLAY:-} && -z ${DISPLAY:-} ]] && packages+=(qt6-wayland)
     prepare "${packages[@]}"
-    build_tree "$build" release -- quorumscope quorumscope-gui quorumscope-replica quorumscope-proxy
+    build_tree "$build" release -- "${programs[@]}"
     if [[ -n ${DISPLAY:-}${WAYLAND_DISPLAY:-} ]]; then
         exec "$build/bin/quorumscope" "$@"
     fi
@@ -75,7 +74,8 @@ run() {
     local argument
     for argument in "$@"; do
         case $argument in
-            run | cluster | znode | fault-test | compare | export | --screenshot* | --help | --version)
+            run | cluster | znode | fault-test | compare | export | fuzz | model-check | trace | check | list | help | \
+                --screenshot* | --help | --version)
                 exec "$build/bin/quorumscope" "$@"
                 ;;
         esac

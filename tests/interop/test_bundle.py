@@ -164,7 +164,7 @@ class Bundle(unittest.TestCase):
                 branches = re.findall(r'^branch "?([^"\n]*)', text.read(), re.MULTILINE)
             for branch in [["--branch", name] for name in branches] or [[]]:
                 host(ROOT + "/build/release/bin/quorumscope-sim", "run", file, *branch, "--trace", BARE + "/expected")
-                inside("--user", BUNDLE + "/bin/quorumscope-sim", "run",
+                inside("--user", BUNDLE + "/bin/quorumscope", "run", "--fast",
                        BUNDLE + "/share/quorumscope/scenarios/" + os.path.basename(file), *branch, "--trace", "actual")
                 self.assertTrue(host("cat", BARE + "/expected") == host("cat", BARE + HOME + "/actual"), [file, branch])
 

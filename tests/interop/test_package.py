@@ -32,11 +32,13 @@ class Installed(unittest.TestCase):
         require(lambda: not running(), "no process is left running; found: %s" % running(), 5)
 
     def test_installs_programs_manuals_and_scenarios(self):
-        for program in "quorumscope", "quorumscope-sim", "quorumscope-replica", "quorumscope-proxy":
+        for program in "quorumscope", "quorumscope-replica":
             self.assertRegex(inside(program, "--version"), r"\b\d+\.\d+\.\d+\n$")
             self.assertTrue(glob.glob("%s/usr/share/man/man[18]/%s.[18].gz" % (BARE, program)), program)
-        self.assertIn(SCENARIO + "  ZAB overview\n", inside("quorumscope-sim", "list", "scenarios"))
-        self.assertIn("\nok: ZAB overview, ", inside("quorumscope-sim", "run", SCENARIO))
+        self.assertEqual(sorted(glob.glob("quorumscope*", root_dir=BARE + "/usr/bin")), ["quorumscope", "quorumscope-replica"])
+        self.assertRegex(inside("/usr/libexec/quorumscope/quorumscope-proxy", "--version"), r"\b\d+\.\d+\.\d+\n$")
+        self.assertIn(SCENARIO + "  ZAB overview\n", inside("quorumscope", "list", "scenarios"))
+        self.assertIn("\nok: ZAB overview, ", inside("quorumscope", "run", "--fast", SCENARIO))
 
     def test_gui_renders(self):
         self.assertTrue(inside("fc-list", ":lang=zh-cn"), "a Chinese font is installed")

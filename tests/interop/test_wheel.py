@@ -44,7 +44,7 @@ class Wheel(unittest.TestCase):
         with zipfile.ZipFile(WHEEL) as wheel:
             names = "\n".join(wheel.namelist())
         self.assertNotRegex(names, "Qt6Gui|libX11|libGL")
-        for name in "quorumscope/py.typed", "bin/quorumscope-proxy", "licenses/LICENSE", "licenses/qt6-main/":
+        for name in "quorumscope/py.typed", "libexec/quorumscope/quorumscope-proxy", "licenses/LICENSE", "licenses/qt6-main/":
             self.assertIn(name, names)
 
     def test_example_detects_missing_registration(self):
@@ -52,12 +52,12 @@ class Wheel(unittest.TestCase):
         output = shell("sed -i /add_listener/d service.py; python3 -m pytest test_service.py", 1)
         recording, = (path.relative_to(HOME) for path in HOME.glob("quorumscope-failures/test_*"))
         self.assertIn("\nquorumscope %s\n" % recording, output)
-        shell("quorumscope-sim check %s" % recording)
-        self.assertIn("quorumscope-gui", shell("quorumscope %s" % recording, 2))
+        shell("quorumscope check %s" % recording)
+        self.assertIn("needs the desktop application", shell("quorumscope %s" % recording, 2))
 
     def test_runs_scenarios(self):
         shell("quorumscope run again.scenario --terminate -- python3 service.py")
-        self.assertIn("zab_overview", shell("quorumscope-sim list scenarios"))
+        self.assertIn("zab_overview", shell("quorumscope list scenarios"))
 
     def test_named_cluster_needs_no_icu_data(self):
         shell("quorumscope cluster create demo --start")

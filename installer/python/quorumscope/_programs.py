@@ -1,4 +1,4 @@
-"""Locates the native programs, and implements the commands that the wheel installs."""
+"""Locates the native programs, and implements the command that the wheel installs."""
 
 import os
 import signal
@@ -14,17 +14,14 @@ def find_program() -> str:
     return os.environ.get("QUORUMSCOPE_PROGRAM") or (str(packaged) if packaged.exists() else packaged.name)
 
 
-def main(name: str = "quorumscope") -> None:
+def main() -> None:
     # Python ignores these signals, and the program would inherit that.
     for number in signal.SIGPIPE, signal.SIGXFSZ:
         signal.signal(number, signal.SIG_DFL)
+    program = BIN / "quorumscope"
     try:
-        # Qt derives the directory of the server programs from argv[0].
-        os.execv(BIN / name, [str(BIN / name), *sys.argv[1:]])
+        # Qt derives the path of the program from argv[0].
+        os.execv(program, [str(program), *sys.argv[1:]])
     except OSError as error:
-        print(f"{name}: cannot run {BIN / name}: {error.strerror}; reinstall the wheel", file=sys.stderr)
+        print(f"quorumscope: cannot run {program}: {error.strerror}; reinstall the wheel", file=sys.stderr)
         sys.exit(2)
-
-
-def sim_main() -> None:
-    main("quorumscope-sim")
