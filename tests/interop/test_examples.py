@@ -1,4 +1,4 @@
-"""Runs the examples of the subcommands and of quorumscope-sim in --help and in the guide, as a shell would, and
+"""Runs the examples of the subcommands in --help and in the guide, as a shell would, and
 checks their effects. An example without an entry in EFFECTS fails the test."""
 
 import os
@@ -40,7 +40,7 @@ old() {
     q cluster stop old && mkdir backup && cp -r "$QUORUMSCOPE_HOME/clusters/old/1/data" backup && q cluster remove old
 }
 """
-# A pattern for the example after "quorumscope " or "quorumscope-", the commands that prepare for it, and those that check its effect.
+# A pattern for the example after "quorumscope ", the commands that prepare for it, and those that check its effect.
 # The file "out" holds its output.
 EFFECTS = [
     (r"run apache/zookeeper_\d+ --apache.*", "", "grep -q '^ok: ZOOKEEPER-' out"),
@@ -99,7 +99,7 @@ EFFECTS = [
     (r"run - --protocol multipaxos", "", "grep '^serving 127.0.0.1:' out"),
     (r"run - --servers 3 --port 2181", "", "grep '^serving 127.0.0.1:2181,' out"),
     (r"run -|run - --cluster demo", "", "grep '^ok' out"),
-    (r"run - --backend local --trace FILE", "", "quorumscope-sim check FILE"),
+    (r"run - --backend local --trace FILE", "", "q check FILE"),
     (r"run test.scenario --backend local --apache|run test.scenario --cluster demo", "scenario test.scenario", "grep '^ok: ' out"),
     (r"fault-test (--faults response-lost --junit result.xml )?-- ./my-program",
      "program my-program && sed -i '$s/$/ || true/' my-program", "grep -E '^(No findings in 1 run|1 finding in 5 runs)' out"),
@@ -113,25 +113,33 @@ EFFECTS = [
      "test -s outcomes.gif"),
     (r"compare \S+ --report report.html", "cp resources/comparisons/one_partition_two_outcomes.comparison partition.comparison",
      "grep -q '<table' report.html"),
-    (r"sim (check|trace) FILE", "scenario in && quorumscope-sim run in --trace FILE", "grep -E '^ok: |established' out"),
-    (r"sim compare .*", "", "grep -i zab out"),
-    (r"sim fuzz .*", "", "grep -i seeds out"),
-    (r"sim list (checks|scenarios)", "", "grep -E '^Z-01|zab_overview' out"),
-    (r"sim model-check .*", "", "grep -i states out"),
-    (r"sim run \S+", "scenario FILE; scenario slower.scenario", "grep '^ok: ' out"),
-    (r"sim run \S+ --transcript \S+", "scenario FILE; scenario slower.scenario; scenario job.scenario", "cat * 2>&1 | grep -iE 'LEADING|chosen'"),
+    (r"(check|trace) (FILE|failover.qsrec)", "scenario in && q run in --fast --trace FILE && cp FILE failover.qsrec",
+     "grep -E '^ok: |established' out"),
+    (r"compare \S+", "cp resources/comparisons/one_partition_two_outcomes.comparison partition.comparison", "grep -i zab out"),
+    (r"fuzz .*", "", "grep -i seeds out"),
+    (r"list (checks|scenarios)", "", "grep -E '^Z-01|zab_overview' out"),
+    (r"model-check .*", "", "grep -i states out"),
+    (r"run \S+ --fast", "scenario FILE; scenario slower.scenario; scenario test.scenario", "grep '^ok: ' out"),
+    (r"run \S+ --transcript \S+", "scenario FILE; scenario slower.scenario; scenario job.scenario", "cat * 2>&1 | grep -iE 'LEADING|chosen'"),
+    (r"connect .*", "", "test ! -s out"),
+    (r"help cluster create", "", "grep -e --from-configs out"),
 ]
+
+
+def subcommands(*words):
+    return subprocess.check_output([PROGRAM, "--complete", *words, ""], text=True).split()
 
 
 def examples():
     texts = [file.read_text() for file in RESOURCES.glob("guide/*/*.md")]
-    pending = [[], ["cluster"], ["znode"], ["run"], ["fault-test"], ["export"], ["compare"]]
+    commands = subcommands()
+    pending = [[], *([name] for name in commands)]
     while pending:
         words = pending.pop()
         texts.append(subprocess.check_output([PROGRAM, *words, "--help"], text=True))
         if words in (["cluster"], ["znode"]):
-            pending += [[*words, name] for name in subprocess.check_output([PROGRAM, "--complete", *words, ""], text=True).split()]
-    pattern = r"^ *((?:.* \| )?quorumscope(?: cluster| znode| run| fault-test| export| compare|-sim) .*?)(?: +#.*)?$"
+            pending += [[*words, name] for name in subcommands(*words)]
+    pattern = r"^ *((?:.* \| )?quorumscope (?:%s) .*?)(?: +#.*)?$" % "|".join(commands)
     return sorted(line for line in set(re.findall(pattern, "\n".join(texts), re.MULTILINE)) if not SKIPPED.match(line))
 
 
@@ -145,7 +153,7 @@ class Examples(unittest.TestCase):
         example = example.replace("/opt/apache-zookeeper-3.8.0-bin", "/usr/share/zookeeper")
         example = re.sub(r"(exec|--cluster) (ci|real)\b", r"\1 demo", example)
         example = re.sub(r"--seeds 1\.\.\d+", "--seeds 1..2", example)
-        words = re.search(r"quorumscope[ -](.*)", example).group(1)
+        words = re.search(r"quorumscope (.*)", example).group(1)
         entries = [entry for entry in EFFECTS if re.fullmatch(entry[0], words)]
         self.assertTrue(entries, "add this example to EFFECTS")
         _, preparation, effect = entries[0]
@@ -157,8 +165,8 @@ class Examples(unittest.TestCase):
         if "fault-test" in example:
             pathlib.Path(self.home, "service.py").write_text(ci_examples()["service.py"], encoding="utf-8")
             example = example.replace("python3", sys.executable) + " || [ $? = 1 ]"  # It may have findings.
-        if "--follow" in example:
-            example = "timeout 1 %s || [ $? = 124 ]" % example
+        if "--follow" in example or words.startswith("connect "):  # These run until they are stopped.
+            example = "QT_QPA_PLATFORM=offscreen timeout 1 %s || [ $? = 124 ]" % example
         if "ignore-accepted" in example:
             example += " || [ $? = 3 ]"  # It shows a violation.
         self.shell("{ %s\n} > out" % example)
