@@ -91,6 +91,7 @@ qs_interop_tests("interop;full" quorumscope code_raft lock_raft recipes_raft ora
                  cluster_history_raft inject_raft)
 qs_interop_tests("interop;full" quorumscope-replica kazoo_suite_raft burst_raft)
 qs_interop_tests(interop quorumscope-replica sessions sessions_multipaxos sessions_raft)
+qs_interop_tests(interop quorumscope commands)
 
 # One script tests copies on both kinds of server. It claims any free range of ports.
 set(znode_copy ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_znode_copy.py $<TARGET_FILE:quorumscope>)
@@ -100,8 +101,8 @@ qs_add_test(interop_apache_znode_copy "interop;zookeeper" ${znode_copy} ApacheSe
 qs_interop_tests("interop;full" quorumscope changed_files changed_files_multipaxos changed_files_raft apache_changed_files
                  apache_settings)
 
-# These tests use only the subcommands "run", "fault-test", "cluster" and "znode".
-set(headless harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
+# These tests use only subcommands that do not draw.
+set(headless commands harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
              cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes
              apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers

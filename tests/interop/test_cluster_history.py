@@ -16,7 +16,6 @@ from kazoo.security import make_digest_acl
 from kazoo_clients import client, stop
 from named_cluster import ClusterCase
 
-SIMULATOR = os.path.join(os.path.dirname(PROGRAM), "quorumscope-sim")
 MIB = 1 << 20
 
 
@@ -50,7 +49,7 @@ class HistoryCase(ClusterCase):
         return path
 
     def simulator(self, *arguments):
-        done = run(SIMULATOR, *arguments)
+        done = run(PROGRAM, *arguments)
         self.assertEqual(done.returncode, 0, done.stdout[-2000:] + done.stderr)
         return done.stdout
 
@@ -71,7 +70,7 @@ class History(HistoryCase):
         self.assertIn("/before-stop", self.simulator("trace", self.record()))
         self.cluster.start()
         self.znode("create", "/before-crash")
-        require(lambda: "/before-crash" in run(SIMULATOR, "trace", self.files()[-1]).stdout, "the write is in the history")
+        require(lambda: "/before-crash" in run(PROGRAM, "trace", self.files()[-1]).stdout, "the write is in the history")
         os.kill(self.cluster.daemon(), signal.SIGKILL)
         require(lambda: "crashed" in self.cluster("status").stdout, "the daemon has exited")
         saved = self.record()

@@ -1,4 +1,4 @@
-"""Tests the exit codes and output files of the three programs when a standard stream fails or a signal arrives."""
+"""Tests the exit codes and output files of the programs when a standard stream fails or a signal arrives."""
 
 import os
 import pathlib
@@ -11,7 +11,6 @@ import unittest
 from harness import DEADLINE, PROGRAM, free_block, main
 from servers import Servers
 
-SIM = PROGRAM + "-sim"
 REPLICA = PROGRAM + "-replica"
 RESOURCES = pathlib.Path(__file__).resolve().parents[2] / "resources"
 COMPARISON = RESOURCES / "comparisons/tradeoffs_without_faults.comparison"
@@ -47,8 +46,8 @@ class Case(unittest.TestCase):
 
 class Streams(Case):
     def commands(self):
-        return [*([program, option] for program in (PROGRAM, SIM, REPLICA) for option in ("--help", "--version")),
-                [SIM, "run", self.passing], [SIM, "list", "checks"], headless(self.passing), headless()]
+        return [*([program, option] for program in (PROGRAM, REPLICA) for option in ("--help", "--version")),
+                [PROGRAM, "run", "--fast", self.passing], [PROGRAM, "list", "checks"], headless(self.passing), headless()]
 
     def assert_write_error(self, **options):
         for command in self.commands():
@@ -94,8 +93,8 @@ class Results(Case):
         return [headless(scenario, "--junit", self.out), headless(scenario, "--trace", self.out),
                 [PROGRAM, scenario, "--at", "1s", "--screenshot", self.out], [PROGRAM, lesson, "--worksheet", self.out],
                 [PROGRAM, "compare", comparison, "--report", self.out],
-                *([SIM, "run", scenario, option, self.out] for option in ("--trace", "--trace-json", "--transcript")),
-                [SIM, "compare", comparison, "--history", self.folder / "out"]]
+                *([PROGRAM, "run", "--fast", scenario, option, self.out] for option in ("--trace", "--trace-json", "--transcript")),
+                [PROGRAM, "compare", comparison, "--history", self.folder / "out"]]
 
     def assert_previous_report_renamed(self):
         self.assertFalse(self.out.exists())
@@ -152,7 +151,7 @@ class Results(Case):
     def test_writes_result_to_stdout(self):
         self.out.write_text(PREVIOUS_REPORT)
         with open(self.out, "ab") as log:
-            self.assertEqual(execute([SIM, "run", self.passing, "--trace-json", "/dev/stdout"], stdout=log).returncode, 0)
+            self.assertEqual(execute([PROGRAM, "run", "--fast", self.passing, "--trace-json", "/dev/stdout"], stdout=log).returncode, 0)
         self.assertIn("ok: ", self.out.read_text())
 
     def test_needs_no_system_font(self):

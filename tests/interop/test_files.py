@@ -11,7 +11,6 @@ import unittest
 
 from harness import PROGRAM, Cluster, free_block, main
 
-SIMULATOR = os.path.join(os.path.dirname(PROGRAM), "quorumscope-sim")
 REPLICA = os.path.join(os.path.dirname(PROGRAM), "quorumscope-replica")
 RESOURCES = pathlib.Path(__file__).resolve().parents[2] / "resources"
 LESSON = str(RESOURCES / "scenarios" / "two_of_three.scenario")
@@ -73,8 +72,8 @@ class Files(unittest.TestCase):
                         [PROGRAM, "compare", comparison, "--report"],
                         [PROGRAM, LESSON, "--worksheet"],
                         [PROGRAM, LESSON, "--at", "1s", "--screenshot"],
-                        [SIMULATOR, "run", LESSON, "--trace"],
-                        [SIMULATOR, "run", LESSON, "--transcript"]):
+                        [PROGRAM, "run", "--fast", LESSON, "--trace"],
+                        [PROGRAM, "run", "--fast", LESSON, "--transcript"]):
             with self.subTest(command=command):
                 output = self.home / "output"
                 output.write_text("old")
@@ -113,7 +112,7 @@ class Files(unittest.TestCase):
     def test_output_never_replaces_the_input(self):
         scenario = self.home / "short.scenario"
         scenario.write_text("wait 10ms\n")
-        for command in [PROGRAM, "run", scenario, "--junit"], [SIMULATOR, "run", scenario, "--trace"]:
+        for command in [PROGRAM, "run", scenario, "--junit"], [PROGRAM, "run", "--fast", scenario, "--trace"]:
             self.assertIn("would overwrite", self.run_program(command + [scenario]).stderr)
         self.assertEqual(scenario.read_text(), "wait 10ms\n")
 

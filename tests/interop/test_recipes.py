@@ -14,7 +14,6 @@ from kazoo_clients import client, stop
 
 from kazoo.exceptions import ConnectionClosedError, NoNodeError
 
-SIMULATOR = os.path.join(os.path.dirname(PROGRAM), "quorumscope-sim")
 
 NO_HOLDER = "error no built-in client currently holds a lock"
 
@@ -35,7 +34,7 @@ class Recipes(unittest.TestCase):
         """Stops the cluster and returns its trace as text, one record per line."""
         stop(*clients)
         local.quit_cleanly()
-        done = subprocess.run([SIMULATOR, "trace", self.trace], capture_output=True, text=True, timeout=60, check=True)
+        done = subprocess.run([PROGRAM, "trace", self.trace], capture_output=True, text=True, timeout=60, check=True)
         return done.stdout
 
     @staticmethod

@@ -9,7 +9,7 @@ import signal
 
 from harness import PROGRAM, main, require
 from kazoo_clients import fresh, wait_for_quorum
-from test_cluster_history import MIB, SIMULATOR, HistoryCase, run
+from test_cluster_history import MIB, HistoryCase, run
 
 VALUE_BYTES = 500_000
 
@@ -111,7 +111,7 @@ class Recorder(HistoryCase):
         self.assertFalse(json.loads(done.stdout.splitlines()[-1])["invariantsChecked"])
         saved = self.record()
         self.assertRegex(self.simulator("trace", saved), r"stopped tracing[\s\S]*resumed tracing[\s\S]*/after")
-        self.assertNotIn("\nok: ", run(SIMULATOR, "check", saved).stdout)
+        self.assertNotIn("\nok: ", run(PROGRAM, "check", saved).stdout)
 
         self.cluster.ok("restart")
         wait_for_quorum(self.zk)
