@@ -4,6 +4,7 @@ namespace qs::registry {
 
 namespace {
 
+/// One registered module.
 struct Row {
     AnyConsensusModule consensus;
     const request_log::Formats& formats;
@@ -16,7 +17,8 @@ constexpr Row Rows[] = {QS_FOR_EACH_CONSENSUS_MODULE(QS_ROW)};
 }  // namespace
 
 AnyConsensusModule consensusModuleOf(Protocol protocol) {
-    const Row* row = std::ranges::find(Rows, protocol, [](const Row& each) { return each.formats.protocol; });
+    const auto hasProtocol = [protocol](const Row& each) { return each.formats.protocol == protocol; };
+    const Row* row = std::ranges::find_if(Rows, hasProtocol);
     QS_CHECK(row != std::end(Rows));
     return row->consensus;
 }
@@ -28,8 +30,11 @@ std::optional<Protocol> protocolOfConnection(std::string_view bytes) {
 }
 
 const request_log::Formats* formatsOfFile(std::string_view name) {
-    for (const Row& row : Rows)
-        if (name.starts_with(row.formats.logFile) || name.starts_with(row.formats.snapshotFile)) return &row.formats;
+    for (const Row& row : Rows) {
+        const bool isLog = name.starts_with(row.formats.logFile);
+        const bool isSnapshot = name.starts_with(row.formats.snapshotFile);
+        if (isLog || isSnapshot) return &row.formats;
+    }
     return nullptr;
 }
 

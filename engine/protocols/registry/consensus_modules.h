@@ -21,7 +21,7 @@ using AnyConsensusModule = WithConsensusModules<std::variant>;
 AnyConsensusModule consensusModuleOf(Protocol protocol);
 /// Returns the protocol whose connections start with the magic at the start of `bytes`, or nullopt if there is none.
 std::optional<Protocol> protocolOfConnection(std::string_view bytes);
-/// Returns the formats that have a file with this name or the start of this name, or null if there are none.
+/// Returns the formats whose log or snapshot file has a name that `name` starts with, or null if there are none.
 const request_log::Formats* formatsOfFile(std::string_view name);
 
 }  // namespace qs::registry

@@ -2,8 +2,6 @@
 // decides whether the clients may be served. A `step` is the StepOf of any consensus module.
 #pragma once
 
-#include <utility>
-
 #include "engine/base/phrases.h"
 #include "engine/protocols/request_log/consensus.h"
 #include "engine/protocols/request_log/forwarder.h"
@@ -14,13 +12,14 @@ class ClientGateway {
 public:
     /// `lastBoot` is the boot number on the disk. The peer must save the new one, which lastRequestId() has.
     ClientGateway(const Config& config, std::uint32_t lastBoot)
-        : m_forwarder(config.windowBytes), m_lastRequest{config.self, lastBoot + 1} {}
+        : m_forwarder(config.windowBytes), m_lastRequest{.server = config.self, .boot = lastBoot + 1} {}
 
     /// The ID of the last added request.
     const RequestId& lastRequestId() const { return m_lastRequest; }
     Forwarder& forwarder() { return m_forwarder; }
     bool isServing() const { return m_isServing; }
 
+    /// Gives the request the next ID, and queues it in the forwarder.
     void add(ClientRequest request);
 
     /// Drops the requests that `state` includes. Returns true if the peer must save a new boot number.
@@ -33,11 +32,15 @@ public:
     /// durable could be used again after a crash, and new requests would then be taken for duplicates. (P-11)
     void updateServing(bool hasContact, bool isReady, const ReplicatedState& state, const auto& step) {
         if (!hasContact) return stopServing(Phrase::ClosesClientsWithoutContact, step);
-        if (!isReady || std::exchange(m_isServing, true)) return;
-        step.emitEvent(
-            trace::ServingStarted{Epoch{state.leader.round()}, {}, state.tree.lastZxid(), state.tree.digest()},
-            state.lastTxn);
-        step.out.push_back(ServingChanged{true});
+        if (m_isServing || !isReady) return;
+
+        m_isServing = true;
+        const trace::ServingStarted started{.epoch = Epoch{state.leader.round()},
+                                            .txn = {},
+                                            .zxid = state.tree.lastZxid(),
+                                            .digest = state.tree.digest()};
+        step.emitEvent(started, state.lastTxn);
+        step.out.push_back(ServingChanged{.isServing = true});
     }
 
     /// Call this before a snapshot replaces the state. The skipped entries trigger no watches, so the clients must
@@ -46,10 +49,12 @@ public:
 
 private:
     void stopServing(Phrase reason, const auto& step) {
-        if (!std::exchange(m_isServing, false)) return;
+        if (!m_isServing) return;
+
+        m_isServing = false;
         step.emitEvent(trace::Notice{}, nullptr, Text(reason, {}));
         step.emitEvent(trace::ServingStopped{});
-        step.out.push_back(ServingChanged{false});
+        step.out.push_back(ServingChanged{.isServing = false});
     }
 
     Forwarder m_forwarder;

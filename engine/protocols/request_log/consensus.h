@@ -33,10 +33,14 @@ struct Config {
     /// How long a replica waits for a silent leader before it looks for another. This is shorter than `syncTimeout`, so
     /// that clients stay connected while the leader is replaced.
     VirtualTime electionTimeout() const { return VirtualTime{syncTimeout.us / 2}; }
+    /// At least four heartbeats fit into an election timeout, so one lost heartbeat starts no election.
     VirtualTime heartbeatInterval() const { return VirtualTime{std::min(tickTime.us / 2, syncTimeout.us / 8)}; }
     /// How much later a heartbeat must have been sent for a message that it has overtaken to count as lost.
     VirtualTime reorderingMargin() const { return VirtualTime{heartbeatInterval().us / 2}; }
     bool isVoter() const { return membership.voters.contains(self); }
+    /// The voters and observers, without this peer.
+    NodeSet otherMembers() const { return membership.allMembers().without(NodeSet::of(self)); }
+    NodeSet otherVoters() const { return membership.voters.without(NodeSet::of(self)); }
 };
 
 /// What distinguishes the connections and the files of one protocol from those of the others.
@@ -110,20 +114,39 @@ struct StepOf {
 
     /// Sends a message once the disk write with the ID `afterPersistId` is durable.
     void send(NodeId to, Message message, std::uint64_t afterPersistId = 0) const {
-        out.push_back(protocols::Send<Message>{to, 0, afterPersistId, std::move(message)});
+        out.push_back(
+            protocols::Send<Message>{.to = to, .afterPersistId = afterPersistId, .message = std::move(message)});
     }
+
+    /// Adds an event to the trace. The driver stores `txn` and `text`, and fills in the event's references to them.
     void emitEvent(trace::Event event, tree::TxnPtr txn = nullptr, std::optional<Text> text = {}) const {
         out.push_back(protocols::Emit{{event, std::move(txn), std::move(text)}});
     }
+
+    /// Traces that the peer continues from `state`, which it has loaded or received instead of executing its entries.
+    void emitTreeReset(const ReplicatedState& state) const {
+        emitEvent(trace::TreeReset{.txn = {}, .zxid = state.tree.lastZxid()}, state.lastTxn);
+    }
+
     /// Traces the execution of `entry`, which has led to `state`. `quorum` is the nodes that this peer has counted as
     /// the leader, or empty if it has learned the entry from another peer.
     void emitExecuted(const Entry& entry, const Execution& result, const ReplicatedState& state, NodeSet quorum) const {
-        const Zxid slot = result.txn->zxid;
-        emitEvent(trace::SlotExecuted{slot.value, entry.fingerprint(), entry.origin, entry.kind(), result.hasEffect});
-        if (const ClientRequest* request = entry.request(); request && result.hasEffect)
-            emitEvent(trace::RequestExecuted{slot.value, request->id.server, request->id.boot, request->id.number});
-        if (!quorum.empty()) emitEvent(trace::Committed{{}, slot, quorum.bits()}, result.txn);
-        emitEvent(trace::Applied{{}, slot, state.tree.digest()}, result.txn);
+        const Zxid zxid = result.txn->zxid;
+        const Slot slot = zxid.value;
+        emitEvent(trace::SlotExecuted{.slot = slot,
+                                      .entry = entry.fingerprint(),
+                                      .origin = entry.origin,
+                                      .kind = entry.kind(),
+                                      .hasEffect = result.hasEffect});
+
+        const ClientRequest* request = entry.request();
+        if (request && result.hasEffect) {
+            const RequestId& id = request->id;
+            emitEvent(trace::RequestExecuted{.slot = slot, .server = id.server, .boot = id.boot, .number = id.number});
+        }
+
+        if (!quorum.empty()) emitEvent(trace::Committed{.txn = {}, .zxid = zxid, .acks = quorum.bits()}, result.txn);
+        emitEvent(trace::Applied{.txn = {}, .zxid = zxid, .digest = state.tree.digest()}, result.txn);
     }
 };
 
@@ -153,8 +176,10 @@ struct ConsensusModule {
 
     /// Returns the new state if the operation is a ReplaceState, or null otherwise.
     static const DurableState* replacementIn(const DurableOp& op) {
-        if constexpr (std::is_constructible_v<DurableOp, ReplaceState<DurableState>>)
+        constexpr bool CanReplaceState = std::is_constructible_v<DurableOp, ReplaceState<DurableState>>;
+        if constexpr (CanReplaceState) {
             if (const auto* replace = std::get_if<ReplaceState<DurableState>>(&op)) return replace->state.get();
+        }
         return nullptr;
     }
 };

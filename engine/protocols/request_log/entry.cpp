@@ -13,32 +13,39 @@ namespace {
 std::string valueSuffix(const tree::Data& data) {
     constexpr std::size_t MaxLength = 16;
     const auto isPrintable = [](char c) { return c > ' ' && c <= '~'; };
-    const bool isShort = data.size() > 0 && data.size() <= MaxLength && std::ranges::all_of(*data, isPrintable);
-    return isShort ? "=" + std::string(*data) : std::string();
+    const bool isShort = data.size() > 0 && data.size() <= MaxLength;
+    if (!isShort || !std::ranges::all_of(*data, isPrintable)) return {};
+    return "=" + std::string(*data);
 }
 
 std::string labelOf(const tree::WriteRequest& write) {
-    return std::visit(overload{
-                          [](const tree::CreateRequest& r) { return "create " + r.path + valueSuffix(r.data); },
-                          [](const tree::DeleteRequest& r) { return "delete " + r.path; },
-                          [](const tree::SetDataRequest& r) { return "setData " + r.path + valueSuffix(r.data); },
-                          [](const tree::SetAclRequest& r) { return "setACL " + r.path; },
-                          [](const tree::DeleteContainerRequest& r) { return "deleteContainer " + r.path; },
-                          [](const tree::MultiRequest&) { return std::string("multi"); },
-                          [](const tree::CreateSessionRequest&) { return std::string("createSession"); },
-                          [](const tree::CloseSessionRequest&) { return std::string("closeSession"); },
-                          [](const tree::RejectedRequest&) { return std::string("error"); },
-                          [](const tree::ReconfigRequest&) { return std::string("reconfig"); },
-                      },
-                      write);
+    const overload toLabel{
+        [](const tree::CreateRequest& r) { return "create " + r.path + valueSuffix(r.data); },
+        [](const tree::DeleteRequest& r) { return "delete " + r.path; },
+        [](const tree::SetDataRequest& r) { return "setData " + r.path + valueSuffix(r.data); },
+        [](const tree::SetAclRequest& r) { return "setACL " + r.path; },
+        [](const tree::DeleteContainerRequest& r) { return "deleteContainer " + r.path; },
+        [](const tree::MultiRequest&) { return std::string("multi"); },
+        [](const tree::CreateSessionRequest&) { return std::string("createSession"); },
+        [](const tree::CloseSessionRequest&) { return std::string("closeSession"); },
+        [](const tree::RejectedRequest&) { return std::string("error"); },
+        [](const tree::ReconfigRequest&) { return std::string("reconfig"); },
+    };
+    return std::visit(toLabel, write);
 }
 
 /// Returns null if `encoded` is not a valid request.
 RequestPtr decodeClientRequest(std::string encoded) {
     codec::JuteReader r(encoded);
-    ClientRequest out{readRequestId(r), SessionId{r.readInt64()}, r.readInt32(), {}, r.readIdentities()};
-    if (r.readBool()) {
-        ResumeSession resume{r.readInt32()};
+    ClientRequest out{.id = readRequestId(r),
+                      .session = SessionId{r.readInt64()},
+                      .cxid = r.readInt32(),
+                      .op = {},
+                      .identities = r.readIdentities()};
+
+    const bool resumesSession = r.readBool();
+    if (resumesSession) {
+        ResumeSession resume{.timeoutMs = r.readInt32()};
         if (r.remaining() > 0) resume.knownSlot = static_cast<Slot>(r.readInt64());
         out.op = resume;
     } else {
@@ -47,25 +54,59 @@ RequestPtr decodeClientRequest(std::string encoded) {
         out.op = std::move(op).value();
     }
     if (!r.ok()) return nullptr;
+
     out.encoded = std::move(encoded);
     return std::make_shared<const ClientRequest>(std::move(out));
+}
+
+/// Reads the kind and the body of an entry.
+Entry::Command readCommand(codec::JuteReader& r) {
+    using enum trace::EntryKind;
+    const std::int32_t kind = r.readInt32();
+    const auto isKind = [kind](trace::EntryKind each) { return kind == static_cast<std::int32_t>(each); };
+    if (isKind(Gap)) return NoOp{};
+    if (isKind(Leadership)) return Leads{};
+    if (isKind(Request)) return readRequest(r);
+    if (isKind(Expiry)) return ExpireSession{SessionId{r.readInt64()}};
+    if (isKind(Cleanup)) return CleanUp{r.readString()};
+
+    r.setError("unknown kind of entry");
+    return NoOp{};
+}
+
+/// Reads Entry::result, which is usually null.
+tree::TxnPtr readResult(codec::JuteReader& r) {
+    const std::string encoded = r.readString();
+    if (encoded.empty()) return nullptr;
+
+    auto txn = codec::decodeTxn(encoded);
+    if (!txn) {
+        r.setError("invalid result");
+        return nullptr;
+    }
+    return std::make_shared<const tree::Txn>(std::move(txn).value());
 }
 
 }  // namespace
 
 std::string_view ClientRequest::path() const {
-    const auto* write = std::get_if<tree::WriteRequest>(std::get_if<protocols::ForwardedOp>(&op));
+    const auto* forwarded = std::get_if<protocols::ForwardedOp>(&op);
+    const auto* write = std::get_if<tree::WriteRequest>(forwarded);
+    if (!write) return {};
+
     const auto pathOf = [](const auto& request) -> std::string_view {
         if constexpr (requires { request.path; }) return request.path;
         return {};
     };
-    return write ? std::visit(pathOf, *write) : std::string_view();
+    return std::visit(pathOf, *write);
 }
 
 std::string ClientRequest::label() const {
     const auto* forwarded = std::get_if<protocols::ForwardedOp>(&op);
+    if (!forwarded) return "resumeSession";
+
     const auto* write = std::get_if<tree::WriteRequest>(forwarded);
-    return write ? labelOf(*write) : forwarded ? "sync" : "resumeSession";
+    return write ? labelOf(*write) : "sync";
 }
 
 RequestPtr makeRequest(ClientRequest request) {
@@ -74,13 +115,17 @@ RequestPtr makeRequest(ClientRequest request) {
     w.writeInt64(request.session.value);
     w.writeInt32(request.cxid);
     w.writeIdentities(request.identities);
+
     w.writeBool(std::holds_alternative<ResumeSession>(request.op));
-    std::visit(overload{[&](const ResumeSession& op) {
-                            w.writeInt32(op.timeoutMs);
-                            w.writeInt64(static_cast<std::int64_t>(op.knownSlot));
-                        },
-                        [&](const protocols::ForwardedOp& op) { protocols::writeForwardedOp(w, op); }},
-               request.op);
+    const overload writeOp{
+        [&](const ResumeSession& op) {
+            w.writeInt32(op.timeoutMs);
+            w.writeInt64(static_cast<std::int64_t>(op.knownSlot));
+        },
+        [&](const protocols::ForwardedOp& op) { protocols::writeForwardedOp(w, op); },
+    };
+    std::visit(writeOp, request.op);
+
     request.encoded = w.take();
     return std::make_shared<const ClientRequest>(std::move(request));
 }
@@ -91,72 +136,76 @@ const ClientRequest* Entry::request() const {
 }
 
 std::uint64_t Entry::fingerprint() const {
+    // A multiplicative hash. The multiplier is 2^64 divided by the golden ratio, and the shift feeds the high bits
+    // back.
+    constexpr std::uint64_t Multiplier = 0x9e3779b97f4a7c15ULL;
+    constexpr unsigned Shift = 29;
+    std::uint64_t hash = origin.value;
+    const auto mixIn = [&hash](std::uint64_t part) { hash = (hash ^ (hash >> Shift)) * Multiplier + part; };
+
     const RequestId id = request() ? request()->id : RequestId{};
-    std::uint64_t out = origin.value;
-    for (const std::uint64_t part : {std::uint64_t{command.index()}, static_cast<std::uint64_t>(timeMs),
-                                     std::uint64_t{id.server.value}, std::uint64_t{id.boot}, id.number})
-        out = (out ^ (out >> 29U)) * 0x9e3779b97f4a7c15ULL + part;
-    return out;
+    mixIn(command.index());
+    mixIn(static_cast<std::uint64_t>(timeMs));
+    mixIn(id.server.value);
+    mixIn(id.boot);
+    mixIn(id.number);
+    return hash;
 }
 
 std::string Entry::label() const {
-    const auto* set = result ? std::get_if<tree::SetDataTxn>(&result->body) : nullptr;
-    return std::visit(
-        overload{
-            [](const NoOp&) { return std::string("no-op"); },
-            [this](const Leads&) { return "leads " + toString(origin); },
-            [&](const RequestPtr& c) { return c->label() + (set ? " v" + std::to_string(set->version) : ""); },
-            [](const ExpireSession&) { return std::string("expireSession"); },
-            [](const CleanUp& c) { return "deleteContainer " + c.path; },
+    const overload toLabel{
+        [](const NoOp&) { return std::string("no-op"); },
+        [this](const Leads&) { return "leads " + toString(origin); },
+        [this](const RequestPtr& c) {
+            // If the slot holds a result, the label shows the version that the leader has computed.
+            const auto* setData = result ? std::get_if<tree::SetDataTxn>(&result->body) : nullptr;
+            if (!setData) return c->label();
+            return c->label() + " v" + std::to_string(setData->version);
         },
-        command);
+        [](const ExpireSession&) { return std::string("expireSession"); },
+        [](const CleanUp& c) { return "deleteContainer " + c.path; },
+    };
+    return std::visit(toLabel, command);
 }
 
 std::size_t Entry::size() const {
     constexpr std::size_t HeaderBytes = 32;
-    const auto* cleanUp = std::get_if<CleanUp>(&command);
-    return HeaderBytes + (request() ? request()->encoded.size() : cleanUp ? cleanUp->path.size() : 0);
+    if (const ClientRequest* clientRequest = request()) return HeaderBytes + clientRequest->encoded.size();
+    if (const auto* cleanUp = std::get_if<CleanUp>(&command)) return HeaderBytes + cleanUp->path.size();
+    return HeaderBytes;
 }
 
 void writeEntry(codec::JuteWriter& w, const Entry& entry) {
     w.writeInt64(static_cast<std::int64_t>(entry.origin.value));
     w.writeInt64(entry.timeMs);
-    for (const bool rule : {entry.rules.extendedTypes, entry.rules.enforceQuota, entry.rules.skipAcl})
-        w.writeBool(rule);
+    w.writeBool(entry.rules.extendedTypes);
+    w.writeBool(entry.rules.enforceQuota);
+    w.writeBool(entry.rules.skipAcl);
+
     w.writeInt32(static_cast<std::int32_t>(entry.kind()));
-    std::visit(overload{
-                   [](const OneOf<NoOp, Leads> auto&) {},
-                   [&](const RequestPtr& c) { w.writeString(c->encoded); },
-                   [&](const ExpireSession& c) { w.writeInt64(c.session.value); },
-                   [&](const CleanUp& c) { w.writeString(c.path); },
-               },
-               entry.command);
+    const overload writeBody{
+        [](const OneOf<NoOp, Leads> auto&) {},
+        [&](const RequestPtr& c) { w.writeString(c->encoded); },
+        [&](const ExpireSession& c) { w.writeInt64(c.session.value); },
+        [&](const CleanUp& c) { w.writeString(c.path); },
+    };
+    std::visit(writeBody, entry.command);
+
     w.writeString(entry.result ? codec::encodeTxn(*entry.result) : std::string());
 }
 
 EntryPtr readEntry(codec::JuteReader& r) {
-    using enum trace::EntryKind;
-    Entry out{
-        {}, Term{static_cast<std::uint64_t>(r.readInt64())}, r.readInt64(), {r.readBool(), r.readBool(), r.readBool()}};
-    const std::int32_t kind = r.readInt32();
-    const auto is = [kind](trace::EntryKind each) { return kind == static_cast<std::int32_t>(each); };
-    if (is(Leadership)) {
-        out.command = Leads{};
-    } else if (is(Request)) {
-        out.command = readRequest(r);
-    } else if (is(Expiry)) {
-        out.command = ExpireSession{SessionId{r.readInt64()}};
-    } else if (is(Cleanup)) {
-        out.command = CleanUp{r.readString()};
-    } else if (!is(Gap)) {
-        r.setError("unknown kind of entry");
-    }
-    if (const std::string encoded = r.readString(); !encoded.empty()) {
-        auto result = codec::decodeTxn(encoded);
-        if (!result) r.setError("invalid result");
-        if (result) out.result = std::make_shared<const tree::Txn>(std::move(result).value());
-    }
-    return r.ok() ? std::make_shared<const Entry>(std::move(out)) : nullptr;
+    Entry out;
+    out.origin = Term{static_cast<std::uint64_t>(r.readInt64())};
+    out.timeMs = r.readInt64();
+    out.rules.extendedTypes = r.readBool();
+    out.rules.enforceQuota = r.readBool();
+    out.rules.skipAcl = r.readBool();
+    out.command = readCommand(r);
+    out.result = readResult(r);
+
+    if (!r.ok()) return nullptr;
+    return std::make_shared<const Entry>(std::move(out));
 }
 
 RequestPtr readRequest(codec::JuteReader& r) {
@@ -172,7 +221,9 @@ void writeRequestId(codec::JuteWriter& w, const RequestId& id) {
 }
 
 RequestId readRequestId(codec::JuteReader& r) {
-    return {readServerId(r), static_cast<std::uint32_t>(r.readInt32()), static_cast<std::uint64_t>(r.readInt64())};
+    return {.server = readServerId(r),
+            .boot = static_cast<std::uint32_t>(r.readInt32()),
+            .number = static_cast<std::uint64_t>(r.readInt64())};
 }
 
 NodeId readServerId(codec::JuteReader& r) {

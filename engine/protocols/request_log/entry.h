@@ -26,7 +26,8 @@ struct RequestId {
     /// Whether this request is the next one after `last`, which belongs to the same server. The first request of a
     /// boot follows every request of an earlier boot.
     bool follows(const RequestId& last) const {
-        return boot > last.boot ? number == 1 : boot == last.boot && number == last.number + 1;
+        if (boot > last.boot) return number == 1;
+        return boot == last.boot && number == last.number + 1;
     }
 };
 
@@ -52,6 +53,7 @@ struct ClientRequest {
     std::string label() const;
 };
 using RequestPtr = std::shared_ptr<const ClientRequest>;
+/// Fills in ClientRequest::encoded, and makes the request immutable.
 RequestPtr makeRequest(ClientRequest request);
 
 /// Fills a slot in which nothing can have been chosen.

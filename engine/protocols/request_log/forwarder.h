@@ -33,6 +33,7 @@ private:
         VirtualTime sentAt = {};
     };
 
+    /// Treats all but the first `sentCount` requests as not sent.
     void rewind(std::size_t sentCount);
 
     std::size_t m_windowBytes;

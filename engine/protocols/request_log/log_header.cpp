@@ -11,7 +11,8 @@ void writeLogHeader(codec::JuteWriter& w, std::string_view owner, const Replicat
 }
 
 LogHeader readLogHeader(codec::JuteReader& r) {
-    return {r.readString(), r.readZxid(), static_cast<std::uint64_t>(r.readInt64())};
+    return {
+        .owner = r.readString(), .snapshotSlot = r.readZxid(), .ensembleId = static_cast<std::uint64_t>(r.readInt64())};
 }
 
 Result<void> checkLogHeader(const LogHeader& header, std::string_view owner, const ReplicatedState& snapshot,
@@ -21,11 +22,16 @@ Result<void> checkLogHeader(const LogHeader& header, std::string_view owner, con
         return Error{formats.logFile, fmt::format("the data belongs to {}, but this is {}. Each server needs its own "
                                                   "directory, and the members of a {} ensemble cannot be changed",
                                                   header.owner, owner, traits.name)};
+
+    // A crash can leave a newer snapshot beside the log. An older one would leave a gap before the first entry.
     if (snapshot.tree.lastZxid() < header.snapshotSlot)
         return Error{formats.snapshotFile,
                      fmt::format("the snapshot is missing or outdated. {} continues from {} {}", formats.logFile,
                                  traits.positionName, header.snapshotSlot.value)};
-    if (header.ensembleId != 0 && header.ensembleId != snapshot.ensembleId)
+
+    // A log that was started before the first snapshot has no ensemble ID.
+    const bool hasEnsembleId = header.ensembleId != 0;
+    if (hasEnsembleId && header.ensembleId != snapshot.ensembleId)
         return Error{formats.snapshotFile,
                      fmt::format("the snapshot belongs to a different ensemble than {}", formats.logFile)};
     return {};

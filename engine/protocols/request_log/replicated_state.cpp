@@ -17,69 +17,105 @@ struct Executor {
 
     bool operator()(const NoOp&) const { return true; }
 
+    /// The entry of a lower term can follow that of a higher one if a Multi-Paxos leader has recovered it.
     bool operator()(const Leads&) const {
-        state.leader = std::max(state.leader, entry.origin);
-        return state.leader == entry.origin;
+        if (entry.origin < state.leader) return false;
+
+        state.leader = entry.origin;
+        return true;
     }
 
     bool operator()(const RequestPtr& request) const {
-        const NodeId server = request->id.server;
-        const RequestId last = state.lastRequestOf(server);
-        // A request can be in several slots, because its server forwards it to each new leader. It can also follow a
-        // slot whose request was replaced by a no-op. Executing only the next number gives FIFO order and exactly-once
-        // semantics. (Paxos Made Moderately Complex, 2.1; P-11)
-        const bool ignoresOrder = entry.result || QS_MUTANT(MultiPaxosSkipsRequests);
-        if (!request->id.follows(last) && !(ignoresOrder && request->id > last)) return false;
-        state.lastRequests.insert_or_assign(server, request->id);
-        const auto* op = std::get_if<protocols::ForwardedOp>(&request->op);
-        const auto* write = std::get_if<tree::WriteRequest>(op);
-        const NodeId* owner = state.sessionOwners.find(request->session);
-        if (!op && owner) resume(*request, *owner);
-        if (!write) return true;
-        txn.session = request->session;
-        txn.cxid = request->cxid;
-        if (std::holds_alternative<tree::CreateSessionRequest>(*write)) {
-            state.sessionOwners.insertOrAssign(request->session, server);
-        } else if (!owner || *owner != server) {
-            txn.body = tree::ErrorTxn{owner ? tree::ErrorCode::SessionMoved : tree::ErrorCode::SessionExpired};
-            return true;
-        }
-        txn.body = entry.result
-                       ? entry.result->body
-                       : tree::prepareTxn(state.tree, {request->session, request->identities}, *write, entry.rules);
+        if (!isNextOfItsServer(request->id)) return false;
+        state.lastRequests.insert_or_assign(request->id.server, request->id);
+
+        // A sync only needs its place in the log, so it matches neither case.
+        const auto* forwarded = std::get_if<protocols::ForwardedOp>(&request->op);
+        const auto* write = std::get_if<tree::WriteRequest>(forwarded);
+        if (std::holds_alternative<ResumeSession>(request->op)) resume(*request);
+        if (write) prepareWrite(*request, *write);
         return true;
     }
 
     bool operator()(const ExpireSession& expiry) const {
-        if (isFromReplacedLeader() || !state.sessionOwners.find(expiry.session)) return false;
+        if (isFromReplacedLeader()) return false;
+        const bool isOpen = state.sessionOwners.find(expiry.session) != nullptr;
+        if (!isOpen) return false;
+
         txn.session = expiry.session;
         txn.body = tree::prepareTxn(state.tree, {expiry.session, {}}, tree::CloseSessionRequest{});
         return true;
     }
 
-    /// The leader saw the tree without the slots that were still open, so the znode is examined again.
     bool operator()(const CleanUp& cleanUp) const {
+        if (isFromReplacedLeader()) return false;
+
+        // The leader saw the tree without the slots that were still open, so the znode is examined again.
         const std::vector<std::string> expired = state.tree.findExpired(entry.timeMs, cleanUp.path, 1).paths;
-        if (isFromReplacedLeader() || expired.empty() || expired.front() != cleanUp.path) return false;
+        const bool isStillExpired = !expired.empty() && expired.front() == cleanUp.path;
+        if (!isStillExpired) return false;
+
         txn.body = tree::prepareTxn(state.tree, {}, tree::DeleteContainerRequest{cleanUp.path});
         return true;
     }
 
+    /// A request can be in several slots, because its server forwards it to each new leader. It can also follow a slot
+    /// whose request was replaced by a no-op. Executing only the next number gives FIFO order and exactly-once
+    /// semantics. (Paxos Made Moderately Complex, 2.1; the Raft paper, 8; P-11)
+    bool isNextOfItsServer(const RequestId& id) const {
+        const RequestId last = state.lastRequestOf(id.server);
+        if (id.follows(last)) return true;
+
+        // Two deliberate bugs allow gaps. An entry has a result only in ProtocolVariant::ResultsInSlots.
+        const bool allowsGaps = entry.result || QS_MUTANT(MultiPaxosSkipsRequests);
+        return allowsGaps && id > last;
+    }
+
+    /// Validates the write against the tree, and fills in its transaction, which may be an error.
+    void prepareWrite(const ClientRequest& request, const tree::WriteRequest& write) const {
+        txn.session = request.session;
+        txn.cxid = request.cxid;
+        const bool opensSession = std::holds_alternative<tree::CreateSessionRequest>(write);
+        if (opensSession) state.sessionOwners.insertOrAssign(request.session, request.id.server);
+
+        // Only the session's current server may write. A write that was delayed on the client's previous server could
+        // otherwise take effect after its later ones.
+        const NodeId* owner = state.sessionOwners.find(request.session);
+        if (!owner) {
+            txn.body = tree::ErrorTxn{tree::ErrorCode::SessionExpired};
+        } else if (*owner != request.id.server) {
+            txn.body = tree::ErrorTxn{tree::ErrorCode::SessionMoved};
+        } else if (entry.result) {
+            txn.body = entry.result->body;
+        } else {
+            txn.body = tree::prepareTxn(state.tree, {request.session, request.identities}, write, entry.rules);
+        }
+    }
+
+    /// Binds the session to the request's server, unless the session is closed or the request is outdated.
+    ///
     /// A partition can delay a resumption until its client has given up and resumed the session on another server.
     /// Taking the session back would make that client's next write fail. The delayed request may already be on the
     /// link, so its server cannot withdraw it.
-    void resume(const ClientRequest& request, NodeId owner) const {
-        const Slot* last = state.lastResumptions.find(request.session);
-        const bool missedLast = last && *last > std::get<ResumeSession>(request.op).knownSlot;
-        isResumptionOutdated = missedLast && owner != request.id.server;
+    void resume(const ClientRequest& request) const {
+        const NodeId* owner = state.sessionOwners.find(request.session);
+        if (!owner) return;
+
+        const Slot knownSlot = std::get<ResumeSession>(request.op).knownSlot;
+        const Slot* lastResumption = state.lastResumptions.find(request.session);
+        const bool missedLastResumption = lastResumption && *lastResumption > knownSlot;
+        isResumptionOutdated = missedLastResumption && *owner != request.id.server;
         if (isResumptionOutdated) return;
 
         state.sessionOwners.insertOrAssign(request.session, request.id.server);
         state.lastResumptions.insertOrAssign(request.session, state.firstOpenSlot());
     }
 
-    /// A later leader has restarted the timeouts since, and clients rely on that.
-    bool isFromReplacedLeader() const { return entry.origin < state.leader && !QS_MUTANT(MultiPaxosOldExpiryCounts); }
+    /// The timeouts of a replaced leader are void. A later leader has restarted them, and clients rely on that. (P-14)
+    bool isFromReplacedLeader() const {
+        if (QS_MUTANT(MultiPaxosOldExpiryCounts)) return false;
+        return entry.origin < state.leader;
+    }
 };
 
 }  // namespace
@@ -90,35 +126,48 @@ RequestId ReplicatedState::lastRequestOf(NodeId server) const {
 }
 
 Execution execute(ReplicatedState& state, const Entry& entry) {
+    // The first entry names the ensemble. The lowest bit is set because 0 means that there is no ID yet.
+    if (state.ensembleId == 0) state.ensembleId = entry.fingerprint() | 1U;
+
+    // The transaction remains an empty multi unless the entry is a write.
     const auto txn = std::make_shared<tree::Txn>();
     txn->zxid = Zxid{state.firstOpenSlot()};
-    if (state.ensembleId == 0) state.ensembleId = entry.fingerprint() | 1U;
     txn->timeMs = entry.timeMs;
     txn->body = tree::MultiTxn{};
     bool isResumptionOutdated = false;
     const bool hasEffect = std::visit(Executor{state, entry, *txn, isResumptionOutdated}, entry.command);
+
     tree::ApplyOutcome outcome = state.tree.apply(*txn);
-    if (std::holds_alternative<tree::CloseSessionTxn>(txn->body)) {
+    const bool closesSession = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
+    if (closesSession) {
         state.sessionOwners.erase(txn->session);
         state.lastResumptions.erase(txn->session);
     }
-    if (!std::holds_alternative<tree::ErrorTxn>(txn->body)) txn->treeDigest = state.tree.digest();
+
+    const bool hasFailed = std::holds_alternative<tree::ErrorTxn>(txn->body);
+    if (!hasFailed) txn->treeDigest = state.tree.digest();
     state.lastTxn = txn;
-    return {txn, std::move(outcome), hasEffect, isResumptionOutdated};
+    return {.txn = txn,
+            .outcome = std::move(outcome),
+            .hasEffect = hasEffect,
+            .isResumptionOutdated = isResumptionOutdated};
 }
 
 void writeStateWithoutTree(codec::JuteWriter& w, const ReplicatedState& state) {
     w.writeZxid(state.tree.lastZxid());
     w.writeInt64(static_cast<std::int64_t>(state.ensembleId));
     w.writeInt64(static_cast<std::int64_t>(state.leader.value));
+
     w.writeInt32(static_cast<std::int32_t>(state.lastRequests.size()));
     for (const auto& [server, id] : state.lastRequests)
         writeRequestId(w, id);
+
     w.writeInt32(static_cast<std::int32_t>(state.sessionOwners.size()));
     state.sessionOwners.forEach([&w](SessionId session, NodeId owner) {
         w.writeInt64(session.value);
         w.writeInt32(owner.value);
     });
+
     w.writeInt32(static_cast<std::int32_t>(state.lastResumptions.size()));
     state.lastResumptions.forEach([&w](SessionId session, Slot slot) {
         w.writeInt64(session.value);
@@ -133,16 +182,18 @@ ReplicatedState readStateWithoutTree(codec::JuteReader& r) {
     out.lastTxn = tree::placeholderTxn(zxid);
     out.ensembleId = static_cast<std::uint64_t>(r.readInt64());
     out.leader = Term{static_cast<std::uint64_t>(r.readInt64())};
+
     for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left) {
         const RequestId id = readRequestId(r);
         out.lastRequests.insert_or_assign(id.server, id);
     }
+
     for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left) {
         const SessionId session{r.readInt64()};
         out.sessionOwners.insertOrAssign(session, readServerId(r));
     }
-    if (r.remaining() == 0) return out;
 
+    if (r.remaining() == 0) return out;  // A snapshot of version 1.0 ends here.
     for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left) {
         const SessionId session{r.readInt64()};
         out.lastResumptions.insertOrAssign(session, static_cast<Slot>(r.readInt64()));

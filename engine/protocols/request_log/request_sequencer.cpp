@@ -4,7 +4,7 @@ namespace qs::request_log {
 
 void RequestSequencer::start(const Membership& membership, const ReplicatedState& state) {
     for (const NodeId server : membership.allMembers().nodes())
-        m_origins.emplace(server, Origin{state.lastRequestOf(server)});
+        m_origins.emplace(server, Origin{.lastProposed = state.lastRequestOf(server)});
 }
 
 }  // namespace qs::request_log

@@ -18,20 +18,30 @@ public:
     /// follow it. Holds the request if it is early. Drops it if it is a duplicate or arrives before start().
     void add(const RequestPtr& request, const auto& propose) {
         const auto found = m_origins.find(request->id.server);
-        if (found == m_origins.end() || request->id <= found->second.lastProposed) return;
-        auto& [last, early] = found->second;
-        if (!request->id.follows(last)) {
-            early.emplace(request->id, request);
+        if (found == m_origins.end()) return;
+
+        Origin& origin = found->second;
+        const bool isDuplicate = request->id <= origin.lastProposed;
+        if (isDuplicate) return;
+
+        // A request that is proposed before its predecessor would be skipped when it is executed. (P-11)
+        const bool isEarly = !request->id.follows(origin.lastProposed);
+        if (isEarly) {
+            origin.early.emplace(request->id, request);
             return;
         }
-        last = request->id;
+
+        origin.lastProposed = request->id;
         propose(request);
-        auto next = early.upper_bound(last);
-        for (; next != early.end() && next->first.follows(last); ++next) {
-            last = next->first;
-            propose(next->second);
+
+        // The request may have filled the gap before some held ones.
+        auto held = origin.early.upper_bound(origin.lastProposed);
+        while (held != origin.early.end() && held->first.follows(origin.lastProposed)) {
+            origin.lastProposed = held->first;
+            propose(held->second);
+            ++held;
         }
-        early.erase(early.begin(), next);
+        origin.early.erase(origin.early.begin(), held);
     }
 
     /// Returns the request of `server` up to which all have arrived.
@@ -44,7 +54,7 @@ private:
     /// The requests that one server has forwarded.
     struct Origin {
         RequestId lastProposed;
-        std::map<RequestId, RequestPtr> early = {};
+        std::map<RequestId, RequestPtr> early = {};  ///< The requests that wait for an earlier one.
     };
 
     std::map<NodeId, Origin> m_origins;

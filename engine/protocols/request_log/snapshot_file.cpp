@@ -10,8 +10,8 @@ void writeSnapshot(const ReplicatedState& state, const Formats& formats,
                    const std::function<bool(std::string_view)>& sink) {
     codec::JuteWriter header;
     writeStateWithoutTree(header, state);
-    if (sink(std::string(formats.snapshotMagic) + protocols::encodeRecordBatch(header.bytes())))
-        codec::writeSnapshot(state.tree, sink);
+    const bool wantsMore = sink(std::string(formats.snapshotMagic) + protocols::encodeRecordBatch(header.bytes()));
+    if (wantsMore) codec::writeSnapshot(state.tree, sink);
 }
 
 Result<ReplicatedState> decodeSnapshot(std::string_view bytes, const Formats& formats) {
@@ -19,10 +19,12 @@ Result<ReplicatedState> decodeSnapshot(std::string_view bytes, const Formats& fo
     if (!bytes.starts_with(magic))
         return Error{formats.snapshotFile,
                      fmt::format("not a {} snapshot of version {}", traitsOf(formats.protocol).name, magic.back())};
+
     const std::string_view header = protocols::decodeRecordBatch(bytes.substr(magic.size()));
     codec::JuteReader r(header);
     ReplicatedState out = readStateWithoutTree(r);
     if (!r.ok()) return Error{fmt::format("{}, byte {}", formats.snapshotFile, magic.size()), "corrupt header"};
+
     const std::size_t treeOffset = magic.size() + protocols::BatchHeaderBytes + header.size();
     auto tree = codec::decodeSnapshot(bytes.substr(treeOffset), out.lastTxn->zxid);
     if (!tree)

@@ -19,9 +19,10 @@ constexpr std::size_t MaxPayloadBytes = std::size_t{2} << 30U;
 
 std::string describeMembers(const Membership& membership) {
     std::string out = fmt::format("voters {}", fmt::join(membership.voters.nodes(), ","));
-    for (const NodeId voter : membership.voters.nodes())
-        if (const std::uint64_t weight = membership.weightOf(voter); weight != 1)
-            out += fmt::format(" weight.{}={}", voter, weight);
+    for (const NodeId voter : membership.voters.nodes()) {
+        const std::uint64_t weight = membership.weightOf(voter);
+        if (weight != 1) out += fmt::format(" weight.{}={}", voter, weight);
+    }
     for (const NodeSet& group : membership.groups)
         out += fmt::format(" group={}", fmt::join(group.nodes(), ","));
     return out;
@@ -38,8 +39,18 @@ void writeSessionReport(codec::JuteWriter& w, const SessionReport& report) {
 SessionReport readSessionReport(codec::JuteReader& r) {
     SessionReport out;
     for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left)
-        out.touchedSessions.push_back({SessionId{r.readInt64()}, r.readInt32()});
+        out.touchedSessions.push_back({.session = SessionId{r.readInt64()}, .timeoutMs = r.readInt32()});
     return out;
+}
+
+void writeEcho(codec::JuteWriter& w, std::optional<VirtualTime> echo) {
+    w.writeInt64(echo ? echo->us : -1);
+}
+
+std::optional<VirtualTime> readEcho(codec::JuteReader& r) {
+    const std::int64_t us = r.readInt64();
+    if (us < 0) return std::nullopt;
+    return VirtualTime{us};
 }
 
 std::string encodeHello(const Hello& hello, const Formats& formats) {
@@ -54,10 +65,13 @@ std::string encodeHello(const Hello& hello, const Formats& formats) {
 
 std::string SnapshotEncoder::nextFrame() {
     codec::JuteWriter w;
-    w.writeInt32(m_hasBegun ? SnapshotChunkFrame : SnapshotStartFrame);
-    if (std::exchange(m_hasBegun, true)) {
-        m_isDone = !m_tree.writeNextChunk(w);
+    if (m_hasBegun) {
+        w.writeInt32(SnapshotChunkFrame);
+        const bool hasMoreChunks = m_tree.writeNextChunk(w);
+        m_isDone = !hasMoreChunks;
     } else {
+        m_hasBegun = true;
+        w.writeInt32(SnapshotStartFrame);
         w.writeInt64(static_cast<std::int64_t>(m_snapshot.term.value));
         writeStateWithoutTree(w, *m_snapshot.state);
     }
@@ -72,65 +86,111 @@ Result<void> MessageFrame::checkConsumed(codec::JuteReader& r) const {
 
 void WireDecoder::feed(std::string_view bytes) {
     m_buffer.erase(0, m_consumed);
-    m_offset += std::exchange(m_consumed, 0);
+    m_offset += m_consumed;
+    m_consumed = 0;
     m_buffer += bytes;
 }
 
 Result<std::optional<WireDecoder::Item>> WireDecoder::next() {
-    std::optional<Item> item;
-    while (!item && m_buffer.size() - m_consumed >= protocols::BatchHeaderBytes) {
-        const std::string_view left = std::string_view(m_buffer).substr(m_consumed);
-        const std::uint64_t offset = m_offset + m_consumed;
-        if (offset == 0) {
-            const std::string_view name = traitsOf(m_formats->protocol).name;
-            // ZAB's election handshake starts with a negative version.
-            if (left.starts_with("\xff\xff\xff\xff"))
-                return Error{{}, fmt::format("it runs ZAB, but this server runs {}", name)};
-            if (!left.starts_with(m_formats->wireMagic)) return Error{{}, fmt::format("it is not a {} server", name)};
-            m_consumed = m_formats->wireMagic.size();
+    // The magic is shorter than the header of a frame, so this condition also waits for the magic.
+    while (unreadBytes().size() >= protocols::BatchHeaderBytes) {
+        if (position() == 0) {
+            QS_TRY(readMagic());
             continue;
         }
-        const std::uint64_t length = protocols::decodeBatchHeader(left);
-        if (length > (m_sender ? MaxPayloadBytes : MaxHelloBytes)) return codec::errorAtByte(offset, "frame too large");
-        if (left.size() - protocols::BatchHeaderBytes < length) break;
-        const std::string_view payload = protocols::decodeRecordBatch(left);
-        if (payload.empty()) return codec::errorAtByte(offset, "checksum mismatch");
-        m_consumed += protocols::BatchHeaderBytes + payload.size();
-        const MessageFrame frame{m_sender, payload, offset};
-        codec::JuteReader r(payload);
-        const std::int32_t type = r.readInt32();
-        if (m_sender && type != HelloFrame && type != SnapshotStartFrame && type != SnapshotChunkFrame)
-            return std::optional<Item>(frame);
-        item = decodeOwnFrame(type, r);
-        QS_TRY(frame.checkConsumed(r));
+
+        const auto frame = readFrame();
+        QS_TRY(frame);
+        const bool isComplete = frame->has_value();
+        if (!isComplete) break;
+
+        auto item = decodeFrame(frame->value());
+        const bool isPartOfSnapshot = item.ok() && !item->has_value();
+        if (!isPartOfSnapshot) return item;
     }
+    return std::optional<Item>();
+}
+
+/// Consumes the start of the stream. Fails if the peer runs another protocol.
+Result<void> WireDecoder::readMagic() {
+    const std::string_view name = traitsOf(m_formats->protocol).name;
+    // ZAB's election handshake starts with a negative version.
+    const bool isZab = unreadBytes().starts_with("\xff\xff\xff\xff");
+    if (isZab) return Error{{}, fmt::format("it runs ZAB, but this server runs {}", name)};
+    if (!unreadBytes().starts_with(m_formats->wireMagic)) return Error{{}, fmt::format("it is not a {} server", name)};
+
+    m_consumed = m_formats->wireMagic.size();
+    return {};
+}
+
+/// Consumes the next frame, or returns nullopt if it has not arrived completely. Requires: its header has arrived.
+Result<std::optional<MessageFrame>> WireDecoder::readFrame() {
+    const std::string_view unread = unreadBytes();
+    const std::uint64_t offset = position();
+
+    // A peer that has not identified itself cannot make this server buffer a large frame.
+    const std::uint64_t length = protocols::decodeBatchHeader(unread);
+    const std::size_t maxLength = m_sender ? MaxPayloadBytes : MaxHelloBytes;
+    if (length > maxLength) return codec::errorAtByte(offset, "frame too large");
+    if (unread.size() - protocols::BatchHeaderBytes < length) return std::optional<MessageFrame>();
+
+    const std::string_view payload = protocols::decodeRecordBatch(unread);
+    if (payload.empty()) return codec::errorAtByte(offset, "checksum mismatch");
+    m_consumed += protocols::BatchHeaderBytes + payload.size();
+    return std::optional(MessageFrame{.sender = m_sender, .payload = payload, .offset = offset});
+}
+
+/// Decodes a Hello or a part of a snapshot, and passes any other frame on to the consensus module. Returns nullopt if
+/// the frame belongs to a snapshot that is still incomplete.
+Result<std::optional<WireDecoder::Item>> WireDecoder::decodeFrame(const MessageFrame& frame) {
+    codec::JuteReader r(frame.payload);
+    const std::int32_t type = r.readInt32();
+
+    std::optional<Item> item;
+    if (type == HelloFrame) {
+        item = readHello(r);
+    } else if (!m_sender) {
+        r.setError("expected a hello");
+    } else if (type == SnapshotStartFrame) {
+        readSnapshotStart(r);
+    } else if (type == SnapshotChunkFrame) {
+        item = readSnapshotChunk(r);
+    } else {
+        return std::optional<Item>(frame);
+    }
+    QS_TRY(frame.checkConsumed(r));
     return item;
 }
 
-std::optional<WireDecoder::Item> WireDecoder::decodeOwnFrame(std::int32_t type, codec::JuteReader& r) {
-    if (type == HelloFrame) {
-        if (r.readInt32() != m_formats->rulesVersion) r.setError("the peer has a different rules version");
-        Hello hello{readServerId(r), r.readString(), static_cast<std::uint64_t>(r.readInt64())};
-        if (m_sender && hello.sender != m_sender) r.setError("the server ID has changed");
-        m_sender = hello.sender;
-        return hello;
-    }
-    if (!m_sender) r.setError("expected a hello");
-    if (type == SnapshotChunkFrame) return readSnapshotChunk(r);
+Hello WireDecoder::readHello(codec::JuteReader& r) {
+    const std::int32_t rulesVersion = r.readInt32();
+    if (rulesVersion != m_formats->rulesVersion) r.setError("the peer has a different rules version");
+
+    Hello hello{
+        .sender = readServerId(r), .members = r.readString(), .ensembleId = static_cast<std::uint64_t>(r.readInt64())};
+    if (m_sender && hello.sender != m_sender) r.setError("the server ID has changed");
+    m_sender = hello.sender;
+    return hello;
+}
+
+/// Starts a new snapshot, and drops an incomplete one.
+void WireDecoder::readSnapshotStart(codec::JuteReader& r) {
     m_snapshotTerm = Term{static_cast<std::uint64_t>(r.readInt64())};
     m_snapshot = readStateWithoutTree(r);
     m_tree.emplace(m_snapshot.lastTxn->zxid, true);
-    return std::nullopt;
 }
 
+/// Returns the snapshot if this chunk completes its tree, or nullopt otherwise.
 std::optional<WireDecoder::Item> WireDecoder::readSnapshotChunk(codec::JuteReader& r) {
     if (!m_tree) r.setError("no snapshot has begun");
     while (r.ok() && r.remaining() > 0)
         if (!m_tree->readItem(r)) r.setError("invalid tree");
     if (!r.ok() || !m_tree->done()) return std::nullopt;
+
     m_snapshot.tree = m_tree->tree();
     m_tree.reset();
-    return Snapshot{std::make_shared<const ReplicatedState>(std::exchange(m_snapshot, {})), m_snapshotTerm};
+    const auto state = std::make_shared<const ReplicatedState>(std::exchange(m_snapshot, {}));
+    return Snapshot{.state = state, .term = m_snapshotTerm};
 }
 
 }  // namespace qs::request_log

@@ -29,6 +29,10 @@ std::string describeMembers(const Membership& membership);
 void writeSessionReport(codec::JuteWriter& w, const SessionReport& report);
 SessionReport readSessionReport(codec::JuteReader& r);
 
+/// Writes the clock that a message echoes, as an i64 in microseconds, or -1 if there is none.
+void writeEcho(codec::JuteWriter& w, std::optional<VirtualTime> echo);
+std::optional<VirtualTime> readEcho(codec::JuteReader& r);
+
 std::string encodeHello(const Hello& hello, const Formats& formats);
 
 /// Produces the frames of a Snapshot one at a time.
@@ -69,7 +73,14 @@ public:
     Result<std::optional<Item>> next();
 
 private:
-    std::optional<Item> decodeOwnFrame(std::int32_t type, codec::JuteReader& r);
+    std::string_view unreadBytes() const { return std::string_view(m_buffer).substr(m_consumed); }
+    /// The position of unreadBytes() in the stream.
+    std::uint64_t position() const { return m_offset + m_consumed; }
+    Result<void> readMagic();
+    Result<std::optional<MessageFrame>> readFrame();
+    Result<std::optional<Item>> decodeFrame(const MessageFrame& frame);
+    Hello readHello(codec::JuteReader& r);
+    void readSnapshotStart(codec::JuteReader& r);
     std::optional<Item> readSnapshotChunk(codec::JuteReader& r);
 
     const Formats* m_formats;
