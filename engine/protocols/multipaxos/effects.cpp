@@ -5,15 +5,16 @@
 namespace qs::multipaxos {
 
 void DurableState::apply(const DurableOp& op) {
-    std::visit(overload{
-                   [this](const SaveBootNumber& saved) { boot = saved.boot; },
-                   [this](const SavePromise& saved) { promised = std::max(promised, saved.ballot); },
-                   [this](const SaveVote& saved) {
-                       promised = std::max(promised, saved.vote.ballot);
-                       if (saved.slot >= snapshot.firstOpenSlot()) votes.insert_or_assign(saved.slot, saved.vote);
-                   },
-               },
-               op);
+    const overload update{
+        [this](const SaveBootNumber& saved) { boot = saved.boot; },
+        [this](const SavePromise& saved) { promised = std::max(promised, saved.ballot); },
+        [this](const SaveVote& saved) {
+            promised = std::max(promised, saved.vote.ballot);
+            const bool isInSnapshot = saved.slot < snapshot.firstOpenSlot();
+            if (!isInSnapshot) votes.insert_or_assign(saved.slot, saved.vote);
+        },
+    };
+    std::visit(update, op);
 }
 
 void DurableState::compact(const ReplicatedState& later) {
@@ -22,13 +23,16 @@ void DurableState::compact(const ReplicatedState& later) {
 }
 
 std::vector<DurableOp> DurableState::operations() const {
+    // A vote also promises its ballot, so in any other order a vote would seem to break an earlier promise.
     std::vector<SaveVote> sorted;
     sorted.reserve(votes.size());
     for (const auto& [slot, vote] : votes)
         sorted.push_back({slot, vote});
     std::ranges::stable_sort(sorted, {}, [](const SaveVote& saved) { return saved.vote.ballot; });
+
     std::vector<DurableOp> out(sorted.begin(), sorted.end());
-    if (promised > (sorted.empty() ? Ballot{} : sorted.back().vote.ballot)) out.emplace_back(SavePromise{promised});
+    const Ballot promisedByVotes = sorted.empty() ? Ballot{} : sorted.back().vote.ballot;
+    if (promised > promisedByVotes) out.emplace_back(SavePromise{promised});
     out.emplace_back(SaveBootNumber{boot});
     return out;
 }
@@ -36,21 +40,27 @@ std::vector<DurableOp> DurableState::operations() const {
 std::vector<DurableOp> DurableState::operationsSince(const DurableState& earlier) const {
     const overload isKnown{
         [&](const SaveVote& saved) {
-            return saved.slot < earlier.snapshot.firstOpenSlot() || saved.vote.ballot <= earlier.ballotIn(saved.slot);
+            const bool isInSnapshot = saved.slot < earlier.snapshot.firstOpenSlot();
+            return isInSnapshot || saved.vote.ballot <= earlier.ballotIn(saved.slot);
         },
         [&](const SavePromise& saved) { return saved.ballot <= earlier.promised; },
         [](const SaveBootNumber&) { return true; },
     };
+
     std::vector<DurableOp> out = operations();
     std::erase_if(out, [&](const DurableOp& op) { return std::visit(isKnown, op); });
     return out;
 }
 
 bool DurableState::hasLost(const DurableState& earlier) const {
-    return promised < earlier.promised || boot < earlier.boot ||
-           std::ranges::any_of(earlier.votes, [this](const auto& vote) {
-               return vote.first >= snapshot.firstOpenSlot() && ballotIn(vote.first) < vote.second.ballot;
-           });
+    if (promised < earlier.promised || boot < earlier.boot) return true;
+
+    // A vote is not lost if the snapshot covers its slot, or if a later vote has replaced it.
+    for (const auto& [slot, earlierVote] : earlier.votes) {
+        const bool isInSnapshot = slot < snapshot.firstOpenSlot();
+        if (!isInSnapshot && ballotIn(slot) < earlierVote.ballot) return true;
+    }
+    return false;
 }
 
 Ballot DurableState::ballotIn(Slot slot) const {
@@ -64,11 +74,20 @@ const Entry* entryOf(const DurableOp& op) {
 }
 
 std::optional<trace::EmittedEvent> describeDurable(const DurableOp& op) {
-    if (const auto* promise = std::get_if<SavePromise>(&op)) return {{trace::BallotPromised{promise->ballot}}};
-    const auto* saved = std::get_if<SaveVote>(&op);
-    if (!saved) return std::nullopt;
-    const auto& [ballot, entry] = saved->vote;
-    return {{trace::SlotAccepted{ballot, saved->slot, entry->fingerprint(), {}}, nullptr, entry->label()}};
+    using OptionalEvent = std::optional<trace::EmittedEvent>;
+    const overload toEvent{
+        [](const SaveBootNumber&) -> OptionalEvent { return std::nullopt; },
+        [](const SavePromise& saved) -> OptionalEvent {
+            return trace::EmittedEvent{trace::BallotPromised{saved.ballot}};
+        },
+        [](const SaveVote& saved) -> OptionalEvent {
+            const Entry& entry = *saved.vote.entry;
+            const trace::SlotAccepted accepted{
+                .ballot = saved.vote.ballot, .slot = saved.slot, .entry = entry.fingerprint(), .label = {}};
+            return trace::EmittedEvent{.event = accepted, .text = entry.label()};
+        },
+    };
+    return std::visit(toEvent, op);
 }
 
 }  // namespace qs::multipaxos

@@ -48,6 +48,7 @@ struct DurableState {
     bool hasLost(const DurableState& earlier) const;
 
 private:
+    /// Returns the ballot of the vote in the slot, or no ballot if there is no vote.
     Ballot ballotIn(Slot slot) const;
 };
 

@@ -1,54 +1,78 @@
 #include "engine/protocols/multipaxos/election.h"
 
-#include <utility>
-
 namespace qs::multipaxos {
 
+void Election::onPreVote(NodeId from, const PreVote& preVote, VirtualTime now) {
+    m_preVotes[from] = {preVote, now};
+}
+
+/// A node without a leader repeats its pre-vote at each heartbeat, so a pre-vote expires after two intervals.
 bool Election::hears(NodeId node, const Config& config, VirtualTime now) const {
     const auto found = m_preVotes.find(node);
-    return found != m_preVotes.end() && (now - found->second.receivedAt).us <= 2 * config.heartbeatInterval().us;
+    if (found == m_preVotes.end()) return false;
+
+    const VirtualTime age = now - found->second.receivedAt;
+    return age.us <= 2 * config.heartbeatInterval().us;
 }
 
 NodeSet Election::supporters(const Config& config, VirtualTime now) const {
-    NodeSet out;
-    out.insert(config.self);
-    for (const auto& [voter, preVote] : m_preVotes)
-        if (preVote.hearsReceiver && hears(voter, config, now)) out.insert(voter);
-    return out.intersect(config.membership.voters);
+    NodeSet nodes = NodeSet::of(config.self);
+    for (const auto& [node, preVote] : m_preVotes) {
+        const bool isContactMutual = preVote.hearsReceiver && hears(node, config, now);
+        if (isContactMutual) nodes.insert(node);
+    }
+    return nodes.intersect(config.membership.voters);
 }
 
+/// A candidate that has executed more slots has less to fetch, and serves clients sooner. The higher ID breaks a tie.
 std::ptrdiff_t Election::rank(const Config& config, Slot firstOpen, const NodeSet& voters) const {
-    return std::ranges::count_if(m_preVotes, [&](const auto& other) {
-        return voters.contains(other.first) && config.membership.weightOf(other.first) > 0 &&
-               std::pair(other.second.firstOpen, other.first) > std::pair(firstOpen, config.self);
-    });
+    std::ptrdiff_t betterCount = 0;
+    for (const auto& [node, preVote] : m_preVotes) {
+        const bool canLead = voters.contains(node) && config.membership.weightOf(node) > 0;
+        const bool isAhead = preVote.firstOpen > firstOpen;
+        const bool winsTie = preVote.firstOpen == firstOpen && node > config.self;
+        if (canLead && (isAhead || winsTie)) ++betterCount;
+    }
+    return betterCount;
 }
 
+/// Proposers that start at the same time can outbid each other forever. The backoff lets one of them go first. (Paxos
+/// Made Simple, 2.4; P-13)
 void Election::update(const Config& config, Slot firstOpen, const NodeSet& disconnected, const Step& step) {
+    const bool canLead = config.membership.weightOf(config.self) > 0;
+    if (!canLead) return;
     const NodeSet voters = supporters(config, step.now);
-    if (config.membership.weightOf(config.self) == 0 || !config.membership.isQuorum(voters)) return;
-    const bool isUndisputed =
-        config.membership.voters.without(voters).without(disconnected).empty() && rank(config, firstOpen, voters) == 0;
-    if (std::exchange(m_isBackingOff, true) && !isUndisputed) return;
-    const VirtualTime backoff{isUndisputed ? 0 : config.heartbeatInterval().us / 4};
-    step.out.push_back(protocols::SetTimer{TimerKind::Backoff, backoff});
+    if (!config.membership.isQuorum(voters)) return;
+
+    // A voter whose pre-vote is still missing may be a better candidate.
+    const NodeSet missing = config.membership.voters.without(voters).without(disconnected);
+    const bool isUndisputed = missing.empty() && rank(config, firstOpen, voters) == 0;
+    if (isUndisputed) {
+        step.out.push_back(protocols::SetTimer{TimerKind::Backoff, VirtualTime{0}});
+    } else if (!m_isBackingOff) {
+        const VirtualTime backoff{config.heartbeatInterval().us / 4};
+        step.out.push_back(protocols::SetTimer{TimerKind::Backoff, backoff});
+    }
+    m_isBackingOff = true;
 }
 
 /// A voter waits one backoff for each better candidate, because that one may be unable to reach a quorum.
 bool Election::onBackoff(const Config& config, Slot firstOpen, VirtualTime now) {
     m_isBackingOff = false;
+
     const NodeSet voters = supporters(config, now);
-    m_backoffCount = config.membership.isQuorum(voters) ? m_backoffCount + 1 : 0;
+    if (!config.membership.isQuorum(voters)) {
+        m_backoffCount = 0;
+        return false;
+    }
+
+    ++m_backoffCount;
     return m_backoffCount > rank(config, firstOpen, voters);
 }
 
 void Election::reset(const Step& step) {
     if (m_isBackingOff) step.out.push_back(protocols::CancelTimer{TimerKind::Backoff});
     *this = {};
-}
-
-void Election::onPreVote(NodeId from, const PreVote& preVote, VirtualTime now) {
-    m_preVotes[from] = {preVote, now};
 }
 
 }  // namespace qs::multipaxos

@@ -16,30 +16,40 @@ constexpr std::int32_t VoteRecord = 2;
 constexpr std::int32_t HeaderRecord = 3;
 constexpr std::int32_t ChosenRecord = 4;
 
+/// Moves the votes that the log records as chosen into the snapshot. Slots are executed only in order, so this stops at
+/// the first slot whose chosen entry is unknown.
 void executeVotes(const ChosenVotes& chosen, DurableState& state) {
-    for (Slot slot = state.snapshot.firstOpenSlot(); slot >= chosen.first && slot <= chosen.last; ++slot) {
-        const auto vote = state.votes.extract(slot);
-        if (!vote) return;
-        execute(state.snapshot, *vote.mapped().entry);
+    const Slot firstOpen = state.snapshot.firstOpenSlot();
+    const bool leavesGap = chosen.first > firstOpen;
+    if (leavesGap) return;
+
+    for (Slot slot = firstOpen; slot <= chosen.last; ++slot) {
+        const auto vote = state.votes.find(slot);
+        if (vote == state.votes.end()) return;
+
+        execute(state.snapshot, *vote->second.entry);
+        state.votes.erase(vote);
     }
 }
 
-/// Returns false if the record is malformed.
+/// Applies one record of the log file to `state` or `header`. Returns false if the record is malformed, or if the file
+/// does not start with its header.
 bool applyRecord(std::string_view content, DurableState& state, std::optional<LogHeader>& header) {
     codec::JuteReader r(content);
-    const auto number = [&r] { return static_cast<std::uint64_t>(r.readInt64()); };
+    const auto readNumber = [&r] { return static_cast<std::uint64_t>(r.readInt64()); };
     switch (r.readInt32()) {
         case BootRecord:
             state.apply(SaveBootNumber{static_cast<std::uint32_t>(r.readInt32())});
             break;
         case PromiseRecord:
-            state.apply(SavePromise{Ballot{number()}});
+            state.apply(SavePromise{Ballot{readNumber()}});
             break;
         case VoteRecord:
-            state.apply(SaveVote{number(), {Ballot{number()}, readEntry(r)}});
+            state.apply(
+                SaveVote{.slot = readNumber(), .vote = {.ballot = Ballot{readNumber()}, .entry = readEntry(r)}});
             break;
         case ChosenRecord:
-            executeVotes({number(), number()}, state);
+            executeVotes({.first = readNumber(), .last = readNumber()}, state);
             break;
         case HeaderRecord:
             header = readLogHeader(r);
@@ -54,23 +64,23 @@ bool applyRecord(std::string_view content, DurableState& state, std::optional<Lo
 
 std::string encodeRecord(const DurableOp& op) {
     codec::JuteWriter w;
-    std::visit(overload{
-                   [&](const SaveBootNumber& saved) {
-                       w.writeInt32(BootRecord);
-                       w.writeInt32(static_cast<std::int32_t>(saved.boot));
-                   },
-                   [&](const SavePromise& saved) {
-                       w.writeInt32(PromiseRecord);
-                       w.writeInt64(static_cast<std::int64_t>(saved.ballot.value));
-                   },
-                   [&](const SaveVote& saved) {
-                       w.writeInt32(VoteRecord);
-                       w.writeInt64(static_cast<std::int64_t>(saved.slot));
-                       w.writeInt64(static_cast<std::int64_t>(saved.vote.ballot.value));
-                       writeEntry(w, *saved.vote.entry);
-                   },
-               },
-               op);
+    const overload write{
+        [&](const SaveBootNumber& saved) {
+            w.writeInt32(BootRecord);
+            w.writeInt32(static_cast<std::int32_t>(saved.boot));
+        },
+        [&](const SavePromise& saved) {
+            w.writeInt32(PromiseRecord);
+            w.writeInt64(static_cast<std::int64_t>(saved.ballot.value));
+        },
+        [&](const SaveVote& saved) {
+            w.writeInt32(VoteRecord);
+            w.writeInt64(static_cast<std::int64_t>(saved.slot));
+            w.writeInt64(static_cast<std::int64_t>(saved.vote.ballot.value));
+            writeEntry(w, *saved.vote.entry);
+        },
+    };
+    std::visit(write, op);
     return protocols::encodeRecord(w.bytes());
 }
 
@@ -89,6 +99,8 @@ std::string encodeRecords(std::span<const Persist> persists) {
         if (const auto* vote = std::get_if<SaveVote>(&persist.op)) lastVote = vote;
         out += encodeRecord(persist.op);
     }
+
+    // Only the latest range of chosen votes is saved, once for the whole write.
     if (lastVote) out += encodeRecord(lastVote->chosen);
     return out;
 }
@@ -97,6 +109,7 @@ std::string encodeLog(const DurableState& state, std::string_view owner) {
     codec::JuteWriter header;
     header.writeInt32(HeaderRecord);
     writeLogHeader(header, owner, state.snapshot);
+
     std::string records = protocols::encodeRecord(header.bytes());
     for (const DurableOp& op : state.operations())
         records += encodeRecord(op);
@@ -106,14 +119,14 @@ std::string encodeLog(const DurableState& state, std::string_view owner) {
 Result<DecodedLog<DurableState>> decodeLog(std::string_view bytes, const ReplicatedState& snapshot,
                                            std::string_view owner) {
     if (!bytes.starts_with(LogMagic)) return Error{LogFileName, "not a Multi-Paxos log file of version 1"};
-    DecodedLog<DurableState> out{{snapshot}};
+
+    DurableState state{.snapshot = snapshot};
     std::optional<LogHeader> header;
-    const auto apply = [&](std::string_view content) { return applyRecord(content, out.state, header); };
+    const auto apply = [&](std::string_view content) { return applyRecord(content, state, header); };
     const auto validBytes = protocols::readRecordLog(bytes, LogMagic.size(), LogFileName, apply);
-    if (!validBytes) return validBytes.error();
-    out.validBytes = *validBytes;
+    QS_TRY(validBytes);
     QS_TRY(checkLogHeader(header.value(), owner, snapshot, MultiPaxosFormats));
-    return out;
+    return DecodedLog<DurableState>{.state = std::move(state), .validBytes = *validBytes};
 }
 
 }  // namespace qs::multipaxos

@@ -25,6 +25,8 @@ public:
     Message respondTo(const Ask& ask) const;
 
 private:
+    void retain(const EntryPtr& entry);
+
     ReplicatedState m_state;
     std::deque<EntryPtr> m_retained;  ///< The entries of the slots just below firstOpenSlot().
     std::size_t m_retainedCost = 0;

@@ -6,16 +6,19 @@ namespace qs::multipaxos {
 
 namespace {
 
+/// Returns a MessageSent event. `count` is the number of votes, entries or sessions in the message.
 trace::EmittedEvent sent(MessageKind kind, Ballot ballot, Slot slot, std::size_t count = 0,
                          std::optional<Text> label = {}) {
-    trace::MessageSent event{};
-    event.kind = kind;
     // On the election channel, a message replaces one that is still waiting, so a cut link does not accumulate the
     // periodic messages.
     const bool isPeriodic = kind == MessageKind::PreVote || kind == MessageKind::Heartbeat;
+
+    trace::MessageSent event{};
+    event.kind = kind;
     event.channel = isPeriodic ? trace::Channel::Election : trace::Channel::Datagram;
-    event.content = trace::SentSlot{ballot, slot, static_cast<std::uint32_t>(count), {}};
-    return {event, nullptr, std::move(label)};
+    event.content =
+        trace::SentSlot{.ballot = ballot, .slot = slot, .count = static_cast<std::uint32_t>(count), .label = {}};
+    return {.event = event, .text = std::move(label)};
 }
 
 }  // namespace

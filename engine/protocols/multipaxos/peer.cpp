@@ -19,262 +19,405 @@ Peer::Peer(const Config& config, const DurableState& durable)
 
 Role Peer::role() const {
     if (isLeading()) return Role::Leading;
-    return !m_hasLeader ? Role::Looking : m_config.isVoter() ? Role::Following : Role::Observing;
+    if (!m_hasLeader) return Role::Looking;
+    return m_config.isVoter() ? Role::Following : Role::Observing;
 }
 
 Phase Peer::phase() const {
     if (m_proposer) return m_proposer->phase();
-    return m_hasLeader ? Phase::Accept : m_ballot ? Phase::Prepare : Phase::PreVote;
+    if (m_hasLeader) return Phase::Accept;
+    return m_ballot ? Phase::Prepare : Phase::PreVote;
 }
 
 DurableState Peer::checkpoint() const {
-    DurableState out{state(), lastRequestId().boot};
-    if (!m_config.isVoter()) return out;
+    DurableState out{.snapshot = state(), .boot = lastRequestId().boot};
+    if (!m_config.isVoter()) return out;  // An observer neither promises nor votes.
+
     out.promised = m_acceptor.promisedBallot();
     out.votes = m_acceptor.report({}, m_learner.firstOpenSlot()).votes;
     return out;
 }
 
+/// The votes after the recovered state stay unexecuted, because a higher ballot may have overruled them. (P-08)
 void Peer::start(const Step& step) {
-    m_bootPersistId = m_acceptor.persist(SaveBootNumber{lastRequestId().boot}, step);
-    step.emitEvent(trace::TreeReset{{}, state().tree.lastZxid()}, state().lastTxn);
-    // The votes after the recovered state stay unexecuted, because a higher ballot may have overruled them. (P-08)
-    while (QS_MUTANT(MultiPaxosReplaysVotes) && m_acceptor.voteIn(m_learner.firstOpenSlot()))
-        execute(m_acceptor.voteIn(m_learner.firstOpenSlot())->entry, {}, step);
+    saveBootNumber(step);
+    step.emitTreeReset(state());
+    if (QS_MUTANT(MultiPaxosReplaysVotes)) {
+        while (const Vote* vote = m_acceptor.voteIn(m_learner.firstOpenSlot()))
+            execute(vote->entry, {}, step);
+    }
+
     onHeartbeatTimer(step);
     afterStep(step);
 }
 
 void Peer::step(const Input& input, const Step& step) {
     // A leader without a quorum is harmless, but it would keep its minority from joining another ballot. (P-13)
-    if (isLeading() && !hasContact(step.now)) setBallot({}, step);
-    std::visit(overload{
-                   [&](const Received& m) { std::visit([&](const auto& each) { on(m.from, each, step); }, m.message); },
-                   [&](const protocols::TimerFired& fired) { onTimer(fired.timer, step); },
-                   [&](const protocols::Persisted& persisted) { m_durablePersistId = persisted.id; },
-                   [&](const protocols::ConnectionUp& e) { onConnectionChanged(e.peer, true, step); },
-                   [&](const protocols::ConnectionDown& e) { onConnectionChanged(e.peer, false, step); },
-               },
-               input);
+    if (isLeading() && !hasContact(step.now)) leaveBallot(step);
+
+    const overload handle{
+        [&](const Received& m) { std::visit([&](const auto& each) { on(m.from, each, step); }, m.message); },
+        [&](const protocols::TimerFired& e) { onTimer(e.timer, step); },
+        [&](const protocols::Persisted& e) { m_durablePersistId = e.id; },
+        [&](const protocols::ConnectionUp& e) { onConnectionUp(e.peer, step); },
+        [&](const protocols::ConnectionDown& e) { onConnectionDown(e.peer); },
+    };
+    std::visit(handle, input);
     afterStep(step);
 }
 
+/// Applies the rules that depend only on the state, whichever input has changed it.
 void Peer::afterStep(const Step& step) {
-    if (m_proposer) advanceAsProposer(step);
-    if (!isLeading()) advanceAsLearner(step);
-    if (m_ballot && m_disconnected.contains(m_ballot.proposer())) setBallot({}, step);
-    if (!m_ballot && m_config.isVoter()) m_election.update(m_config, m_learner.firstOpenSlot(), m_disconnected, step);
+    if (isCandidate()) {
+        advanceAsCandidate(step);
+    } else if (isLeading()) {
+        advanceAsLeader(step);
+    }
+    if (!isLeading()) {
+        executeChosenVotes(step);
+        askForMissingEntries(step);
+    }
     m_acceptor.trim(m_learner.firstOpenSlot());
-    QS_CHECK_PROTOCOL(m_ballot <= m_highestBallot && m_acceptor.promisedBallot() <= m_highestBallot);
-    QS_CHECK_PROTOCOL(!m_proposer || m_proposer->ballot() == m_ballot);
-    const trace::RoleChanged current{role(), phase(), m_ballot.proposer(), Epoch{m_ballot.round()},
-                                     state().tree.lastZxid()};
-    const auto key = [](const trace::RoleChanged& e) { return std::tuple(e.role, e.phase, e.leader, e.epoch); };
-    if (key(current) != key(std::exchange(m_tracedRole, current))) step.emitEvent(current);
+
+    // The proposer's process has probably exited, so there is no need to wait for the timeout.
+    const bool hasLostProposer = m_ballot && m_disconnected.contains(m_ballot.proposer());
+    if (hasLostProposer) leaveBallot(step);
+    const bool needsElection = !m_ballot && m_config.isVoter();
+    if (needsElection) m_election.update(m_config, m_learner.firstOpenSlot(), m_disconnected, step);
+
+    QS_CHECK_PROTOCOL(m_ballot <= m_highestBallot);
+    QS_CHECK_PROTOCOL(m_acceptor.promisedBallot() <= m_highestBallot);
+    if (m_proposer) QS_CHECK_PROTOCOL(m_proposer->ballot() == m_ballot);
+
+    traceRole(step);
     updateServing(step);
+}
+
+/// Emits RoleChanged if the role, the phase or the ballot has changed since the last call.
+void Peer::traceRole(const Step& step) {
+    const trace::RoleChanged current{.role = role(),
+                                     .phase = phase(),
+                                     .leader = m_ballot.proposer(),
+                                     .epoch = Epoch{m_ballot.round()},
+                                     .lastZxid = state().tree.lastZxid()};
+    const bool hasSameRole = current.role == m_tracedRole.role && current.phase == m_tracedRole.phase;
+    const bool hasSameBallot = current.leader == m_tracedRole.leader && current.epoch == m_tracedRole.epoch;
+    if (hasSameRole && hasSameBallot) return;
+
+    m_tracedRole = current;
+    step.emitEvent(current);
 }
 
 // --- Ballots -------------------------------------------------------------------------------------------------------
 
 /// Returns false and rejects the message if its ballot is outdated. Otherwise, follows that ballot. A vote in an
-/// outdated ballot could choose an entry that the candidate of the promised ballot has not been told about. (Paxos Made
-/// Simple, 2.2, P1a; P-04)
+/// outdated ballot could choose an entry that the promises for a higher ballot have not reported. (Paxos Made Simple,
+/// 2.2, P1a; P-04)
 bool Peer::admit(NodeId from, Ballot ballot, const Step& step) {
     if (ballot < m_highestBallot) {
         step.send(from, Reject{m_highestBallot});
         return false;
     }
     if (ballot == m_ballot) return true;
-    if (m_proposer) step.emitEvent(trace::BallotAbandoned{m_ballot, ballot, from});
-    setBallot(ballot, step);
+
+    if (m_proposer) step.emitEvent(trace::BallotAbandoned{.ballot = m_ballot, .promised = ballot, .by = from});
+    joinBallot(ballot, step);
     return true;
 }
 
-/// Leaves the current ballot, and follows `ballot` if it is set.
+/// Runs or follows `ballot` from now on. The election timer ends the ballot if its proposer falls silent.
+void Peer::joinBallot(Ballot ballot, const Step& step) {
+    setBallot(ballot, step);
+    m_highestBallot = std::max(m_highestBallot, ballot);
+    m_election.reset(step);
+    restartElectionTimer(step);
+}
+
+/// Gives up on the current ballot, and reports to the voters that this peer has no leader. The promise still holds.
+void Peer::leaveBallot(const Step& step) {
+    setBallot({}, step);
+    step.out.push_back(protocols::CancelTimer{TimerKind::Election});
+    sendPreVotes(step);
+}
+
+/// Replaces m_ballot, and forgets everything that belongs to the old ballot.
 void Peer::setBallot(Ballot ballot, const Step& step) {
-    if (m_proposer && m_proposer->phase() == Phase::Accept) step.out.push_back(LeadershipChanged{false});
+    // As its proposer.
+    if (isEstablishedLeader()) step.out.push_back(LeadershipChanged{.isLeader = false});
     m_proposer.reset();
+    m_echoes.clear();
+    m_responsive.clear();
+    m_heardSinceHeartbeat.clear();
+    m_heardSinceQuorum.clear();
+
+    // As its follower.
     m_hasLeader = false;
     m_askedAt.reset();
+    m_lastReply = {.ballot = ballot, .sentAt = step.now};
+
+    // The next leader may lack the requests that were forwarded to this one.
     m_forwardedTo = {};
     m_clients.forwarder().restart();
-    m_echoes.clear();
-    m_lastReply = {ballot, step.now};
-    m_responsive = m_heardSinceHeartbeat = m_heardSinceQuorum = {};
+
     m_ballot = ballot;
-    m_highestBallot = std::max(m_highestBallot, ballot);
-    if (ballot) {
-        m_election.reset(step);
-        restartElectionTimer(step);
-    } else {
-        step.out.push_back(protocols::CancelTimer{TimerKind::Election});
-        sendPreVotes(step);
-    }
 }
+
+void Peer::sendPreVote(NodeId to, const Step& step) const {
+    const PreVote preVote{.highest = m_highestBallot,
+                          .firstOpen = m_learner.firstOpenSlot(),
+                          .hearsReceiver = m_election.hears(to, m_config, step.now)};
+    step.send(to, preVote);
+}
+
+void Peer::sendPreVotes(const Step& step) const {
+    for (const NodeId voter : m_config.otherVoters().nodes())
+        sendPreVote(voter, step);
+}
+
+/// The sender has no leader. Election decides whether that is a reason to start a ballot.
+void Peer::on(NodeId from, const PreVote& m, const Step& step) {
+    if (isLeading()) return sendHeartbeat(from, step);  // The sender can follow this peer.
+    if (m.highest < m_ballot) return;                   // The sender is probably about to join this ballot.
+
+    // The proposer has given up or restarted, so there is no need to wait for the timeout.
+    if (from == m_ballot.proposer()) leaveBallot(step);
+
+    const bool wasContactMutual = m.hearsReceiver && m_election.hears(from, m_config, step.now);
+    m_election.onPreVote(from, m, step.now);
+    m_highestRound = std::max(m_highestRound, m.highest.round());
+
+    // A supporter counts only with contact in both directions. A reply establishes that before the next heartbeat.
+    const bool isVoterWithoutLeader = !m_ballot && m_config.isVoter();
+    if (isVoterWithoutLeader && !wasContactMutual) sendPreVote(from, step);
+}
+
+/// A proposer abandons its ballot when it learns of a higher one. That saves time, and safety does not depend on it.
+/// (Paxos Made Simple, 2.2)
+void Peer::on(NodeId from, const Reject& m, const Step& step) {
+    const bool isOutbid = m_proposer && m.highest > m_ballot;
+    if (!isOutbid) return;
+
+    step.emitEvent(trace::BallotAbandoned{.ballot = m_ballot, .promised = m.highest, .by = from});
+    m_highestBallot = m.highest;
+    leaveBallot(step);
+}
+
+// --- Timers and connections ----------------------------------------------------------------------------------------
 
 void Peer::restartElectionTimer(const Step& step) {
     m_electionTimerSetAt = step.now;
     step.out.push_back(protocols::SetTimer{TimerKind::Election, m_config.electionTimeout()});
 }
 
-void Peer::sendPreVote(NodeId to, const Step& step) const {
-    step.send(to, PreVote{m_highestBallot, m_learner.firstOpenSlot(), m_election.hears(to, m_config, step.now)});
-}
-
-void Peer::sendPreVotes(const Step& step) const {
-    for (const NodeId voter : m_config.membership.voters.nodes())
-        if (voter != m_config.self) sendPreVote(voter, step);
-}
-
-void Peer::on(NodeId from, const PreVote& m, const Step& step) {
-    if (isLeading()) return sendHeartbeat(from, step);
-    if (m.highest < m_ballot) return;  // The sender is probably about to join this ballot.
-    // The proposer has given up or restarted, so there is no need to wait for the timeout.
-    if (from == m_ballot.proposer()) setBallot({}, step);
-    m_highestRound = std::max(m_highestRound, m.highest.round());
-    const bool needsReply = !m.hearsReceiver || !m_election.hears(from, m_config, step.now);
-    m_election.onPreVote(from, m, step.now);
-    if (needsReply && !m_ballot && m_config.isVoter()) sendPreVote(from, step);
-}
-
-void Peer::on(NodeId from, const Reject& m, const Step& step) {
-    if (!m_proposer || m.highest <= m_ballot) return;
-    step.emitEvent(trace::BallotAbandoned{m_ballot, m.highest, from});
-    m_highestBallot = m.highest;
-    setBallot({}, step);
-}
-
-void Peer::onConnectionChanged(NodeId peer, bool isUp, const Step& step) {
-    if (!isUp) {
-        m_disconnected.insert(peer);
-        m_echoes.erase(peer);
-        m_responsive.erase(peer);
-        return m_heardSinceHeartbeat.erase(peer);
-    }
-    m_disconnected.erase(peer);
-    if (isLeading()) sendHeartbeat(peer, step);
-    if (!m_config.membership.voters.contains(peer)) return;
-    if (isLeading()) m_proposer->resend(peer, step.now, step);
-    if (!m_ballot) sendPreVote(peer, step);
-}
-
 void Peer::onTimer(TimerKind timer, const Step& step) {
-    if (timer == TimerKind::Heartbeat) return onHeartbeatTimer(step);
-    if (timer == TimerKind::Election) return setBallot({}, step);
-    if (timer != TimerKind::Backoff || !m_election.onBackoff(m_config, m_learner.firstOpenSlot(), step.now)) return;
-    // The ballot contains this peer's ID and exceeds its durable promise, so it is unique across restarts. A reused
-    // ballot could have two entries for one slot. (Paxos Made Simple, 2.5; P-05)
-    const Ballot next = Ballot::of(std::max(m_highestRound, m_highestBallot.round()) + 1, m_config.self);
-    if (next <= m_highestBallot) return;  // A faulty peer has used up the rounds.
-    setBallot(next, step);
-    step.out.push_back(protocols::SetTimer{TimerKind::Election, m_config.initTimeout});
-    step.emitEvent(trace::BallotStarted{m_ballot});
-    m_acceptor.promise(m_ballot, step);
-    m_proposer.emplace(m_config, m_ballot).prepare(m_learner.firstOpenSlot(), m_acceptor, step);
+    if (timer == TimerKind::Heartbeat) {
+        onHeartbeatTimer(step);
+    } else if (timer == TimerKind::Election) {
+        // The proposer has been silent for too long, or this peer's own phase 1 has not finished.
+        leaveBallot(step);
+    } else if (timer == TimerKind::Backoff) {
+        const bool isNextCandidate = m_election.onBackoff(m_config, m_learner.firstOpenSlot(), step.now);
+        if (isNextCandidate) startBallot(step);
+    }
+}
+
+/// Repeats what the peer may have missed without a connection, instead of waiting for the next heartbeat.
+void Peer::onConnectionUp(NodeId peer, const Step& step) {
+    m_disconnected.erase(peer);
+
+    const bool isPeerVoter = m_config.membership.voters.contains(peer);
+    if (isLeading()) {
+        sendHeartbeat(peer, step);
+        if (isPeerVoter) m_proposer->resend(peer, step.now, step);
+    } else if (!m_ballot && isPeerVoter) {
+        sendPreVote(peer, step);
+    }
+}
+
+/// afterStep() leaves the ballot if the peer is its proposer.
+void Peer::onConnectionDown(NodeId peer) {
+    m_disconnected.insert(peer);
+    m_echoes.erase(peer);
+    m_responsive.erase(peer);
+    m_heardSinceHeartbeat.erase(peer);
 }
 
 // --- Phase 1 -------------------------------------------------------------------------------------------------------
 
-void Peer::on(NodeId from, const Prepare& m, const Step& step) {
-    if (!m_config.isVoter() || !admit(from, m.ballot, step)) return;
-    restartElectionTimer(step);
-    m_acceptor.promise(m.ballot, step);
-    const Slot firstOpen = QS_MUTANT(MultiPaxosTrimmedSlotsAreEmpty) ? 0 : m_learner.firstOpenSlot();
-    Promise promise = m_acceptor.report(m.ballot, std::max(m.firstOpen, firstOpen));
-    // The candidate repeats its PREPARE at each heartbeat. A slow link could not carry the votes that often.
-    const bool isRepeated = std::exchange(m_reportedBallot, m.ballot) == m.ballot;
-    if (isRepeated && !m.lacksVotes && !promise.votes.empty())
-        return step.send(from, PromiseKeepAlive{m.ballot, promise.firstOpen}, m_acceptor.lastPersistId());
-    // The candidate relies on the promise, so it must survive a crash. (Paxos Made Simple, 2.5; P-03)
-    step.send(from, std::move(promise), QS_MUTANT(MultiPaxosPromisesEarly) ? 0 : m_acceptor.lastPersistId());
+/// Phase 1a. Picks a ballot above all that this peer knows, and asks for promises. (Paxos Made Simple, 2.2)
+void Peer::startBallot(const Step& step) {
+    // The ballot contains this peer's ID and exceeds its durable promise, so it is unique across restarts. A reused
+    // ballot could have two entries for one slot. (Paxos Made Simple, 2.5; P-05)
+    const std::uint32_t highestRound = std::max(m_highestRound, m_highestBallot.round());
+    const Ballot next = Ballot::of(highestRound + 1, m_config.self);
+    if (next <= m_highestBallot) return;  // A faulty peer has used up the rounds.
+
+    joinBallot(next, step);
+    // A candidate has its own timeout, after which it gives up on a quorum of promises.
+    step.out.push_back(protocols::SetTimer{TimerKind::Election, m_config.initTimeout});
+    step.emitEvent(trace::BallotStarted{m_ballot});
+
+    m_acceptor.promise(m_ballot, step);
+    m_proposer.emplace(m_config, m_ballot);
+    m_proposer->prepare(m_learner.firstOpenSlot(), m_acceptor, step);
 }
 
+/// Phase 1b. Promises the ballot, and reports the votes that the candidate must respect. (Paxos Made Simple, 2.2)
+void Peer::on(NodeId from, const Prepare& m, const Step& step) {
+    if (!m_config.isVoter()) return;
+    if (!admit(from, m.ballot, step)) return;
+
+    restartElectionTimer(step);
+    m_acceptor.promise(m.ballot, step);
+
+    // The votes in executed slots are gone. If the report included those slots, they would look empty. (P-01)
+    Slot firstReported = std::max(m.firstOpen, m_learner.firstOpenSlot());
+    if (QS_MUTANT(MultiPaxosTrimmedSlotsAreEmpty)) firstReported = m.firstOpen;
+    Promise promise = m_acceptor.report(m.ballot, firstReported);
+
+    // The candidate repeats its PREPARE at each heartbeat. A slow link could not carry the votes that often.
+    const bool candidateHasVotes = m_reportedBallot == m.ballot && !m.lacksVotes;
+    m_reportedBallot = m.ballot;
+    if (candidateHasVotes && !promise.votes.empty()) {
+        step.send(from, PromiseKeepAlive{m.ballot, firstReported}, m_acceptor.lastPersistId());
+        return;
+    }
+
+    if (QS_MUTANT(MultiPaxosPromisesEarly)) return step.send(from, std::move(promise));
+    // The candidate relies on the promise, so it must survive a crash. (Paxos Made Simple, 2.5; P-03)
+    step.send(from, std::move(promise), m_acceptor.lastPersistId());
+}
+
+/// Collects promises until a quorum has promised. advanceAsCandidate() then ends phase 1.
 void Peer::on(NodeId from, const Promise& m, const Step& step) {
-    if (phase() != Phase::Prepare || !m_proposer || m.ballot != m_ballot) return;
+    if (!isCandidate() || m.ballot != m_ballot) return;
     if (m_proposer->hasQuorum()) return awaitCatchUp(from, m.firstOpen, step);
+
     m_proposer->onPromise(from, m);
+    // With a quorum, the timer limits the wait for the entries that this candidate lacks.
     if (m_proposer->hasQuorum()) step.out.push_back(protocols::SetTimer{TimerKind::Election, m_config.syncTimeout});
 }
 
+/// The sender has sent its PROMISE before. If that was lost, the candidate asks for the votes again.
 void Peer::on(NodeId from, const PromiseKeepAlive& m, const Step& step) {
-    if (phase() != Phase::Prepare || !m_proposer || m.ballot != m_ballot) return;
+    if (!isCandidate() || m.ballot != m_ballot) return;
     if (m_proposer->hasQuorum()) return awaitCatchUp(from, m.firstOpen, step);
-    if (!m_proposer->promisers().contains(from)) step.send(from, Prepare{m_ballot, m_learner.firstOpenSlot(), true});
+    if (m_proposer->promisers().contains(from)) return;
+
+    step.send(from, Prepare{.ballot = m_ballot, .firstOpen = m_learner.firstOpenSlot(), .lacksVotes = true});
 }
 
 /// A candidate with a quorum may have to catch up first. It gives up if its source stops responding to the repeated
 /// PREPARE, or has restarted and no longer knows the slots that it reported as chosen.
 void Peer::awaitCatchUp(NodeId from, Slot firstOpen, const Step& step) const {
-    if (from == m_proposer->catchUpSource() && firstOpen >= m_proposer->firstReportedSlot())
-        step.out.push_back(protocols::SetTimer{TimerKind::Election, m_config.syncTimeout});
+    if (from != m_proposer->catchUpSource()) return;
+
+    const bool stillHasEntries = firstOpen >= m_proposer->firstReportedSlot();
+    if (stillHasEntries) step.out.push_back(protocols::SetTimer{TimerKind::Election, m_config.syncTimeout});
 }
 
-void Peer::advanceAsProposer(const Step& step) {
-    Proposer& proposer = *m_proposer;
+/// Ends phase 1 once a quorum has promised, and this peer has executed all slots that the promises do not report.
+void Peer::advanceAsCandidate(const Step& step) {
+    // This peer's own promise counts only once it is durable, like any other. (P-03)
+    const bool isOwnPromiseDurable = m_durablePersistId >= m_acceptor.lastPersistId();
+    if (!isOwnPromiseDurable) return;
+
+    // PREPARE has waited for the same disk write, so this peer's own promise is the first.
     const Slot firstOpen = m_learner.firstOpenSlot();
-    if (proposer.phase() == Phase::Prepare) {
-        // This peer's own promise counts only once it is durable, like any other. (P-03)
-        if (m_durablePersistId < m_acceptor.lastPersistId()) return;
-        if (proposer.promisers().empty()) on(m_config.self, m_acceptor.report(m_ballot, firstOpen), step);
-        if (!proposer.hasQuorum() || firstOpen < proposer.firstReportedSlot()) return;
-        step.out.push_back(protocols::CancelTimer{TimerKind::Election});
-        m_lastContact = step.now;
-        m_responsive = proposer.promisers();
-        m_responsive.erase(m_config.self);
-        for (const NodeId member : m_config.membership.allMembers().nodes())
-            if (member != m_config.self) sendHeartbeat(member, step);
-        return proposer.recover(firstOpen, m_acceptor, step);
-    }
-    proposer.onPersisted(m_durablePersistId);
-    while (const auto chosen = proposer.takeChosen()) {
-        QS_CHECK_PROTOCOL(chosen->slot == m_learner.firstOpenSlot());
-        execute(chosen->entry, chosen->acceptors, step);
-    }
-    if (m_learner.firstOpenSlot() == firstOpen) return;
-    for (const NodeId member : m_config.membership.allMembers().nodes())
-        if (member != m_config.self) step.send(member, progressFor(member, step.now));
-    proposer.proposeWaiting(m_acceptor, step);
-    if (proposer.phase() != Phase::Recovery || state().leader != m_ballot) return;
-    proposer.establish(state());
-    step.out.push_back(LeadershipChanged{true});
+    if (m_proposer->promisers().empty()) on(m_config.self, m_acceptor.report(m_ballot, firstOpen), step);
+
+    const bool hasCaughtUp = firstOpen >= m_proposer->firstReportedSlot();
+    if (m_proposer->hasQuorum() && hasCaughtUp) becomeLeader(step);
+}
+
+/// Announces the new leader, and starts phase 2 for the slots that earlier ballots have left open. (Paxos Made
+/// Simple, 3)
+void Peer::becomeLeader(const Step& step) {
+    step.out.push_back(protocols::CancelTimer{TimerKind::Election});
+    m_lastContact = step.now;
+    m_responsive = m_proposer->promisers();
+    m_responsive.erase(m_config.self);
+
+    sendHeartbeats(step);
+    m_proposer->recover(m_learner.firstOpenSlot(), m_acceptor, step);
 }
 
 // --- Phase 2 -------------------------------------------------------------------------------------------------------
 
 void Peer::propose(Entry::Command command, const Step& step) {
-    if (m_proposer && m_proposer->phase() == Phase::Accept) m_proposer->propose(std::move(command), m_acceptor, step);
+    if (isEstablishedLeader()) m_proposer->propose(std::move(command), m_acceptor, step);
 }
 
+/// Any node but an established leader drops the request, which its server forwards again to the next leader.
 void Peer::on(NodeId, const Forward& m, const Step& step) {
     if (m_proposer) m_proposer->onForward(m.request, m_acceptor, step);
 }
 
+/// Phase 2b. Votes for the entry unless this peer has seen a higher ballot. (Paxos Made Simple, 2.2)
 void Peer::on(NodeId from, const Accept& m, const Step& step) {
-    const bool isAdmitted = admit(from, m.ballot, step);
-    if (!isAdmitted && !QS_MUTANT(MultiPaxosAcceptsBelowPromise)) return;
-    if (isAdmitted) onLeaderMessage(step);
+    bool mayAccept = admit(from, m.ballot, step);
+    if (mayAccept) onLeaderMessage(step);
+    if (QS_MUTANT(MultiPaxosAcceptsBelowPromise)) mayAccept = true;
+    if (!mayAccept) return;
+
+    // An observer does not vote, but keeps the entry until it is chosen.
     if (!m_config.isVoter()) return m_acceptor.remember(m);
+
     m_acceptor.accept(m, step);
+    const Accepted accepted{.ballot = m.ballot, .slot = m.slot};
+    if (QS_MUTANT(MultiPaxosAcceptsEarly)) return step.send(from, accepted);
     // The vote may complete a quorum, so it must survive a crash. (Paxos Made Simple, 2.5; P-04)
-    step.send(from, Accepted{m.ballot, m.slot}, QS_MUTANT(MultiPaxosAcceptsEarly) ? 0 : m_acceptor.lastPersistId());
+    step.send(from, accepted, m_acceptor.lastPersistId());
 }
 
 /// An entry is chosen when a quorum has accepted it in the same ballot. Votes from different ballots do not add up,
 /// because a ballot in between may have proposed another entry. (Paxos Made Simple, 2.2; P-01)
 void Peer::on(NodeId from, const Accepted& m, const Step& step) {
     if (!isLeading() || m.ballot != m_ballot) return;
+
     onFollowerMessage(from, step);
     m_proposer->onAccepted(from, m.slot);
 }
 
+/// Executes the proposals that a quorum has accepted, and announces them. The leader is the distinguished learner, so
+/// each vote takes one message instead of one for each learner. (Paxos Made Simple, 2.3)
+void Peer::advanceAsLeader(const Step& step) {
+    const Slot firstOpenBefore = m_learner.firstOpenSlot();
+    m_proposer->onPersisted(m_durablePersistId);
+    while (const auto chosen = m_proposer->takeChosen()) {
+        QS_CHECK_PROTOCOL(chosen->slot == m_learner.firstOpenSlot());
+        execute(chosen->entry, chosen->acceptors, step);
+    }
+    if (m_learner.firstOpenSlot() == firstOpenBefore) return;
+
+    for (const NodeId member : m_config.otherMembers().nodes())
+        step.send(member, progressFor(member, step.now));
+    m_proposer->proposeWaiting(m_acceptor, step);
+
+    // Only after its Leads entry does the leader know which requests its predecessors have had chosen. (P-11)
+    const bool hasJustRecovered = m_proposer->phase() == Phase::Recovery && state().leader == m_ballot;
+    if (hasJustRecovered) {
+        m_proposer->establish(state());
+        step.out.push_back(LeadershipChanged{.isLeader = true});
+    }
+}
+
+/// Records how far the leader has come. executeChosenVotes() and askForMissingEntries() then catch up with it.
 void Peer::on(NodeId from, const Chosen& m, const Step& step) {
     if (!admit(from, m.ballot, step)) return;
     onLeaderMessage(step);
-    // Contact is a round trip on this peer's clock. A peer that trusted the arrival of a long-queued message would
-    // serve stale data. An echo from the future belongs to an earlier process.
-    if (m.echo && *m.echo <= step.now)
-        m_lastContact = std::max(m_lastContact, std::optional(std::min(*m.echo, step.now - m.contactAge)));
-    if (m.ballot != m_chosen.ballot || m.firstOpen > m_chosen.firstOpen) m_chosen = m;
+
+    // Contact is a round trip on this peer's clock, to a leader that had a quorum. A peer that trusted the arrival of a
+    // long-queued message would serve stale data. An echo from the future belongs to an earlier process.
+    const bool hasValidEcho = m.echo && *m.echo <= step.now;
+    if (hasValidEcho) {
+        const VirtualTime contactAt = std::min(*m.echo, step.now - m.contactAge);
+        if (!m_lastContact || contactAt > *m_lastContact) m_lastContact = contactAt;
+    }
+
+    // The announcements of one leader can arrive out of order.
+    const bool isLatest = m.ballot != m_chosen.ballot || m.firstOpen > m_chosen.firstOpen;
+    if (isLatest) m_chosen = m;
 }
 
 // --- Heartbeats ----------------------------------------------------------------------------------------------------
@@ -282,49 +425,78 @@ void Peer::on(NodeId from, const Chosen& m, const Step& step) {
 // Every message of the current ballot shows that its sender is alive. If only heartbeats counted, a busy link would
 // look like a failure, because heartbeats wait behind the entries.
 
+/// The proposer of m_ballot is alive, and has completed phase 1.
 void Peer::onLeaderMessage(const Step& step) {
     m_hasLeader = true;
+
     // Restarting the timer for each of many thousand messages per second would be wasteful.
-    if ((step.now - m_electionTimerSetAt).us >= m_config.electionTimeout().us / 16) restartElectionTimer(step);
+    constexpr std::int64_t MaxRestartsPerTimeout = 16;
+    const VirtualTime minRestartInterval{m_config.electionTimeout().us / MaxRestartsPerTimeout};
+    if (step.now - m_electionTimerSetAt >= minRestartInterval) restartElectionTimer(step);
 }
 
+/// A leader renews its contact each time that a whole quorum has responded since the last renewal.
 void Peer::onFollowerMessage(NodeId from, const Step& step) {
     if (m_lastContact == step.now) return;
+
     m_heardSinceQuorum.insert(from);
     m_heardSinceQuorum.insert(m_config.self);
     if (!m_config.membership.isQuorum(m_heardSinceQuorum)) return;
-    m_heardSinceQuorum = {};
+
+    m_heardSinceQuorum.clear();
     m_lastContact = step.now;
 }
 
+/// Each role repeats its periodic message, because any message may be lost.
 void Peer::onHeartbeatTimer(const Step& step) {
     step.out.push_back(protocols::SetTimer{TimerKind::Heartbeat, m_config.heartbeatInterval()});
     if (!m_ballot) return sendPreVotes(step);
-    // This peer stops serving unless the leader echoes a recent reply, so it must not wait for a queued heartbeat.
-    if (m_hasLeader && step.now - m_lastReply.sentAt > m_config.heartbeatInterval() + m_config.reorderingMargin())
-        sendHeartbeatReply(step);
-    if (!m_proposer) return;
-    if (!isLeading()) return m_proposer->prepare(m_learner.firstOpenSlot(), m_acceptor, step);
-    onFollowerMessage(m_config.self, step);  // This peer may be a quorum by itself.
-    m_responsive = std::exchange(m_heardSinceHeartbeat, {});
-    for (const NodeId member : m_config.membership.allMembers().nodes())
-        if (member != m_config.self) sendHeartbeat(member, step);
+
+    // A follower stops serving unless the leader echoes a recent reply, so it must not wait for a queued heartbeat.
+    const VirtualTime maxReplyInterval = m_config.heartbeatInterval() + m_config.reorderingMargin();
+    const bool isReplyOverdue = m_hasLeader && step.now - m_lastReply.sentAt > maxReplyInterval;
+    if (isReplyOverdue) sendHeartbeatReply(step);
+
+    if (isCandidate()) m_proposer->prepare(m_learner.firstOpenSlot(), m_acceptor, step);
+
+    if (isLeading()) {
+        onFollowerMessage(m_config.self, step);  // This peer may be a quorum by itself.
+        m_responsive = m_heardSinceHeartbeat;
+        m_heardSinceHeartbeat.clear();
+        sendHeartbeats(step);
+    }
 }
 
+/// Returns this leader's announcement of the chosen slots, with the echo for the receiver.
 Chosen Peer::progressFor(NodeId to, VirtualTime now) const {
-    Chosen out{m_ballot, m_learner.firstOpenSlot(), now - m_lastContact.value()};
-    if (const auto echo = m_echoes.find(to); echo != m_echoes.end()) out.echo = echo->second;
+    Chosen out{.ballot = m_ballot, .firstOpen = m_learner.firstOpenSlot(), .contactAge = now - m_lastContact.value()};
+    const auto echo = m_echoes.find(to);
+    if (echo != m_echoes.end()) out.echo = echo->second;
     return out;
 }
 
 void Peer::sendHeartbeat(NodeId to, const Step& step) const {
-    step.send(to, Heartbeat{progressFor(to, step.now), step.now, m_proposer->lastReceived(to)});
+    const Heartbeat heartbeat{
+        .progress = progressFor(to, step.now), .sentAt = step.now, .lastReceived = m_proposer->lastReceived(to)};
+    step.send(to, heartbeat);
 }
 
+void Peer::sendHeartbeats(const Step& step) const {
+    for (const NodeId member : m_config.otherMembers().nodes())
+        sendHeartbeat(member, step);
+}
+
+/// A heartbeat is a CHOSEN that also shows which forwarded requests were lost, and that gets a reply.
 void Peer::on(NodeId from, const Heartbeat& m, const Step& step) {
     on(from, m.progress, step);
-    if (m_ballot != m.progress.ballot) return;
-    if (m.progress.echo) m_clients.forwarder().onReport(m.lastReceived, *m.progress.echo - m_config.reorderingMargin());
+    const bool wasRejected = m_ballot != m.progress.ballot;
+    if (wasRejected) return;
+
+    if (m.progress.echo) {
+        const VirtualTime lostBefore = *m.progress.echo - m_config.reorderingMargin();
+        m_clients.forwarder().onReport(m.lastReceived, lostBefore);
+    }
+
     m_lastReply.echo = m.sentAt;
     sendHeartbeatReply(step);
 }
@@ -338,57 +510,102 @@ void Peer::sendHeartbeatReply(const Step& step) {
 void Peer::on(NodeId from, const HeartbeatReply& m, const Step& step) {
     if (!isLeading() || m.ballot != m_ballot) return;
     onFollowerMessage(from, step);
-    const bool isFirst = m_echoes.insert_or_assign(from, m.sentAt).second;
-    // Resending after a timeout instead would congest a slow link further.
-    if (m_config.membership.voters.contains(from)) m_proposer->resend(from, m.echo - m_config.reorderingMargin(), step);
-    m_heardSinceHeartbeat.insert(from);
-    if (!isFirst && m_responsive.contains(from)) return;
+
+    // A proposal is lost if a later heartbeat is answered first. Resending after a timeout instead would congest a slow
+    // link further.
+    const VirtualTime lostBefore = m.echo - m_config.reorderingMargin();
+    if (m_config.membership.voters.contains(from)) m_proposer->resend(from, lostBefore, step);
+
+    const bool wasInContact = m_echoes.contains(from) && m_responsive.contains(from);
+    m_echoes.insert_or_assign(from, m.sentAt);
     m_responsive.insert(from);
-    sendHeartbeat(from, step);  // The replica needs this echo before it serves clients.
+    m_heardSinceHeartbeat.insert(from);
+    // A replica that joins or returns needs this echo before it serves clients.
+    if (!wasInContact) sendHeartbeat(from, step);
 }
 
 // --- Learning ------------------------------------------------------------------------------------------------------
 
-/// Executes the votes that are known to be chosen, and asks for the other chosen entries.
-void Peer::advanceAsLearner(const Step& step) {
+/// Executes this peer's own votes, as far as the leader has announced them as chosen.
+void Peer::executeChosenVotes(const Step& step) {
     while (m_learner.firstOpenSlot() < m_chosen.firstOpen) {
-        // A vote from another ballot may have been overruled without this acceptor. (P-08)
         const Vote* vote = m_acceptor.voteIn(m_learner.firstOpenSlot());
-        if (!vote || (vote->ballot != m_chosen.ballot && !QS_MUTANT(MultiPaxosExecutesAnyBallot))) break;
+        if (!vote) return;
+
+        // A vote from another ballot may have been overruled without this acceptor. (P-08)
+        bool isChosen = vote->ballot == m_chosen.ballot;
+        if (QS_MUTANT(MultiPaxosExecutesAnyBallot)) isChosen = true;
+        if (!isChosen) return;
+
         execute(vote->entry, {}, step);
     }
-    const bool isCandidate = m_proposer && m_proposer->hasQuorum();
-    const Slot end = isCandidate ? m_proposer->firstReportedSlot() : m_hasLeader ? m_chosen.firstOpen : 0;
-    if (m_learner.firstOpenSlot() >= end) return m_askedAt.reset();
-    if (m_askedAt && step.now - *m_askedAt < m_config.electionTimeout()) return;
-    m_askedAt = step.now;
-    step.send(isCandidate ? m_proposer->catchUpSource() : m_ballot.proposer(), Ask{m_learner.firstOpenSlot()});
 }
 
+/// Asks for the chosen entries that this peer's own votes do not provide. A candidate asks the promiser that has come
+/// furthest, and a follower asks its leader.
+void Peer::askForMissingEntries(const Step& step) {
+    NodeId source;
+    Slot firstOpenAtSource = 0;
+    if (m_proposer && m_proposer->hasQuorum()) {
+        source = m_proposer->catchUpSource();
+        firstOpenAtSource = m_proposer->firstReportedSlot();
+    } else if (m_hasLeader) {
+        source = m_ballot.proposer();
+        firstOpenAtSource = m_chosen.firstOpen;
+    }
+
+    const bool isBehind = m_learner.firstOpenSlot() < firstOpenAtSource;
+    if (!isBehind) {
+        m_askedAt.reset();
+        return;
+    }
+
+    // The response can be a whole snapshot, so the request is repeated only after a timeout.
+    const bool awaitsResponse = m_askedAt && step.now - *m_askedAt < m_config.electionTimeout();
+    if (awaitsResponse) return;
+
+    m_askedAt = step.now;
+    step.send(source, Ask{m_learner.firstOpenSlot()});
+}
+
+/// Executes the next chosen entry, and passes the result to the replica if it has clients. See Learner::execute().
 void Peer::execute(const EntryPtr& entry, NodeSet acceptors, const Step& step) {
     Execution execution = m_learner.execute(entry, acceptors, step);
     if (m_clients.isServing()) step.out.push_back(Executed{entry, std::move(execution), state().tree});
 }
 
+/// Any peer may respond, whatever its ballot, because a chosen entry never changes.
 void Peer::on(NodeId from, const Ask& m, const Step& step) {
-    if (m.firstOpen < m_learner.firstOpenSlot()) step.send(from, m_learner.respondTo(m));
+    const bool hasEntries = m.firstOpen < m_learner.firstOpenSlot();
+    if (hasEntries) step.send(from, m_learner.respondTo(m));
 }
 
-// A leader learns only from its own quorums. If it executed an entry that a higher ballot has chosen, its next Chosen
-// message would make others execute the entry that it had proposed in that slot.
-
+/// Executes the chosen entries that this peer has asked for.
 void Peer::on(NodeId from, const Entries& m, const Step& step) {
     if (m_hasLeader && from == m_ballot.proposer()) onLeaderMessage(step);
-    const Slot firstOpen = m_learner.firstOpenSlot();
-    if (isLeading() || m.first > firstOpen || firstOpen - m.first >= m.entries.size()) return;
+
+    // A leader learns only from its own quorums. If it executed an entry that a higher ballot has chosen, its next
+    // CHOSEN would make others execute the entry that it had proposed in that slot. (P-08)
+    if (isLeading()) return;
+
+    // The response can be late or duplicated, and slots are executed only in order.
+    const bool leavesGap = m.first > m_learner.firstOpenSlot();
+    if (leavesGap) return;
+    const Slot knownCount = m_learner.firstOpenSlot() - m.first;
+    if (knownCount >= m.entries.size()) return;
+
     m_askedAt.reset();
-    for (std::size_t i = firstOpen - m.first; i < m.entries.size(); ++i)
+    for (std::size_t i = knownCount; i < m.entries.size(); ++i)
         execute(m.entries[i], {}, step);
     m_acceptor.onFetched(m_learner.firstOpenSlot());
 }
 
+/// Continues from another replica's state, because that replica no longer has the entries that this peer asked for.
 void Peer::on(NodeId, const Snapshot& m, const Step& step) {
-    if (isLeading() || m.state->firstOpenSlot() <= m_learner.firstOpenSlot()) return;
+    if (isLeading()) return;  // A leader learns only from its own quorums, as with Entries.
+    const bool isAhead = m.state->firstOpenSlot() > m_learner.firstOpenSlot();
+    if (!isAhead) return;
+
     m_askedAt.reset();
     if (!QS_MUTANT(MultiPaxosKeepsClientsAcrossSnapshot)) m_clients.onSnapshot(step);
     m_learner.install(*m.state, step);
@@ -402,21 +619,36 @@ void Peer::submit(ClientRequest request, const Step& step) {
     forwardRequests(step);
 }
 
-void Peer::forwardRequests(const Step& step) {
-    if (!m_forwardedTo) return;
-    while (const RequestPtr request = m_clients.forwarder().takeNext(step.now))
-        m_proposer ? m_proposer->onForward(request, m_acceptor, step)
-                   : step.send(m_ballot.proposer(), Forward{request});
+void Peer::saveBootNumber(const Step& step) {
+    m_bootPersistId = m_acceptor.persist(SaveBootNumber{lastRequestId().boot}, step);
 }
 
+/// Passes the requests of this peer's clients to the leader, which may be this peer.
+void Peer::forwardRequests(const Step& step) {
+    if (!m_forwardedTo) return;
+
+    while (const RequestPtr request = m_clients.forwarder().takeNext(step.now)) {
+        if (m_proposer) {
+            m_proposer->onForward(request, m_acceptor, step);
+        } else {
+            step.send(m_ballot.proposer(), Forward{request});
+        }
+    }
+}
+
+/// Forwards the pending requests, and starts or stops serving. See ClientGateway::updateServing().
 void Peer::updateServing(const Step& step) {
-    if (m_clients.dropExecuted(state()))
-        m_bootPersistId = m_acceptor.persist(SaveBootNumber{lastRequestId().boot}, step);
-    const bool isEstablished = m_ballot && state().leader == m_ballot;
-    if (isEstablished) m_forwardedTo = m_ballot;
+    const bool hasNewBootNumber = m_clients.dropExecuted(state());
+    if (hasNewBootNumber) saveBootNumber(step);
+
+    // A leader accepts requests once its Leads entry has been executed.
+    const bool isLeaderEstablished = m_ballot && state().leader == m_ballot;
+    if (isLeaderEstablished) m_forwardedTo = m_ballot;
     forwardRequests(step);
-    const bool isReady =
-        isEstablished && m_learner.firstOpenSlot() >= m_chosen.firstOpen && m_durablePersistId >= m_bootPersistId;
+
+    const bool hasCaughtUp = isLeaderEstablished && m_learner.firstOpenSlot() >= m_chosen.firstOpen;
+    const bool isBootNumberDurable = m_durablePersistId >= m_bootPersistId;
+    const bool isReady = hasCaughtUp && isBootNumberDurable;
     m_clients.updateServing(hasContact(step.now), isReady, state(), step);
 }
 

@@ -55,6 +55,7 @@ public:
     void propose(Entry::Command command, Acceptor& acceptor, const Step& step);
     /// Proposes the entries that have waited for the window. Call this after takeChosen().
     void proposeWaiting(Acceptor& acceptor, const Step& step);
+    /// Counts a vote of this ballot.
     void onAccepted(NodeId from, Slot slot);
     /// Counts this peer's own votes up to the disk write with this ID.
     void onPersisted(std::uint64_t id);
@@ -66,6 +67,11 @@ public:
 
 private:
     bool isWindowFull() const { return m_proposedBytes >= m_config.windowBytes; }
+    bool isChosen(const Proposal& proposal) const { return m_config.membership.isQuorum(proposal.acceptors); }
+    /// The slot after all proposed and waiting entries.
+    Slot firstFreeSlot() const { return m_nextSlot + m_waiting.size(); }
+    /// Requires: m_proposals has the slot.
+    Proposal& proposalIn(Slot slot) { return m_proposals[slot - m_proposals.front().slot]; }
     /// `vote.ballot` is the ballot in which the entry was reported, or unset for a new entry.
     void proposeOrWait(Vote&& vote, Acceptor& acceptor, const Step& step);
     void sendAccept(const Vote& vote, Acceptor& acceptor, const Step& step);
@@ -78,11 +84,11 @@ private:
     Slot m_firstReported = 0;
     NodeId m_source;
     Slot m_nextSlot = 0;
-    std::deque<Proposal> m_proposals;  ///< Consecutive slots, up to m_nextSlot - 1.
-    std::size_t m_proposedBytes = 0;   ///< The size of the entries in m_proposals.
-    std::deque<Vote> m_waiting;        ///< The entries for the slots from m_nextSlot on.
-    std::map<NodeId, VirtualTime> m_resentAt;
-    Slot m_firstUnpersisted = 0;  ///< This peer's own votes in earlier slots have been counted.
+    std::deque<Proposal> m_proposals;          ///< Consecutive slots, up to m_nextSlot - 1.
+    std::size_t m_proposedBytes = 0;           ///< The size of the entries in m_proposals.
+    std::deque<Vote> m_waiting;                ///< The entries for the slots from m_nextSlot on.
+    std::map<NodeId, VirtualTime> m_resentAt;  ///< When resend() last sent something to each voter.
+    Slot m_firstUnpersisted = 0;               ///< This peer's own votes in earlier slots have been counted.
     RequestSequencer m_sequencer;
     /// The state after all proposals. Set only in ProtocolVariant::ResultsInSlots.
     std::optional<ReplicatedState> m_speculative;

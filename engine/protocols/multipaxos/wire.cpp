@@ -25,147 +25,163 @@ enum class FrameType : std::int32_t {
     SessionReport = 16,     ///< see writeSessionReport()
 };
 
-/// Starts a payload with its type and its leading i64 members.
-codec::JuteWriter startPayload(FrameType type, std::initializer_list<std::uint64_t> numbers = {}) {
-    codec::JuteWriter w;
-    w.reserve(256);
+/// Writes the type of a payload, and the ballot or slots that follow it.
+void writeStart(codec::JuteWriter& w, FrameType type, std::initializer_list<std::uint64_t> numbers = {}) {
     w.writeInt32(static_cast<std::int32_t>(type));
     for (const std::uint64_t number : numbers)
         w.writeInt64(static_cast<std::int64_t>(number));
-    return w;
 }
 
-codec::JuteWriter payloadOf(const Message& message) {
+void writePromise(codec::JuteWriter& w, const Promise& m) {
+    writeStart(w, FrameType::Promise, {m.ballot.value, m.firstOpen});
+    w.writeInt32(static_cast<std::int32_t>(m.votes.size()));
+    for (const auto& [slot, vote] : m.votes) {
+        w.writeInt64(static_cast<std::int64_t>(slot));
+        w.writeInt64(static_cast<std::int64_t>(vote.ballot.value));
+        writeEntry(w, *vote.entry);
+    }
+}
+
+/// Writes a CHOSEN, or the start of a heartbeat.
+void writeProgress(codec::JuteWriter& w, FrameType type, const Chosen& m) {
+    writeStart(w, type, {m.ballot.value, m.firstOpen});
+    w.writeInt64(m.contactAge.us);
+    writeEcho(w, m.echo);
+}
+
+void writeEntries(codec::JuteWriter& w, const Entries& m) {
+    writeStart(w, FrameType::Entries, {m.first});
+    w.writeInt32(static_cast<std::int32_t>(m.entries.size()));
+    for (const EntryPtr& entry : m.entries)
+        writeEntry(w, *entry);
+}
+
+void writeMessage(codec::JuteWriter& w, const Message& message) {
     using Type = FrameType;
-    codec::JuteWriter w;
-    const auto writeProgress = [&w](Type type, const Chosen& m) {
-        w = startPayload(type, {m.ballot.value, m.firstOpen});
-        w.writeInt64(m.contactAge.us);
-        w.writeInt64(m.echo ? m.echo->us : -1);
-    };
     const overload write{
-        [&](const PreVote& m) {
-            w = startPayload(Type::PreVote, {m.highest.value, m.firstOpen});
+        [&w](const PreVote& m) {
+            writeStart(w, Type::PreVote, {m.highest.value, m.firstOpen});
             w.writeBool(m.hearsReceiver);
         },
-        [&](const Prepare& m) {
-            w = startPayload(Type::Prepare, {m.ballot.value, m.firstOpen});
+        [&w](const Prepare& m) {
+            writeStart(w, Type::Prepare, {m.ballot.value, m.firstOpen});
             w.writeBool(m.lacksVotes);
         },
-        [&](const Promise& m) {
-            w = startPayload(Type::Promise, {m.ballot.value, m.firstOpen});
-            w.writeInt32(static_cast<std::int32_t>(m.votes.size()));
-            for (const auto& [slot, vote] : m.votes) {
-                w.writeInt64(static_cast<std::int64_t>(slot));
-                w.writeInt64(static_cast<std::int64_t>(vote.ballot.value));
-                writeEntry(w, *vote.entry);
-            }
+        [&w](const Promise& m) { writePromise(w, m); },
+        [&w](const PromiseKeepAlive& m) {
+            writeStart(w, Type::PromiseKeepAlive, {m.ballot.value, m.firstOpen});
         },
-        [&](const PromiseKeepAlive& m) {
-            w = startPayload(Type::PromiseKeepAlive, {m.ballot.value, m.firstOpen});
-        },
-        [&](const Reject& m) { w = startPayload(Type::Reject, {m.highest.value}); },
-        [&](const Forward& m) {
-            w = startPayload(Type::Forward);
+        [&w](const Reject& m) { writeStart(w, Type::Reject, {m.highest.value}); },
+        [&w](const Forward& m) {
+            writeStart(w, Type::Forward);
             w.writeString(m.request->encoded);
         },
-        [&](const Accept& m) {
-            w = startPayload(Type::Accept, {m.ballot.value, m.slot});
+        [&w](const Accept& m) {
+            writeStart(w, Type::Accept, {m.ballot.value, m.slot});
             writeEntry(w, *m.entry);
         },
-        [&](const Accepted& m) {
-            w = startPayload(Type::Accepted, {m.ballot.value, m.slot});
+        [&w](const Accepted& m) {
+            writeStart(w, Type::Accepted, {m.ballot.value, m.slot});
         },
-        [&](const Chosen& m) { writeProgress(Type::Chosen, m); },
-        [&](const Heartbeat& m) {
-            writeProgress(Type::Heartbeat, m.progress);
+        [&w](const Chosen& m) { writeProgress(w, Type::Chosen, m); },
+        [&w](const Heartbeat& m) {
+            writeProgress(w, Type::Heartbeat, m.progress);
             w.writeInt64(m.sentAt.us);
             writeRequestId(w, m.lastReceived);
         },
-        [&](const HeartbeatReply& m) {
-            w = startPayload(Type::HeartbeatReply, {m.ballot.value});
+        [&w](const HeartbeatReply& m) {
+            writeStart(w, Type::HeartbeatReply, {m.ballot.value});
             w.writeInt64(m.sentAt.us);
             w.writeInt64(m.echo.us);
         },
-        [&](const SessionReport& m) {
-            w = startPayload(Type::SessionReport);
+        [&w](const SessionReport& m) {
+            writeStart(w, Type::SessionReport);
             writeSessionReport(w, m);
         },
-        [&](const Ask& m) { w = startPayload(Type::Ask, {m.firstOpen}); },
-        [&](const Entries& m) {
-            w = startPayload(Type::Entries, {m.first});
-            w.writeInt32(static_cast<std::int32_t>(m.entries.size()));
-            for (const EntryPtr& entry : m.entries)
-                writeEntry(w, *entry);
-        },
+        [&w](const Ask& m) { writeStart(w, Type::Ask, {m.firstOpen}); },
+        [&w](const Entries& m) { writeEntries(w, m); },
         [](const Snapshot&) { QS_CHECK(false); },
     };
     std::visit(write, message);
-    return w;
 }
 
-/// Reads a message from `sender`. Sets an error in `r` if it is invalid.
-Message readMessage(FrameType type, NodeId sender, codec::JuteReader& r) {
-    const auto ballot = [&r] { return Ballot{static_cast<std::uint64_t>(r.readInt64())}; };
-    const auto ownBallot = [&] {
-        const Ballot out = ballot();
-        if (out.proposer() != sender) r.setError("the ballot belongs to another server");
-        return out;
-    };
-    const auto slot = [&r] {
-        const std::int64_t out = r.readInt64();
-        if (out < 1) r.setError("invalid slot");
-        return static_cast<Slot>(out);
-    };
-    const auto microseconds = [&r] {
-        const VirtualTime out{r.readInt64()};
-        if (out.us < 0) r.setError("invalid time");
-        return out;
-    };
-    const auto progress = [&] {
-        Chosen out{ownBallot(), slot(), microseconds()};
-        if (const std::int64_t echo = r.readInt64(); echo >= 0) out.echo = VirtualTime{echo};
-        return out;
-    };
-    const auto forEachElement = [&r](const auto& read) {
-        for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left)
-            read();
-    };
-    switch (type) {
+// The following functions set an error in `r` if the value is invalid.
+
+Ballot readBallot(codec::JuteReader& r) {
+    return Ballot{static_cast<std::uint64_t>(r.readInt64())};
+}
+
+/// Only its proposer may send messages for a ballot. Two senders could propose two entries for one slot. (P-05)
+Ballot readBallotOf(NodeId sender, codec::JuteReader& r) {
+    const Ballot ballot = readBallot(r);
+    if (ballot.proposer() != sender) r.setError("the ballot belongs to another server");
+    return ballot;
+}
+
+Slot readSlot(codec::JuteReader& r) {
+    const std::int64_t slot = r.readInt64();
+    if (slot < 1) r.setError("invalid slot");
+    return static_cast<Slot>(slot);
+}
+
+VirtualTime readTime(codec::JuteReader& r) {
+    const VirtualTime time{r.readInt64()};
+    if (time.us < 0) r.setError("invalid time");
+    return time;
+}
+
+Promise readPromise(codec::JuteReader& r) {
+    Promise out{.ballot = readBallot(r), .firstOpen = readSlot(r), .votes = {}};
+    for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left) {
+        const Slot slot = readSlot(r);
+        out.votes.emplace(slot, Vote{.ballot = readBallot(r), .entry = readEntry(r)});
+    }
+    return out;
+}
+
+Chosen readProgress(NodeId sender, codec::JuteReader& r) {
+    return {
+        .ballot = readBallotOf(sender, r), .firstOpen = readSlot(r), .contactAge = readTime(r), .echo = readEcho(r)};
+}
+
+Entries readEntries(codec::JuteReader& r) {
+    Entries out{.first = readSlot(r), .entries = {}};
+    for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left)
+        out.entries.push_back(readEntry(r));
+    return out;
+}
+
+Message readMessage(NodeId sender, codec::JuteReader& r) {
+    switch (static_cast<FrameType>(r.readInt32())) {
         case FrameType::PreVote:
-            return PreVote{ballot(), slot(), r.readBool()};
+            return PreVote{.highest = readBallot(r), .firstOpen = readSlot(r), .hearsReceiver = r.readBool()};
         case FrameType::Prepare:
-            return Prepare{ownBallot(), slot(), r.readBool()};
-        case FrameType::Promise: {
-            Promise out{ballot(), slot(), {}};
-            forEachElement([&] { out.votes.insert({slot(), Vote{ballot(), readEntry(r)}}); });
-            return out;
-        }
+            return Prepare{.ballot = readBallotOf(sender, r), .firstOpen = readSlot(r), .lacksVotes = r.readBool()};
+        case FrameType::Promise:
+            return readPromise(r);
         case FrameType::PromiseKeepAlive:
-            return PromiseKeepAlive{ballot(), slot()};
+            return PromiseKeepAlive{.ballot = readBallot(r), .firstOpen = readSlot(r)};
         case FrameType::Reject:
-            return Reject{ballot()};
+            return Reject{.highest = readBallot(r)};
         case FrameType::Forward:
             return Forward{readRequest(r)};
         case FrameType::Accept:
-            return Accept{ownBallot(), slot(), readEntry(r)};
+            return Accept{.ballot = readBallotOf(sender, r), .slot = readSlot(r), .entry = readEntry(r)};
         case FrameType::Accepted:
-            return Accepted{ballot(), slot()};
+            return Accepted{.ballot = readBallot(r), .slot = readSlot(r)};
         case FrameType::Chosen:
-            return progress();
+            return readProgress(sender, r);
         case FrameType::Heartbeat:
-            return Heartbeat{progress(), microseconds(), readRequestId(r)};
+            return Heartbeat{
+                .progress = readProgress(sender, r), .sentAt = readTime(r), .lastReceived = readRequestId(r)};
         case FrameType::HeartbeatReply:
-            return HeartbeatReply{ballot(), microseconds(), microseconds()};
+            return HeartbeatReply{.ballot = readBallot(r), .sentAt = readTime(r), .echo = readTime(r)};
         case FrameType::SessionReport:
             return readSessionReport(r);
         case FrameType::Ask:
-            return Ask{slot()};
-        case FrameType::Entries: {
-            Entries out{slot(), {}};
-            forEachElement([&] { out.entries.push_back(readEntry(r)); });
-            return out;
-        }
+            return Ask{.firstOpen = readSlot(r)};
+        case FrameType::Entries:
+            return readEntries(r);
         default:
             r.setError("unknown type");
             return {};
@@ -175,12 +191,16 @@ Message readMessage(FrameType type, NodeId sender, codec::JuteReader& r) {
 }  // namespace
 
 std::string encodeFrame(const Message& message) {
-    return protocols::encodeRecordBatch(payloadOf(message).bytes());
+    constexpr std::size_t TypicalBytes = 256;  // A message with one small entry needs only one allocation.
+    codec::JuteWriter w;
+    w.reserve(TypicalBytes);
+    writeMessage(w, message);
+    return protocols::encodeRecordBatch(w.bytes());
 }
 
 Result<Message> decodeMessage(const MessageFrame& frame) {
     codec::JuteReader r(frame.payload);
-    Message out = readMessage(static_cast<FrameType>(r.readInt32()), frame.sender, r);
+    Message out = readMessage(frame.sender, r);
     QS_TRY(frame.checkConsumed(r));
     return out;
 }
