@@ -23,18 +23,32 @@ void DurableState::compact(const ReplicatedState& later) {
     log.compact(later);
 }
 
+std::vector<DurableOp> DurableState::operations() const {
+    return operationsSince({});
+}
+
 std::vector<DurableOp> DurableState::operationsSince(const DurableState& earlier) const {
+    const auto isInEarlierLog = [&](Index index) {
+        return index > earlier.log.baseIndex() && earlier.log.contains(index, log.termAt(index));
+    };
+    Index firstNew = log.baseIndex() + 1;
+    while (firstNew <= log.lastIndex() && isInEarlierLog(firstNew))
+        ++firstNew;
+
+    // Saving an entry removes those that follow it, so all of them are saved again.
     std::vector<DurableOp> out;
-    for (Index i = log.baseIndex() + 1; i <= log.lastIndex(); ++i)
-        if (!out.empty() || i <= earlier.log.baseIndex() || !earlier.log.contains(i, log.termAt(i)))
-            out.emplace_back(SaveEntry{i, log.termAt(i - 1), 0, log.at(i)});
+    for (Index index = firstNew; index <= log.lastIndex(); ++index)
+        out.emplace_back(SaveEntry{.index = index, .prevTerm = log.termAt(index - 1), .entry = log.at(index)});
     if (vote != earlier.vote) out.emplace_back(vote);
     return out;
 }
 
 bool DurableState::hasLost(const DurableState& earlier) const {
-    return vote < earlier.vote ||
-           std::pair(log.lastTerm(), log.lastIndex()) < std::pair(earlier.log.lastTerm(), earlier.log.lastIndex());
+    if (vote < earlier.vote) return true;
+
+    // A log may become shorter, but never less up to date. (section 5.4.1)
+    if (log.lastTerm() != earlier.log.lastTerm()) return log.lastTerm() < earlier.log.lastTerm();
+    return log.lastIndex() < earlier.log.lastIndex();
 }
 
 const Entry* entryOf(const DurableOp& op) {
@@ -43,27 +57,23 @@ const Entry* entryOf(const DurableOp& op) {
 }
 
 std::optional<trace::EmittedEvent> describeDurable(const DurableOp& op) {
-    using Out = std::optional<trace::EmittedEvent>;
+    using OptionalEvent = std::optional<trace::EmittedEvent>;
     const overload toEvent{
-        [](const SaveVote& saved) {
-            return saved.currentTerm == 0
-                       ? Out()
-                       : Out(trace::EmittedEvent{trace::VoteSaved{saved.currentTerm, saved.votedFor}});
+        [](const SaveVote& saved) -> OptionalEvent {
+            if (saved.currentTerm == 0) return std::nullopt;  // Only the boot number has changed.
+            return trace::EmittedEvent{trace::VoteSaved{.term = saved.currentTerm, .voteFor = saved.votedFor}};
         },
-        [](const SaveEntry& saved) {
+        [](const SaveEntry& saved) -> OptionalEvent {
             const Entry& entry = *saved.entry;
-            return Out(
-                {trace::SlotAccepted{entry.origin, saved.index, entry.fingerprint(), {}}, nullptr, labelOf(entry)});
+            const trace::SlotAccepted accepted{
+                .ballot = entry.origin, .slot = saved.index, .entry = entry.fingerprint(), .label = {}};
+            return trace::EmittedEvent{.event = accepted, .text = labelOf(entry)};
         },
-        [](const SaveSnapshot& saved) {
-            return Out(trace::EmittedEvent{trace::SnapshotInstalled{saved.state->log.baseIndex()}});
+        [](const SaveSnapshot& saved) -> OptionalEvent {
+            return trace::EmittedEvent{trace::SnapshotInstalled{.lastIndex = saved.state->log.baseIndex()}};
         },
     };
     return std::visit(toEvent, op);
-}
-
-std::vector<DurableOp> DurableState::operations() const {
-    return operationsSince({});
 }
 
 }  // namespace qs::raft

@@ -38,6 +38,7 @@ Term readTerm(codec::JuteReader& r) {
     return static_cast<Term>(r.readInt32());
 }
 
+/// Sets an error in `r` if the number is negative.
 Index readIndex(codec::JuteReader& r) {
     const std::int64_t out = r.readInt64();
     if (out < 0) r.setError("negative index or time");
@@ -49,30 +50,49 @@ VirtualTime readTime(codec::JuteReader& r) {
 }
 
 AppendEntries readAppendEntries(codec::JuteReader& r) {
-    AppendEntries out{readTerm(r),  readIndex(r), readTerm(r),
-                      readIndex(r), r.readBool(), {readTime(r), readTime(r), readRequestId(r)}};
-    if (const std::int64_t echo = r.readInt64(); echo >= 0) out.contact.echo = VirtualTime{echo};
+    AppendEntries out{.term = readTerm(r),
+                      .prevLogIndex = readIndex(r),
+                      .prevLogTerm = readTerm(r),
+                      .leaderCommit = readIndex(r),
+                      .isHeartbeat = r.readBool(),
+                      .contact = {.sentAt = readTime(r), .quorumAge = readTime(r), .lastReceived = readRequestId(r)}};
+    out.contact.echo = readEcho(r);
+
     for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left) {
-        const EntryPtr entry = out.entries.emplace_back(readEntry(r));
+        const EntryPtr entry = readEntry(r);
         if (!entry) break;
-        const Term term = out.entries.front()->origin.round();
-        if (entry->origin != toBallot(term) || term == 0 || term < out.prevLogTerm || term > out.term)
-            r.setError("an entry has an invalid term");
+        out.entries.push_back(entry);
+
+        // A batch has one term. Terms never decrease along a log, and no entry is newer than its sender's term.
+        const Term batchTerm = termOf(*out.entries.front());
+        const bool hasBatchTerm = entry->origin == toBallot(batchTerm);
+        const bool isTermPossible = batchTerm != 0 && batchTerm >= out.prevLogTerm && batchTerm <= out.term;
+        if (!hasBatchTerm || !isTermPossible) r.setError("an entry has an invalid term");
     }
     return out;
 }
 
+/// Sets an error in `r` if the message is invalid.
 Message readMessage(codec::JuteReader& r) {
     switch (r.readInt32()) {
         case VoteFrame:
-            return RequestVote{readTerm(r), readIndex(r), readTerm(r), r.readBool()};
+            return RequestVote{.term = readTerm(r),
+                               .lastLogIndex = readIndex(r),
+                               .lastLogTerm = readTerm(r),
+                               .isPreVote = r.readBool()};
         case VoteReplyFrame:
-            return RequestVoteReply{readTerm(r), r.readBool(), r.readBool()};
+            return RequestVoteReply{.term = readTerm(r), .voteGranted = r.readBool(), .isPreVote = r.readBool()};
         case AppendFrame:
             return readAppendEntries(r);
         case AppendReplyFrame:
-            return AppendEntriesReply{readTerm(r),  r.readBool(), readIndex(r), readTerm(r),
-                                      readIndex(r), r.readBool(), readTime(r),  readTime(r)};
+            return AppendEntriesReply{.term = readTerm(r),
+                                      .success = r.readBool(),
+                                      .index = readIndex(r),
+                                      .conflictTerm = readTerm(r),
+                                      .conflictIndex = readIndex(r),
+                                      .isHeartbeat = r.readBool(),
+                                      .sentAt = readTime(r),
+                                      .echo = readTime(r)};
         case ReportFrame:
             return readSessionReport(r);
         case ForwardFrame:
@@ -85,9 +105,25 @@ Message readMessage(codec::JuteReader& r) {
 
 /// Returns an upper bound of the size of a record or a message that has only this entry, which may be null.
 std::size_t capacityFor(const Entry* entry) {
-    return 96 + (entry ? entry->size() : 0);
+    constexpr std::size_t MaxFixedBytes = 96;
+    return entry ? MaxFixedBytes + entry->size() : MaxFixedBytes;
 }
 
+void writeAppendEntries(codec::JuteWriter& w, const AppendEntries& m) {
+    std::size_t capacity = 0;
+    for (const EntryPtr& entry : m.entries)
+        capacity += capacityFor(entry.get());
+    w.reserve(capacity);
+
+    writeAll(w, AppendFrame, m.term, m.prevLogIndex, m.prevLogTerm, m.leaderCommit, m.isHeartbeat);
+    writeAll(w, m.contact.sentAt, m.contact.quorumAge, m.contact.lastReceived);
+    writeEcho(w, m.contact.echo);
+    w.writeInt32(static_cast<std::int32_t>(m.entries.size()));
+    for (const EntryPtr& entry : m.entries)
+        writeEntry(w, *entry);
+}
+
+/// Appends the record of a SaveVote or a SaveEntry.
 void appendOperation(std::string& records, const DurableOp& op) {
     codec::JuteWriter w;
     w.reserve(capacityFor(entryOf(op)));
@@ -100,24 +136,51 @@ void appendOperation(std::string& records, const DurableOp& op) {
     protocols::appendRecord(records, w.bytes());
 }
 
-/// Returns false if the record is malformed.
-bool applyRecord(std::string_view content, DurableState& state, std::optional<LogHeader>& header) {
+SaveVote readVoteRecord(codec::JuteReader& r) {
+    const Term currentTerm = readTerm(r);
+    const NodeId votedFor = NodeId::fromByte(readServerId(r).toByte());
+    const auto boot = static_cast<std::uint32_t>(r.readInt32());
+    return {.currentTerm = currentTerm, .votedFor = votedFor, .boot = boot};
+}
+
+SaveEntry readEntryRecord(codec::JuteReader& r) {
+    return {.index = readIndex(r), .prevTerm = readTerm(r), .commitIndex = readIndex(r), .entry = readEntry(r)};
+}
+
+/// Moves the older committed entries from the log into the snapshot, so that a long log need not fit into memory. The
+/// recent ones stay, for followers that are slightly behind.
+void applyOldEntries(DurableState& state, Index commitIndex) {
     constexpr Index RecentEntries = 1000;
-    codec::JuteReader r(content);
-    const std::int32_t type = r.readInt32();
-    if (type == HeaderRecord) header = readLogHeader(r);
-    if (type == VoteRecord)
-        state.apply(SaveVote{readTerm(r), NodeId::fromByte(readServerId(r).toByte()),
-                             static_cast<std::uint32_t>(r.readInt32())});
-    if (type == EntryRecord) {
-        const SaveEntry saved{readIndex(r), readTerm(r), readIndex(r), readEntry(r)};
-        if (!r.ok()) return false;
-        state.apply(saved);
-        for (Log& log = state.log; log.baseIndex() + RecentEntries < std::min(saved.commitIndex, log.lastIndex());
-             log.discardFirst())
-            execute(state.snapshot, *log.at(log.baseIndex() + 1));
+    Log& log = state.log;
+    const Index lastCommitted = std::min(commitIndex, log.lastIndex());
+    while (log.baseIndex() + RecentEntries < lastCommitted) {
+        execute(state.snapshot, *log.at(log.baseIndex() + 1));
+        log.discardFirst();
     }
-    return type >= HeaderRecord && type <= EntryRecord && header && r.ok() && r.remaining() == 0;
+}
+
+/// Applies one record of the log file to `state` or `header`. Returns false if the record is malformed, or if the file
+/// does not start with its header.
+bool applyRecord(std::string_view content, DurableState& state, std::optional<LogHeader>& header) {
+    codec::JuteReader r(content);
+    switch (r.readInt32()) {
+        case HeaderRecord:
+            header = readLogHeader(r);
+            break;
+        case VoteRecord:
+            state.apply(readVoteRecord(r));
+            break;
+        case EntryRecord: {
+            const SaveEntry saved = readEntryRecord(r);
+            if (!r.ok()) return false;
+            state.apply(saved);
+            applyOldEntries(state, saved.commitIndex);
+            break;
+        }
+        default:
+            return false;
+    }
+    return header && r.ok() && r.remaining() == 0;
 }
 
 }  // namespace
@@ -128,18 +191,7 @@ std::string encodeFrame(const Message& message) {
     const overload write{
         [&w](const RequestVote& m) { writeAll(w, VoteFrame, m.term, m.lastLogIndex, m.lastLogTerm, m.isPreVote); },
         [&w](const RequestVoteReply& m) { writeAll(w, VoteReplyFrame, m.term, m.voteGranted, m.isPreVote); },
-        [&w](const AppendEntries& m) {
-            std::size_t capacity = 0;
-            for (const EntryPtr& entry : m.entries)
-                capacity += capacityFor(entry.get());
-            w.reserve(capacity);
-            const auto& [sentAt, quorumAge, lastReceived, echo] = m.contact;
-            writeAll(w, AppendFrame, m.term, m.prevLogIndex, m.prevLogTerm, m.leaderCommit, m.isHeartbeat, sentAt,
-                     quorumAge, lastReceived, echo.value_or(VirtualTime{-1}),
-                     static_cast<std::int32_t>(m.entries.size()));
-            for (const EntryPtr& entry : m.entries)
-                writeAll(w, entry);
-        },
+        [&w](const AppendEntries& m) { writeAppendEntries(w, m); },
         [&w](const AppendEntriesReply& m) {
             writeAll(w, AppendReplyFrame, m.term, m.success, m.index, m.conflictTerm, m.conflictIndex, m.isHeartbeat,
                      m.sentAt, m.echo);
@@ -166,10 +218,11 @@ Result<Message> decodeMessage(const MessageFrame& frame) {
 }
 
 std::string encodeRecords(std::span<const Persist> persists) {
-    std::string out;
     std::size_t capacity = 0;
     for (const Persist& persist : persists)
         capacity += capacityFor(entryOf(persist.op));
+
+    std::string out;
     out.reserve(capacity);
     for (const Persist& persist : persists)
         appendOperation(out, persist.op);
@@ -180,6 +233,7 @@ std::string encodeLog(const DurableState& state, std::string_view owner) {
     codec::JuteWriter header;
     writeAll(header, HeaderRecord);
     writeLogHeader(header, owner, state.snapshot);
+
     std::string records = protocols::encodeRecord(header.bytes());
     for (const DurableOp& op : state.operations())
         appendOperation(records, op);
@@ -189,6 +243,7 @@ std::string encodeLog(const DurableState& state, std::string_view owner) {
 Result<DecodedLog<DurableState>> decodeLog(std::string_view bytes, const ReplicatedState& snapshot,
                                            std::string_view owner) {
     if (!bytes.starts_with(LogMagic)) return Error{RaftFormats.logFile, "not a Raft log file of version 1"};
+
     DurableState state;
     state.compact(snapshot);
     std::optional<LogHeader> header;
@@ -196,9 +251,10 @@ Result<DecodedLog<DurableState>> decodeLog(std::string_view bytes, const Replica
     const auto validBytes = protocols::readRecordLog(bytes, LogMagic.size(), RaftFormats.logFile, apply);
     QS_TRY(validBytes);
     QS_TRY(checkLogHeader(header.value(), owner, snapshot, RaftFormats));
-    // A snapshot can reach the disk before the term in which its last entries arrived.
-    state.apply(SaveVote{state.log.lastTerm(), {}, state.vote.boot});
-    return DecodedLog<DurableState>{std::move(state), *validBytes};
+
+    // A snapshot can reach the disk before the term in which its last entries arrived. apply() keeps a later term.
+    state.apply(SaveVote{.currentTerm = state.log.lastTerm(), .votedFor = {}, .boot = state.vote.boot});
+    return DecodedLog<DurableState>{.state = std::move(state), .validBytes = *validBytes};
 }
 
 }  // namespace qs::raft

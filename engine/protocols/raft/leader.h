@@ -1,7 +1,7 @@
 // The volatile state of a Raft leader (figure 2). It replicates the log, and finds out which entries are committed.
 //
 // The entries that arrive while a batch is in flight form the next one. Under load, batches are pipelined up to a
-// window.
+// window. peer.h names the sources that the comments cite.
 #pragma once
 
 #include <map>
@@ -34,33 +34,45 @@ public:
     /// Requires: the reply is from this leader's term.
     void onReply(NodeId from, const AppendEntriesReply& reply, const Log& log, const Step& step);
     void onSessionReport(NodeId from, VirtualTime now) { m_followers.at(from).reportedAt = now; }
-    void onConnectionChanged(NodeId peer, bool isUp);
+    void onConnectionUp(NodeId peer);
+    void onConnectionDown(NodeId peer);
     /// Records that the leader's next entry will be durable with the disk write `persistId`.
     void onAppended(std::uint64_t persistId) { m_unsyncedIds.push_back(persistId); }
+    /// Counts the leader's own entries up to the disk write `id` as replicated.
     void onPersisted(std::uint64_t id);
 
 private:
+    /// What the leader knows about one follower.
     struct Progress {
+        /// The next entry to send once nothing is in flight. It is a guess until the follower has accepted a message.
         Index nextIndex = 1;
-        Index matchIndex = 0;
-        VirtualTime changedAt = {};  ///< When nextIndex last changed.
-        std::map<Index, std::size_t> inFlight =
-            {};                      ///< The size of each unanswered batch or snapshot, by its last entry.
-        VirtualTime lostAfter = {};  ///< They are lost if a message sent after this time is answered first.
-        Index sentCommit = 0;        ///< The latest leaderCommit.
-        VirtualTime heardAt = {};
+        Index matchIndex = 0;        ///< The follower's durable log is known to match the leader's up to this entry.
+        VirtualTime changedAt = {};  ///< When nextIndex or matchIndex last changed.
+        /// The size of each unanswered batch or snapshot, by its last entry.
+        std::map<Index, std::size_t> inFlight = {};
+        /// The messages in flight are lost if a message that was sent after this time is answered first.
+        VirtualTime lostAfter = {};
+        Index sentCommit = 0;                                  ///< The latest leaderCommit.
+        VirtualTime heardAt = {};                              ///< When the last reply arrived.
         VirtualTime reportedAt = {};                           ///< When the last SessionReport arrived.
         std::optional<VirtualTime> echo = {};                  ///< See LeaderContact::echo.
         std::shared_ptr<const ReplicatedState> snapshot = {};  ///< The snapshot that the follower is being sent.
+
+        /// Whether nextIndex is confirmed, so that the consistency check will succeed.
+        bool logsMatch() const { return matchIndex + 1 == nextIndex; }
+        /// Requires: something is in flight.
+        Index lastInFlight() const { return inFlight.rbegin()->first; }
     };
 
-    bool isResponsive(const Progress& p) const;
+    bool isResponsive(const Progress& follower) const;
+    bool canPipeline(const Progress& follower, const Log& log, VirtualTime now) const;
     /// Returns a message without entries that would continue with `next`.
     AppendEntries makeAppend(NodeId to, Index next, const Log& log, Index commitIndex, VirtualTime now) const;
     /// Sends the entries from `next` on, as far as they have one term and fit into the window.
     void sendBatch(NodeId to, Index next, const Log& log, Index commitIndex, const Step& step);
     void continueWithoutReply(NodeId to, const Log& log, Index commitIndex, const Step& step);
     void sendSnapshot(NodeId to, const Log& log, const ReplicatedState& state, const Step& step);
+    static void updateIndexes(Progress& follower, const AppendEntriesReply& reply, const Log& log);
     void updateQuorumContact(VirtualTime now);
 
     Config m_config;

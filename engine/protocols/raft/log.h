@@ -19,6 +19,11 @@ inline Ballot toBallot(Term term) {
     return Ballot::of(term, {});
 }
 
+/// Returns the term of the leader that created the entry.
+inline Term termOf(const Entry& entry) {
+    return entry.origin.round();
+}
+
 /// Each term starts with a Leads entry, which is Raft's no-op. A state therefore knows the term of its last entry.
 inline Term lastIncludedTerm(const ReplicatedState& snapshot) {
     return snapshot.leader.round();
@@ -42,44 +47,61 @@ public:
     /// Requires: baseIndex() < index <= lastIndex().
     const EntryPtr& at(Index index) const { return m_entries.at(index - m_baseIndex - 1); }
     /// Requires: baseIndex() <= index <= lastIndex().
-    Term termAt(Index index) const { return index == m_baseIndex ? m_baseTerm : at(index)->origin.round(); }
+    Term termAt(Index index) const { return index == m_baseIndex ? m_baseTerm : termOf(*at(index)); }
+    /// Whether the entry at `index` has this term. The term of a discarded entry is known only at baseIndex().
     bool contains(Index index, Term term) const {
         return index >= m_baseIndex && index <= lastIndex() && termAt(index) == term;
     }
     /// Returns the index of the last entry up to and including this term, or baseIndex() if there is none.
     Index endOfTerm(Term term) const {
-        const auto end =
-            std::ranges::upper_bound(m_entries, term, {}, [](const EntryPtr& e) { return e->origin.round(); });
-        return m_baseIndex + static_cast<Index>(end - m_entries.begin());
+        const auto isUpToTerm = [term](const EntryPtr& entry) { return termOf(*entry) <= term; };
+        const auto firstLater = std::ranges::partition_point(m_entries, isUpToTerm);
+        return m_baseIndex + static_cast<Index>(firstLater - m_entries.begin());
     }
     /// The approximate memory of the entries.
     std::size_t bytes() const { return m_bytes; }
 
-    void append(const EntryPtr& entry) { m_bytes += memoryOf(*m_entries.emplace_back(entry)); }
+    void append(const EntryPtr& entry) {
+        m_entries.push_back(entry);
+        m_bytes += memoryOf(*entry);
+    }
+
     /// Removes the entry at `index` and all that follow it.
     void truncateFrom(Index index) {
-        for (; !m_entries.empty() && lastIndex() >= index; m_entries.pop_back())
+        while (!m_entries.empty() && lastIndex() >= index) {
             m_bytes -= memoryOf(*m_entries.back());
+            m_entries.pop_back();
+        }
     }
+
+    /// Discards the oldest entry, but keeps its index and term for the consistency check of the next one (section 7).
     /// Requires: there is an entry.
     void discardFirst() {
-        m_baseTerm = m_entries.front()->origin.round();
+        ++m_baseIndex;
+        m_baseTerm = termOf(*m_entries.front());
         m_bytes -= memoryOf(*m_entries.front());
         m_entries.pop_front();
-        ++m_baseIndex;
     }
+
     /// Discards the entries that the snapshot covers, and all others too unless they continue it (figure 13).
     void compact(const ReplicatedState& snapshot) {
-        if (!contains(lastIncludedIndex(snapshot), lastIncludedTerm(snapshot))) truncateFrom(0);
-        while (!m_entries.empty() && m_baseIndex < lastIncludedIndex(snapshot))
+        const Index snapshotIndex = lastIncludedIndex(snapshot);
+        const Term snapshotTerm = lastIncludedTerm(snapshot);
+        const bool continuesSnapshot = contains(snapshotIndex, snapshotTerm);
+        if (!continuesSnapshot) truncateFrom(0);
+
+        while (!m_entries.empty() && m_baseIndex < snapshotIndex)
             discardFirst();
-        m_baseIndex = lastIncludedIndex(snapshot);
-        m_baseTerm = lastIncludedTerm(snapshot);
+        m_baseIndex = snapshotIndex;
+        m_baseTerm = snapshotTerm;
     }
 
 private:
-    /// A request is held both decoded and encoded.
-    static std::size_t memoryOf(const Entry& entry) { return 384 + 2 * entry.size(); }
+    /// A request is held both decoded and encoded, so its size counts twice.
+    static std::size_t memoryOf(const Entry& entry) {
+        constexpr std::size_t OverheadBytes = 384;  // An estimate for the Entry, its request and their allocations.
+        return OverheadBytes + 2 * entry.size();
+    }
 
     Index m_baseIndex = 0;
     Term m_baseTerm = 0;

@@ -7,28 +7,35 @@ namespace qs::raft {
 
 namespace {
 
+/// Returns a MessageSent event. `index` is the last entry that the message carries or confirms, and `count` is the
+/// number of its entries or sessions.
 trace::EmittedEvent sent(MessageKind kind, Term term, Text detail, Index index = 0, std::size_t count = 0) {
     using enum MessageKind;
-    trace::MessageSent event{};
-    event.kind = kind;
     // On the election channel, a message replaces one that is still waiting, so a cut link does not accumulate the
     // messages that timers repeat.
     const bool isRepeated = kind == Heartbeat || kind == PreVote || kind == PreVoted || kind == RequestVote ||
                             kind == Denied || kind == Rejected;
+
+    trace::MessageSent event{};
+    event.kind = kind;
     event.channel = isRepeated ? trace::Channel::Election : trace::Channel::Datagram;
-    event.content = trace::SentSlot{toBallot(term), index, static_cast<std::uint32_t>(count), {}};
-    return {event, nullptr, std::move(detail)};
+    event.content = trace::SentSlot{
+        .ballot = toBallot(term), .slot = index, .count = static_cast<std::uint32_t>(count), .label = {}};
+    return {.event = event, .text = std::move(detail)};
 }
 
 trace::EmittedEvent describeAppend(const AppendEntries& m) {
     const Text context = makeText<Phrase::AppendContext>(m.term, m.prevLogIndex, m.prevLogTerm, m.leaderCommit);
-    if (m.entries.empty())
-        return sent(m.isHeartbeat ? MessageKind::Heartbeat : MessageKind::AppendEntries, m.term, context);
+    if (m.entries.empty()) {
+        const MessageKind kind = m.isHeartbeat ? MessageKind::Heartbeat : MessageKind::AppendEntries;
+        return sent(kind, m.term, context);
+    }
+
+    const Index first = m.prevLogIndex + 1;
     const Index last = m.prevLogIndex + m.entries.size();
-    return sent(MessageKind::AppendEntries, m.term,
-                m.entries.size() == 1 ? makeText<Phrase::OneEntry>(last, context)
-                                      : makeText<Phrase::EntryRange>(m.prevLogIndex + 1, last, context),
-                last, m.entries.size());
+    Text detail =
+        first == last ? makeText<Phrase::OneEntry>(last, context) : makeText<Phrase::EntryRange>(first, last, context);
+    return sent(MessageKind::AppendEntries, m.term, std::move(detail), last, m.entries.size());
 }
 
 }  // namespace
@@ -37,23 +44,24 @@ trace::EmittedEvent describe(const Message& message) {
     using Kind = MessageKind;
     const overload toEvent{
         [](const RequestVote& m) {
-            return sent(m.isPreVote ? Kind::PreVote : Kind::RequestVote, m.term,
-                        makeText<Phrase::TermAndLastEntry>(m.term, m.lastLogIndex, m.lastLogTerm));
+            const Kind kind = m.isPreVote ? Kind::PreVote : Kind::RequestVote;
+            return sent(kind, m.term, makeText<Phrase::TermAndLastEntry>(m.term, m.lastLogIndex, m.lastLogTerm));
         },
         [](const RequestVoteReply& m) {
             if (!m.voteGranted) return sent(Kind::Denied, m.term, m.reason);
-            return sent(m.isPreVote ? Kind::PreVoted : Kind::Voted, m.term, makeText<Phrase::InTerm>(m.term));
+            const Kind kind = m.isPreVote ? Kind::PreVoted : Kind::Voted;
+            return sent(kind, m.term, makeText<Phrase::InTerm>(m.term));
         },
         [](const AppendEntries& m) { return describeAppend(m); },
         [](const AppendEntriesReply& m) {
             if (!m.success) return sent(Kind::Rejected, m.term, m.reason);
-            return sent(m.isHeartbeat ? Kind::Heartbeat : Kind::Appended, m.term,
-                        makeText<Phrase::MatchesUpTo>(m.term, m.index), m.index);
+            const Kind kind = m.isHeartbeat ? Kind::Heartbeat : Kind::Appended;
+            return sent(kind, m.term, makeText<Phrase::MatchesUpTo>(m.term, m.index), m.index);
         },
         [](const InstallSnapshot& m) {
             const Index last = lastIncludedIndex(*m.state);
-            return sent(Kind::InstallSnapshot, m.term.round(),
-                        makeText<Phrase::TermAndLastEntry>(m.term, last, lastIncludedTerm(*m.state)), last);
+            const Text detail = makeText<Phrase::TermAndLastEntry>(m.term, last, lastIncludedTerm(*m.state));
+            return sent(Kind::InstallSnapshot, m.term.round(), detail, last);
         },
         [](const Forward& m) { return sent(Kind::Forward, 0, m.request->label()); },
         [](const SessionReport& m) { return sent(Kind::Heartbeat, 0, {}, 0, m.touchedSessions.size()); },
@@ -63,7 +71,8 @@ trace::EmittedEvent describe(const Message& message) {
 
 const Entry* entryOf(const Message& message) {
     const auto* append = std::get_if<AppendEntries>(&message);
-    return append && !append->entries.empty() ? append->entries.back().get() : nullptr;
+    if (!append || append->entries.empty()) return nullptr;
+    return append->entries.back().get();
 }
 
 QS_DEFINE_SPECIAL_MEMBERS(Message);

@@ -1,5 +1,6 @@
 #include "engine/protocols/raft/peer.h"
 
+#include <limits>
 #include <utility>
 
 #include "engine/base/mutant.h"
@@ -13,13 +14,13 @@ using trace::Role;
 namespace {
 
 bool hasPreVote(const Config& config) {
-    return config.variant != ProtocolVariant::BasicRaft && config.variant != ProtocolVariant::NoPreVote &&
-           !QS_MUTANT(RaftSkipsPreVote);
+    if (QS_MUTANT(RaftSkipsPreVote)) return false;
+    return config.variant != ProtocolVariant::BasicRaft && config.variant != ProtocolVariant::NoPreVote;
 }
 
 bool hasCheckQuorum(const Config& config) {
-    return config.variant != ProtocolVariant::BasicRaft && config.variant != ProtocolVariant::NoCheckQuorum &&
-           !QS_MUTANT(RaftSkipsCheckQuorum);
+    if (QS_MUTANT(RaftSkipsCheckQuorum)) return false;
+    return config.variant != ProtocolVariant::BasicRaft && config.variant != ProtocolVariant::NoCheckQuorum;
 }
 
 }  // namespace
@@ -28,129 +29,181 @@ Peer::Peer(const Config& config, const DurableState& durable)
     : m_config(config),
       m_rng(config.randomSeed),
       m_currentTerm(durable.vote.currentTerm),
-      m_votedFor(QS_MUTANT(RaftForgetsVote) ? NodeId() : durable.vote.votedFor),
+      m_votedFor(durable.vote.votedFor),
       m_log(durable.log),
       m_savedVote(durable.vote),
       m_state(durable.snapshot),
-      m_clients(config, durable.vote.boot) {}
+      m_clients(config, durable.vote.boot) {
+    if (QS_MUTANT(RaftForgetsVote)) m_votedFor = {};
+}
 
 Role Peer::role() const {
     if (m_leader) return Role::Leading;
-    return !m_leaderId ? Role::Looking : m_config.isVoter() ? Role::Following : Role::Observing;
+    if (!m_leaderId) return Role::Looking;
+    return m_config.isVoter() ? Role::Following : Role::Observing;
 }
 
 DurableState Peer::checkpoint() const {
-    DurableState out{m_state, m_savedVote, m_log};
+    DurableState out{.snapshot = m_state, .vote = m_savedVote, .log = m_log};
     out.log.compact(m_state);
     return out;
 }
 
 void Peer::start(const Step& step) {
-    step.emitEvent(trace::TreeReset{{}, m_state.tree.lastZxid()}, m_state.lastTxn);
-    resetElectionTimer(step, m_config.isProduction);
+    step.emitTreeReset(m_state);
+
+    // A server starts as a follower. (5.2)
+    if (m_config.isProduction) {
+        shortenElectionTimer(step);
+    } else {
+        resetElectionTimer(step);
+    }
     onHeartbeatTimer(step);
     afterStep(step);
 }
 
 void Peer::step(const Input& input, const Step& step) {
-    // CheckQuorum. A leader that can send but not receive would keep its followers from electing another one.
-    // (dissertation 6.2)
-    if (m_leader && hasCheckQuorum(m_config) && step.now - m_leader->quorumContact() >= m_config.syncTimeout)
-        forgetLeader(step);
+    const Index commitIndexBefore = commitIndex();
+    if (m_leader) checkQuorum(step);
+
     const overload handle{
         [&](const Received& m) { std::visit([&](const auto& each) { on(m.from, each, step); }, m.message); },
-        [&](const protocols::TimerFired& e) {
-            e.timer == TimerKind::Election ? onElectionTimeout(step) : onHeartbeatTimer(step);
-        },
+        [&](const protocols::TimerFired& e) { onTimer(e.timer, step); },
         [&](const protocols::Persisted& e) { onPersisted(e.id, step); },
-        [&](const protocols::ConnectionUp& e) { onConnectionChanged(e.peer, true, step); },
-        [&](const protocols::ConnectionDown& e) { onConnectionChanged(e.peer, false, step); },
+        [&](const protocols::ConnectionUp& e) { onConnectionUp(e.peer, step); },
+        [&](const protocols::ConnectionDown& e) { onConnectionDown(e.peer, step); },
     };
     std::visit(handle, input);
     afterStep(step);
+
+    // The commitIndex never decreases, because clients have seen the entries up to it. (figure 2)
+    QS_CHECK_PROTOCOL(commitIndex() >= commitIndexBefore);
 }
 
+/// Applies the rules that depend only on the state, whichever input has changed it.
 void Peer::afterStep(const Step& step) {
-    const auto hasWon = [this](Phase phase) {
-        return m_phase == phase && m_config.membership.isQuorum(m_votesGranted);
-    };
-    if (hasWon(Phase::PreCandidate)) startElection(Phase::Candidate, step);
-    // A candidate's own vote counts only once it is durable, like any other.
-    if (hasWon(Phase::Candidate) && m_durablePersistId >= m_votePersistId) becomeLeader(step);
-    if (m_leader) {
-        m_leader->onPersisted(m_durablePersistId);
-        commitUpTo(m_leader->findCommitIndex(m_log), step);
-        m_lastContact = hasCheckQuorum(m_config) ? m_leader->quorumContact() : step.now;
-    }
-    const bool isEstablished = m_leaderId && lastIncludedTerm(m_state) == m_currentTerm;
-    if (m_phase == Phase::Elected && isEstablished) {
-        m_phase = Phase::Replication;
-        m_leader->requests().start(m_config.membership, m_state);
-        step.out.push_back(LeadershipChanged{true});
-    }
-    QS_CHECK_PROTOCOL(m_leader.has_value() == (m_leaderId == m_config.self));
-    QS_CHECK_PROTOCOL(m_log.baseIndex() <= commitIndex());
+    countVotes(step);
+    if (m_leader) advanceAsLeader(step);
     traceRole(step);
-    m_clients.dropExecuted(m_state);
+
+    m_clients.dropExecuted(m_state);  // This can change the boot number, which saveVote() saves.
     saveVote(step);
     forwardRequests(step);
     discardOldEntries(step.now);
-    const bool isReady = isEstablished && commitIndex() >= m_leaderCommit && m_durablePersistId >= m_votePersistId;
-    m_clients.updateServing(m_lastContact && step.now - *m_lastContact < m_config.syncTimeout, isReady, m_state, step);
+    updateServing(step);
+
+    checkInvariants();
 }
 
+/// Asserts what holds between any two steps. raft/README.md explains which rules a peer can assert.
+void Peer::checkInvariants() const {
+    const bool isLeader = m_leader.has_value();
+    const bool isCandidate = m_phase == Phase::Candidate;
+    const bool isPreCandidate = m_phase == Phase::PreCandidate;
+
+    // A server has one role at a time. (figure 4)
+    QS_CHECK_PROTOCOL(isLeader == (m_leaderId == m_config.self));
+    if (isCandidate || isPreCandidate) QS_CHECK_PROTOCOL(!m_leaderId);
+    // A candidate has used its vote for itself, and so has the leader of the term. (5.2)
+    if (isCandidate || isLeader) QS_CHECK_PROTOCOL(m_votedFor == m_config.self);
+
+    // Only applied entries are discarded (7), and the log extends at least to the last committed entry.
+    QS_CHECK_PROTOCOL(m_log.baseIndex() <= commitIndex());
+    QS_CHECK_PROTOCOL(commitIndex() <= m_log.lastIndex() || m_isCommitContradicted);
+}
+
+/// Emits RoleChanged if the phase, the leader or the term has changed since the last call.
 void Peer::traceRole(const Step& step) {
-    const trace::RoleChanged current{role(), m_phase, m_leaderId, Epoch{m_currentTerm}, m_state.tree.lastZxid()};
-    const auto key = [](const trace::RoleChanged& e) { return std::tuple(e.phase, e.leader, e.epoch); };
-    if (key(current) != key(std::exchange(m_tracedRole, current))) step.emitEvent(current);
+    const Epoch term{m_currentTerm};
+    const bool isUnchanged =
+        m_tracedRole.phase == m_phase && m_tracedRole.leader == m_leaderId && m_tracedRole.epoch == term;
+    if (isUnchanged) return;
+
+    m_tracedRole = {
+        .role = role(), .phase = m_phase, .leader = m_leaderId, .epoch = term, .lastZxid = m_state.tree.lastZxid()};
+    step.emitEvent(m_tracedRole);
 }
 
 // --- All servers ---------------------------------------------------------------------------------------------------
 
-/// Saves the term, the vote and the boot number if they have changed. Returns the ID of the last disk write, for which
-/// a reply must wait. Its receiver relies on the vote or the entries, so they must survive a crash. (figure 2; R-06)
-std::uint64_t Peer::saveVote(const Step& step) {
-    const SaveVote current{m_currentTerm, m_votedFor, lastRequestId().boot};
-    if (std::exchange(m_savedVote, current) != current)
-        step.out.push_back(Persist{m_votePersistId = ++m_lastPersistId, current});
+/// Starts a disk write, and returns its ID.
+std::uint64_t Peer::persist(DurableOp&& op, const Step& step) {
+    ++m_lastPersistId;
+    step.out.push_back(Persist{m_lastPersistId, std::move(op)});
     return m_lastPersistId;
 }
 
-/// The election timeout counts from when a vote is sent. Two slow disks would otherwise never fit into it.
-void Peer::onPersisted(std::uint64_t id, const Step& step) {
-    const bool hasSavedVote = std::exchange(m_durablePersistId, id) < m_votePersistId && id >= m_votePersistId;
-    if (hasSavedVote && m_votedFor && !m_leaderId && step.now - m_electionTimerSetAt > m_config.reorderingMargin())
-        resetElectionTimer(step);
+/// Saves the term, the vote and the boot number if they have changed. Returns the ID of the last disk write, for which
+/// a reply must wait. Its receiver relies on the vote or the entries, so they must survive a crash. (figure 2; R-06)
+std::uint64_t Peer::saveVote(const Step& step) {
+    const SaveVote current{.currentTerm = m_currentTerm, .votedFor = m_votedFor, .boot = lastRequestId().boot};
+    if (current == m_savedVote) return m_lastPersistId;
+
+    // The term never decreases (5.1), and a vote is final within its term (5.2).
+    QS_CHECK_PROTOCOL(m_currentTerm >= m_savedVote.currentTerm);
+    const bool hadVotedInTerm = m_savedVote.currentTerm == m_currentTerm && m_savedVote.votedFor;
+    if (hadVotedInTerm) QS_CHECK_PROTOCOL(m_votedFor == m_savedVote.votedFor);
+
+    m_savedVote = current;
+    m_votePersistId = persist(current, step);
+    return m_votePersistId;
 }
 
+void Peer::onPersisted(std::uint64_t id, const Step& step) {
+    const bool wasVoteDurable = isVoteDurable();
+    m_durablePersistId = id;
+
+    // A vote or a request for votes is sent only when the vote is durable, so the election timeout counts from then.
+    // The slow disks of a candidate and a voter would otherwise never fit into one timeout.
+    const bool hasJustSavedVote = !wasVoteDurable && isVoteDurable();
+    const bool awaitsElectionResult = m_votedFor && !m_leaderId;
+    const bool wasDiskSlow = step.now - m_electionTimerSetAt > m_config.reorderingMargin();
+    if (hasJustSavedVote && awaitsElectionResult && wasDiskSlow) resetElectionTimer(step);
+}
+
+/// Appends the entry to the log in memory, and starts to write it to the disk.
 void Peer::append(const EntryPtr& entry, const Step& step) {
-    step.out.push_back(
-        Persist{++m_lastPersistId, SaveEntry{m_log.lastIndex() + 1, m_log.lastTerm(), commitIndex(), entry}});
+    const Index index = m_log.lastIndex() + 1;
+    persist(SaveEntry{.index = index, .prevTerm = m_log.lastTerm(), .commitIndex = commitIndex(), .entry = entry},
+            step);
     m_log.append(entry);
 }
 
+/// Commits and applies the entries up to `index` in log order, so that all servers reach the same state. Does nothing
+/// if they are already committed. (figure 2; 5.3; R-05)
 void Peer::commitUpTo(Index index, const Step& step) {
+    QS_CHECK_PROTOCOL(index <= m_log.lastIndex());
+
     while (commitIndex() < index) {
         const EntryPtr& entry = m_log.at(commitIndex() + 1);
-        Execution result = execute(m_state, *entry);
-        step.emitExecuted(*entry, result, m_state, m_leader ? m_leader->holdersOf(commitIndex()) : NodeSet());
+        Execution result = execute(m_state, *entry);  // This advances commitIndex().
+
+        const NodeSet quorum = m_leader ? m_leader->holdersOf(commitIndex()) : NodeSet();
+        step.emitExecuted(*entry, result, m_state, quorum);
         if (m_clients.isServing()) step.out.push_back(Executed{entry, std::move(result), m_state.tree});
     }
 }
 
-/// Keeps the latest applied entries, and those that a follower is about to need, as far as the memory limit allows.
+/// Bounds the log in memory. A follower that needs a discarded entry gets a snapshot instead. (7)
 void Peer::discardOldEntries(VirtualTime now) {
+    // A snapshot is expensive, so the latest applied entries stay, and so do those that a follower is about to need.
+    const Index lastApplied = std::min(commitIndex(), m_log.lastIndex());
+    const Index retainedCount = std::min<Index>(lastApplied, m_config.retainedEntryCount);
+    Index lastUnneeded = lastApplied - retainedCount;
+    if (m_leader) lastUnneeded = std::min(lastUnneeded, m_leader->replicatedIndex(now));
+    while (m_log.baseIndex() < lastUnneeded)
+        m_log.discardFirst();
+
+    // The memory limit overrides that, but an entry that has not been applied always stays.
     constexpr std::size_t MaxLogBytes = std::size_t{64} << 20U;
-    const Index applied = std::min(commitIndex(), m_log.lastIndex());
-    Index unneeded = applied - std::min<Index>(applied, m_config.retainedEntryCount);
-    if (m_leader) unneeded = std::min(unneeded, m_leader->replicatedIndex(now));
-    while (m_log.baseIndex() < (m_log.bytes() > MaxLogBytes ? applied : unneeded))
+    while (m_log.bytes() > MaxLogBytes && m_log.baseIndex() < lastApplied)
         m_log.discardFirst();
 }
 
 /// A higher term makes any server a follower, because another leader may have been elected in it. (5.1)
 void Peer::observeTerm(Term term, const Step& step) {
     if (term <= m_currentTerm) return;
+
     m_currentTerm = term;
     m_votedFor = {};
     forgetLeader(step);
@@ -159,59 +212,103 @@ void Peer::observeTerm(Term term, const Step& step) {
 /// Becomes a follower that knows no leader. A running election timer is not reset, or a candidate that cannot win would
 /// keep the others from ever starting an election.
 void Peer::forgetLeader(const Step& step) {
-    if (m_leader) resetElectionTimer(step);
-    if (m_leader && m_phase == Phase::Replication) step.out.push_back(LeadershipChanged{false});
-    m_leader.reset();
+    if (m_leader) {
+        resetElectionTimer(step);  // A leader has no running election timer.
+        const bool acceptedRequests = m_phase == Phase::Replication;
+        if (acceptedRequests) step.out.push_back(LeadershipChanged{.isLeader = false});
+        m_leader.reset();
+    }
+
     m_leaderId = {};
     m_leaderCommit = 0;
     m_phase = Phase::Waiting;
     m_votesPending = {};
+    // The next leader may lack the requests that were forwarded to this one.
     m_clients.forwarder().restart();
 }
 
-/// The timeout is random, so that one node usually asks for votes before the others time out. (5.2)
-void Peer::resetElectionTimer(const Step& step, bool isLeaderGone) {
-    const std::int64_t min = m_config.electionTimeout().us;
-    const VirtualTime timeout{isLeaderGone ? m_rng.uniformBetween(0, m_config.heartbeatInterval().us / 2)
-                                           : m_rng.uniformBetween(min, min * 3 / 2)};
-    const bool isAlone = m_config.membership.voters == NodeSet::of(m_config.self) && m_phase == Phase::Waiting;
+// --- Timers and connections ----------------------------------------------------------------------------------------
+
+/// The timeout is random, so that one node usually asks for votes before the others time out. Equal timeouts could
+/// split the vote in every term. (5.2)
+void Peer::resetElectionTimer(const Step& step) {
+    const std::int64_t minUs = m_config.electionTimeout().us;
+    const std::int64_t maxUs = minUs * 3 / 2;
+    setElectionTimer(VirtualTime{m_rng.uniformBetween(minUs, maxUs)}, step);
+}
+
+/// A server process does not wait for a whole election timeout if there is probably no leader. If there is one, the
+/// pre-vote fails and does no harm. This shortcut is not in the paper.
+void Peer::shortenElectionTimer(const Step& step) {
+    const std::int64_t maxUs = m_config.heartbeatInterval().us / 2;
+    setElectionTimer(VirtualTime{m_rng.uniformBetween(0, maxUs)}, step);
+}
+
+void Peer::setElectionTimer(VirtualTime timeout, const Step& step) {
+    // The only voter has no other leader to wait for.
+    const bool isOnlyVoter = m_config.membership.voters == NodeSet::of(m_config.self);
+    if (isOnlyVoter && m_phase == Phase::Waiting) timeout = {};
+
     m_electionTimerSetAt = step.now;
     // The trace has the new deadline only if the timer is not running.
     step.out.push_back(protocols::CancelTimer{TimerKind::Election});
-    step.out.push_back(protocols::SetTimer{TimerKind::Election, isAlone ? VirtualTime{} : timeout});
+    step.out.push_back(protocols::SetTimer{TimerKind::Election, timeout});
 }
 
+void Peer::onTimer(TimerKind timer, const Step& step) {
+    if (timer == TimerKind::Election) {
+        onElectionTimeout(step);
+    } else {
+        onHeartbeatTimer(step);
+    }
+}
+
+/// A leader sends heartbeats, and a candidate repeats the requests that may have been lost. (5.2, 5.5)
 void Peer::onHeartbeatTimer(const Step& step) {
     step.out.push_back(protocols::SetTimer{TimerKind::Heartbeat, m_config.heartbeatInterval()});
     if (m_leader) m_leader->sendHeartbeats(m_log, commitIndex(), step);
-    const bool isPreVote = m_phase == Phase::PreCandidate;
-    for (const NodeId voter : m_votesPending.nodes())
-        step.send(voter,
-                  RequestVote{m_currentTerm + (isPreVote ? 1 : 0), m_log.lastIndex(), m_log.lastTerm(), isPreVote},
-                  saveVote(step));
+    requestVotes(step);
 }
 
-/// A server process does not wait for the election timeout when it sees that the leader has exited, or that a quorum
-/// may have become available. If it is mistaken, its pre-vote fails.
-void Peer::onConnectionChanged(NodeId peer, bool isUp, const Step& step) {
-    if (m_leader) return m_leader->onConnectionChanged(peer, isUp);
-    if (!m_config.isProduction || (isUp ? m_leaderId || m_phase == Phase::Candidate : peer != m_leaderId)) return;
-    if (!isUp) forgetLeader(step);
-    resetElectionTimer(step, true);
+void Peer::onConnectionUp(NodeId peer, const Step& step) {
+    if (m_leader) return m_leader->onConnectionUp(peer);
+    if (!m_config.isProduction) return;
+
+    // The new peer may complete a quorum.
+    const bool needsElection = !m_leaderId && m_phase != Phase::Candidate;
+    if (needsElection) shortenElectionTimer(step);
 }
 
-// --- Elections -----------------------------------------------------------------------------------------------------
+void Peer::onConnectionDown(NodeId peer, const Step& step) {
+    if (m_leader) return m_leader->onConnectionDown(peer);
+    if (!m_config.isProduction) return;
+    if (peer != m_leaderId) return;
 
-void Peer::onElectionTimeout(const Step& step) {
-    // The requests of this candidate are still waiting for its disk.
-    if (m_phase == Phase::Candidate && m_durablePersistId < m_votePersistId) return resetElectionTimer(step);
+    // The leader's process has probably exited.
     forgetLeader(step);
-    if (!m_config.isVoter() || m_config.membership.weightOf(m_config.self) == 0 || m_currentTerm == UINT32_MAX) return;
+    shortenElectionTimer(step);
+}
+
+// --- Candidates and voters -----------------------------------------------------------------------------------------
+
+/// No leader has been in contact for an election timeout, or this peer's election has produced none. (5.2)
+void Peer::onElectionTimeout(const Step& step) {
+    // The election has not failed if its requests are still waiting for this candidate's disk.
+    if (m_phase == Phase::Candidate && !isVoteDurable()) return resetElectionTimer(step);
+
+    forgetLeader(step);
+
+    const bool canLead = m_config.isVoter() && m_config.membership.weightOf(m_config.self) > 0;
+    const bool hasNextTerm = m_currentTerm < std::numeric_limits<Term>::max();  // A faulty peer can use up the terms.
+    if (!canLead || !hasNextTerm) return;
+
     // PreVote. A node that cannot win would otherwise raise its term, and so depose a working leader.
     // (dissertation 9.6)
     startElection(hasPreVote(m_config) ? Phase::PreCandidate : Phase::Candidate, step);
 }
 
+/// Starts an election in the next term (Phase::Candidate), or only asks whether it could win one (Phase::PreCandidate).
+/// (figure 2; 5.2)
 void Peer::startElection(Phase phase, const Step& step) {
     m_phase = phase;
     if (phase == Phase::Candidate) {
@@ -222,193 +319,374 @@ void Peer::startElection(Phase phase, const Step& step) {
     m_votesGranted = NodeSet::of(m_config.self);
     m_votesPending = m_config.membership.voters.without(m_votesGranted);
     traceRole(step);
+
     resetElectionTimer(step);
-    onHeartbeatTimer(step);
+    step.out.push_back(protocols::SetTimer{TimerKind::Heartbeat, m_config.heartbeatInterval()});
+    requestVotes(step);
 }
 
-/// Returns an empty text if the candidate may have this peer's vote.
-Text Peer::reasonToDeny(NodeId candidate, const RequestVote& m) const {
-    if (m.term < m_currentTerm || (m.isPreVote && m.term == m_currentTerm))
-        return makeText<Phrase::AlreadyInTerm>(m_currentTerm);
-    // Any two quorums share a voter, so one vote per term means one leader per term. (5.2; R-01)
-    if (!m.isPreVote && m_votedFor && m_votedFor != candidate && !QS_MUTANT(RaftVotesTwice))
-        return makeText<Phrase::AlreadyVoted>(m_votedFor, m_currentTerm);
-    // Every quorum has a voter with all committed entries, and a log that is as up to date has them too. The length
-    // alone does not show that, because a deposed leader can have any number of entries. (5.4.1; R-04)
-    if (m.lastLogTerm != m_log.lastTerm() && !QS_MUTANT(RaftVotesByLength))
-        return m.lastLogTerm > m_log.lastTerm() ? Text()
-                                                : makeText<Phrase::LogIsOlder>(m.lastLogTerm, m_log.lastTerm());
-    return m.lastLogIndex >= m_log.lastIndex() ? Text()
-                                               : makeText<Phrase::LogIsShorter>(m.lastLogIndex, m_log.lastIndex());
+/// Sends RequestVote to each voter that has not replied. There are none unless this peer is campaigning.
+void Peer::requestVotes(const Step& step) {
+    const bool isPreVote = m_phase == Phase::PreCandidate;
+    const RequestVote request{.term = isPreVote ? m_currentTerm + 1 : m_currentTerm,
+                              .lastLogIndex = m_log.lastIndex(),
+                              .lastLogTerm = m_log.lastTerm(),
+                              .isPreVote = isPreVote};
+    for (const NodeId voter : m_votesPending.nodes())
+        step.send(voter, request, saveVote(step));
 }
 
+/// The receiver of RequestVote in figure 2. A pre-vote gets the same answer, but changes no state.
 void Peer::on(NodeId from, const RequestVote& m, const Step& step) {
-    // A node that hears its leader neither votes nor adopts the term. It can rely on CheckQuorum to silence a leader
-    // that is of no use. (dissertation 4.2.3)
-    const bool hearsLeader = m_leader || (m_leaderId && step.now - m_leaderHeardAt < m_config.electionTimeout());
-    const bool isLoyal = hearsLeader && (m.isPreVote || hasCheckQuorum(m_config));
-    if (!isLoyal && !m.isPreVote) observeTerm(m.term, step);
-    const Text reason = !isLoyal   ? reasonToDeny(from, m)
-                        : m_leader ? makeText<Phrase::StillLeads>(m_currentTerm)
-                                   : makeText<Phrase::HearsLeader>(m_leaderId);
-    if (reason.empty() && !m.isPreVote) {
+    Text denial = reasonToKeepLeader(m, step.now);
+    if (denial.empty()) {
+        if (!m.isPreVote) observeTerm(m.term, step);
+        denial = reasonToDeny(from, m);
+    }
+
+    const bool isGranted = denial.empty();
+    if (isGranted && !m.isPreVote) {
         m_votedFor = from;
+        // The candidate needs time to win, so this peer ends its own pre-vote and waits for another timeout.
         if (m_phase == Phase::PreCandidate) forgetLeader(step);
         resetElectionTimer(step);
     }
     traceRole(step);
-    const RequestVoteReply reply{reason.empty() ? m.term : m_currentTerm, reason.empty(), m.isPreVote, reason};
-    step.send(from, reply, QS_MUTANT(RaftVotesEarly) ? 0 : saveVote(step));
+
+    const RequestVoteReply reply{.term = isGranted ? m.term : m_currentTerm,
+                                 .voteGranted = isGranted,
+                                 .isPreVote = m.isPreVote,
+                                 .reason = std::move(denial)};
+    if (QS_MUTANT(RaftVotesEarly)) return step.send(from, reply);
+    // A voter that forgot its vote in a crash could vote again in the same term. (figure 2; R-06)
+    step.send(from, reply, saveVote(step));
 }
 
+/// A node that has a live leader neither votes nor adopts the candidate's term. One node with a bad link could
+/// otherwise depose that leader again and again. Returns an empty text if this rule does not apply.
+/// (dissertation 4.2.3, 9.6)
+Text Peer::reasonToKeepLeader(const RequestVote& m, VirtualTime now) const {
+    // Refusing a real vote relies on CheckQuorum, which silences a leader that cannot commit.
+    if (!m.isPreVote && !hasCheckQuorum(m_config)) return {};
+
+    if (m_leader) return makeText<Phrase::StillLeads>(m_currentTerm);
+    const bool hasLiveLeader = m_leaderId && now - m_leaderHeardAt < m_config.electionTimeout();
+    if (hasLiveLeader) return makeText<Phrase::HearsLeader>(m_leaderId);
+    return {};
+}
+
+/// Returns an empty text if the candidate may have this peer's vote.
+Text Peer::reasonToDeny(NodeId candidate, const RequestVote& m) const {
+    // An earlier term is over. (5.1) A pre-vote is for a term that must not have started yet.
+    const bool isTermOutdated = m.isPreVote ? m.term <= m_currentTerm : m.term < m_currentTerm;
+    if (isTermOutdated) return makeText<Phrase::AlreadyInTerm>(m_currentTerm);
+
+    // Any two quorums share a voter, so one vote per term means one leader per term. (5.2; R-01)
+    bool hasVotedForAnother = m_votedFor && m_votedFor != candidate;
+    if (QS_MUTANT(RaftVotesTwice)) hasVotedForAnother = false;
+    if (hasVotedForAnother && !m.isPreVote) return makeText<Phrase::AlreadyVoted>(m_votedFor, m_currentTerm);
+
+    // Every quorum has a voter with all committed entries, and a log that is as up to date has them too. The length
+    // alone does not show that, because a deposed leader can have any number of entries. (5.4.1; R-04)
+    Term lastLogTerm = m.lastLogTerm;
+    if (QS_MUTANT(RaftVotesByLength)) lastLogTerm = m_log.lastTerm();
+    const bool isLogOlder = lastLogTerm < m_log.lastTerm();
+    const bool isLogShorter = lastLogTerm == m_log.lastTerm() && m.lastLogIndex < m_log.lastIndex();
+    if (isLogOlder) return makeText<Phrase::LogIsOlder>(m.lastLogTerm, m_log.lastTerm());
+    if (isLogShorter) return makeText<Phrase::LogIsShorter>(m.lastLogIndex, m_log.lastIndex());
+    return {};
+}
+
+/// Records a vote or a pre-vote. countVotes() then decides whether this peer has won.
 void Peer::on(NodeId from, const RequestVoteReply& m, const Step& step) {
+    // A granted pre-vote names a term that nobody has started.
     const bool isForNextTerm = m.isPreVote && m.voteGranted;
     if (!isForNextTerm) observeTerm(m.term, step);
-    if (m_phase != (m.isPreVote ? Phase::PreCandidate : Phase::Candidate)) return;
+
+    const Phase phaseOfRequest = m.isPreVote ? Phase::PreCandidate : Phase::Candidate;
+    if (m_phase != phaseOfRequest) return;
+
     // A voter of an earlier term may have voted for another candidate in this one. (5.1; R-01)
-    if (m.term != m_currentTerm + (isForNextTerm ? 1 : 0) && !QS_MUTANT(RaftCountsOldVotes)) return;
+    Term expectedTerm = isForNextTerm ? m_currentTerm + 1 : m_currentTerm;
+    if (QS_MUTANT(RaftCountsOldVotes)) expectedTerm = m.term;
+    if (m.term != expectedTerm) return;
+
     m_votesPending.erase(from);
     if (m.voteGranted) m_votesGranted.insert(from);
 }
 
+/// A quorum of pre-votes starts the election, and a quorum of votes wins it. (5.2; dissertation 9.6)
+void Peer::countVotes(const Step& step) {
+    const Membership& membership = m_config.membership;
+    const bool hasWonPreVote = m_phase == Phase::PreCandidate && membership.isQuorum(m_votesGranted);
+    if (hasWonPreVote) startElection(Phase::Candidate, step);
+
+    // A candidate's own vote counts only once it is durable, like any other.
+    const bool hasWonElection = m_phase == Phase::Candidate && membership.isQuorum(m_votesGranted);
+    if (hasWonElection && isVoteDurable()) becomeLeader(step);
+}
+
 // --- Leaders -------------------------------------------------------------------------------------------------------
 
+/// The new leader keeps its whole log, because a predecessor may have committed any part of it. (5.3; R-02)
 void Peer::becomeLeader(const Step& step) {
-    // The leader keeps its whole log, because a predecessor may have committed any part of it.
+    QS_CHECK_PROTOCOL(m_phase == Phase::Candidate && m_config.membership.isQuorum(m_votesGranted));
     if (QS_MUTANT(RaftLeaderDropsEntries)) m_log.truncateFrom(commitIndex() + 1);
+
     m_phase = Phase::Elected;
     m_leaderId = m_config.self;
     m_votesPending = {};
     m_leader.emplace(m_config, m_currentTerm, m_log, step.now);
     step.out.push_back(protocols::CancelTimer{TimerKind::Election});
     traceRole(step);
-    // Only an entry of this term can commit those of earlier terms. (8; P-13)
-    if (!QS_MUTANT(RaftSkipsNoOp)) appendAsLeader(Leads{}, step);
+
+    if (QS_MUTANT(RaftSkipsNoOp)) return;
+    // Only an entry of this term can commit those of earlier terms, so the term starts with a no-op. (8; P-13)
+    appendAsLeader(Leads{}, step);
 }
 
+/// CheckQuorum. A leader steps down when no quorum replies. A leader that can send but not receive would otherwise keep
+/// its followers from electing another one. (dissertation 6.2)
+void Peer::checkQuorum(const Step& step) {
+    if (!hasCheckQuorum(m_config)) return;
+
+    const bool hasLostQuorum = step.now - m_leader->quorumContact() >= m_config.syncTimeout;
+    if (hasLostQuorum) forgetLeader(step);
+}
+
+/// Appends a new entry of the current term. Leader::replicate() sends it. (5.3)
 void Peer::appendAsLeader(Entry::Command command, const Step& step) {
-    const auto entry =
-        std::make_shared<const Entry>(Entry{std::move(command), toBallot(m_currentTerm), step.wallMs, m_config.rules});
-    step.emitEvent(
-        trace::SlotProposed{entry->origin, m_log.lastIndex() + 1, entry->fingerprint(), {}, entry->kind(), {}}, nullptr,
-        labelOf(*entry));
+    // Only the leader creates entries, so an index and a term identify one entry. (5.3; R-03)
+    QS_CHECK_PROTOCOL(m_leader.has_value());
+
+    const auto entry = std::make_shared<const Entry>(Entry{.command = std::move(command),
+                                                           .origin = toBallot(m_currentTerm),
+                                                           .timeMs = step.wallMs,
+                                                           .rules = m_config.rules});
+    const trace::SlotProposed proposed{.ballot = entry->origin,
+                                       .slot = m_log.lastIndex() + 1,
+                                       .entry = entry->fingerprint(),
+                                       .from = {},
+                                       .kind = entry->kind(),
+                                       .label = {}};
+    step.emitEvent(proposed, nullptr, labelOf(*entry));
+
     append(entry, step);
     m_leader->onAppended(m_lastPersistId);
 }
 
+/// Commits the entries that a quorum has stored, and starts to accept requests once the no-op is among them.
+void Peer::advanceAsLeader(const Step& step) {
+    m_leader->onPersisted(m_durablePersistId);
+    const Index committed = m_leader->findCommitIndex(m_log);
+    if (committed > commitIndex()) {
+        // Counting replicas commits only an entry of the leader's own term. (5.4.2)
+        const bool isBugOfFigure8 = m_config.variant == ProtocolVariant::RaftCountsOldTerms;
+        QS_CHECK_PROTOCOL(m_log.contains(committed, m_currentTerm) || isBugOfFigure8);
+        commitUpTo(committed, step);
+    }
+
+    // Without CheckQuorum, a leader never notices that it is cut off, and keeps its clients.
+    m_lastContact = hasCheckQuorum(m_config) ? m_leader->quorumContact() : step.now;
+
+    // Only now does the leader know which requests its predecessors have committed. (8; P-11)
+    if (m_phase == Phase::Elected && hasCommittedInCurrentTerm()) {
+        m_phase = Phase::Replication;
+        m_leader->requests().start(m_config.membership, m_state);
+        step.out.push_back(LeadershipChanged{.isLeader = true});
+    }
+}
+
 void Peer::propose(Entry::Command command, const Step& step) {
     if (!m_leader || m_phase != Phase::Replication) return;
+
     appendAsLeader(std::move(command), step);
     m_leader->replicate(m_log, m_state, step);
 }
 
+/// Appends the requests of each server in their order. Any other node drops the request, which its server forwards
+/// again to the next leader.
 void Peer::on(NodeId, const Forward& m, const Step& step) {
-    if (m_leader) m_leader->requests().add(m.request, [&](const RequestPtr& next) { appendAsLeader(next, step); });
+    if (!m_leader) return;
+
+    m_leader->requests().add(m.request, [&](const RequestPtr& next) { appendAsLeader(next, step); });
 }
 
+/// The replica tracks the sessions. To the leader, the report only shows that its sender is alive.
 void Peer::on(NodeId from, const SessionReport&, const Step& step) {
     if (m_leader) m_leader->onSessionReport(from, step.now);
 }
 
 void Peer::on(NodeId from, const AppendEntriesReply& m, const Step& step) {
     observeTerm(m.term, step);
+    if (!m_leader) return;
     // A reply from an earlier term describes a log that may have been overwritten since. (5.1)
-    if (m_leader && m.term == m_currentTerm) m_leader->onReply(from, m, m_log, step);
+    if (m.term != m_currentTerm) return;
+
+    m_leader->onReply(from, m, m_log, step);
 }
 
 // --- Followers -----------------------------------------------------------------------------------------------------
 
-/// Handles the term of a leader's message. If the term is outdated, rejects the message and returns false. That leader
-/// could otherwise commit entries which its successor does not have. (5.1; R-05)
+/// Becomes or remains a follower of the sender of AppendEntries or InstallSnapshot. If the sender's term is outdated,
+/// rejects the message and returns false.
 bool Peer::follow(NodeId leader, Term term, const Step& step) {
-    if (term < m_currentTerm && !QS_MUTANT(RaftFollowsOldLeader)) {
-        const Text reason = makeText<Phrase::AlreadyInTerm>(m_currentTerm);
-        step.send(leader, AppendEntriesReply{.term = m_currentTerm, .sentAt = step.now, .reason = reason},
-                  saveVote(step));
+    // A deposed leader could otherwise commit entries that its successor does not have. (5.1; R-05)
+    bool isDeposed = term < m_currentTerm;
+    if (QS_MUTANT(RaftFollowsOldLeader)) isDeposed = false;
+    if (isDeposed) {
+        const AppendEntriesReply rejection{
+            .term = m_currentTerm, .sentAt = step.now, .reason = makeText<Phrase::AlreadyInTerm>(m_currentTerm)};
+        step.send(leader, rejection, saveVote(step));
         return false;
     }
+
+    // A candidate of this term has lost the election, and gives up too. (5.2)
     observeTerm(term, step);
-    const bool isNew = leader != m_leaderId;
-    if (isNew) forgetLeader(step);
+    const bool isNewLeader = leader != m_leaderId;
+    if (isNewLeader) forgetLeader(step);
     m_leaderId = leader;
     m_phase = Phase::Replication;
     m_leaderHeardAt = step.now;
     traceRole(step);
     saveVote(step);
-    // Resetting the timer for each of many thousand messages per second would be wasteful.
-    if (isNew || (step.now - m_electionTimerSetAt).us >= m_config.electionTimeout().us / 64) resetElectionTimer(step);
+
+    // A live leader postpones the election. (5.2) Resetting the timer for each of many thousand messages per second
+    // would be wasteful.
+    constexpr std::int64_t MaxResetsPerTimeout = 64;
+    const VirtualTime minResetInterval{m_config.electionTimeout().us / MaxResetsPerTimeout};
+    if (isNewLeader || step.now - m_electionTimerSetAt >= minResetInterval) resetElectionTimer(step);
     return true;
 }
 
+/// The receiver of AppendEntries in figure 2, whose steps the comments number.
 void Peer::on(NodeId from, const AppendEntries& m, const Step& step) {
-    if (!follow(from, m.term, step)) return;
+    if (!follow(from, m.term, step)) return;  // Step 1.
+
     m_leaderCommit = std::max(m_leaderCommit, m.leaderCommit);
-    // Contact is a round trip on this peer's clock. An echo from the future belongs to an earlier process.
-    if (const auto echo = m.contact.echo; echo && *echo <= step.now) {
-        m_lastContact = std::max(m_lastContact, std::optional(std::min(*echo, step.now - m.contact.quorumAge)));
-        if (!QS_MUTANT(RaftNeverForwardsAgain))
-            m_clients.forwarder().onReport(m.contact.lastReceived, *echo - m_config.reorderingMargin());
+    onLeaderContact(m.contact, step.now);
+
+    AppendEntriesReply reply = checkConsistency(m, step.now);  // Step 2.
+    if (reply.success) {
+        appendNewEntries(m, step);  // Steps 3 and 4.
+
+        // Step 5. The entries after those of this message may be left over from another leader.
+        Index lastVerified = reply.index;
+        if (QS_MUTANT(RaftCommitsUnverified)) lastVerified = m_log.lastIndex();
+        commitUpTo(std::min(m.leaderCommit, lastVerified), step);
+
+        // The leader would learn nothing from a reply, unless it still needs a first one to echo.
+        const bool onlyAnnouncesCommit = m.entries.empty() && !m.isHeartbeat;
+        if (onlyAnnouncesCommit && m.contact.echo) return;
     }
+
+    if (QS_MUTANT(RaftAcknowledgesEarly)) return step.send(from, std::move(reply));
+    // The leader counts the entries as replicated, so they must survive a crash. (figure 2; R-06)
+    step.send(from, std::move(reply), m_lastPersistId);
+}
+
+/// Returns the reply to `m`, which is a success if the log has the entry that precedes the new ones. By induction, all
+/// earlier entries then match too. A rejection shows the leader where to continue. (5.3; R-03)
+AppendEntriesReply Peer::checkConsistency(const AppendEntries& m, VirtualTime now) const {
     AppendEntriesReply reply{.term = m.term,
+                             .success = false,
                              .index = m.prevLogIndex,
                              .isHeartbeat = m.entries.empty(),
-                             .sentAt = step.now,
+                             .sentAt = now,
                              .echo = m.contact.sentAt};
 
-    // The consistency check. By induction, a matching entry means that all earlier entries match too. Those that were
-    // discarded are committed, so every leader has them. (5.3; R-03)
-    if (m.prevLogIndex > m_log.lastIndex()) {
+    const bool isMissing = m.prevLogIndex > m_log.lastIndex();
+    if (isMissing) {
         reply.conflictIndex = m_log.lastIndex() + 1;
         reply.reason = makeText<Phrase::EntryIsMissing>(m.prevLogIndex, m_log.lastIndex());
-    } else if (m.prevLogIndex > m_log.baseIndex() && m_log.termAt(m.prevLogIndex) != m.prevLogTerm &&
-               !QS_MUTANT(RaftIgnoresPrevLogTerm)) {
+        return reply;
+    }
+
+    // A discarded entry is committed, so every leader has it. (5.4)
+    const bool isDiscarded = m.prevLogIndex <= m_log.baseIndex();
+    bool conflicts = !isDiscarded && m_log.termAt(m.prevLogIndex) != m.prevLogTerm;
+    if (QS_MUTANT(RaftIgnoresPrevLogTerm)) conflicts = false;
+    if (conflicts) {
         reply.conflictTerm = m_log.termAt(m.prevLogIndex);
         reply.conflictIndex = m_log.endOfTerm(reply.conflictTerm - 1) + 1;
         reply.reason = makeText<Phrase::EntryConflicts>(m.prevLogIndex, reply.conflictTerm, m.prevLogTerm);
-    } else {
-        reply.success = true;
-        reply.index += m.entries.size();
-        // Only a conflict removes entries. This message may be late, and the leader may have counted the entries that
-        // follow it. (figure 2; R-06)
-        const auto entryAt = [&m](Index index) -> const EntryPtr& { return m.entries[index - m.prevLogIndex - 1]; };
-        Index next = std::max(m.prevLogIndex, m_log.baseIndex()) + 1;
-        while (next <= reply.index && m_log.contains(next, entryAt(next)->origin.round()) &&
-               !QS_MUTANT(RaftAlwaysTruncates))
-            ++next;
-        if (next <= reply.index) {
-            step.emitEvent(
-                trace::EntriesAppended{entryAt(next)->origin.round(), next, reply.index, m_log.lastIndex() + 1 - next});
-            m_log.truncateFrom(next);
-        }
-        for (; next <= reply.index; ++next)
-            append(entryAt(next), step);
-        // The entries after reply.index may be left over from another leader. (figure 2; R-05)
-        commitUpTo(std::min(m.leaderCommit, QS_MUTANT(RaftCommitsUnverified) ? m_log.lastIndex() : reply.index), step);
-        // The message only announces a commitIndex, so the leader would learn nothing from a reply.
-        if (m.entries.empty() && !m.isHeartbeat && m.contact.echo) return;
+        return reply;
     }
-    step.send(from, std::move(reply), QS_MUTANT(RaftAcknowledgesEarly) ? 0 : m_lastPersistId);
+
+    reply.success = true;
+    reply.index = m.prevLogIndex + m.entries.size();
+    return reply;
 }
 
+/// Appends the entries of `m` that the log lacks. Requires: `m` has passed the consistency check.
+void Peer::appendNewEntries(const AppendEntries& m, const Step& step) {
+    const auto entryAt = [&m](Index index) -> const EntryPtr& { return m.entries[index - m.prevLogIndex - 1]; };
+    const Index first = std::max(m.prevLogIndex, m_log.baseIndex()) + 1;  // Discarded entries are skipped.
+    const Index last = m.prevLogIndex + m.entries.size();
+
+    // Only a conflict removes entries. This message may be late, and the leader may have counted the entries that
+    // follow it. (figure 2; R-06)
+    Index firstNew = first;
+    while (firstNew <= last && m_log.contains(firstNew, termOf(*entryAt(firstNew))))
+        ++firstNew;
+    if (QS_MUTANT(RaftAlwaysTruncates)) firstNew = first;
+    if (firstNew > last) return;
+
+    const Term term = termOf(*entryAt(firstNew));
+    const Index conflictCount = m_log.lastIndex() + 1 - firstNew;
+    step.emitEvent(trace::EntriesAppended{.term = term, .first = firstNew, .last = last, .removed = conflictCount});
+    if (conflictCount > 0) removeConflictingEntries(firstNew, term);
+
+    for (Index index = firstNew; index <= last; ++index)
+        append(entryAt(index), step);
+}
+
+/// Removes the entry at `index`, where the leader has an entry of another term, and all that follow it. (5.3)
+void Peer::removeConflictingEntries(Index index, Term termAtLeader) {
+    // A leader only appends. (figure 3; R-02)
+    QS_CHECK_PROTOCOL(!m_leader);
+
+    // Every leader has all committed entries. (5.4; R-04) A leader that contradicts one is the result of a lost disk, a
+    // faulty peer or a lesson's bug. That is a violation for the checkers to report, and not a bug of this peer.
+    const bool isCommitted = index <= commitIndex();
+    if (isCommitted && m_log.termAt(index) != termAtLeader) m_isCommitContradicted = true;
+
+    // Apart from that, a committed entry is never truncated.
+    QS_CHECK_PROTOCOL(!isCommitted || m_isCommitContradicted);
+    m_log.truncateFrom(index);
+}
+
+/// The receiver of InstallSnapshot in figure 13. A snapshot that is no later than commitIndex changes nothing.
 void Peer::on(NodeId from, const InstallSnapshot& m, const Step& step) {
     if (!follow(from, m.term.round(), step)) return;
+
     const Index last = lastIncludedIndex(*m.state);
-    if (m_log.contains(last, lastIncludedTerm(*m.state))) {
-        // The entries that follow must stay, because the leader may have counted them. (figure 13)
+    const bool hasSameEntries = m_log.contains(last, lastIncludedTerm(*m.state));
+    if (hasSameEntries) {
+        // The entries that follow must stay, because the leader may have counted them.
         commitUpTo(last, step);
     } else if (last > commitIndex()) {
-        m_clients.onSnapshot(step);
-        m_state = *m.state;
-        m_log.compact(m_state);
-        step.emitEvent(trace::TreeReset{{}, m_state.tree.lastZxid()}, m_state.lastTxn);
-        // The old log stays on the disk until the snapshot is durable, and later entries are useless without that
-        // snapshot. (7; R-06)
-        if (!QS_MUTANT(RaftSnapshotNotSaved))
-            step.out.push_back(
-                Persist{++m_lastPersistId, SaveSnapshot{std::make_shared<const DurableState>(checkpoint())}});
+        installSnapshot(*m.state, step);
     }
-    step.send(from, AppendEntriesReply{.term = m_currentTerm, .success = true, .index = last, .sentAt = step.now},
-              m_lastPersistId);
+
+    const AppendEntriesReply reply{.term = m_currentTerm, .success = true, .index = last, .sentAt = step.now};
+    step.send(from, reply, m_lastPersistId);
+}
+
+/// Replaces the state and the whole log with the leader's snapshot. (figure 13)
+void Peer::installSnapshot(const ReplicatedState& snapshot, const Step& step) {
+    // A leader only appends. (figure 3; R-02)
+    QS_CHECK_PROTOCOL(!m_leader);
+
+    m_clients.onSnapshot(step);
+    m_state = snapshot;
+    m_log.compact(m_state);
+    step.emitTreeReset(m_state);
+
+    if (QS_MUTANT(RaftSnapshotNotSaved)) return;
+    // The old log stays on the disk until the snapshot is durable, and later entries are useless without that
+    // snapshot. (7; R-06)
+    persist(SaveSnapshot{std::make_shared<const DurableState>(checkpoint())}, step);
 }
 
 // --- Clients -------------------------------------------------------------------------------------------------------
@@ -418,13 +696,45 @@ void Peer::submit(ClientRequest request, const Step& step) {
     forwardRequests(step);
 }
 
-/// A leader accepts requests once its no-op is committed.
+/// Finds out from the leader's echo how recent the contact is, and which forwarded requests were lost.
+void Peer::onLeaderContact(const LeaderContact& contact, VirtualTime now) {
+    if (!contact.echo) return;
+    const VirtualTime echo = *contact.echo;
+    if (echo > now) return;  // An echo from the future belongs to an earlier process.
+
+    // Contact is a round trip on this peer's clock, to a leader that had a quorum. A peer that trusted the arrival of a
+    // long-queued message would serve stale data.
+    const VirtualTime contactAt = std::min(echo, now - contact.quorumAge);
+    if (!m_lastContact || contactAt > *m_lastContact) m_lastContact = contactAt;
+
+    if (QS_MUTANT(RaftNeverForwardsAgain)) return;
+    const VirtualTime lostBefore = echo - m_config.reorderingMargin();
+    m_clients.forwarder().onReport(contact.lastReceived, lostBefore);
+}
+
+/// Passes the requests of this peer's clients to the leader, which accepts them once its no-op is committed. On the
+/// leader, also sends the followers whatever they lack.
 void Peer::forwardRequests(const Step& step) {
-    if (m_phase == Phase::Replication && lastIncludedTerm(m_state) == m_currentTerm) {
-        while (const RequestPtr request = m_clients.forwarder().takeNext(step.now))
-            m_leader ? on(m_leaderId, Forward{request}, step) : step.send(m_leaderId, Forward{request});
+    const bool leaderAcceptsRequests = m_phase == Phase::Replication && hasCommittedInCurrentTerm();
+    if (leaderAcceptsRequests) {
+        while (const RequestPtr request = m_clients.forwarder().takeNext(step.now)) {
+            if (m_leader) {
+                on(m_config.self, Forward{request}, step);
+            } else {
+                step.send(m_leaderId, Forward{request});
+            }
+        }
     }
+
     if (m_leader) m_leader->replicate(m_log, m_state, step);
+}
+
+/// See ClientGateway::updateServing(). The boot number is saved with the vote.
+void Peer::updateServing(const Step& step) {
+    const bool hasContact = m_lastContact && step.now - *m_lastContact < m_config.syncTimeout;
+    const bool hasCaughtUp = m_leaderId && hasCommittedInCurrentTerm() && commitIndex() >= m_leaderCommit;
+    const bool isReady = hasCaughtUp && isVoteDurable();
+    m_clients.updateServing(hasContact, isReady, m_state, step);
 }
 
 }  // namespace qs::raft
