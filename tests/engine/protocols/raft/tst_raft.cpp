@@ -1,56 +1,15 @@
-// Tests one Raft peer against the figures of the paper, and its formats. Scenarios and the fuzzer test whole ensembles.
+// Tests Raft on the examples of the paper and on corner cases, and tests its formats. tst_raft_rules.cpp tests each
+// rule alone. Scenarios and the fuzzer test whole ensembles.
 #include <QTest>
 
 #include "engine/protocols/common/record_log.h"
-#include "tests/engine/protocols/raft/samples.h"
+#include "tests/engine/protocols/raft/node.h"
 
 namespace tst_raft {
 
 using namespace qs;
 using namespace qs::raft;
 using namespace qs::raft::samples;
-using Terms = std::vector<raft::Term>;
-
-/// A peer of basic Raft whose disk completes each write at once.
-struct Node {
-    Node(NodeId id, const DurableState& durable) : disk(durable), peer(basicConfig(id), durable) {}
-
-    static Config basicConfig(NodeId id) {
-        Config out = configOf(id);
-        out.variant = ProtocolVariant::BasicRaft;
-        return out;
-    }
-
-    /// Returns the messages for `to`.
-    std::vector<Message> feed(const Input& input, NodeId to) {
-        std::vector<Consensus::Effect> effects;
-        peer.step(input, {{}, 0, effects});
-        peer.step(protocols::Persisted{UINT64_MAX}, {{}, 0, effects});
-        std::vector<Message> out;
-        for (const auto& effect : effects) {
-            if (const auto* persist = std::get_if<Persist>(&effect)) disk.apply(persist->op);
-            if (const auto* send = std::get_if<Consensus::Send>(&effect); send && send->to == to)
-                out.push_back(send->message);
-        }
-        return out;
-    }
-    std::vector<Message> receive(NodeId from, const Message& message) { return feed(Received{from, 0, message}, from); }
-    /// Wins the next term with the vote of node 3, and returns the first messages for node 2.
-    std::vector<Message> win() {
-        feed(protocols::TimerFired{TimerKind::Election}, {});
-        return feed(Received{Three, 0, RequestVoteReply{peer.currentTerm(), true}}, Two);
-    }
-    Terms terms() const {
-        Terms out;
-        for (Index i = disk.log.baseIndex() + 1; i <= disk.log.lastIndex(); ++i)
-            out.push_back(disk.log.termAt(i));
-        return out;
-    }
-    Index commitIndex() const { return lastIncludedIndex(peer.state()); }
-
-    DurableState disk;
-    Peer peer;
-};
 
 class TestRaft : public QObject {
     Q_OBJECT
