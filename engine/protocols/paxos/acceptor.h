@@ -13,7 +13,7 @@ public:
     explicit Acceptor(const PaxosDurableState& disk);
 
     /// Emits a trace event if this node already knows the chosen value.
-    void start(Core& core, Effects& out) const;
+    void traceChosenValue(Core& core, Effects& out) const;
     void onPrepare(Core& core, NodeId proposer, const Prepare& m, Effects& out);
     void onAccept(Core& core, NodeId proposer, const Accept& m, Effects& out);
     void onAsk(Core& core, NodeId learner, Effects& out);
@@ -26,11 +26,15 @@ public:
     void appendState(StateEncoding& out) const;
 
 private:
-    void sendAccepted(Core& core, NodeId proposer, Effects& out);
+    void promise(Core& core, Ballot ballot, Effects& out);
+    void sendPromise(Core& core, NodeId proposer, Effects& out) const;
+    void vote(Core& core, const Proposal& proposal, Effects& out);
+    void sendAccepted(Core& core, NodeId proposer, Effects& out) const;
 
     Ballot m_promised;                   ///< highest promised ballot; never decreases
     std::optional<Proposal> m_accepted;  ///< accepted proposal with the highest ballot
-    bool m_isFaulty;  ///< the accepted proposal was lost to disk corruption; its ballot was at most m_promised
+    /// The accepted proposal was lost to disk corruption. Its ballot was at most m_promised.
+    bool m_isVoteCorrupt;
     /// The chosen proposal, as announced by a learner; does not affect promises or votes.
     std::optional<Proposal> m_chosen;
     std::uint64_t m_saved = 0;  ///< ID of the disk write that responses must wait for

@@ -7,12 +7,38 @@ namespace qs::paxos {
 
 namespace {
 
-/// A proposal that an acceptor has reported or could report in a promise. The ballot is Ballot{} if it reports none.
+/// A vote that an acceptor has reported or could report in a promise.
 struct Report {
-    Ballot ballot;
-    CandidateValueSet values;
+    Ballot ballot;             ///< the ballot of the vote, or Ballot{} if the acceptor reports none
+    CandidateValueSet values;  ///< the values that the vote can be for
 };
+/// The possible reports of each acceptor that can promise a certain ballot, lowest vote first. No list is empty.
+using ReportsByAcceptor = std::map<NodeId, std::vector<Report>>;
 
+/// A ballot that has been started, or FutureBallot.
+using AnyBallot = std::optional<Ballot>;
+/// A ballot that nobody has started yet. It is higher than all others.
+constexpr AnyBallot FutureBallot = std::nullopt;
+
+CandidateValueSet anyValue() {
+    return {.allowsAnyValue = true, .values = {}};
+}
+
+CandidateValueSet onlyValue(const Value& value) {
+    return {.allowsAnyValue = false, .values = {value}};
+}
+
+/// Returns the acceptor's last vote below `ballot`.
+Report lastVoteBelow(const AcceptorHistory& history, AnyBallot ballot) {
+    const std::map<Ballot, Value>& votes = history.acceptedValues;
+    const auto end = ballot ? votes.lower_bound(*ballot) : votes.end();
+    if (end == votes.begin()) return {};
+
+    const auto last = std::prev(end);
+    return {last->first, onlyValue(last->second)};
+}
+
+/// Applies the proposer's rule for picking a value (requirement P2c) to every quorum that a ballot could get.
 class CandidateSearch {
 public:
     CandidateSearch(const PaxosRules& rules, const std::map<NodeId, AcceptorHistory>& acceptors,
@@ -20,75 +46,102 @@ public:
         : m_rules(rules), m_acceptors(acceptors), m_proposed(proposed) {}
 
     CandidateValueSet run() {
-        std::set<Ballot> begun;
-        for (const auto& [ballot, value] : m_proposed)
-            begun.insert(ballot);
-        for (const auto& [node, history] : m_acceptors)
-            begun.insert(history.promisedBallotHistory.begin(), history.promisedBallotHistory.end());
-        for (const Ballot ballot : begun)
-            m_values.emplace(ballot, valuesOf(ballot));
-        CandidateValueSet out = valuesOf(std::nullopt);
-        // Future ballots must be considered too. In a correct protocol, they can choose any value that an existing
+        // The values of a ballot depend on those of the lower ballots, so the ballots are visited in ascending order.
+        for (const Ballot ballot : startedBallots())
+            m_values.emplace(ballot, proposableValues(ballot));
+
+        CandidateValueSet candidates = proposableValues(FutureBallot);
+        if (candidates.allowsAnyValue) return anyValue();
+
+        // In a correct protocol, this loop adds nothing, because a future ballot can choose any value that a started
         // ballot can choose.
         for (const auto& [ballot, values] : m_values) {
-            if (out.allowsAnyValue) break;
             if (!canBeChosen(ballot)) continue;
-            out.allowsAnyValue = values.allowsAnyValue;
-            out.values.insert(values.values.begin(), values.values.end());
+            if (values.allowsAnyValue) return anyValue();
+            candidates.values.insert(values.values.begin(), values.values.end());
         }
-        if (out.allowsAnyValue) out.values.clear();
-        return out;
+        return candidates;
     }
 
 private:
+    /// Returns the ballots for which an ACCEPT or a PROMISE was sent.
+    std::set<Ballot> startedBallots() const {
+        std::set<Ballot> started;
+        for (const auto& [ballot, value] : m_proposed)
+            started.insert(ballot);
+        for (const auto& [node, history] : m_acceptors)
+            started.insert(history.promisedBallotHistory.begin(), history.promisedBallotHistory.end());
+        return started;
+    }
+
     /// Returns true if a quorum has accepted the ballot's proposal or can still accept it.
     bool canBeChosen(Ballot ballot) const {
         NodeSet voters;
-        for (const auto& [node, history] : m_acceptors)
-            if (history.promisedBallot <= ballot || history.acceptedValues.contains(ballot)) voters.insert(node);
+        for (const auto& [node, history] : m_acceptors) {
+            const bool canStillVote = history.promisedBallot <= ballot;
+            const bool hasVoted = history.acceptedValues.contains(ballot);
+            if (canStillVote || hasVoted) voters.insert(node);
+        }
         return m_rules.isQuorum(voters);
     }
-    /// Returns the values that can be proposed in `ballot`. nullopt represents a ballot higher than all others.
-    CandidateValueSet valuesOf(std::optional<Ballot> ballot) const {
-        if (ballot && m_proposed.contains(*ballot)) return {false, {m_proposed.at(*ballot)}};
-        std::map<NodeId, std::vector<Report>> reports;  // possible reports of each acceptor, lowest ballot first
+
+    /// Returns the values that can be proposed in `ballot`.
+    CandidateValueSet proposableValues(AnyBallot ballot) const {
+        const bool hasValueAlready = ballot && m_proposed.contains(*ballot);
+        if (hasValueAlready) return onlyValue(m_proposed.at(*ballot));
+
+        ReportsByAcceptor reportsByAcceptor;
         for (const auto& [node, history] : m_acceptors) {
-            auto all = reportsOf(history, ballot);
-            if (!all.empty()) reports.emplace(node, std::move(all));
+            std::vector<Report> reports = possibleReports(history, ballot);
+            if (!reports.empty()) reportsByAcceptor.emplace(node, std::move(reports));
         }
-        CandidateValueSet out;
-        for (const auto& [node, all] : reports) {
-            for (const Report& report : all) {
-                if (!isHighestOfAQuorum(report.ballot, reports)) continue;
-                if (!report.ballot || report.values.allowsAnyValue) return {true, {}};
-                out.values.insert(report.values.values.begin(), report.values.values.end());
+
+        // The proposer adopts the highest vote that its quorum reports. If there is none, it may propose any value.
+        CandidateValueSet proposable;
+        for (const auto& [node, reports] : reportsByAcceptor) {
+            for (const Report& report : reports) {
+                if (!canBeHighestOfQuorum(report.ballot, reportsByAcceptor)) continue;
+
+                const bool reportsNoVote = !report.ballot;
+                if (reportsNoVote || report.values.allowsAnyValue) return anyValue();
+                proposable.values.insert(report.values.values.begin(), report.values.values.end());
             }
         }
-        return out;
+        return proposable;
     }
 
-    /// Returns what the acceptor could report in a promise for `ballot`, or an empty list if it has promised a higher
-    /// ballot.
-    std::vector<Report> reportsOf(const AcceptorHistory& history, std::optional<Ballot> ballot) const {
+    /// Returns what the acceptor could report in a promise for `ballot`, lowest vote first. The list is empty if the
+    /// acceptor can no longer make that promise.
+    std::vector<Report> possibleReports(const AcceptorHistory& history, AnyBallot ballot) const {
         const bool hasPromised = ballot && history.promisedBallotHistory.contains(*ballot);
-        if (ballot && !hasPromised && *ballot <= history.promisedBallot) return {};
-        if (m_rules.variant == ProtocolVariant::IgnoreAccepted) return {{}};
-        const auto end = ballot ? history.acceptedValues.lower_bound(*ballot) : history.acceptedValues.end();
-        std::vector<Report> out(1);
-        if (end != history.acceptedValues.begin()) out[0] = {std::prev(end)->first, {false, {std::prev(end)->second}}};
-        if (hasPromised) return out;
+        const bool canStillPromise = !ballot || *ballot > history.promisedBallot;
+        if (!hasPromised && !canStillPromise) return {};
+
+        // A lesson enables this bug, with which no promise reports a vote.
+        if (m_rules.variant == ProtocolVariant::IgnoreAccepted) return {Report{}};
+
+        // After its promise, the acceptor casts no vote below `ballot`, so its report cannot change.
+        std::vector<Report> reports{lastVoteBelow(history, ballot)};
+        if (hasPromised) return reports;
+
         // Before it promises, the acceptor can still accept any ballot at or above its currently promised ballot.
-        for (auto it = m_values.lower_bound(history.promisedBallot); it != m_values.end(); ++it)
-            if (it->first > out[0].ballot && (!ballot || it->first < *ballot)) out.push_back({it->first, it->second});
-        return out;
+        const Ballot lastVote = reports.front().ballot;
+        for (auto it = m_values.lower_bound(history.promisedBallot); it != m_values.end(); ++it) {
+            const auto& [nextVote, values] = *it;
+            const bool isBelowBallot = !ballot || nextVote < *ballot;
+            if (nextVote > lastVote && isBelowBallot) reports.push_back({nextVote, values});
+        }
+        return reports;
     }
 
-    /// Returns true if there is a quorum whose members can all report a proposal at or below `ballot`.
-    bool isHighestOfAQuorum(Ballot ballot, const std::map<NodeId, std::vector<Report>>& reports) const {
-        NodeSet below;
-        for (const auto& [node, all] : reports)
-            if (all.front().ballot <= ballot) below.insert(node);
-        return m_rules.isQuorum(below);
+    /// Returns true if there is a quorum whose members can all report a vote at or below `vote`, or no vote.
+    bool canBeHighestOfQuorum(Ballot vote, const ReportsByAcceptor& reportsByAcceptor) const {
+        NodeSet notHigher;
+        for (const auto& [node, reports] : reportsByAcceptor) {
+            const Ballot lowestReport = reports.front().ballot;
+            if (lowestReport <= vote) notHigher.insert(node);
+        }
+        return m_rules.isQuorum(notHigher);
     }
 
     const PaxosRules& m_rules;

@@ -20,6 +20,9 @@ struct Config {
     std::uint64_t seed = 1;  ///< seeds the random backoff
 };
 
+/// The disk write ID that makes Core::send() send a message without waiting for the disk.
+inline constexpr std::uint64_t NoDiskWait = 0;
+
 class Core {
 public:
     explicit Core(Config config) : m_config(config) {}
@@ -29,7 +32,7 @@ public:
 
     /// Writes `op` to disk and returns the ID of the disk write, which can be passed to send().
     std::uint64_t save(DurableOp op, Effects& out);
-    /// Sends `message` once the disk write with the ID `after` is durable, or immediately if `after` is 0.
+    /// Sends `message` once the disk write with the ID `after` is durable, or immediately for NoDiskWait.
     void send(NodeId to, std::uint64_t after, Message message, Effects& out);
     /// Sends `message` to every node in `to`.
     void send(const NodeSet& to, std::uint64_t after, const Message& message, Effects& out);
@@ -40,6 +43,7 @@ public:
     /// Returns the ID of the last disk write, or 0 if there is none.
     std::uint64_t lastPersistId() const { return m_lastPersist; }
 
+    /// Releases the loopback messages that wait for disk writes up to and including `id`.
     void onPersisted(std::uint64_t id);
     /// Removes and returns the next deliverable loopback message, or nullopt if there is none.
     std::optional<Message> takeLoopbackMessage();

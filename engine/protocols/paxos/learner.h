@@ -23,17 +23,16 @@ public:
     const std::optional<Proposal>& learnedProposal() const { return m_learned; }
 
 private:
-    struct Tally {
-        Value value;
-        NodeSet acceptors;
-    };
-
+    void countVote(Core& core, NodeId acceptor, const Proposal& vote, Effects& out);
+    void onNoVote(const Core& core, NodeId acceptor, Effects& out);
+    void onVoteAfterLearning(const Core& core, NodeId acceptor, const Accepted& m, Effects& out);
+    void askForChosenValue(Core& core, Effects& out);
     /// Records `proposal` as chosen. `informed` lists the nodes that already know the value and need no announcement.
     void learn(Core& core, const Proposal& proposal, const NodeSet& informed, Effects& out);
 
-    std::map<Ballot, Tally> m_tallies;  ///< votes per ballot; empty once the chosen value is known
-    NodeSet m_withoutVote;              ///< acceptors that replied to ASK with no accepted proposal
-    std::uint32_t m_askCount = 0;       ///< number of times the acceptors were queried
+    std::map<Ballot, NodeSet> m_tallies;  ///< the voters of each ballot; empty once the chosen value is known
+    NodeSet m_withoutVote;                ///< acceptors that replied to ASK with no accepted proposal
+    std::uint32_t m_askCount = 0;         ///< number of times the acceptors were queried
     std::optional<Proposal> m_learned;
     /// Announces the chosen value to all learners and to the acceptors that may not have it. An acceptor has the value
     /// if it accepted m_learned or a later proposal.

@@ -6,57 +6,82 @@ namespace qs::paxos {
 
 namespace {
 
-trace::EmittedEvent sent(MessageKind kind, Ballot ballot, const Value& value = {}, Ballot other = {}) {
-    trace::MessageSent event{};
-    event.channel = trace::Channel::Datagram;
-    event.kind = kind;
-    event.content = trace::SentBallot{ballot, other, {}, false, false};
-    return {event, nullptr, value};
+/// The properties of a message that the trace records. See trace::SentBallot for their meaning.
+struct Description {
+    MessageKind kind;
+    Ballot ballot = {};
+    Ballot other = {};
+    Value value = {};
+    bool isFaulty = false;
+    bool requestsBallot = false;
+};
+
+Description descriptionOf(const Prepare& m) {
+    return {.kind = MessageKind::Prepare, .ballot = m.ballot};
+}
+
+Description descriptionOf(const Promise& m) {
+    Description out{.kind = MessageKind::Promise, .ballot = m.ballot, .isFaulty = m.isAcceptedProposalCorrupt};
+    if (m.acceptedProposal) {
+        out.other = m.acceptedProposal->ballot;
+        out.value = m.acceptedProposal->value;
+    }
+    return out;
+}
+
+Description descriptionOf(const Reject& m) {
+    return {.kind = MessageKind::Reject, .ballot = m.ballot, .other = m.promisedBallot};
+}
+
+Description descriptionOf(const Accept& m) {
+    return {.kind = MessageKind::Accept, .ballot = m.proposal.ballot, .value = m.proposal.value};
+}
+
+Description descriptionOf(const Accepted& m) {
+    if (!m.proposal) return {.kind = MessageKind::Accepted};
+    return {.kind = MessageKind::Accepted, .ballot = m.proposal->ballot, .value = m.proposal->value};
+}
+
+Description descriptionOf(const Chosen& m) {
+    return {.kind = MessageKind::Chosen, .ballot = m.proposal.ballot, .value = m.proposal.value};
+}
+
+Description descriptionOf(const Ask& m) {
+    return {.kind = MessageKind::Ask, .requestsBallot = m.isNewBallotRequested};
 }
 
 }  // namespace
 
 trace::EmittedEvent describe(const Message& message) {
-    const auto with = [](trace::EmittedEvent out, bool trace::SentBallot::*flag, bool value) {
-        std::get<trace::SentBallot>(std::get<trace::MessageSent>(out.event).content).*flag = value;
-        return out;
-    };
-    return std::visit(
-        overload{
-            [](const Prepare& m) { return sent(MessageKind::Prepare, m.ballot); },
-            [&](const Promise& m) {
-                trace::EmittedEvent out =
-                    m.acceptedProposal
-                        ? sent(MessageKind::Promise, m.ballot, m.acceptedProposal->value, m.acceptedProposal->ballot)
-                        : sent(MessageKind::Promise, m.ballot);
-                return with(std::move(out), &trace::SentBallot::isFaulty, m.isAcceptedProposalCorrupt);
-            },
-            [](const Reject& m) { return sent(MessageKind::Reject, m.ballot, {}, m.promisedBallot); },
-            [](const Accept& m) { return sent(MessageKind::Accept, m.proposal.ballot, m.proposal.value); },
-            [](const Accepted& m) {
-                return m.proposal ? sent(MessageKind::Accepted, m.proposal->ballot, m.proposal->value)
-                                  : sent(MessageKind::Accepted, {});
-            },
-            [](const Chosen& m) { return sent(MessageKind::Chosen, m.proposal.ballot, m.proposal.value); },
-            [&](const Ask& m) {
-                return with(sent(MessageKind::Ask, {}), &trace::SentBallot::requestsBallot, m.isNewBallotRequested);
-            },
-        },
-        message);
+    const Description description = std::visit([](const auto& m) { return descriptionOf(m); }, message);
+
+    trace::MessageSent event{};
+    event.channel = trace::Channel::Datagram;
+    event.kind = description.kind;
+    event.content = trace::SentBallot{.ballot = description.ballot,
+                                      .other = description.other,
+                                      .value = {},
+                                      .isFaulty = description.isFaulty,
+                                      .requestsBallot = description.requestsBallot};
+    return {event, nullptr, description.value};
 }
 
 Message messageOf(const trace::MessageSent& sent, const Value& value) {
     const trace::SentBallot& content = std::get<trace::SentBallot>(sent.content);
-    const auto proposalIn = [&](Ballot ballot) {
-        return ballot ? std::optional(Proposal{ballot, value}) : std::nullopt;
+    const auto proposalIn = [&](Ballot ballot) -> std::optional<Proposal> {
+        if (!ballot) return std::nullopt;
+        return Proposal{ballot, value};
     };
+
     switch (sent.kind) {
         case MessageKind::Prepare:
             return Prepare{content.ballot};
         case MessageKind::Promise:
-            return Promise{content.ballot, proposalIn(content.other), content.isFaulty};
+            return Promise{.ballot = content.ballot,
+                           .acceptedProposal = proposalIn(content.other),
+                           .isAcceptedProposalCorrupt = content.isFaulty};
         case MessageKind::Reject:
-            return Reject{content.ballot, content.other};
+            return Reject{.ballot = content.ballot, .promisedBallot = content.other};
         case MessageKind::Accept:
             return Accept{{content.ballot, value}};
         case MessageKind::Accepted:

@@ -11,7 +11,7 @@ Node::Node(const Config& config, const PaxosDurableState& disk) : m_core(config)
 }
 
 void Node::start(bool isRestart, Effects& out) {
-    if (m_acceptor) m_acceptor->start(m_core, out);
+    if (m_acceptor) m_acceptor->traceChosenValue(m_core, out);
     if (m_learner) m_learner->start(m_core, isRestart, out);
     drainLoopback(out);
 }
@@ -30,6 +30,7 @@ void Node::step(const Input& input, Effects& out) {
     drainLoopback(out);
 }
 
+/// Delivers the messages that the roles of this node have sent to each other, including the responses to them.
 void Node::drainLoopback(Effects& out) {
     while (const auto message = m_core.takeLoopbackMessage())
         dispatch(m_core.config().self, *message, out);
@@ -37,7 +38,8 @@ void Node::drainLoopback(Effects& out) {
 
 /// Dispatches a message to the roles that handle it. Messages for roles that this node lacks are ignored.
 void Node::dispatch(NodeId from, const Message& message, Effects& out) {
-    const bool hadLearned = m_learner && m_learner->learnedProposal();
+    const bool hadLearned = hasLearned();
+
     std::visit(overload{
                    [&](const Prepare& m) {
                        if (m_acceptor) m_acceptor->onPrepare(m_core, from, m, out);
@@ -55,19 +57,36 @@ void Node::dispatch(NodeId from, const Message& message, Effects& out) {
                        if (m_proposer) m_proposer->onAccepted(m_core, from, m, out);
                        if (m_learner) m_learner->onAccepted(m_core, from, m, out);
                    },
-                   [&](const Chosen& m) {
-                       if (m_acceptor) m_acceptor->onChosen(m_core, m, out);
-                       if (m_learner) m_learner->onChosen(m_core, from, m, out);
-                       if (m_proposer) m_proposer->onNodeLearnedValue(from, out);
-                       if (!m.isResponse) m_core.send(from, m_core.lastPersistId(), Chosen{m.proposal, true}, out);
-                   },
-                   [&](const Ask& m) {
-                       if (m.isNewBallotRequested && m_proposer) m_proposer->onAsk(m_core, out);
-                       if (!m.isNewBallotRequested && m_acceptor) m_acceptor->onAsk(m_core, from, out);
-                   },
+                   [&](const Chosen& m) { onChosen(from, m, out); },
+                   [&](const Ask& m) { onAsk(from, m, out); },
                },
                message);
-    if (m_proposer && m_learner && m_learner->learnedProposal() && !hadLearned) m_proposer->stop(m_core, out);
+
+    // A further ballot could only choose the same value again.
+    const bool hasJustLearned = hasLearned() && !hadLearned;
+    if (hasJustLearned && m_proposer) m_proposer->stop(m_core, out);
+}
+
+/// Passes the chosen proposal to every role, and acknowledges an announcement.
+void Node::onChosen(NodeId from, const Chosen& m, Effects& out) {
+    if (m_acceptor) m_acceptor->onChosen(m_core, m, out);
+    if (m_learner) m_learner->onChosen(m_core, from, m, out);
+    if (m_proposer) m_proposer->onNodeLearnedValue(from, out);
+
+    // Two nodes that acknowledged acknowledgments would never stop.
+    if (m.isResponse) return;
+
+    // The acknowledgment ends the announcements, so it waits until the acceptor has stored the proposal.
+    m_core.send(from, m_core.lastPersistId(), Chosen{.proposal = m.proposal, .isResponse = true}, out);
+}
+
+/// A learner asks a proposer for a new ballot, or an acceptor for its vote.
+void Node::onAsk(NodeId from, const Ask& m, Effects& out) {
+    if (m.isNewBallotRequested) {
+        if (m_proposer) m_proposer->onAsk(m_core, out);
+    } else {
+        if (m_acceptor) m_acceptor->onAsk(m_core, from, out);
+    }
 }
 
 void Node::onTimer(TimerKind timer, Effects& out) {

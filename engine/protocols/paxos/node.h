@@ -8,10 +8,11 @@
 //   1(a)   PREPARE   Proposer::startBallot()
 //   1(b)   PROMISE   Acceptor::onPrepare()
 //   2(a)   ACCEPT    Proposer::sendAcceptIfReady()
-//   2(b)   ACCEPTED  Acceptor::onAccept(), and counted by Learner::onAccepted()
+//   2(b)   ACCEPTED  Acceptor::onAccept(), and counted by Learner::countVote()
 //
 // The sections, phases and requirements that this module cites are those of Lamport, "Paxos Made Simple" (2001). The
 // assertions state only what one node guarantees by itself. Agreement is checked on the trace (verification.md P-01).
+// Skip each statement that tests QS_MUTANT or QS_VARIANT. It is a deliberate bug for a checker or a lesson.
 #pragma once
 
 #include "engine/protocols/paxos/acceptor.h"
@@ -36,6 +37,9 @@ public:
 
 private:
     void dispatch(NodeId from, const Message& message, Effects& out);
+    void onChosen(NodeId from, const Chosen& m, Effects& out);
+    void onAsk(NodeId from, const Ask& m, Effects& out);
+    bool hasLearned() const { return m_learner && m_learner->learnedProposal(); }
     void onTimer(TimerKind timer, Effects& out);
     void drainLoopback(Effects& out);
 

@@ -4,7 +4,6 @@
 // Source: Lamport, "Paxos Made Simple" (2001), section 2.2, phases 1(a) and 2(a); section 2.5 for the persisted round.
 #pragma once
 
-#include "engine/base/mutant.h"
 #include "engine/protocols/paxos/chosen_announcer.h"
 
 namespace qs::paxos {
@@ -13,7 +12,7 @@ class Proposer {
 public:
     enum class Phase : std::uint8_t { Idle, Prepare, Accept, Backoff };
 
-    explicit Proposer(const PaxosDurableState& disk) : m_round(QS_MUTANT(BallotUsedTwice) ? 0 : disk.round) {}
+    explicit Proposer(const PaxosDurableState& disk);
 
     /// Sets the proposer's own value. It is proposed in the first ballot whose promises report no accepted value.
     void propose(Core& core, Value value, Effects& out);
@@ -44,8 +43,12 @@ public:
     void appendState(StateEncoding& out) const;
 
 private:
+    bool isBallotActive() const { return m_phase == Phase::Prepare || m_phase == Phase::Accept; }
+    void rememberIfHighest(NodeId acceptor, const Proposal& vote);
     void sendAcceptIfReady(Core& core, Effects& out);
-    void send(Core& core, Effects& out);
+    void retryAfterRejection(Core& core, Effects& out);
+    VirtualTime backoffDelay(const Config& config) const;
+    void sendCurrentRequest(Core& core, Effects& out);
     void becomeIdle(const Core& core, Effects& out);
 
     Phase m_phase = Phase::Idle;

@@ -9,75 +9,111 @@ namespace {
 
 constexpr std::size_t SectorBytes = 512;
 constexpr std::size_t ChecksumBytes = 4;
+constexpr std::size_t SectorCount = 3;
+
+/// The position of a sector in the file, and the letter with which its content starts.
+struct Sector {
+    std::size_t index;
+    char letter;
+};
+constexpr Sector PromiseSector{0, 'P'};
+constexpr Sector AcceptedSector{1, 'A'};
+constexpr Sector ChosenSector{2, 'C'};
+
+/// What a sector for a proposal holds.
 enum class SlotState : std::uint8_t { Nothing, Proposal, Unreadable };
 
+/// Removes a little-endian number from the start of `in`, and returns it.
 template <class T>
-T get(std::string_view& in) {
-    const std::uint64_t out = readLittleEndian(in.substr(0, sizeof(T)));
+T takeNumber(std::string_view& in) {
+    const std::uint64_t number = readLittleEndian(in.substr(0, sizeof(T)));
     in.remove_prefix(sizeof(T));
-    return static_cast<T>(out);
+    return static_cast<T>(number);
 }
 
-void putSector(std::string& out, std::string content) {
-    QS_CHECK(content.size() <= SectorBytes - ChecksumBytes);
-    content.resize(SectorBytes - ChecksumBytes);
-    appendLittleEndian(out, trace::sectionChecksum(content));
-    out += content;
+void appendSector(std::string& file, Sector sector, const std::string& content) {
+    std::string checked = sector.letter + content;
+    QS_CHECK(checked.size() <= SectorBytes - ChecksumBytes);
+    checked.resize(SectorBytes - ChecksumBytes);
+
+    appendLittleEndian(file, trace::sectionChecksum(checked));
+    file += checked;
 }
 
-/// Returns the content of a sector without its tag letter, or nullopt if it is corrupt.
-std::optional<std::string_view> sector(std::string_view bytes, std::size_t number, char letter) {
-    if (bytes.size() != 3 * SectorBytes) return std::nullopt;
-    std::string_view out = bytes.substr(number * SectorBytes, SectorBytes);
-    const auto checksum = get<std::uint32_t>(out);
-    if (trace::sectionChecksum(out) != checksum || out.front() != letter) return std::nullopt;
-    return out.substr(1);
+/// Returns the content of a sector without its letter, or nullopt if the sector is corrupt.
+std::optional<std::string_view> readSector(std::string_view file, Sector sector) {
+    if (file.size() != SectorCount * SectorBytes) return std::nullopt;
+
+    std::string_view bytes = file.substr(sector.index * SectorBytes, SectorBytes);
+    const auto checksum = takeNumber<std::uint32_t>(bytes);
+    if (trace::sectionChecksum(bytes) != checksum) return std::nullopt;
+
+    // A sector that was written to the wrong position has a valid checksum, but the wrong letter.
+    if (bytes.front() != sector.letter) return std::nullopt;
+    return bytes.substr(1);
 }
 
-std::string encode(char letter, const std::optional<Proposal>& proposal, bool isFaulty) {
-    const SlotState held = isFaulty ? SlotState::Unreadable : proposal ? SlotState::Proposal : SlotState::Nothing;
-    std::string out(1, letter);
-    appendLittleEndian(out, static_cast<std::uint8_t>(held));
-    if (isFaulty || !proposal) return out;
+std::string encodeSlotState(SlotState state) {
+    return std::string(1, static_cast<char>(state));
+}
+
+std::string encodeProposal(const std::optional<Proposal>& proposal) {
+    if (!proposal) return encodeSlotState(SlotState::Nothing);
+
+    std::string out = encodeSlotState(SlotState::Proposal);
     appendLittleEndian(out, proposal->ballot.value);
     appendLittleEndian(out, static_cast<std::uint16_t>(proposal->value.size()));
     return out + proposal->value;
 }
 
-/// Decodes the output of encode(). Returns false if it is corrupt.
-bool decode(std::optional<std::string_view> in, std::optional<Proposal>& out) {
-    if (!in) return false;
-    const auto held = static_cast<SlotState>(get<std::uint8_t>(*in));
-    if (held != SlotState::Proposal) return held == SlotState::Nothing;
-    const Ballot ballot{get<std::uint64_t>(*in)};
-    const auto length = get<std::uint16_t>(*in);
+/// Reads the proposal in a sector into `out`, if the sector has one. Returns false if the proposal is corrupt.
+bool readProposal(std::string_view file, Sector sector, std::optional<Proposal>& out) {
+    std::optional<std::string_view> content = readSector(file, sector);
+    if (!content) return false;
+
+    const auto state = static_cast<SlotState>(takeNumber<std::uint8_t>(*content));
+    if (state == SlotState::Nothing) return true;
+    if (state != SlotState::Proposal) return false;
+
+    const Ballot ballot{takeNumber<std::uint64_t>(*content)};
+    const auto length = takeNumber<std::uint16_t>(*content);
     if (length > MaxValueBytes) return false;
-    out = Proposal{ballot, std::string(in->substr(0, length))};
+
+    out = Proposal{ballot, std::string(content->substr(0, length))};
     return true;
 }
 
 }  // namespace
 
 std::string encodeState(const PaxosDurableState& state) {
-    std::string promise = "P";
+    std::string promise;
     appendLittleEndian(promise, state.round);
     appendLittleEndian(promise, state.promisedBallot.value);
-    std::string out;
-    putSector(out, promise);
-    putSector(out, encode('A', state.acceptedProposal, state.isAcceptedProposalCorrupt));
-    putSector(out, encode('C', state.chosenProposal, false));
-    return out;
+
+    // A corrupt vote stays marked as corrupt. Otherwise, rewriting the file would turn it into no vote.
+    const std::string accepted = state.isAcceptedProposalCorrupt ? encodeSlotState(SlotState::Unreadable)
+                                                                 : encodeProposal(state.acceptedProposal);
+
+    std::string file;
+    appendSector(file, PromiseSector, promise);
+    appendSector(file, AcceptedSector, accepted);
+    appendSector(file, ChosenSector, encodeProposal(state.chosenProposal));
+    return file;
 }
 
 Result<PaxosDurableState> decodeState(std::string_view bytes) {
-    auto promise = sector(bytes, 0, 'P');
+    std::optional<std::string_view> promise = readSector(bytes, PromiseSector);
     if (!promise) return Error{StateFileName, "cannot read the promised ballot: the file is corrupt"};
+
     PaxosDurableState out;
-    out.round = get<std::uint32_t>(*promise);
-    out.promisedBallot.value = get<std::uint64_t>(*promise);
-    out.isAcceptedProposalCorrupt = !decode(sector(bytes, 1, 'A'), out.acceptedProposal);
+    out.round = takeNumber<std::uint32_t>(*promise);
+    out.promisedBallot.value = takeNumber<std::uint64_t>(*promise);
+
+    const bool isVoteReadable = readProposal(bytes, AcceptedSector, out.acceptedProposal);
+    out.isAcceptedProposalCorrupt = !isVoteReadable;
+
     // If this sector is corrupt, the node can learn the chosen value again.
-    decode(sector(bytes, 2, 'C'), out.chosenProposal);
+    readProposal(bytes, ChosenSector, out.chosenProposal);
     return out;
 }
 
