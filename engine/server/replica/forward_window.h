@@ -22,9 +22,14 @@ public:
     bool onSyncResponse();
 
 private:
+    enum class SyncKind : std::uint8_t { Forwarded, Marker };
+
+    zab::Request makeMarker();
+    void countAsSent(const zab::Request& request);
+
     std::list<zab::QuorumPacket> m_unsent;
-    std::list<bool> m_syncs;  ///< Whether each outstanding sync is a marker, oldest first.
-    int m_markerCount = 0;    ///< The number of markers in m_syncs.
+    std::list<SyncKind> m_syncs;  ///< The outstanding syncs, oldest first.
+    int m_markerCount = 0;        ///< The number of markers in m_syncs.
     std::size_t m_bytesSinceMarker = 0;
     SessionId m_lastSession;  ///< The session of the last request, which a marker borrows.
 };

@@ -1,23 +1,22 @@
-// The ZAB leader's request processing. Validates writes against the speculative tree and proposes them as transactions,
-// answers syncs, closes expired sessions, and deletes expired containers and TTL znodes. Source: ZooKeeper 3.8.6
-// PrepRequestProcessor, ProposalRequestProcessor, Leader.processSync, ContainerManager.
+// The ZAB leader's request processing. Turns requests into transactions and proposes them. The requests come from
+// clients, or from the leader itself when a session, a container or a TTL znode expires.
+//
+// A request is validated against the speculative tree, which includes all proposals, committed or not. The committed
+// tree would not do: two creates of the same znode would both succeed if the first were still outstanding.
+// Source: Hunt 4.1 (see replica.h); ZooKeeper 3.8.6 PrepRequestProcessor, ProposalRequestProcessor;
+// zookeeper-protocol.md 2.8.
 #pragma once
 
 #include <list>
 
+#include "engine/server/replica/container_scan.h"
 #include "engine/server/replica/leader_request_queue.h"
 #include "engine/server/replica/long_write.h"
-#include "engine/server/replica/step_context.h"
+#include "engine/server/replica/pending_syncs.h"
+#include "engine/server/replica/zab_context.h"
 #include "engine/zookeeper/codec/jute.h"
 
 namespace qs::replica {
-
-class ZabReplication;
-
-/// The context of a step in a replica that runs ZAB.
-struct ZabContext : StepContext {
-    ZabReplication& zab;
-};
 
 class LeaderProcessor {
 public:
@@ -45,40 +44,32 @@ public:
     VirtualTime startedAt() const { return m_startedAt; }
 
 private:
-    struct PendingSync {
-        Zxid after;  ///< the sync is answered when this transaction is delivered
-        NodeId from;
-        std::uint32_t link = 0;  ///< the quorum connection that the sync arrived on
-    };
-    /// The progress of a scan for expired containers and TTL znodes.
-    struct Scan {
-        std::string nextPath;
-        std::size_t deletionsLeft = 0;
-    };
-
     bool mustQueueRequests() const { return hasLongWrite() || !m_queue.empty(); }
     void enqueue(NodeId from, LeaderRequestQueue::Packet packet, ZabContext& ctx);
     static void revalidate(NodeId from, const zab::Revalidate& m, ZabContext& ctx);
     void compactSpeculativeTree(const ZabReplication& replication);
     void process(NodeId from, zab::Request&& request, ZabContext& ctx);
+    void processWrite(NodeId from, zab::Request&& request, ZabContext& ctx);
     tree::TxnBody prepare(const zab::Request& request, const tree::WriteRequest& write, const ZabContext& ctx) const;
     tree::TxnBody prepareClose(SessionId session, std::size_t maxTxnBytes) const;
     void propose(SessionId session, std::int32_t cxid, tree::TxnBody body, ZabContext& ctx);
+    std::size_t encodedSize(const tree::Txn& txn);
+    void shrinkOversized(tree::Txn& txn);
     void broadcast(const std::shared_ptr<tree::Txn>& txn, std::size_t size, const tree::ApplyOutcome& outcome,
                    ZabContext& ctx);
-    static void completeSync(const PendingSync& sync, ZabContext& ctx);
+    bool canContinueSlice(const WorkBudget& budget) const { return !hasLongWrite() && !budget.isExhausted(); }
     void continueLongWrite(ZabContext& ctx);
     void continueScan(ZabContext& ctx);
     void drainExpired(ZabContext& ctx);
     void drainQueue(ZabContext& ctx);
 
-    tree::Tree m_speculative;  ///< the tree with all proposals applied, committed or not
-    std::size_t m_sinceCompaction = 0;
+    tree::Tree m_speculative;           ///< the tree with all proposals applied, committed or not
+    std::size_t m_sinceCompaction = 0;  ///< transactions delivered since m_speculative was last rebuilt
     LongWrite m_longWrite;
     LeaderRequestQueue m_queue;
-    std::list<PendingSync> m_pendingSyncs;  ///< oldest first
-    std::list<SessionId> m_expired;         ///< expired sessions whose closeSession is not proposed yet
-    std::optional<Scan> m_scan;
+    PendingSyncs m_pendingSyncs;
+    std::list<SessionId> m_expired;  ///< expired sessions whose closeSession is not proposed yet
+    std::optional<ContainerScan> m_scan;
     VirtualTime m_startedAt;
     codec::JuteWriter m_encoded;  ///< a reused buffer for measuring transactions
 };

@@ -16,21 +16,32 @@ const Op* operationAs(const LeaderRequestQueue::Entry& entry) {
 }
 
 bool mustStayOrdered(const LeaderRequestQueue::Entry& a, const LeaderRequestQueue::Entry& b) {
+    // ZooKeeper guarantees that the requests of one client are executed in the order in which it sent them (Hunt 2.3).
     if (sessionOf(a) == sessionOf(b)) return true;
-    return a.from == b.from && operationAs<zab::SyncRequest>(a) && operationAs<zab::SyncRequest>(b);
+
+    // A server matches the responses to its syncs by their order.
+    const bool areSyncs = operationAs<zab::SyncRequest>(a) && operationAs<zab::SyncRequest>(b);
+    return areSyncs && a.from == b.from;
 }
 
 }  // namespace
 
+/// Inserts the entry before the earliest long write that it may overtake, or else at the end.
 void LeaderRequestQueue::push(Entry next) {
-    constexpr std::size_t MaxOvertaken = 4096;
+    if (next.isLongWrite) return m_entries.push_back(std::move(next));
+
+    // Without a limit, a steady stream of short requests would starve a long write.
+    constexpr std::size_t MaxOvertakeCount = 4096;
+
     auto position = m_entries.end();
-    for (auto it = position; it != m_entries.begin() && !next.isLongWrite;) {
-        --it;
-        if (mustStayOrdered(*it, next)) break;
-        if (!it->isLongWrite) continue;
-        if (++it->overtakeCount > MaxOvertaken) break;
-        position = it;
+    for (auto earlier = m_entries.end(); earlier != m_entries.begin();) {
+        --earlier;
+        if (mustStayOrdered(*earlier, next)) break;
+        if (!earlier->isLongWrite) continue;
+
+        ++earlier->overtakeCount;
+        if (earlier->overtakeCount > MaxOvertakeCount) break;
+        position = earlier;
     }
     m_entries.insert(position, std::move(next));
 }
@@ -43,9 +54,11 @@ LeaderRequestQueue::Entry LeaderRequestQueue::pop() {
 
 void LeaderRequestQueue::dropWrites(NodeId from, SessionId session) {
     std::erase_if(m_entries, [&](const Entry& each) {
+        if (each.from != from || sessionOf(each) != session) return false;
+
+        // A client need not wait for the response to closeSession. Dropping it would keep the session until it expires.
         const auto* write = operationAs<tree::WriteRequest>(each);
-        return each.from == from && sessionOf(each) == session && write &&
-               !std::holds_alternative<tree::CloseSessionRequest>(*write);
+        return write && !std::holds_alternative<tree::CloseSessionRequest>(*write);
     });
 }
 

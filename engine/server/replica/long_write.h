@@ -24,8 +24,10 @@ public:
         std::size_t size = 0;  ///< size in bytes, excluding the digest
         tree::ApplyOutcome outcome = {};
     };
-    /// The result of one time slice. std::monostate means that more slices are needed.
-    using SliceResult = std::variant<std::monostate, ValidatedWrite, AppliedWrite>;
+    /// More time slices are needed.
+    struct Unfinished {};
+    /// The result of one time slice.
+    using SliceResult = std::variant<Unfinished, ValidatedWrite, AppliedWrite>;
 
     /// Returns true if the request is a write that is too large for one time slice. `changes` limits both the number of
     /// ACL entries and the cost of a multi or a new quota (see tree::changeCost()).
@@ -50,6 +52,10 @@ private:
         tree::Tree::IncrementalApplier application;
         AppliedWrite result;
     };
+
+    static SliceResult validateSlice(Validating& stage, const tree::Tree& speculative,
+                                     const tree::ValidationOptions& rules, std::size_t changes);
+    static SliceResult applySlice(Applying& stage, tree::Tree& speculative, std::size_t changes);
 
     std::variant<std::monostate, Validating, Applying> m_stage;
 };

@@ -4,6 +4,7 @@
 
 #include "engine/server/replica/admin_commands.h"
 #include "engine/server/replica/client_connections.h"
+#include "engine/server/replica/container_scan.h"
 #include "engine/server/replica/session_manager.h"
 #include "engine/server/replica/write_path.h"
 
@@ -11,19 +12,46 @@ namespace qs::replica {
 
 namespace {
 
-/// Returns whether the request resumes a session. If so, the leader restarts the session's timeout. It must already do
-/// that when the request arrives, or it could propose the expiry right behind the resumption.
-bool touchResumed(const request_log::ClientRequest& request, StepContext& ctx) {
+/// If the request resumes a session, the leader restarts the session's timeout. It must already do that when the
+/// request arrives, or it could propose the expiry right behind the resumption.
+void touchIfResumed(const request_log::ClientRequest& request, StepContext& ctx) {
     const auto* resume = std::get_if<request_log::ResumeSession>(&request.op);
     if (resume) ctx.sessions.tracker().touch(request.session, resume->timeoutMs, ctx.now);
-    return resume != nullptr;
+}
+
+/// Completes a resumption or a sync that this server has submitted, once it has been executed. These requests change no
+/// znode, so Replication::deliver() does not respond to them.
+void completeIfNoWrite(const request_log::ClientRequest& request, StepContext& ctx) {
+    if (std::holds_alternative<request_log::ResumeSession>(request.op)) {
+        const bool isAlive = ctx.replication.tree().sessions().find(request.session) != nullptr;
+        return ctx.sessions.onResumed(request.session, isAlive, ctx);
+    }
+
+    // All writes that were committed before the sync have earlier slots, so this server has executed them.
+    const auto& op = std::get<protocols::ForwardedOp>(request.op);
+    if (std::holds_alternative<protocols::SyncRequest>(op)) ctx.writePath.onSyncReply(ctx);
+}
+
+request_log::Config peerConfigOf(const ReplicaConfig& config) {
+    return {.self = config.peer.self,
+            .membership = config.peer.membership,
+            .tickTime = config.peer.tickTime,
+            .initTimeout = config.peer.initTimeout(),
+            .syncTimeout = config.peer.syncTimeout(),
+            .retainedEntryCount = config.peer.commitLogCount,
+            .rules = config.validationOptions,
+            .variant = config.peer.variant,
+            .windowBytes = WorkBudget(config.sliceBudget).windowBytes(),
+            .randomSeed = config.randomSeed,
+            .isProduction = config.isProduction};
 }
 
 /// Writes the server list to /zookeeper/config, where clients expect it. All servers have the same list, and the tree's
 /// digest leaves that znode out.
 template <class DurableState>
 DurableState withConfigZnode(DurableState durable, const ReplicaConfig& config) {
-    if (const zab::EnsemblePtr& ensemble = config.peer.ensemble; ensemble && config.peer.publishesEnsemble)
+    const zab::EnsemblePtr& ensemble = config.peer.ensemble;
+    if (ensemble && config.peer.publishesEnsemble)
         durable.snapshot.tree.setConfigZnode(ensemble->text, Zxid{}, config.peer.configMtimeMs);
     return durable;
 }
@@ -33,28 +61,27 @@ DurableState withConfigZnode(DurableState durable, const ReplicaConfig& config) 
 template <class Consensus>
 RequestLogReplication<Consensus>::RequestLogReplication(const ReplicaConfig& config,
                                                         const typename Consensus::DurableState& durable)
-    : m_peer({config.peer.self, config.peer.membership, config.peer.tickTime, config.peer.initTimeout(),
-              config.peer.syncTimeout(), config.peer.commitLogCount, config.validationOptions, config.peer.variant,
-              WorkBudget(config.sliceBudget).windowBytes(), config.randomSeed, config.isProduction},
-             withConfigZnode(durable, config)),
+    : m_peer(peerConfigOf(config), withConfigZnode(durable, config)),
       m_configText(config.peer.ensemble ? config.peer.ensemble->text : std::string()) {}
 
 template <class Consensus>
 ReplicationStatus RequestLogReplication<Consensus>::status() const {
-    return {m_peer.role(),
-            m_peer.phase(),
-            m_peer.config().membership,
-            m_configText,
-            m_peer.responsiveReplicas(),
-            0,
-            m_leadingSince.value_or(VirtualTime{})};
+    return {.role = m_peer.role(),
+            .phase = m_peer.phase(),
+            .membership = m_peer.config().membership,
+            .configText = m_configText,
+            .learners = m_peer.responsiveReplicas(),
+            .pendingSyncCount = 0,
+            .leadingSince = m_leadingSince.value_or(VirtualTime{})};
 }
 
 template <class Consensus>
 trace::NodeProgress RequestLogReplication<Consensus>::progress() const {
     const request_log::Term term = Consensus::termOf(m_peer);
-    return {m_peer.role(), term.round(), term.proposer(), latestZxid()};
+    return {.role = m_peer.role(), .term = term.round(), .leader = term.proposer(), .position = latestZxid()};
 }
+
+// --- Inputs --------------------------------------------------------------------------------------------------------
 
 template <class Consensus>
 void RequestLogReplication<Consensus>::start(StepContext& ctx) {
@@ -65,35 +92,63 @@ void RequestLogReplication<Consensus>::start(StepContext& ctx) {
 template <class Consensus>
 void RequestLogReplication<Consensus>::step(const Input& input, StepContext& ctx) {
     if (const auto* fired = std::get_if<protocols::TimerFired>(&input)) {
+        // These two timers belong to the replica, and all others to the peer.
         if (fired->timer == TimerKind::SessionTick) return ctx.sessions.onTick(ctx);
         if (fired->timer == TimerKind::ContainerTick) return onContainerTick(ctx);
+
         if (fired->timer == TimerKind::Heartbeat) reportSessions(ctx);
-    } else if (const auto* received = std::get_if<typename Consensus::Received>(&input)) {
-        if (const auto* report = std::get_if<request_log::SessionReport>(&received->message))
-            ctx.sessions.touch(report->touchedSessions, ctx.now);
-        if (const auto* forward = std::get_if<request_log::Forward>(&received->message))
-            touchResumed(*forward->request, ctx);
     }
+    if (const auto* received = std::get_if<typename Consensus::Received>(&input)) touchSessions(received->message, ctx);
+
     m_peer.step(input, nextStep(ctx));
     handleEffects(ctx);
 }
 
+/// Restarts the timeouts of the sessions that a message from another server shows to be active.
+template <class Consensus>
+void RequestLogReplication<Consensus>::touchSessions(const typename Consensus::Message& message, StepContext& ctx) {
+    if (const auto* report = std::get_if<request_log::SessionReport>(&message))
+        ctx.sessions.touch(report->touchedSessions, ctx.now);
+    if (const auto* forward = std::get_if<request_log::Forward>(&message)) touchIfResumed(*forward->request, ctx);
+}
+
+/// Only the leader expires sessions. Without these reports, it would expire the sessions of all clients that are
+/// connected to this server.
+template <class Consensus>
+void RequestLogReplication<Consensus>::reportSessions(StepContext& ctx) {
+    const NodeId leader = Consensus::termOf(m_peer).proposer();
+    if (!leader || leader == m_peer.config().self) return;
+
+    request_log::SessionReport report{ctx.sessions.takeTouched()};
+    if (!report.touchedSessions.empty()) nextStep(ctx).send(leader, std::move(report));
+}
+
+// --- Requests ------------------------------------------------------------------------------------------------------
+
 template <class Consensus>
 void RequestLogReplication<Consensus>::submit(protocols::Request&& request, StepContext& ctx) {
-    m_peer.submit({{}, request.session, request.cxid, std::move(request.op), std::move(request.identities)},
+    // The peer assigns the ID.
+    m_peer.submit({.id = {},
+                   .session = request.session,
+                   .cxid = request.cxid,
+                   .op = std::move(request.op),
+                   .identities = std::move(request.identities)},
                   nextStep(ctx));
     handleEffects(ctx);
 }
 
+/// A resumption takes a slot, so that all servers agree on which writes precede the move of the session.
 template <class Consensus>
 void RequestLogReplication<Consensus>::resumeSession(ClientConnection& c, StepContext& ctx) {
-    request_log::ClientRequest request{
-        {}, c.session, 0, request_log::ResumeSession{c.timeoutMs, latestZxid().value}, {}};
-    touchResumed(request, ctx);
+    const request_log::ResumeSession resume{.timeoutMs = c.timeoutMs, .knownSlot = latestZxid().value};
+    request_log::ClientRequest request{.id = {}, .session = c.session, .op = resume, .identities = {}};
+    touchIfResumed(request, ctx);
+
     m_peer.submit(std::move(request), nextStep(ctx));
     handleEffects(ctx);
 }
 
+/// An expiry takes a slot, because servers that each consulted their own clock would diverge.
 template <class Consensus>
 void RequestLogReplication<Consensus>::closeSessions(const std::vector<SessionId>& expired, StepContext& ctx) {
     for (const SessionId session : expired) {
@@ -104,34 +159,34 @@ void RequestLogReplication<Consensus>::closeSessions(const std::vector<SessionId
     handleEffects(ctx);
 }
 
-template <class Consensus>
-void RequestLogReplication<Consensus>::reportSessions(StepContext& ctx) {
-    const NodeId leader = Consensus::termOf(m_peer).proposer();
-    if (!leader || leader == m_peer.config().self) return;
-
-    request_log::SessionReport report{ctx.sessions.takeTouched()};
-    if (!report.touchedSessions.empty()) nextStep(ctx).send(leader, std::move(report));
-}
-
-/// A new leader gives each TTL znode its full TTL, because the previous leader's clock may have been behind.
+/// Proposes the deletion of the expired containers and TTL znodes.
 template <class Consensus>
 void RequestLogReplication<Consensus>::onContainerTick(StepContext& ctx) {
-    if (!m_leadingSince) return;
+    if (!isLeader()) return;
     ctx.out.push_back(protocols::SetTimer{TimerKind::ContainerTick, ctx.config.containerCheckInterval});
-    std::vector<std::string> paths = tree().findExpired(ctx.wallMs()).paths;
-    paths.resize(std::min(paths.size(), ctx.config.maxContainersPerCheck));
-    for (std::string& path : paths) {
-        const tree::Znode& znode = *tree().find(path);
-        if (znode.kind != tree::ZnodeKind::Ttl || (ctx.now - *m_leadingSince).ms() > znode.ttlMs())
-            m_peer.propose(request_log::CleanUp{std::move(path)}, nextStep(ctx));
+
+    constexpr std::size_t AllCandidates = SIZE_MAX;
+    ContainerScan scan(ctx.config.maxContainersPerCheck);
+    std::vector<std::string> expired = scan.advance(tree(), ctx.wallMs(), AllCandidates);
+
+    const VirtualTime leadingFor = ctx.now - *m_leadingSince;
+    for (std::string& path : expired) {
+        if (isProtectedByNewLeader(*tree().find(path), leadingFor)) continue;
+        m_peer.propose(request_log::CleanUp{std::move(path)}, nextStep(ctx));
     }
     handleEffects(ctx);
 }
 
-/// Not reentrant, so that the driver receives the disk writes in the order of their IDs.
+// --- Effects of the peer -------------------------------------------------------------------------------------------
+
+/// Handles the effects in order. Those that need I/O go to the driver, and the others are upcalls to this replica.
 template <class Consensus>
 void RequestLogReplication<Consensus>::handleEffects(StepContext& ctx) {
-    if (std::exchange(m_isHandlingEffects, true)) return;
+    // An upcall can submit a request. The loop below then handles the new effects too. A nested loop would pass disk
+    // writes to the driver out of order.
+    if (m_isHandlingEffects) return;
+    m_isHandlingEffects = true;
+
     const overload handle{
         [&](OneOf<typename Consensus::Send, typename Consensus::Persist, protocols::SetTimer,
                   protocols::CancelTimer> auto& e) { ctx.out.emplace_back(std::move(e)); },
@@ -145,24 +200,36 @@ void RequestLogReplication<Consensus>::handleEffects(StepContext& ctx) {
         typename Consensus::Effect effect = std::move(m_effects[i]);
         std::visit(handle, effect);
     }
+
     m_effects.clear();
     m_isHandlingEffects = false;
 }
 
+/// Returns true if a connection to this server may be waiting for the result of the request.
+template <class Consensus>
+bool RequestLogReplication<Consensus>::isAwaitedHere(const request_log::RequestId& id) const {
+    const request_log::RequestId& own = m_peer.lastRequestId();
+    const bool isFromThisProcess = id.server == own.server && id.boot == own.boot;
+
+    // The result of an orphaned request could be taken for that of a request on the session's next connection.
+    return isFromThisProcess && id > m_lastOrphaned;
+}
+
+/// Delivers the result of one slot.
 template <class Consensus>
 void RequestLogReplication<Consensus>::onExecuted(request_log::Executed& executed, StepContext& ctx) {
-    const request_log::ClientRequest* request = executed.execution.hasEffect ? executed.entry->request() : nullptr;
-    const request_log::RequestId& own = m_peer.lastRequestId();
-    const bool isAwaited =
-        request && request->id.server == own.server && request->id.boot == own.boot && request->id > m_lastOrphaned;
-    deliver(executed.execution.txn, std::move(executed.execution.outcome), std::move(executed.tree), isAwaited, ctx);
-    if (executed.execution.isResumptionOutdated) {
+    // There is no request if the leader created the entry itself. An entry without effect gets no response either.
+    request_log::Execution& execution = executed.execution;
+    const request_log::ClientRequest* request = execution.hasEffect ? executed.entry->request() : nullptr;
+    const bool isAwaited = request && isAwaitedHere(request->id);
+
+    deliver(execution.txn, std::move(execution.outcome), std::move(executed.tree), isAwaited, ctx);
+
+    if (execution.isResumptionOutdated) {
         if (isAwaited) ctx.sessions.onResumptionOutdated(request->session, ctx);
-    } else if (request && touchResumed(*request, ctx)) {
-        if (isAwaited) ctx.sessions.onResumed(request->session, tree().sessions().find(request->session), ctx);
-    } else if (isAwaited &&
-               std::holds_alternative<protocols::SyncRequest>(std::get<protocols::ForwardedOp>(request->op))) {
-        ctx.writePath.onSyncReply(ctx);
+    } else if (request) {
+        touchIfResumed(*request, ctx);
+        if (isAwaited) completeIfNoWrite(*request, ctx);
     }
     finishDelivery(ctx);
 }
@@ -171,19 +238,24 @@ template <class Consensus>
 void RequestLogReplication<Consensus>::onServingChanged(bool isServing, StepContext& ctx) {
     m_isServing = isServing;
     if (isServing) return ctx.adminCommands.onServiceUp(ctx.now, ctx.statistics);
+
+    // The requests in flight may still be executed, but their connections are closed now.
     stopServing(ctx);
     m_lastOrphaned = m_peer.lastRequestId();
 }
 
+/// Only the leader expires sessions, containers and TTL znodes.
 template <class Consensus>
 void RequestLogReplication<Consensus>::onLeadershipChanged(bool isLeader, StepContext& ctx) {
-    m_leadingSince = isLeader ? std::optional(ctx.now) : std::nullopt;
-    if (!isLeader) {
+    if (isLeader) {
+        m_leadingSince = ctx.now;
+        ctx.sessions.startLeading(ctx);
+        ctx.out.push_back(protocols::SetTimer{TimerKind::ContainerTick, ctx.config.containerCheckInterval});
+    } else {
+        m_leadingSince.reset();
         ctx.out.push_back(protocols::CancelTimer{TimerKind::ContainerTick});
-        return ctx.sessions.stopTracking(ctx);
+        ctx.sessions.stopTracking(ctx);
     }
-    ctx.sessions.startLeading(ctx);
-    ctx.out.push_back(protocols::SetTimer{TimerKind::ContainerTick, ctx.config.containerCheckInterval});
 }
 
 #define QS_INSTANTIATE(Consensus) template class RequestLogReplication<Consensus>;

@@ -1,13 +1,12 @@
-// Replicates the tree with ZAB. Runs the peer, and routes its upcalls to the LeaderProcessor and the rest of the
-// replica.
-//
-// In read-only mode, a server without a leader serves reads from everything it has logged, committed or not. Source:
-// ZooKeeper 3.8.6 ReadOnlyZooKeeperServer; zookeeper-protocol.md 9.15.
+// Replicates the tree with ZAB. Runs the peer, and routes its upcalls to the rest of the replica. LeaderProcessor
+// handles requests while the peer leads, LearnerProcessor while it follows or observes, and ReadOnlyMode while it has
+// no leader.
 #pragma once
 
 #include "engine/protocols/zab/peer.h"
-#include "engine/server/replica/forward_window.h"
 #include "engine/server/replica/leader_processor.h"
+#include "engine/server/replica/learner_processor.h"
+#include "engine/server/replica/read_only_mode.h"
 #include "engine/server/replica/replication.h"
 
 namespace qs::replica {
@@ -23,6 +22,7 @@ public:
     /// Steps the peer and handles its effects.
     void feed(const zab::Input& input, StepContext& ctx);
     void reconfigure(const Reconfigure& change, StepContext& ctx);
+    /// Sends a packet on the quorum connection to `to`.
     void send(NodeId to, zab::QuorumPacket packet, StepContext& ctx);
 
     const zab::Peer& peer() const { return m_peer; }
@@ -40,11 +40,9 @@ public:
     bool isServing() const override { return m_peer.serving(); }
     bool isLeader() const override { return m_peer.leading(); }
     bool canPropose() const override { return m_peer.canPropose(); }
-    bool isReadOnly() const override { return m_readOnly; }
+    bool isReadOnly() const override { return m_readOnlyMode.isActive(); }
     ReplicationStatus status() const override;
-    trace::NodeProgress progress() const override {
-        return {m_peer.role(), m_peer.epoch().value, {}, m_peer.core().history().lastZxid()};
-    }
+    trace::NodeProgress progress() const override;
     bool acceptsLearners() const override { return m_peer.acceptsLearners(); }
     /// While serving, the zxid is at least (epoch, 0), even if the epoch has no transaction yet.
     Zxid servedZxid() const override;
@@ -57,28 +55,20 @@ public:
 private:
     const tree::Tree& latestTree() const override { return m_peer.core().tree(); }
     Zxid latestZxid() const override { return m_peer.core().appliedZxid(); }
-    void receive(const zab::Input& input, StepContext& ctx);
-    void forward(zab::QuorumPacket&& packet, StepContext& ctx);
-    void drainWindow(StepContext& ctx);
-    void reportSessions(Zxid zxid, StepContext& ctx);
-    void commitInformed(StepContext& ctx);
+    void resumeSessionOnLeader(ClientConnection& c, ZabContext& ctx);
     void handleEffects(zab::Effects& effects, StepContext& ctx);
+    void rememberIfLong(const zab::Persist& persist, const WorkBudget& budget);
+    void onDelivered(zab::Delivered& delivered, ZabContext& ctx);
+    void onServiceUp(bool isLeader, ZabContext& ctx);
+    void onServiceDown(StepContext& ctx);
     void onPacket(NodeId from, zab::QuorumPacket&& packet, ZabContext& ctx);
-    void checkRole(StepContext& ctx);
-    void enterReadOnly(StepContext& ctx);
-    void leaveReadOnly(StepContext& ctx);
 
     zab::Peer m_peer;
     LeaderProcessor m_leader;
-    ForwardWindow m_window;
-    VirtualTime m_reportedAt;  ///< when this learner last reported its sessions, or started to serve
+    LearnerProcessor m_learner;
+    ReadOnlyMode m_readOnlyMode;
     /// Empty buffers whose capacity is reused. Handling an effect can feed the peer again, which takes the next one.
     std::vector<zab::Effects> m_spareEffects;
-    bool m_looking = false;  ///< the peer was LOOKING at the last checkRole(); always false without readOnlyMode
-    /// Invariant: if true, m_view contains everything logged, and the peer is not serving.
-    bool m_readOnly = false;
-    /// On an observer, the postponed COMMIT for a long transaction that arrived in an INFORM. See receive().
-    std::optional<zab::Received> m_informed;
     Zxid m_lastLongTxn;  ///< zxid of the last logged transaction that needs several time slices
 };
 
