@@ -7,44 +7,76 @@
 
 namespace qs::replica {
 
+namespace {
+
+/// The limit on the total size of a connection's identities, and the bytes that each counts in addition to its length
+/// (zookeeper-protocol.md 9.22).
+constexpr std::size_t MaxIdentityBytes = std::size_t{64} * 1024;
+constexpr std::size_t IdentityOverheadBytes = 512;
+
+/// Returns true if `id` could appear in an ACL entry of the digest scheme.
+bool isValidDigestId(std::string_view id) {
+    const std::vector<tree::Acl> acl{{.perms = 0, .scheme = "digest", .id = std::string(id)}};
+    std::size_t capacity = MaxIdentityBytes;
+    return tree::resolveAcl(acl, {}, capacity).has_value();
+}
+
+bool hasCapacityFor(const tree::Identity& added, const tree::Identities& identities) {
+    std::size_t bytes = IdentityOverheadBytes + added.id.size();
+    for (const tree::Identity& each : identities)
+        bytes += IdentityOverheadBytes + each.id.size();
+    return bytes <= MaxIdentityBytes;
+}
+
+}  // namespace
+
+/// The server knows no passwords, so a wrong one is not an error. It yields an identity that matches no ACL
+/// (zookeeper-protocol.md 9.4).
 bool AccessControl::authenticate(ClientConnection& c, const codec::AuthRequest& request, StepContext& ctx) {
-    constexpr std::size_t MaxBytes = std::size_t{64} * 1024;  // maximum total size of a connection's identities
-    constexpr std::size_t Overhead = 512;                     // bytes counted per identity in addition to its length
-    const bool hashed = ctx.config.acceptsHashedAuth && request.scheme == tree::HashedAuthScheme;
-    if (!hashed && request.scheme != "digest") return true;
-    const std::string_view proof = request.credentials ? std::string_view(*request.credentials) : std::string_view();
-    std::size_t capacity = MaxBytes;
-    if (hashed) {
-        const std::vector<tree::Acl> acl{{0, "digest", std::string(proof)}};
-        if (!tree::resolveAcl(acl, {}, capacity)) return false;
-    }
-    const tree::Identity newIdentity{
-        "digest", hashed ? std::string(proof) : tree::digestIdentity(proof, ctx.config.passwordHashAlgorithm)};
-    if (std::find(c.identities.begin(), c.identities.end(), newIdentity) != c.identities.end()) return true;
-    std::size_t bytes = Overhead + newIdentity.id.size();
-    for (const tree::Identity& each : c.identities)
-        bytes += Overhead + each.id.size();
-    if (bytes > MaxBytes) return false;
-    c.identities.push_back(newIdentity);
-    m_cache.erase(c.id);
-    const bool super = newIdentity.id == ctx.config.superDigest;
-    if (super) c.identities.push_back({std::string(tree::SuperuserScheme), {}});
-    const std::uint64_t identity =
-        super ? tree::superuserHash() : tree::identityHash(newIdentity.scheme, newIdentity.id);
-    ctx.emitEvent(trace::Authenticated{c.id, c.session, identity});
+    const bool isHashed = ctx.config.acceptsHashedAuth && request.scheme == tree::HashedAuthScheme;
+    if (!isHashed && request.scheme != "digest") return true;
+
+    const std::string_view credentials =
+        request.credentials ? std::string_view(*request.credentials) : std::string_view();
+    if (isHashed && !isValidDigestId(credentials)) return false;
+
+    std::string id =
+        isHashed ? std::string(credentials) : tree::digestIdentity(credentials, ctx.config.passwordHashAlgorithm);
+    const tree::Identity identity{"digest", std::move(id)};
+
+    const bool isKnown = std::ranges::find(c.identities, identity) != c.identities.end();
+    if (isKnown) return true;
+    if (!hasCapacityFor(identity, c.identities)) return false;
+
+    addIdentity(c, identity, ctx);
     return true;
+}
+
+void AccessControl::addIdentity(ClientConnection& c, const tree::Identity& identity, StepContext& ctx) {
+    c.identities.push_back(identity);
+    m_cache.erase(c.id);  // The new identity may be permitted what the others were denied.
+
+    // The superuser bypasses all ACLs (zookeeper-protocol.md 9.4).
+    const bool isSuperuser = identity.id == ctx.config.superDigest;
+    if (isSuperuser) c.identities.push_back({std::string(tree::SuperuserScheme), {}});
+
+    const std::uint64_t hash = isSuperuser ? tree::superuserHash() : tree::identityHash(identity.scheme, identity.id);
+    ctx.emitEvent(trace::Authenticated{c.id, c.session, hash});
 }
 
 bool AccessControl::permits(const ClientConnection& c, const tree::AclList& acl, tree::AclPermission perm,
                             StepContext& ctx) {
-    constexpr std::size_t EntryCost = 16;
     if (ctx.config.validationOptions.skipAcl) return true;
     if (!tree::PermissionCache::isWorthCaching(acl, c.identities)) return tree::permits(acl, perm, c.identities);
-    tree::PermissionCache& cached = m_cache[c.id];
-    const std::size_t before = cached.entriesExamined();
-    const bool permitted = cached.permits(acl, perm, c.identities);
-    ctx.budget.charge((cached.entriesExamined() - before) * EntryCost);
-    return permitted;
+
+    // One step can check the same long ACL thousands of times, for example in a multiRead.
+    tree::PermissionCache& cache = m_cache[c.id];
+    const std::size_t examinedBefore = cache.entriesExamined();
+    const bool isPermitted = cache.permits(acl, perm, c.identities);
+
+    constexpr std::size_t EntryCost = 16;  // Work units per examined ACL entry.
+    ctx.budget.charge((cache.entriesExamined() - examinedBefore) * EntryCost);
+    return isPermitted;
 }
 
 }  // namespace qs::replica

@@ -20,6 +20,8 @@ public:
     bool permits(const ClientConnection& c, const tree::AclList& acl, tree::AclPermission perm, StepContext& ctx);
 
 private:
+    void addIdentity(ClientConnection& c, const tree::Identity& identity, StepContext& ctx);
+
     /// Cached results of expensive ACL checks in the current step.
     std::map<ConnectionId, tree::PermissionCache> m_cache;
 };

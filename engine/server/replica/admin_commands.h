@@ -13,6 +13,8 @@
 
 namespace qs::replica {
 
+inline constexpr std::size_t FourLetterWordBytes = 4;
+
 class AdminCommands {
 public:
     explicit AdminCommands(VirtualTime now) : m_startedAt(now) {}
@@ -34,6 +36,10 @@ public:
 
 private:
     std::string execute(const ClientConnection& c, std::string_view word, StepContext& ctx);
+    void respond(const ClientConnection& c, const std::string& word, StepContext& ctx);
+    std::string digestLines() const;
+    void onApplied(const trace::Applied& applied, const tree::Txn& txn, ServerStatistics& statistics);
+    void onRoleChanged(trace::Role role, VirtualTime now, ServerStatistics& statistics);
 
     VirtualTime m_startedAt;
     std::optional<VirtualTime> m_lookingSince;  ///< start of the current election

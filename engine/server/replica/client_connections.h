@@ -43,7 +43,12 @@ struct PendingRequest {
 };
 
 struct ClientConnection {
-    enum class Stage : std::uint8_t { New, Opening, Revalidating, Established };
+    enum class Stage : std::uint8_t {
+        New,           ///< No connect request has arrived yet.
+        Opening,       ///< The createSession transaction is not committed yet.
+        Revalidating,  ///< The leader has not confirmed the resumed session yet.
+        Established,
+    };
 
     ConnectionId id;
     std::string address;
@@ -132,7 +137,18 @@ public:
     void resetStatistics();
 
 private:
+    enum class ReadResult : std::uint8_t {
+        Done,        ///< The reply is set.
+        PartlyDone,  ///< A setWatches has used up the time slice. The connection yields at the next attempt.
+        Stopped,     ///< The connection has yielded, or is parked or closed.
+    };
+
     void enqueue(ClientConnection& c, codec::DecodedRequest&& frame, std::size_t frameSize, StepContext& ctx);
+    void refuseTls(const ClientConnection& c, StepContext& ctx);
+    void countOutstandingBytes(PendingRequest& request, std::size_t bytes);
+    ReadResult serveFirstRead(ClientConnection& c, std::size_t& readWork, StepContext& ctx);
+    PendingRequest takeFirstRequest(ClientConnection& c);
+    void closeIfReplyIsFinal(ConnectionId id, const PendingRequest& request, StepContext& ctx);
 
     std::map<ConnectionId, ClientConnection> m_connections;
     std::vector<ConnectionId> m_yielded;

@@ -6,21 +6,27 @@ namespace qs::replica {
 
 bool shouldTrace(trace::TraceLevel level, const codec::Request& request, bool forwarded) {
     if (level == trace::TraceLevel::Protocol) return forwarded || codec::changesClientState(request);
-    return level == trace::TraceLevel::Full && !std::holds_alternative<codec::PingRequest>(request);
+    if (level == trace::TraceLevel::Full) return !std::holds_alternative<codec::PingRequest>(request);
+    return false;
 }
 
+/// A multi or multiRead has no single path, so its text lists the opcode and path of each operation.
 std::string tracedPathOf(const codec::Request& request) {
     std::string out(codec::pathOf(request));
+
     if (const auto* multi = std::get_if<tree::MultiRequest>(&request)) {
-        for (const tree::MultiRequest::Part& part : multi->parts)
-            std::visit([&](const auto& each) { trace::appendOperation(out, codec::opcodeOf(part), each.path); }, part);
-    } else if (const auto* reads = std::get_if<codec::MultiReadRequest>(&request)) {
-        for (const codec::MultiReadRequest::Part& part : reads->parts)
-            std::visit(
-                [&](const auto& each) {
-                    trace::appendOperation(out, codec::opcodeOf(codec::Request(each)), each.path);
-                },
-                part);
+        for (const tree::MultiRequest::Part& part : multi->parts) {
+            const auto append = [&](const auto& write) {
+                trace::appendOperation(out, codec::opcodeOf(part), write.path);
+            };
+            std::visit(append, part);
+        }
+    } else if (const auto* multiRead = std::get_if<codec::MultiReadRequest>(&request)) {
+        const auto append = [&](const auto& read) {
+            trace::appendOperation(out, codec::opcodeOf(codec::Request(read)), read.path);
+        };
+        for (const codec::MultiReadRequest::Part& part : multiRead->parts)
+            std::visit(append, part);
     }
     return out;
 }

@@ -7,8 +7,13 @@ namespace qs::replica {
 
 std::string MetricSummary::meanText() const {
     if (count == 0) return "0.0";
-    const std::int64_t scaled = (sum * 10000 + count / 2) / count;
-    std::string out = fmt::format("{}.{:04}", scaled / 10000, scaled % 10000);
+
+    // The engine uses no floating point, so the mean is computed as an integer with four extra digits.
+    constexpr std::int64_t Scale = 10000;
+    const std::int64_t scaledMean = (sum * Scale + count / 2) / count;
+    std::string out = fmt::format("{}.{:04}", scaledMean / Scale, scaledMean % Scale);
+
+    // Java prints no trailing zeros, except for one right after the point.
     while (out.ends_with('0') && !out.ends_with(".0"))
         out.pop_back();
     return out;
@@ -25,6 +30,7 @@ const char* operationName(std::int32_t opcode) {
         {Check, "CHEC"},         {MultiRead, "MLTR"},       {Reconfig, "RECO"},     {CheckWatches, "CHKW"},
         {RemoveWatches, "REMW"}, {SetWatches, "SETW"},      {SetWatches2, "STW2"},  {AddWatch, "ADDW"},
         {GetEphemerals, "GETE"}, {WhoAmI, "HOMI"},          {CloseSession, "CLOS"}, {GetAllChildrenNumber, "GETACN"}};
+
     for (const auto& [each, name] : Names)
         if (each == static_cast<codec::Opcode>(opcode)) return name;
     return NoOperationName;
@@ -47,10 +53,12 @@ void ServerStatistics::countReply(ConnectionStatistics& connection, const char* 
     if (cxid >= 0) connection.lastCxid = cxid;  // The client library's own requests, such as pings, have negative xids.
     connection.lastZxid = zxid;
     connection.lastResponseTimeMs = now.ms();
+
     const std::int64_t ms = (now - receivedAt).ms();
     connection.latencyMs.add(ms);
     latencyMs.add(ms);
-    (isUpdate ? updateLatency : readLatency).add(ms);
+    MetricSummary& latencyOfKind = isUpdate ? updateLatency : readLatency;
+    latencyOfKind.add(ms);
 }
 
 }  // namespace qs::replica
