@@ -45,16 +45,19 @@ public:
 
 private:
     // These functions return true when they have finished, possibly with an error.
-    bool children(const ListingRequest& task, const codec::GetChildrenRequest& request);
-    bool descendants(const ListingRequest& task, const std::string& path);
-    bool ephemerals(const ListingRequest& task, const std::string& prefix);
-    bool parts(const ListingRequest& task, const codec::MultiReadRequest& request);
-    bool part(const ListingRequest& task, const codec::MultiReadRequest::Part& request);
-    bool names(const ListingRequest& task, const std::string& parent, std::size_t extra);
+    bool listChildren(const ListingRequest& task, const codec::GetChildrenRequest& request);
+    bool countDescendants(const ListingRequest& task, const std::string& path);
+    bool listEphemerals(const ListingRequest& task, const std::string& prefix);
+    bool readParts(const ListingRequest& task, const codec::MultiReadRequest& request);
+    bool readPart(const ListingRequest& task, const codec::MultiReadRequest::Part& request);
+    bool writeChildNames(const ListingRequest& task, const std::string& parent, std::size_t extraBytesPerName);
 
-    bool add(const ListingRequest& task, std::string_view name, std::size_t extra, std::size_t work);
-    bool fits(const ListingRequest& task, std::size_t bytes);
+    void writeDataResult(const ListingRequest& task, const tree::Znode& znode);
+    std::string beginOrResumeNames(const std::string& first);
+    bool addName(const ListingRequest& task, std::string_view name, std::size_t extraBytes, std::size_t extraWork);
     bool endNames();
+    bool reserveBytes(const ListingRequest& task, std::size_t bytes);
+    bool isResuming() const { return m_next.has_value(); }
     bool hasTime() const { return m_workDone < m_workLimit; }
 
     codec::ReplyWriter m_reply;

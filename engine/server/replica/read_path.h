@@ -1,5 +1,6 @@
 // Serves the requests that a server answers from its own tree and watches. Source: ZooKeeper 3.8.6
-// FinalRequestProcessor. Unlike ZooKeeper, it spreads a long read over several time slices.
+// FinalRequestProcessor; Hunt 4.4 (see replica.h). A read involves no other server, so it is fast but may be stale.
+// Unlike ZooKeeper, ReadPath spreads a long read over several time slices.
 #pragma once
 
 #include <list>
@@ -29,7 +30,8 @@ public:
     /// Returns the buffer that holds the connection's watch events while its long read is in progress, or null if it
     /// has no such read.
     std::string* watchEventBuffer(ConnectionId id) {
-        return m_active && m_active->connection == id ? &m_active->events : nullptr;
+        const bool isReading = m_active && m_active->connection == id;
+        return isReading ? &m_active->events : nullptr;
     }
     /// Returns true if the active long read has buffered so many watch events that commits should wait until the read
     /// ends.
@@ -51,9 +53,12 @@ private:
     };
 
     bool serveListing(ClientConnection& c, StepContext& ctx);
+    std::size_t longReadSlice(const StepContext& ctx) const;
+    void advanceLongReads(std::size_t maxWork, StepContext& ctx);
     void admitNext(std::size_t maxWork, StepContext& ctx);
     void activateNext(ListingBuilder&& listing, StepContext& ctx);
     void sendChunk(StepContext& ctx);
+    void finishLongRead(ClientConnection& c, std::string lastChunk, StepContext& ctx);
 
     std::optional<LongRead> m_active;
     FairQueue m_waiting;  ///< connections whose long read has not started

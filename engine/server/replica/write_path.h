@@ -43,6 +43,7 @@ public:
     static void rejectLastRequest(ClientConnection& c, StepContext& ctx);
     /// Prepares the reply to the connection's first request, whose outcome must already be known.
     void completeFirstRequest(ClientConnection& c, StepContext& ctx);
+    /// Sends the barrier of a resumed session. Until it returns, no transaction belongs to the connection.
     void sendBarrier(ClientConnection& c, StepContext& ctx);
 
     /// Replies to the write that produced `txn`, if it came on this connection.
@@ -59,16 +60,24 @@ public:
     void stop();
 
 private:
-    /// A sync that is waiting for the leader's reply. Besides client syncs, the server sends its own syncs to resume a
-    /// session, to check a SessionMoved error, or to detect when a closed connection's writes have completed.
+    enum class SyncPurpose : std::uint8_t {
+        Client,          ///< The client has sent the sync.
+        Barrier,         ///< See sendBarrier().
+        Probe,           ///< See probe().
+        OrphanedWrites,  ///< See trackOrphanedWrites().
+    };
+    /// A sync that is waiting for the leader's reply.
     struct OutstandingSync {
-        ConnectionId connection;
-        std::optional<std::int32_t> xid;  ///< set for a client's sync
-        std::uint32_t probe = 0;          ///< matches PendingRequest::probeId, or 0 if the sync is not a probe
-        std::size_t orphanedBytes = 0;
+        SyncPurpose purpose;
+        ConnectionId connection = {};   ///< Unset for OrphanedWrites.
+        std::int32_t xid = 0;           ///< Set for Client.
+        std::uint32_t probeId = 0;      ///< Set for Probe. Matches PendingRequest::probeId.
+        std::size_t orphanedBytes = 0;  ///< Set for OrphanedWrites.
     };
 
     bool isFull(const WorkBudget& budget) const { return budget.exceedsBacklogLimit(m_largeBytes + m_orphanedBytes); }
+    bool isCongestedFor(const ClientConnection& c, std::size_t frameSize, const WorkBudget& budget) const;
+    std::list<protocols::Request> releaseHeldRequests(ClientConnection& c, StepContext& ctx);
     void countInFlight(ClientConnection& c, const PendingRequest& request);
     void forward(ConnectionId id, protocols::Request&& request, StepContext& ctx);
     void sendSync(SessionId session, const OutstandingSync& sync, StepContext& ctx);
