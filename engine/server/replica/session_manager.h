@@ -1,6 +1,6 @@
 // The session handshake, and the liveness and ownership of sessions. Source: ZooKeeper 3.8.6 ZooKeeperServer,
-// LeaderSessionTracker, LearnerSessionTracker; zookeeper-protocol.md 7. Unlike 3.8.6 without localSessionsEnabled, a
-// server in read-only mode lets clients open local sessions.
+// LeaderSessionTracker, LearnerSessionTracker; zookeeper-protocol.md 7; Hunt 4.4 (see replica.h). Unlike 3.8.6 without
+// localSessionsEnabled, a server in read-only mode lets clients open local sessions.
 #pragma once
 
 #include <map>
@@ -51,13 +51,19 @@ public:
     SessionTracker& tracker() { return m_tracker; }
 
 private:
+    enum class SessionOrigin : std::uint8_t { Created, Resumed };
+
     SessionId nextId();
+    void create(ClientConnection& c, StepContext& ctx);
     void resume(ClientConnection& c, const codec::ConnectRequest& request, StepContext& ctx);
     void requestResumption(ClientConnection& c, StepContext& ctx);
     /// Ends the session's oldest resumption. Returns the connection that awaits its result, or null if there is none.
     ClientConnection* endResumption(SessionId session, StepContext& ctx);
     void openLocal(ClientConnection& c, const codec::ConnectRequest& request, StepContext& ctx);
-    void finishHandshake(ClientConnection& c, bool valid, bool resumed, StepContext& ctx);
+    void resumeLocal(ClientConnection& c, const codec::ConnectRequest& request, StepContext& ctx);
+    void closePreviousConnection(SessionId session, StepContext& ctx) const;
+    void acceptHandshake(ClientConnection& c, SessionOrigin origin, StepContext& ctx);
+    void rejectAsExpired(ClientConnection& c, StepContext& ctx);
     void scheduleTick(StepContext& ctx);
 
     SessionTracker m_tracker;  ///< all sessions on the leader, and the local sessions in read-only mode

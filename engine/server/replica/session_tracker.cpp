@@ -5,20 +5,27 @@
 namespace qs::replica {
 
 void SessionTracker::add(SessionId session, std::int32_t timeoutMs, NodeId owner, VirtualTime now) {
-    m_sessions[session] = {timeoutMs, expiryBucket(now + VirtualTime::ofMs(timeoutMs)), owner, false};
+    const VirtualTime expiresAt = expiryBucket(now + VirtualTime::ofMs(timeoutMs));
+    m_sessions[session] = {.timeoutMs = timeoutMs, .expiresAt = expiresAt, .owner = owner};
 }
 
 bool SessionTracker::touch(SessionId session, std::int32_t timeoutMs, VirtualTime now) {
     const auto it = m_sessions.find(session);
-    if (it == m_sessions.end() || it->second.closing) return false;
-    it->second.timeoutMs = timeoutMs;
-    it->second.expiresAt = std::max(it->second.expiresAt, expiryBucket(now + VirtualTime::ofMs(timeoutMs)));
+    if (it == m_sessions.end()) return false;
+
+    // An expiry is final, because its closeSession may already be proposed (zookeeper-protocol.md 7.2).
+    Entry& entry = it->second;
+    if (entry.isClosing) return false;
+
+    // A touch never brings the expiry forward. That would undo an extension by extendAll().
+    entry.timeoutMs = timeoutMs;
+    entry.expiresAt = std::max(entry.expiresAt, expiryBucket(now + VirtualTime::ofMs(timeoutMs)));
     return true;
 }
 
 bool SessionTracker::isActive(SessionId session) const {
     const auto it = m_sessions.find(session);
-    return it != m_sessions.end() && !it->second.closing;
+    return it != m_sessions.end() && !it->second.isClosing;
 }
 
 NodeId SessionTracker::owner(SessionId session) const {
@@ -33,25 +40,33 @@ void SessionTracker::setOwner(SessionId session, NodeId owner) {
 
 void SessionTracker::setClosing(SessionId session) {
     const auto it = m_sessions.find(session);
-    if (it != m_sessions.end()) it->second.closing = true;
+    if (it != m_sessions.end()) it->second.isClosing = true;
 }
 
 /// Extends all session timeouts after a server stall of duration `late`. Adds one to two more ticks, so that the
 /// learners can report their active sessions.
 void SessionTracker::extendAll(VirtualTime late) {
+    constexpr std::int64_t ExtraTicks = 2;
+    const std::int64_t missedTicks = late.us / m_tick.us;  // Rounds down.
     for (auto& [session, entry] : m_sessions)
-        entry.expiresAt.us += (late.us / m_tick.us + 2) * m_tick.us;
+        entry.expiresAt.us += (missedTicks + ExtraTicks) * m_tick.us;
 }
 
 std::vector<SessionId> SessionTracker::expireSessions(VirtualTime now) {
-    std::vector<SessionId> out;
-    if (2 * (now - m_due).us > m_tick.us) extendAll(now - m_due);
+    // If this server has stalled for more than half a tick, a client's silence may be this server's own fault.
+    const VirtualTime late = now - m_due;
+    const bool hasStalled = 2 * late.us > m_tick.us;
+    if (hasStalled) extendAll(late);
+
+    std::vector<SessionId> expired;
     for (auto& [session, entry] : m_sessions) {
-        if (entry.closing || entry.expiresAt > now) continue;
-        entry.closing = true;
-        out.push_back(session);
+        const bool hasTimedOut = entry.expiresAt <= now;
+        if (!hasTimedOut || entry.isClosing) continue;
+
+        entry.isClosing = true;
+        expired.push_back(session);
     }
-    return out;
+    return expired;
 }
 
 }  // namespace qs::replica

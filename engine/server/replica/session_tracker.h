@@ -39,7 +39,10 @@ public:
             f(session, entry.expiresAt);
     }
     /// Returns the expiry bucket for a timeout that ends at `t`: the next multiple of a tick after `t`.
-    VirtualTime expiryBucket(VirtualTime t) const { return VirtualTime{(t.us / m_tick.us + 1) * m_tick.us}; }
+    VirtualTime expiryBucket(VirtualTime t) const {
+        const std::int64_t completeTicks = t.us / m_tick.us;
+        return VirtualTime{(completeTicks + 1) * m_tick.us};
+    }
     /// Schedules expireSessions() for the next tick boundary and returns the time until then.
     VirtualTime scheduleNextTick(VirtualTime now) {
         m_due = expiryBucket(now);
@@ -51,7 +54,7 @@ private:
         std::int32_t timeoutMs = 0;
         VirtualTime expiresAt;
         NodeId owner;
-        bool closing = false;
+        bool isClosing = false;  ///< The session has expired or is being closed, but that is not committed yet.
     };
 
     void extendAll(VirtualTime late);

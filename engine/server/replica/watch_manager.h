@@ -1,5 +1,6 @@
 // Registers the watches of this server's clients and sends their events. Source: ZooKeeper 3.8.6 WatchManager,
-// DataTree.setWatches; zookeeper-protocol.md 2.6.
+// DataTree.setWatches; zookeeper-protocol.md 2.6; Hunt 2.1 (see replica.h). Watches are not replicated. Only the server
+// that a client is connected to knows its watches.
 //
 // A transaction can cause one event per change and watcher, so its events are sent in time slices. Deferred work fires
 // each change for all connections together. A connection that has a reply to send receives its own events early,
@@ -51,17 +52,17 @@ public:
 private:
     /// The pending events of one connection.
     struct Batch {
-        std::size_t fired = 0;              ///< number of changes that have already fired for this connection
+        std::size_t firedCount = 0;         ///< number of changes that have already fired for this connection
         std::vector<std::uint32_t> events;  ///< unsent events, as indexes into PendingEvents::frames
         /// The memory limit was exceeded, so the connection is closed once `events` have been sent.
-        bool overflowed = false;
+        bool hasOverflowed = false;
     };
     struct PendingEvents {
         Zxid zxid;
         std::vector<tree::TreeChange> changes;
         /// True if each connection's remaining events are sent in a single effect, which is much cheaper.
-        bool batched = false;
-        std::size_t fired = 0;                 ///< number of changes that have fired for all connections
+        bool isBatched = false;
+        std::size_t firedCount = 0;            ///< number of changes that have fired for all connections
         std::vector<std::string> frames = {};  ///< the batched events, which connections share
         std::map<ConnectionId, Batch> batches = {};
         std::optional<TreeView> view = {};
@@ -69,8 +70,10 @@ private:
 
     void restoreOne(ClientConnection& c, tree::WatchKind kind, const std::string& path, Zxid seen, StepContext& ctx);
     void fire(const tree::TreeChange& change, const tree::ConnectionFilter& audience, StepContext& ctx);
+    void fireForAllConnections(EventSendMode mode, StepContext& ctx);
     void deliver(const tree::TriggeredEvent& firing, StepContext& ctx);
     void sendBatch(ConnectionId id, StepContext& ctx);
+    std::string takeFrames(Batch& batch) const;
     bool reserve(ConnectionId id, std::size_t pathSize);
 
     tree::WatchTable m_table;
