@@ -18,8 +18,19 @@ Replica::Replica(const ReplicaConfig& config, AnyReplication&& replication, Virt
 
 StepContext Replica::context(Effects& out) {
     Replication& protocol = std::visit([](Replication& each) -> Replication& { return each; }, m_replication);
-    return {m_config,   m_now,    out,     m_budget, m_statistics, protocol, m_connections,
-            m_sessions, m_access, m_reads, m_writes, m_watches,    m_admin};
+    return {.config = m_config,
+            .now = m_now,
+            .out = out,
+            .budget = m_budget,
+            .statistics = m_statistics,
+            .replication = protocol,
+            .connections = m_connections,
+            .sessions = m_sessions,
+            .accessControl = m_access,
+            .readPath = m_reads,
+            .writePath = m_writes,
+            .watches = m_watches,
+            .adminCommands = m_admin};
 }
 
 void Replica::start(Effects& out) {
@@ -28,49 +39,76 @@ void Replica::start(Effects& out) {
 }
 
 void Replica::step(const Input& input, VirtualTime now, Effects& out) {
+    beginStep(now);
+
+    StepContext ctx = context(out);
+    std::visit(
+        overload{
+            [&](const zab::Input& m) { std::get<ZabReplication>(m_replication).step(m, ctx); },
+            [&]<class Message>(const request_log::InputOf<Message>& m) { stepRequestLog<Message>(m, ctx); },
+            [&](const ClientOpened& m) { m_connections.open(m, ctx); },
+            [&](const ClientReceived& m) { m_connections.receive(m.connection, m.bytes, ctx); },
+            [&](const ClientClosed& m) { m_connections.remove(m.connection, makeText<Phrase::ClientClosed>(), ctx); },
+            [&](const ClientSlice& m) { runSlice(m, ctx); },
+            [&](const ExpireSession& m) { m_sessions.expire(m.session, ctx); },
+            [&](const DropResponse& m) { dropNextResponse(m.session); },
+            [&](const AdmitRequest& m) { m_connections.admit(m, ctx); },
+            [&](const Reconfigure& m) { reconfigure(m, ctx); },
+        },
+        input);
+}
+
+/// Starts a new time slice, and clears the state that lasts for only one step.
+void Replica::beginStep(VirtualTime now) {
     m_now = now;
     m_budget.reset();
     m_watches.beginStep();
     m_access.beginStep();
     m_connections.beginStep();
-    StepContext ctx = context(out);
-    std::visit(
-        overload{
-            [&](const zab::Input& m) { std::get<ZabReplication>(m_replication).step(m, ctx); },
-            [&]<class Message>(const request_log::InputOf<Message>& m) {
-                const auto feed = [&](auto& protocol) {
-                    if constexpr (requires { protocol.step(m, ctx); }) return protocol.step(m, ctx);
-                    QS_CHECK(false);
-                };
-                std::visit(feed, m_replication);
-            },
-            [&](const ClientOpened& m) { m_connections.open(m, ctx); },
-            [&](const ClientReceived& m) { m_connections.receive(m.connection, m.bytes, ctx); },
-            [&](const ClientClosed& m) { m_connections.remove(m.connection, makeText<Phrase::ClientClosed>(), ctx); },
-            [&](const ClientSlice& m) {
-                m.connection ? m_connections.resume(m.connection, ctx) : runDeferredWork(ctx);
-            },
-            [&](const ExpireSession& m) { m_sessions.expire(m.session, ctx); },
-            [&](const DropResponse& m) {
-                if (ClientConnection* c = m_connections.find(connectionOf(m.session))) c->dropsNextResponse = true;
-            },
-            [&](const AdmitRequest& m) { m_connections.admit(m, ctx); },
-            [&](const Reconfigure& m) {
-                if (auto* zab = std::get_if<ZabReplication>(&m_replication)) zab->reconfigure(m, ctx);
-            },
-        },
-        input);
+}
+
+/// Passes an input to the consensus module that this replica runs.
+template <class Message>
+void Replica::stepRequestLog(const request_log::InputOf<Message>& input, StepContext& ctx) {
+    const auto feed = [&](auto& protocol) {
+        constexpr bool IsInputOfProtocol = requires {
+            protocol.step(input, ctx);
+        };
+        QS_CHECK(IsInputOfProtocol);
+        if constexpr (IsInputOfProtocol) protocol.step(input, ctx);
+    };
+    std::visit(feed, m_replication);
+}
+
+void Replica::runSlice(const ClientSlice& slice, StepContext& ctx) {
+    if (slice.connection) return m_connections.resume(slice.connection, ctx);
+    runDeferredWork(ctx);
+}
+
+void Replica::dropNextResponse(SessionId session) {
+    ClientConnection* c = m_connections.find(connectionOf(session));
+    if (c) c->dropsNextResponse = true;
+}
+
+/// Only ZAB supports reconfiguration.
+void Replica::reconfigure(const Reconfigure& change, StepContext& ctx) {
+    if (auto* zab = std::get_if<ZabReplication>(&m_replication)) zab->reconfigure(change, ctx);
 }
 
 bool Replica::hasDeferredWork() const {
-    return replication().hasDeferredWork() || !m_watches.table().hasNoStaleWatches() || isPreparingCommit() ||
-           m_reads.hasLongReads() || m_writes.canAdmitDelayedWrite(m_budget);
+    if (replication().hasDeferredWork()) return true;
+    if (!m_watches.table().hasNoStaleWatches()) return true;
+    if (isPreparingCommit()) return true;
+    if (m_reads.hasLongReads()) return true;
+    return m_writes.canAdmitDelayedWrite(m_budget);
 }
 
 void Replica::runDeferredWork(StepContext& ctx) {
     m_watches.freeStaleWatches(m_budget.sliceWorkUnits());
     m_reads.runLongReads(ctx);
-    m_budget.reset();  // Give the remaining work a full time slice of its own.
+
+    // One of the following gets a full time slice too. Otherwise, long reads could starve the writes.
+    m_budget.reset();
     if (m_writes.canAdmitDelayedWrite(m_budget)) return m_writes.admitNextDelayedWrite(ctx);
     if (m_watches.hasPendingEvents()) return m_watches.sendPendingEvents(EventSendMode::Sliced, ctx);
     ctx.replication.runDeferredWork(ctx);
@@ -78,7 +116,8 @@ void Replica::runDeferredWork(StepContext& ctx) {
 
 bool Replica::awaitsLeader(ConnectionId connection) const {
     const ClientConnection* c = m_connections.find(connection);
-    return c && !c->queue.empty() && c->queue.front().awaitsLeader();
+    if (!c || c->queue.empty()) return false;
+    return c->queue.front().awaitsLeader();
 }
 
 bool Replica::awaitsDeferredWork(ConnectionId connection) const {

@@ -5,6 +5,10 @@
 // Replica dispatches each input to one of its components. ClientConnections decodes a request and passes it to ReadPath
 // or WritePath. WritePath submits a write to Replication, which runs the protocol and delivers the resulting
 // transaction to WatchManager, SessionManager and WritePath. ClientConnections then sends the replies in request order.
+//
+// "Hunt 2.3" cites a section of Hunt, Konar, Junqueira and Reed, "ZooKeeper: Wait-free coordination for Internet-scale
+// systems", USENIX ATC 2010. Skip each statement that tests QS_MUTANT. It is a deliberate bug, which proves that a
+// checker works.
 #pragma once
 
 #include "engine/server/replica/access_control.h"
@@ -37,8 +41,8 @@ public:
     void setClockOrigin(std::int64_t ms) { m_config.clockOriginMs = ms; }
     /// Applies to the requests that arrive from now on. Does nothing if tracing is off.
     void setTracesAllReads(bool on) {
-        using enum trace::TraceLevel;
-        if (m_config.traceLevel != Off) m_config.traceLevel = on ? Full : Protocol;
+        if (m_config.traceLevel == trace::TraceLevel::Off) return;
+        m_config.traceLevel = on ? trace::TraceLevel::Full : trace::TraceLevel::Protocol;
     }
 
     NodeId id() const { return m_config.peer.self; }
@@ -107,6 +111,12 @@ public:
 
 private:
     StepContext context(Effects& out);
+    void beginStep(VirtualTime now);
+    template <class Message>
+    void stepRequestLog(const request_log::InputOf<Message>& input, StepContext& ctx);
+    void runSlice(const ClientSlice& slice, StepContext& ctx);
+    void dropNextResponse(SessionId session);
+    void reconfigure(const Reconfigure& change, StepContext& ctx);
     void runDeferredWork(StepContext& ctx);
 
     ReplicaConfig m_config;

@@ -55,8 +55,14 @@ struct ReplicaConfig {
 
     /// Returns the session timeout granted to a client that requests `wantedMs`.
     std::int32_t negotiateSessionTimeoutMs(std::int32_t wantedMs) const {
-        const auto ticks = [this](std::int64_t n) { return static_cast<std::int32_t>(peer.tickTime.ms() * n); };
-        return std::clamp(wantedMs, minSessionTimeoutMs.value_or(ticks(2)), maxSessionTimeoutMs.value_or(ticks(20)));
+        // ZooKeeper's defaults (zookeeper-protocol.md 2.1).
+        constexpr std::int64_t DefaultMinTicks = 2;
+        constexpr std::int64_t DefaultMaxTicks = 20;
+        const auto ticksToMs = [this](std::int64_t n) { return static_cast<std::int32_t>(peer.tickTime.ms() * n); };
+
+        const std::int32_t minMs = minSessionTimeoutMs.value_or(ticksToMs(DefaultMinTicks));
+        const std::int32_t maxMs = maxSessionTimeoutMs.value_or(ticksToMs(DefaultMaxTicks));
+        return std::clamp(wantedMs, minMs, maxMs);
     }
     /// The maximum size of a transaction in bytes. ZooKeeper's learners reject larger ones.
     std::size_t maxTxnBytes() const { return 2 * maxFrameBytes; }

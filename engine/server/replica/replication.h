@@ -54,7 +54,10 @@ public:
     virtual bool acceptsLearners() const { return false; }
     /// Whether clients may open read-write sessions on this server.
     bool acceptsClients(const ReplicaConfig& config) const {
-        return isServing() && (config.leaderServesClients || config.isStandalone || !isLeader());
+        if (!isServing()) return false;
+
+        const bool mayServeAsLeader = config.leaderServesClients || config.isStandalone;
+        return mayServeAsLeader || !isLeader();
     }
 
     /// The tree that clients see.
@@ -89,6 +92,9 @@ protected:
 
     /// The tree that clients see instead of latestTree(), if set.
     std::optional<TreeView> m_view;
+
+private:
+    void flushPendingEvents(StepContext& ctx);
 };
 
 }  // namespace qs::replica

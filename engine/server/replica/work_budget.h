@@ -26,15 +26,21 @@ public:
     std::size_t sliceWorkUnits() const { return m_slice; }
     std::size_t changesPerSlice() const { return m_slice / ChangeCost; }
     /// Returns the maximum work for a read that completes in one step.
-    std::size_t maxReadWorkUnits() const { return std::min(m_slice, SIZE_MAX / 8) * 8; }
+    std::size_t maxReadWorkUnits() const {
+        const std::size_t slice = std::min(m_slice, SIZE_MAX / MaxSlicesPerRead);  // Avoids an overflow.
+        return slice * MaxSlicesPerRead;
+    }
     bool exceedsReadWorkLimit(std::size_t work) const { return work > maxReadWorkUnits(); }
     /// Returns how many bytes a protocol may have in flight to one peer. See request_log::Config::windowBytes.
     std::size_t windowBytes() const { return maxReadWorkUnits(); }
     bool isLargeFrame(std::size_t bytes) const { return bytes > m_slice / 2; }
     /// Returns true if in-flight writes totaling `bytes` form a backlog, so that no further write should be admitted.
-    bool exceedsBacklogLimit(std::size_t bytes) const { return bytes / 16 > maxReadWorkUnits(); }
+    bool exceedsBacklogLimit(std::size_t bytes) const { return bytes / MaxBacklogWindows > windowBytes(); }
 
 private:
+    static constexpr std::size_t MaxSlicesPerRead = 8;
+    static constexpr std::size_t MaxBacklogWindows = 16;  ///< 16 MiB with DefaultSlice.
+
     std::size_t m_slice;
     std::size_t m_used = 0;
 };
