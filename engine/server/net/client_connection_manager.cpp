@@ -28,8 +28,6 @@ constexpr std::size_t MaxEventBytes = std::size_t{8} << 20U;
 /// at once.
 constexpr std::size_t HardBacklogLimit = std::size_t{128} << 20U;
 constexpr std::size_t ToleratedBacklog = std::size_t{2} << 20U;
-/// Maximum number of connections kept open only to send their remaining data.
-constexpr std::size_t MaxClosingConnections = 256;
 /// Maximum total size of outstanding requests. Above this, the server is overloaded regardless of
 /// globalOutstandingLimit.
 constexpr std::size_t MaxOutstandingBytes = std::size_t{16} << 20U;
@@ -141,34 +139,16 @@ void ClientConnectionManager::dropConnection(SessionId session) {
 }
 
 void ClientConnectionManager::setFault(const control::SetClientFault& command) {
-    Fault& fault = m_faults[command.session];
-    fault.command = command;
-    const ConnectionId connection = m_replica.connectionOf(command.session);
-    if (const auto it = m_links.find(connection); it != m_links.end()) attachFault(it->second, fault);
-    std::erase_if(fault.streams, [](const auto& each) { return each.expired(); });
-    for (const auto& each : fault.streams)
-        if (const StreamPtr stream = each.lock()) apply(command, *stream);
+    const auto current = m_links.find(m_replica.connectionOf(command.session));
+    const StreamPtr currentStream = current != m_links.end() ? current->second.stream : nullptr;
+    const std::vector<StreamPtr> affected = m_faults.set(command, currentStream);
+
     for (auto& [id, link] : m_links) {
-        const auto isIts = [&stream = link.stream](const auto& each) { return each.lock() == stream; };
-        if (std::ranges::none_of(fault.streams, isIts)) continue;
+        if (std::ranges::find(affected, link.stream) == affected.end()) continue;
+
         link.isCut = command.isCut;
         resumeLater(id);
     }
-    if (!command.isCut && command.delay.us == 0) m_faults.erase(command.session);
-}
-
-void ClientConnectionManager::apply(const control::SetClientFault& command, Stream& stream) {
-    stream.setReadDelay(std::chrono::microseconds(command.delay.us));
-    stream.setWriteDelay(std::chrono::microseconds(command.delay.us));
-    stream.setLinkCut(command.isCut);
-}
-
-void ClientConnectionManager::attachFault(Link& link, Fault& fault) {
-    const auto isIts = [&](const auto& each) { return each.lock() == link.stream; };
-    if (std::ranges::any_of(fault.streams, isIts)) return;
-    fault.streams.push_back(link.stream);
-    apply(fault.command, *link.stream);
-    link.isCut = fault.command.isCut;
 }
 
 void ClientConnectionManager::admit(ConnectionId connection) {
@@ -197,10 +177,12 @@ bool ClientConnectionManager::inspectConnectRequest(ConnectionId connection, Lin
     link.awaitsAdmission = m_requiresAdmission && !session && m_recorderState != control::RecorderState::Stalled;
     link.resumesSession = static_cast<bool>(session);
     if (link.awaitsAdmission) m_admissionRequests.push_back(connection);
-    const auto fault = m_faults.find(session);
-    if (fault == m_faults.end()) return false;
-    attachFault(link, fault->second);
-    return fault->second.command.delay.us > 0;
+
+    const control::SetClientFault* fault = m_faults.attach(session, link.stream);
+    if (!fault) return false;
+
+    link.isCut = fault->isCut;
+    return fault->delay.us > 0;
 }
 
 void ClientConnectionManager::onClientData(ConnectionId connection, std::string_view bytes) {
@@ -381,36 +363,14 @@ void ClientConnectionManager::close(ConnectionId connection) {
     const auto it = m_links.find(connection);
     if (it == m_links.end()) return;
     it->second.stream->closeGracefully();
-    m_closing.push_back(it->second.stream);
-    m_closingBacklog += it->second.backlog;
+    m_closing.add(it->second.stream, it->second.backlog);
     removeConnection(connection);
-    if (m_closingBacklog > SoftBacklogLimit) enforceClosingBytesLimit();
-}
-
-/// Recomputes the backlog of the closing connections, and closes them all immediately if it is too large.
-void ClientConnectionManager::enforceClosingBytesLimit() {
-    std::erase_if(m_closing, [](const auto& each) { return each.expired(); });
-    m_closingBacklog = 0;
-    for (const auto& each : m_closing)
-        if (const StreamPtr stream = each.lock()) m_closingBacklog += stream->unsentBytes();
-    if (m_closingBacklog <= SoftBacklogLimit) return;
-    for (const auto& each : m_closing)
-        if (const StreamPtr stream = each.lock()) stream->close();
-    m_closing.clear();
-    m_closingBacklog = 0;
-}
-
-/// Force-closes the oldest lingering connections beyond MaxClosingConnections, because maxClientCnxns no longer limits
-/// them. Flush the connections before calling this, so that the kernel can still send the data that it has accepted.
-void ClientConnectionManager::enforceClosingCountLimit() {
-    std::erase_if(m_closing, [](const auto& each) { return each.expired() || each.lock()->descriptor() < 0; });
-    for (; m_closing.size() > MaxClosingConnections; m_closing.pop_front())
-        if (const StreamPtr stream = m_closing.front().lock()) stream->close();
+    if (m_closing.mayExceedBytesLimit()) m_closing.enforceBytesLimit();
 }
 
 void ClientConnectionManager::flush() {
     flushAll(m_unflushed);
-    if (m_closing.size() > MaxClosingConnections) enforceClosingCountLimit();
+    m_closing.enforceCountLimit();
     m_worked = {};
     if (!isRecorderBehind()) resumeThrottledClients();
 }
@@ -465,7 +425,7 @@ void ClientConnectionManager::closeIdleConnections() {
         removeConnection(id);
         m_onInput(replica::ClientClosed{id});
     }
-    enforceClosingBytesLimit();
+    m_closing.enforceBytesLimit();
     m_loggedRefusal = false;
     m_idleTimer.expires_after(IdleCheckInterval);
     m_idleTimer.async_wait([this](const asio::error_code& error) {

@@ -4,7 +4,6 @@
 // Source: ZooKeeper 3.8 NIOServerCnxnFactory, ZooKeeperServer.shouldThrottle; zookeeper-protocol.md 7.2.
 #pragma once
 
-#include <deque>
 #include <functional>
 #include <map>
 #include <set>
@@ -14,6 +13,8 @@
 #include "engine/base/fair_queue.h"
 #include "engine/server/control/control_command.h"
 #include "engine/server/control/trace_queue.h"
+#include "engine/server/net/client_link_faults.h"
+#include "engine/server/net/closing_connections.h"
 #include "engine/server/net/stream.h"
 #include "engine/server/replica/replica.h"
 #include "engine/zookeeper/config/zoo_config.h"
@@ -100,16 +101,8 @@ private:
                    (needsSlice || ended || !waiting.empty());
         }
     };
-    /// A simulated fault on a client's link, and the connections that it affects. Connections that the server has
-    /// abandoned stay listed, so that the client does not see them close while the link is cut.
-    struct Fault {
-        control::SetClientFault command;
-        std::vector<std::weak_ptr<Stream>> streams;
-    };
 
     bool inspectConnectRequest(ConnectionId connection, Link& link, std::string_view bytes);
-    static void attachFault(Link& link, Fault& fault);
-    static void apply(const control::SetClientFault& command, Stream& stream);
     void onAccepted(const StreamPtr& stream);
     void refuse(Stream& stream, const std::string& reason);
     void onEnd(ConnectionId connection);
@@ -119,8 +112,6 @@ private:
     void setBacklog(Link& link, std::size_t bytes);
     void dropSlowClient(ConnectionId connection, const std::string& unread);
     void enforceBacklogLimit();
-    void enforceClosingBytesLimit();
-    void enforceClosingCountLimit();
     void onClientData(ConnectionId connection, std::string_view bytes);
     void passToReplica(ConnectionId connection, const replica::Input& input);
     bool isOverloaded() const;
@@ -145,10 +136,9 @@ private:
     FairQueue m_resumed;         ///< connections that are ready; work is measured in nanoseconds
     std::chrono::steady_clock::duration m_worked{};  ///< replica time spent on clients since flush()
     std::size_t m_backlog = 0;                       ///< total unsent response bytes, as of each client's last response
-    std::deque<std::weak_ptr<Stream>> m_closing;     ///< connections that close once their remaining data is sent
-    std::size_t m_closingBacklog = 0;  ///< upper bound on the unsent bytes of the connections in m_closing
+    ClosingConnections m_closing;
     std::map<ConnectionId, Link> m_links;
-    std::map<SessionId, Fault> m_faults;
+    ClientLinkFaults m_faults;
     std::map<std::string, int> m_countByAddress;  ///< number of connections from each address
     std::vector<StreamPtr> m_unflushed;           ///< streams that flush() must write, even after close()
     std::set<ConnectionId> m_throttled;
