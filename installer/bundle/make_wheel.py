@@ -1,4 +1,4 @@
-"""Creates the wheel from installer/python and a build tree that uses the conda-forge toolchain.
+"""Creates the wheel from app/bindings/python and a build tree that uses the conda-forge toolchain.
 
 usage: make_wheel.py TOOLCHAIN BUILD_TREE OUTPUT_DIRECTORY"""
 
@@ -29,8 +29,8 @@ def remove_icu_data(bundle):
 
 
 def assemble(toolchain, tree, project):
-    shutil.copytree(HERE.parent / "python", project, ignore=shutil.ignore_patterns("__pycache__"))
-    root = project / "quorumscope/_native"
+    shutil.copytree(HERE.parent.parent / "app/bindings/python", project, ignore=shutil.ignore_patterns("__pycache__"))
+    root = project / "src/quorumscope/_native"
     bundle = Bundle(toolchain, root)
     for program in (root / path for path in PROGRAMS):
         program.parent.mkdir(parents=True, exist_ok=True)
@@ -51,7 +51,7 @@ def main(toolchain, tree, output):
             run(sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", temporary)
         untagged = Path(temporary, "quorumscope-%s-py3-none-any.whl" % version)
         if not untagged.exists():
-            sys.exit("set the version in installer/python/pyproject.toml to " + version)
+            sys.exit("set the version in app/bindings/python/pyproject.toml to " + version)
         name = run(sys.executable, "-m", "wheel", "tags", "--platform-tag", platform, untagged).strip()
         wheel = Path(temporary, name).replace(output / name)
     print("created %s (%.0f MB)" % (wheel, wheel.stat().st_size / 1e6))

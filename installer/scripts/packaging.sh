@@ -48,7 +48,7 @@ make_jar() {
     use_commit_time
     version=$(sed -n 's/^project(quorumscope VERSION \([0-9.]*\).*/\1/p' "$root/CMakeLists.txt")
     mkdir -p "$root/build"
-    "$root/installer/junit/make-jar" "$root/build/quorumscope-junit-$version.jar"
+    "$root/app/bindings/java/make-jar" "$root/build/quorumscope-junit-$version.jar"
     say "created build/quorumscope-junit-$version.jar"
 }
 

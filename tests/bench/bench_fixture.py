@@ -9,7 +9,7 @@ import sys
 import time
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "installer/python"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "app/bindings/python/src"))
 from quorumscope import ZooKeeperCluster
 
 

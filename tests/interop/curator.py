@@ -11,7 +11,7 @@ JARS = ":".join("/usr/share/java/%s.jar" % name for name in (
     "junit-jupiter-api", "junit-jupiter-engine", "junit-platform-commons", "junit-platform-console", "junit-platform-engine",
     "junit-platform-launcher", "junit-platform-reporting", "opentest4j", "opentest4j-reporting-events",
     "opentest4j-reporting-schema", "apiguardian-api", "picocli"))
-MAKE_JAR = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../installer/junit/make-jar")
+MAKE_JAR = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../app/bindings/java/make-jar")
 
 if shutil.which("javac") is None or not all(os.path.exists(jar) for jar in JARS.split(":")):
     sys.exit("javac, Curator or JUnit is missing: apt-get install default-jdk-headless libcurator-recipes-java junit5")

@@ -1,4 +1,4 @@
-"""Builds the JUnit extension in installer/junit, and runs the tests of ExtensionCases.java in parallel."""
+"""Builds the JUnit extension in app/bindings/java, and runs the tests of ExtensionCases.java in parallel."""
 
 from curator import MAKE_JAR, javac, junit
 from harness import main

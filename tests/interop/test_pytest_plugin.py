@@ -1,4 +1,4 @@
-"""Tests the Python package in installer/python: the fixture's faults, its verdicts, its recordings and its cleanup."""
+"""Tests the Python package in app/bindings/python: the fixture's faults, its verdicts, its recordings and its cleanup."""
 
 import os
 import signal

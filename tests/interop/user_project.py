@@ -37,7 +37,7 @@ class ProjectCase(unittest.TestCase):
         self.environment = dict(
             os.environ, TMPDIR=self.temporary, XDG_RUNTIME_DIR=self.temporary, QUORUMSCOPE_HOME=self.temporary,
             QUORUMSCOPE_PROGRAM="", PATH="%s:%s" % (Path(PROGRAM).resolve().parent, os.environ["PATH"]),
-            PYTHONPATH="%s:%s" % (ROOT / "installer/python", HERE), PYTHONDONTWRITEBYTECODE="1",
+            PYTHONPATH="%s:%s" % (ROOT / "app/bindings/python/src", HERE), PYTHONDONTWRITEBYTECODE="1",
             PYTEST_DISABLE_PLUGIN_AUTOLOAD="1")
 
     def write(self, name, text):
