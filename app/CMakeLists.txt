@@ -187,8 +187,8 @@ qt_add_resources(app_ui fonts PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES 
 qt_add_resources(app_views export PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
                  FILES ${CMAKE_SOURCE_DIR}/resources/export/steps.html)
 
-file(GLOB guide CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/guide/*/*.md)
-qt_add_resources(app_shell guide PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${guide})
+file(GLOB guide CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/docs/guide/*/*.md)
+qt_add_resources(app_shell guide PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources/docs FILES ${guide})
 
 file(GLOB code CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/code/*)
 qt_add_resources(app_workspaces code PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${code})

@@ -1,4 +1,4 @@
-// Shows the user guide (Help > Guide): the Markdown pages in resources/guide, in the UI language.
+// Shows the user guide (Help > Guide): the Markdown pages in resources/docs/guide, in the UI language.
 #pragma once
 
 #include <QDialog>

@@ -49,7 +49,7 @@ install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/scenarios DESTINATION ${CMAKE_IN
         FILES_MATCHING PATTERN "*.scenario")
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/comparisons ${CMAKE_SOURCE_DIR}/resources/model_check
         DESTINATION ${CMAKE_INSTALL_DATADIR}/quorumscope)
-install(FILES ${CMAKE_SOURCE_DIR}/resources/scenarios/GRAMMAR.md copyright DESTINATION ${CMAKE_INSTALL_DOCDIR})
+install(FILES ${CMAKE_SOURCE_DIR}/resources/docs/reference/GRAMMAR.md copyright DESTINATION ${CMAKE_INSTALL_DOCDIR})
 
 configure_file(changelog.in changelog @ONLY)
 execute_process(COMMAND gzip -9nf ${CMAKE_CURRENT_BINARY_DIR}/changelog COMMAND_ERROR_IS_FATAL ANY)

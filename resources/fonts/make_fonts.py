@@ -20,7 +20,7 @@ WESTERN = [*range(0x20, 0x180), *range(0x370, 0x460), *range(0x2000, 0x2800)]
 def chinese_characters():
     """Returns the 3,755 common characters of GB 2312, the punctuation, and all characters that our texts use."""
     text = "".join(bytes([row, cell]).decode("gb2312", "ignore") for row in range(0xB0, 0xD8) for cell in range(0xA1, 0xFF))
-    for pattern in "translations/*.ts", "guide/zh_CN/*.md", "scenarios/*.scenario":
+    for pattern in "translations/*.ts", "docs/guide/zh_CN/*.md", "scenarios/*.scenario":
         text += "".join(file.read_text("utf-8") for file in HERE.parent.glob(pattern))
     return [ord(c) for c in set(text) if ord(c) >= 0x3000] + [*range(0x3000, 0x3012), *range(0xFF01, 0xFF20)]
 

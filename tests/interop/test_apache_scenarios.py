@@ -22,7 +22,7 @@ def outcome(scenario, *arguments):
 
 class Scenarios(unittest.TestCase):
     def test_outcomes_differ_only_as_documented(self):
-        page = (RESOURCES / "guide/en/apache.md").read_text()
+        page = (RESOURCES / "docs/guide/en/apache.md").read_text()
         differences = dict(re.findall(r"^\| `(\w+)` \| `(.+?)` \|", page, re.M))
         passed = 0
         for scenario in sorted(RESOURCES.glob("scenarios/*.scenario")):

@@ -131,7 +131,7 @@ def subcommands(*words):
 
 
 def examples():
-    texts = [file.read_text() for file in RESOURCES.glob("guide/*/*.md")]
+    texts = [file.read_text() for file in RESOURCES.glob("docs/guide/*/*.md")]
     commands = subcommands()
     pending = [[], *([name] for name in commands)]
     while pending:

@@ -20,7 +20,7 @@ PYTEST = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", "-p", 
 
 
 def ci_page(language="en", name="ci"):
-    return (ROOT / f"resources/guide/{language}/{name}.md").read_text(encoding="utf-8")
+    return (ROOT / f"resources/docs/guide/{language}/{name}.md").read_text(encoding="utf-8")
 
 
 def ci_examples(name="ci"):

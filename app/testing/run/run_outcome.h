@@ -1,4 +1,4 @@
-// How a run has ended, and its form in the output of `quorumscope run --json`. resources/guide/en/headless.md specifies
+// How a run has ended, and its form in the output of `quorumscope run --json`. resources/docs/guide/en/headless.md specifies
 // that form.
 #pragma once
 

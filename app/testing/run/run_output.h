@@ -1,4 +1,5 @@
-// What `quorumscope run` prints, as text or as one JSON object per line. resources/guide/en/headless.md specifies both.
+// What `quorumscope run` prints, as text or as one JSON object per line. resources/docs/guide/en/headless.md specifies
+// both.
 #pragma once
 
 #include <QJsonObject>

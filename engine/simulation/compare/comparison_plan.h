@@ -1,6 +1,6 @@
 // The plan of a comparison and its text format: two to four systems, one workload, and one shared command list.
 //
-//   comparison = scenario TEXT               the name, as in a scenario file (resources/scenarios/GRAMMAR.md)
+//   comparison = scenario TEXT               the name, as in a scenario file (GRAMMAR.md)
 //                [ question TEXT ]           the question that the comparison answers
 //                system PROTOCOL SETTING...  two to four lines, like `ensemble` lines, with equal node counts;
 //                                            see SystemPlan for read=sync

@@ -1,4 +1,4 @@
-// The data model of a scenario: an ensemble and the steps to run on it. resources/scenarios/GRAMMAR.md describes the
+// The data model of a scenario: an ensemble and the steps to run on it. GRAMMAR.md describes the
 // text format. Formatting and parsing a scenario preserves everything except file names and line numbers.
 #pragma once
 

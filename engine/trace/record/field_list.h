@@ -1,5 +1,5 @@
 // QS_FIELDS(Type, member...) lists the members of an event directly below its definition. The binary and JSON traces
-// are read and written through these lists, so the order is part of the format (engine/trace/README.md).
+// are read and written through these lists, so the order is part of the format (trace-formats.md).
 //
 // The macro defines typeName(event), and fields(visit, event), which calls visit("member", event.member) for each
 // member. Its structured binding makes an incomplete list a compile error.

@@ -1,5 +1,5 @@
 // Shrinks the records of a list before they are compressed, which makes compression several times faster. An event is
-// stored as its difference from the previous event of the same type. engine/trace/README.md specifies the format.
+// stored as its difference from the previous event of the same type. trace-formats.md specifies the format.
 #pragma once
 
 #include <array>

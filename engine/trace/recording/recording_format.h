@@ -1,4 +1,4 @@
-// Encodes and decodes the parts of a recording file. engine/trace/README.md specifies the format.
+// Encodes and decodes the parts of a recording file. trace-formats.md specifies the format.
 //
 // A recording is untrusted input. The decoders check every length before allocating, and a decoded segment defines
 // every text and transaction that it refers to. Errors have the location "byte N", where N is an offset in the file.

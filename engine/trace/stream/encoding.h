@@ -1,4 +1,4 @@
-// The encodings that trace streams and recordings share. engine/trace/README.md specifies them.
+// The encodings that trace streams and recordings share. trace-formats.md specifies them.
 #pragma once
 
 #include <optional>

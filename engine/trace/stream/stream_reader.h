@@ -1,4 +1,4 @@
-// Reads a trace stream in batches. engine/trace/README.md specifies the format.
+// Reads a trace stream in batches. trace-formats.md specifies the format.
 //
 // The stream is untrusted input. The reader checks every length before allocating, and validates node IDs, table
 // indices and all enumerators except error codes. It also verifies that seq increases by 1, that causes precede their

@@ -1,6 +1,6 @@
 // Writes a trace as a versioned little-endian stream, which stream_reader.h reads. Given the same batch boundaries, the
 // same seed and commands produce identical bytes on every machine, compiler and build type.
-// engine/trace/README.md specifies the format.
+// trace-formats.md specifies the format.
 #pragma once
 
 #include <string>

@@ -208,7 +208,7 @@ private slots:
         QVERIFY(staleReads("skew 1 5s") > 0);
 
         // GRAMMAR.md must mention this exception wherever it explains overlapping quorums.
-        QFile grammar(QS_SOURCE_DIR "/resources/scenarios/GRAMMAR.md");
+        QFile grammar(QS_SOURCE_DIR "/resources/docs/reference/GRAMMAR.md");
         QVERIFY(grammar.open(QIODevice::ReadOnly));
         const QStringList paragraphs = QString::fromUtf8(grammar.readAll()).split("\n\n").filter("`r` + `w`");
         QVERIFY(!paragraphs.isEmpty());

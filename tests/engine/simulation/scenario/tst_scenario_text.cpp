@@ -129,7 +129,7 @@ private slots:
     void grammarListsEachSettingWithDefault() {
         QFETCH(const QString, protocol);
         const QString ensemble = "ensemble " + protocol;
-        QFile file(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/GRAMMAR.md"));
+        QFile file(QStringLiteral(QS_SOURCE_DIR "/resources/docs/reference/GRAMMAR.md"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QStringList parts =
             QString::fromUtf8(file.readAll()).split(QRegularExpression("## Paxos|## The AP store"));
