@@ -43,13 +43,14 @@ make_site() {
 }
 
 make_jar() {
-    local version
+    local name version
     install_packages default-jdk-headless junit5
     use_commit_time
     version=$(sed -n 's/^project(quorumscope VERSION \([0-9.]*\).*/\1/p' "$root/CMakeLists.txt")
     mkdir -p "$root/build"
-    "$root/app/bindings/java/make-jar" "$root/build/quorumscope-junit-$version.jar"
-    say "created build/quorumscope-junit-$version.jar"
+    name=$("$root/app/bindings/java/make-jar" "$root/build")
+    [[ $name == *-"$version".jar ]] || fail "set the version in app/bindings/java/pom.xml to $version"
+    say "created build/$name"
 }
 
 make_package() {

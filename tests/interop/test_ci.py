@@ -75,7 +75,7 @@ class Examples(ProjectCase):
     def test_junit_example_detects_missing_registration(self):
         build = javac(self.folder, "Service.java", "ServiceTest.java")
         test = junit(self.folder, "--select-class", "ServiceTest")
-        self.expect(0, MAKE_JAR, "extension.jar")
+        self.expect(0, MAKE_JAR, ".")
         self.expect(0, *build)
         self.expect(0, *test)
         self.expect(0, *test, "--config", "quorumscope.apache=true")

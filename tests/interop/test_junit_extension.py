@@ -1,7 +1,10 @@
 """Builds the JUnit extension in app/bindings/java, and runs the tests of ExtensionCases.java in parallel."""
 
+import zipfile
+from xml.etree import ElementTree
+
 from curator import MAKE_JAR, javac, junit
-from harness import main
+from harness import PROGRAM, main
 from user_project import HERE, ProjectCase
 
 PARALLEL = ["--config=junit.jupiter.execution.parallel." + setting for setting in (
@@ -9,8 +12,16 @@ PARALLEL = ["--config=junit.jupiter.execution.parallel." + setting for setting i
 
 
 class Extension(ProjectCase):
+    def test_jar_has_coordinates_of_pom(self):
+        name = self.expect(0, MAKE_JAR, ".").strip()
+        version = self.expect(0, PROGRAM, "--version").split()[-1]
+        self.assertEqual(name, "quorumscope-junit-%s.jar" % version)
+        with zipfile.ZipFile(self.folder / name) as jar:
+            pom = ElementTree.fromstring(jar.read("META-INF/maven/org.quorumscope/quorumscope-junit/pom.xml"))
+        self.assertEqual(pom.findtext("{*}version"), version)
+
     def test_reports_verdicts_and_recordings(self):
-        self.expect(0, MAKE_JAR, "extension.jar")
+        self.expect(0, MAKE_JAR, ".")
         self.expect(0, *javac(self.folder, HERE / "ExtensionCases.java"))
         output = self.expect(1, *junit(self.folder, "--select-class=ExtensionCases", "--reports-dir=.", *PARALLEL))
         passed = "expiresOneSession", "injectsClientFaults", "injectsServerFaults", "appliesAnnotation", "quotesArguments"
