@@ -24,6 +24,7 @@ dependencies:
   - ninja=1.13.2
   - nlohmann_json=3.12.0
   - patchelf=0.17.2
+  - pip=26.2.1
   - pkg-config=0.29.2
   - pytest=9.1.1
   - pytest-xdist=3.8.0

@@ -14,6 +14,11 @@ from pathlib import Path
 from make_bundle import HERE, MAX_GLIBC, Bundle, run
 
 PROGRAMS = "bin/quorumscope", "bin/quorumscope-replica", "libexec/quorumscope/quorumscope-proxy"
+# The package declares this command only when it contains the programs.
+SCRIPTS = """
+[project.scripts]
+quorumscope = "quorumscope._programs:main"
+"""
 # An ICU data archive without entries, as in ICU's stubdata.cpp: the header's size and magic number, a UDataInfo, and an
 # empty table of contents.
 EMPTY_ICU_DATA = struct.pack("<HBB HHBBBx4sB7x 8x 32x", 32, 0xda, 0x27, 20, 0, 0, 0, 2, b"ToCP", 1)
@@ -30,6 +35,8 @@ def remove_icu_data(bundle):
 
 def assemble(toolchain, tree, project):
     shutil.copytree(HERE.parent.parent / "app/bindings/python", project, ignore=shutil.ignore_patterns("__pycache__"))
+    with open(project / "pyproject.toml", "a", encoding="utf-8") as metadata:
+        metadata.write(SCRIPTS)
     root = project / "src/quorumscope/_native"
     bundle = Bundle(toolchain, root)
     for program in (root / path for path in PROGRAMS):

@@ -77,7 +77,7 @@ provide_test_tools() {
     fi
 
     if selects_label pytest; then
-        provide_python 'kazoo, xdist' python3-kazoo "${pytest_packages[@]}"
+        provide_python 'kazoo, xdist, pip, hatchling' python3-kazoo "${pytest_packages[@]}"
     elif selects_label interop; then
         provide_python kazoo python3-kazoo
     fi

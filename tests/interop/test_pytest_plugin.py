@@ -6,7 +6,7 @@ import subprocess
 import sys
 
 from harness import DEADLINE, main, require
-from user_project import HERE, PYTEST, ProjectCase
+from user_project import HERE, PYTEST, ROOT, ProjectCase
 
 VERDICTS = r"""
     import pytest
@@ -52,6 +52,17 @@ VERDICTS = r"""
 class Plugin(ProjectCase):
     def tearDown(self):
         self.assertEqual(self.leftovers(), [])
+
+    def test_package_without_programs_installs_no_command(self):
+        """Such a command could not run, and would hide the working one in $PATH."""
+        self.expect(0, sys.executable, "-m", "pip", "install", "--no-index", "--no-build-isolation", "--no-cache-dir",
+                    "--target", "site", ROOT / "app/bindings/python")
+        self.assertTrue((self.folder / "site/quorumscope/py.typed").exists())
+        self.assertFalse((self.folder / "site/bin").exists())
+
+        self.environment.update(PYTHONPATH=str(self.folder / "site"), PYTEST_DISABLE_PLUGIN_AUTOLOAD="")
+        self.write("test_fixture.py", "def test_starts(zookeeper): import pytest; pytest.skip(zookeeper.hosts)")
+        self.assertIn("127.0.0.1:", self.expect(0, sys.executable, "-m", "pytest", "-rs", "-p", "no:cacheprovider"))
 
     def test_faults_take_effect(self):
         self.write("test_faults.py", (HERE / "fixture_cases.py").read_text(encoding="utf-8"))
