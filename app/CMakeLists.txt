@@ -49,7 +49,7 @@ set(precompiled qt_core)
 qs_module(net USES engine/base engine/base/platform engine/trace/* engine/client/session common
           LINKS Qt6::Network)
 qs_module(process USES engine/base engine/base/platform net)
-qs_module(recording USES engine/base/io engine/base/platform engine/trace/* engine/trace_reader common)
+qs_module(recording USES engine/base/io engine/trace/* engine/invariants common)
 
 qs_module(backend/api USES engine/base engine/trace/* engine/server/control engine/simulation/simulator
           engine/simulation/scenario common)
@@ -87,7 +87,7 @@ qs_module(client USES engine/base engine/base/io engine/base/platform engine/zoo
 qs_module(cluster/files USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec
           engine/zookeeper/config engine/server/storage engine/server/control common net backend/local)
 qs_module(cluster/backup USES engine/base engine/trace/record engine/server/storage common)
-qs_module(cluster/history USES engine/trace/* engine/trace_reader recording)
+qs_module(cluster/history USES engine/trace/* recording)
 qs_module(cluster/daemon USES engine/base engine/base/platform engine/trace/recording engine/invariants common net
           process backend/api backend/local cluster/files cluster/history)
 qs_module(cluster/lifecycle USES engine/base common process model/store cluster/files cluster/daemon)

@@ -41,7 +41,7 @@ qs_precompile(trace HEADERS <fmt/format.h> "\"engine/trace/record/record.h\"")
 set(cold_targets engine_base_cli engine_zookeeper_config engine_trace_command engine_trace_text
                  engine_simulation_scenario engine_simulation_cli quorumscope-sim)
 if(QS_QUICK_COMPILE)
-  list(APPEND cold_targets engine_base_io engine_trace_recording engine_trace_reader engine_invariants
+  list(APPEND cold_targets engine_base_io engine_trace_recording engine_invariants
        engine_client_session engine_client_recipes engine_protocols_paxos engine_protocols_eventual engine_server_control
        engine_server_apache engine_simulation_executor engine_simulation_simulator engine_simulation_compare
        engine_simulation_model_check engine_simulation_model_check_zab engine_simulation_model_check_runner
@@ -73,8 +73,6 @@ qs_module(trace/text USES base zookeeper/tree trace/record)
 qs_module(invariants USES base zookeeper/tree zookeeper/config trace/record)
 
 qs_module(analysis USES base zookeeper/codec trace/command trace/record trace/recording)
-
-qs_module(trace_reader USES trace/stream trace/recording invariants)
 
 qs_module(client/session USES base zookeeper/tree zookeeper/codec trace/command trace/record)
 qs_module(client/recipes USES base zookeeper/tree trace/command trace/record client/session)
@@ -116,7 +114,7 @@ qs_module(simulation/model_check/zab USES base zookeeper/tree protocols/zab serv
 qs_module(simulation/model_check/runner USES simulation/scenario simulation/model_check simulation/model_check/zab)
 qs_module(simulation/fuzz USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/stream invariants
           server/replica simulation/simulator simulation/scenario)
-qs_module(simulation/cli USES base base/cli base/io base/platform trace/record trace/recording trace_reader trace/text
+qs_module(simulation/cli USES base base/cli base/io base/platform trace/record trace/recording trace/text
           invariants simulation/scenario simulation/compare simulation/model_check/runner simulation/fuzz
           LINKS nlohmann_json::nlohmann_json)
 

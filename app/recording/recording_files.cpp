@@ -3,14 +3,12 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QTemporaryFile>
-#include <QThread>
 #include <filesystem>
 #include <mutex>
 
 #include "app/common/save_file.h"
 #include "engine/base/io/output_file.h"
-#include "engine/base/platform/platform.h"
-#include "engine/trace_reader/trace_reader.h"
+#include "engine/invariants/checker.h"
 
 namespace qs::app {
 
@@ -88,11 +86,6 @@ Result<trace::RecordingFilePtr> createTemporaryFile(const QString& directory) {
         std::make_shared<DiskFile>(std::move(temporary), directory, FileOwnership::Borrowed));
 }
 
-Result<std::string> readStartOf(const QString& path, std::size_t count) {
-    const auto file = openRecordingFile(path);
-    return file ? (*file)->read(0, count) : file.error();
-}
-
 template <class Value>
 Result<Value> withPath(const QString& path, Result<Value> result) {
     if (!result) return Error{path.toStdString(), result.error().message()};
@@ -128,26 +121,35 @@ trace::Recording::FileFactory temporaryRecordingFiles(const QString& directory) 
     return [directory] { return createTemporaryFile(directory); };
 }
 
+Result<trace::Recording> openRecordingIn(const std::vector<trace::RecordingFilePtr>& files) {
+    const auto header = trace::readRecordingHeader(*files.back());
+    if (!header) return header.error();
+
+    return trace::Recording::open(files, invariants::CheckerSuite(header->settings).statuses());
+}
+
 bool isRecordedTrace(const QString& path) {
     if (path.isEmpty()) return false;
-    const auto start = readStartOf(path, trace::RecordingMagic.size());
-    return start && trace_reader::isTrace(*start);
+
+    const auto file = openRecordingFile(path);
+    if (!file) return false;
+
+    const auto signature = (*file)->read(0, trace::RecordingMagic.size());
+    return signature && *signature == trace::RecordingMagic;
 }
 
 Result<trace::RecordingHeader> readTraceHeader(const QString& path) {
-    const auto start = readStartOf(path, trace::MaxRecordingHeaderBytes);
-    return start ? withPath(path, trace_reader::decodeTraceHeader(*start)) : start.error();
+    const auto file = openRecordingFile(path);
+    if (!file) return file.error();
+
+    return withPath(path, trace::readRecordingHeader(**file));
 }
 
 Result<trace::Recording> openTrace(const QString& path) {
     const auto file = openRecordingFile(path);
-    const auto start = file ? (*file)->read(0, trace::RecordingMagic.size()) : file.error();
-    if (!start) return start.error();
-    if (!trace_reader::isTraceStream(*start)) return withPath(path, trace_reader::openRecording({*file}));
-    const auto stream = platform::mapFile(nativePath(path).string());
-    if (!stream) return stream.error();
-    const auto isCanceled = [] { return QThread::currentThread()->isInterruptionRequested(); };
-    return withPath(path, trace_reader::convertTraceStream({stream->data.get(), stream->size}, isCanceled));
+    if (!file) return file.error();
+
+    return withPath(path, openRecordingIn({*file}));
 }
 
 Result<void> saveRecording(const std::vector<trace::FileRange>& contents, const QString& path,

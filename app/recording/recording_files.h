@@ -24,11 +24,13 @@ Result<trace::RecordingFilePtr> createRecordingFile(const QString& path);
 /// Returns a factory for files in `directory` that have no name, so that they disappear even if the process crashes.
 trace::Recording::FileFactory temporaryRecordingFiles(const QString& directory);
 
-/// Returns true if the file starts with the signature of a recording or of a trace stream.
+/// Calls Recording::open() with the checkers of the last file's ensemble. Requires: `files` is not empty.
+Result<trace::Recording> openRecordingIn(const std::vector<trace::RecordingFilePtr>& files);
+
+/// Returns true if the file starts with the signature of a recording.
 bool isRecordedTrace(const QString& path);
-/// The following functions accept both formats. Their errors name the file and the byte offset.
+/// The errors of the following functions name the file and the byte offset.
 Result<trace::RecordingHeader> readTraceHeader(const QString& path);
-/// Converting a trace stream takes time, and ends early if the thread is asked to stop.
 Result<trace::Recording> openTrace(const QString& path);
 
 /// Saves the ranges as the file `path`, which only its owner can read, because znode data may be secret. Calls

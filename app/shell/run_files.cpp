@@ -198,7 +198,7 @@ void RunFiles::startChallenge(const Challenge& challenge) {
 
 void RunFiles::promptForFile() {
     const QString filter =
-        tr("Scenarios, recordings and server data (*.scenario *.qsrec *.trace snapshot.* log.*);;All files (*)");
+        tr("Scenarios, recordings and server data (*.scenario *.qsrec snapshot.* log.*);;All files (*)");
     chooseFile(&m_window, {FileRequest::Open, tr("Open"), filter},
                [this](const QString& file) { openScenarioFile(file, false); });
 }

@@ -77,7 +77,7 @@ private:
 
     static QString descriptionOf(const RecentFile& file) {
         constexpr qint64 Minute = 60;
-        if (file.path.endsWith(u".qsrec") || file.path.endsWith(u".trace")) return tr("recording");
+        if (file.path.endsWith(u".qsrec")) return tr("recording");
         if (!file.isSavedRun) return tr("scenario");
         if (file.durationSeconds == 0) return tr("run");
         if (file.durationSeconds < Minute) return tr("run, %1 s").arg(file.durationSeconds);

@@ -1,11 +1,11 @@
-// Fuzzes the trace file reader. A file must either be rejected with a byte offset or round-trip. A valid file must also
-// be printable and checkable.
+// Fuzzes the reader of the trace stream. A stream must either be rejected with a byte offset or round-trip. The
+// recording of a valid stream must be printable and checkable.
 #include <sstream>
 
 #include "engine/simulation/cli/trace_file.h"
+#include "engine/trace/recording/recorder.h"
 #include "engine/trace/stream/stream_reader.h"
 #include "engine/trace/stream/stream_writer.h"
-#include "engine/trace_reader/trace_reader.h"
 #include "tests/fuzz/target.h"
 
 using namespace qs;
@@ -25,22 +25,27 @@ Result<void> copy(std::string_view stream, std::string& out) {
     }
 }
 
+/// Requires: `stream` is valid.
+std::string recordingOf(std::string_view stream) {
+    trace::StreamReader reader = trace::StreamReader::open(stream).value();
+    return trace::encodeRecording(reader.settings(), reader.next(SIZE_MAX).value()).value();
+}
+
 }  // namespace
 
 void fuzz::run(std::string_view stream) {
-    // Any other file is read as a recording, which fuzz_recording covers.
-    if (!trace_reader::isTraceStream(stream)) return;
     std::string once;
     const auto error = copy(stream, once).failure();
-    std::ostringstream words;
-    const auto sameError = cli::printTrace(stream, false, words).failure();
-    QS_CHECK(error.has_value() == sameError.has_value());
     if (error) {
-        QS_CHECK(error->location.english.starts_with("byte ") && error->message() == sameError->message());
+        QS_CHECK(error->location.english.starts_with("byte "));
         return;
     }
     std::string twice;
     QS_CHECK(copy(once, twice).ok() && once == twice);
-    QS_CHECK(cli::printTrace(stream, true, words).ok());
-    QS_CHECK(cli::checkTrace(stream).ok());
+
+    const std::string recording = recordingOf(stream);
+    std::ostringstream printed;
+    QS_CHECK(cli::printTrace(recording, false, printed).ok());
+    QS_CHECK(cli::printTrace(recording, true, printed).ok());
+    QS_CHECK(cli::checkTrace(recording).ok());
 }

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "app/recording/recording_files.h"
-#include "engine/trace_reader/trace_reader.h"
 
 namespace qs::app {
 
@@ -43,14 +42,13 @@ Result<trace::Recording> openHistory(const QString& directory) {
     std::int64_t startUnixMs = 0;
     for (auto path = paths.rbegin(); path != paths.rend(); ++path) {
         const auto file = openRecordingFile(*path);
-        const auto start = file ? (*file)->read(0, trace::MaxRecordingHeaderBytes) : file.error();
-        const auto header = start ? trace_reader::decodeTraceHeader(*start) : start.error();
+        const auto header = file ? trace::readRecordingHeader(**file) : file.error();
         if (!header && files.empty()) continue;  // The daemon was killed just after creating the file.
         if (!header || (!files.empty() && header->startUnixMs != startUnixMs)) break;
         startUnixMs = header->startUnixMs;
         files.insert(files.begin(), *file);
     }
-    auto out = files.empty() ? Error{{}, "the cluster has no history"} : trace_reader::openRecording(files);
+    auto out = files.empty() ? Error{{}, "the cluster has no history"} : openRecordingIn(files);
     if (!out) return Error{directory.toStdString(), out.error().message()};
     return out;
 }

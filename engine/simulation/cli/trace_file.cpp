@@ -11,7 +11,6 @@
 #include "engine/simulation/cli/trace_json.h"
 #include "engine/trace/recording/trace_window.h"
 #include "engine/trace/text/transcript.h"
-#include "engine/trace_reader/trace_reader.h"
 
 namespace qs::cli {
 
@@ -35,8 +34,11 @@ private:
 };
 
 Result<trace::Recording> open(std::string_view bytes) {
-    return trace_reader::isTraceStream(bytes) ? trace_reader::convertTraceStream(bytes)
-                                              : trace_reader::openRecording({std::make_shared<ViewedFile>(bytes)});
+    const auto file = std::make_shared<ViewedFile>(bytes);
+    const auto header = trace::readRecordingHeader(*file);
+    if (!header) return header.error();
+
+    return trace::Recording::open({file}, invariants::CheckerSuite(header->settings).statuses());
 }
 
 /// Uses the format of the servers' logs. It is not thread-safe, because localtime_r() is not portable.

@@ -1,4 +1,4 @@
-// Reads a trace file to print its records or check them against the invariants.
+// Reads a recording to print its records or check them against the invariants.
 #pragma once
 
 #include <ostream>

@@ -42,6 +42,14 @@ RecordingFilePtr makeMemoryFile(std::string bytes) {
     return std::make_shared<MemoryFile>(std::move(bytes));
 }
 
+Result<RecordingHeader> readRecordingHeader(const RecordingFile& file) {
+    const auto start = file.read(0, MaxRecordingHeaderBytes);
+    if (!start) return start.error();
+
+    std::size_t headerBytes = 0;
+    return decodeRecordingHeader(*start, headerBytes);
+}
+
 Recording::Recording(RecordingHeader header, FileFactory createFile, std::uint64_t maxDiskBytes,
                      std::vector<CheckerStatus> checkers)
     : m_header(std::move(header)),

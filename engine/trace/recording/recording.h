@@ -29,6 +29,9 @@ using RecordingFilePtr = std::shared_ptr<RecordingFile>;
 /// Returns a file in memory. Unlike other files, it must not be read while another thread appends to it.
 RecordingFilePtr makeMemoryFile(std::string bytes = {});
 
+/// Returns the header of a saved recording. Fails if the file is not a recording.
+Result<RecordingHeader> readRecordingHeader(const RecordingFile& file);
+
 /// A range of bytes in a file.
 struct FileRange {
     RecordingFilePtr file;
@@ -73,7 +76,6 @@ public:
     /// Returns true if the only problem is that the last file lacks its end marker. Its writer is still running, or was
     /// killed.
     bool isUnfinished() const;
-    void setProblem(Error problem) { m_problem = std::move(problem); }
     /// Returns why the recorded test run failed, or nullopt if this is not the recording of a failed run.
     const std::optional<Verdict>& verdict() const { return m_verdict; }
     void setVerdict(Verdict verdict) { m_verdict = std::move(verdict); }

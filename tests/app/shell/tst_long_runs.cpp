@@ -19,7 +19,6 @@
 #include "app/views/history/timeline/history_bar.h"
 #include "app/workspaces/debug/request_view.h"
 #include "engine/base/format.h"
-#include "engine/trace/stream/stream_writer.h"
 #include "tests/support/full_disk.h"
 #include "tests/support/random_run.h"
 #include "tests/support/recordings.h"
@@ -418,19 +417,18 @@ private slots:
         }
     }
 
-    void truncatedTraceOpensAsPartial() {
+    void truncatedRecordingOpensAsPartial() {
         const auto played =
             playScenario(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/acknowledged_too_early.scenario"),
                          VirtualTime::ofMs(30'000));
-        std::string bytes;
-        trace::StreamWriter(bytes, played->settings).write(played->batch);
+        const std::string bytes = trace::encodeRecording(played->settings, played->batch).value();
         const QTemporaryDir directory;
-        const QString path = directory.filePath(u"run.trace"_s);
+        const QString path = directory.filePath(u"run.qsrec"_s);
         QVERIFY(saveFile(path, QByteArrayView(bytes).chopped(3)).ok());
         LanguageManager language(u"en"_s);
         LiveSession session(readFileBackendOptions(path).value(), m_host, m_theme, language, {});
         QTRY_VERIFY(session.run().index.extent().isIncomplete && !session.run().index.hasLaterHistory());
-        QCOMPARE(session.run().index.records().lastSeq(), played->batch.records.size() - 1);
+        QCOMPARE(session.run().index.records().lastSeq(), played->batch.records.size());
         QVERIFY(!session.run().index.violations().empty());
         QVERIFY(session.window().findChild<HistoryBar*>()->startLabel().startsWith(u"Partial"));
     }

@@ -11,16 +11,13 @@
 #include "engine/trace/recording/compaction.h"
 #include "engine/trace/recording/trace_window.h"
 #include "engine/trace/stream/encoding.h"
-#include "engine/trace/stream/stream_reader.h"
 #include "engine/trace/stream/stream_writer.h"
-#include "engine/trace_reader/trace_reader.h"
 #include "tests/support/recordings.h"
 
 namespace tst_recording {
 
 using namespace qs;
 using namespace qs::trace;
-using namespace qs::trace_reader;
 
 namespace {
 
@@ -102,8 +99,12 @@ std::string recordingOf(const Trace& trace, std::size_t segmentRecords) {
     return memory.bytes();
 }
 
+Result<Recording> openRecording(const std::vector<RecordingFilePtr>& files) {
+    return Recording::open(files, invariants::initialStatuses(Protocol::Zab));
+}
+
 Result<Recording> openBytes(std::string bytes) {
-    return Recording::open({makeMemoryFile(std::move(bytes))}, invariants::initialStatuses(Protocol::Zab));
+    return openRecording({makeMemoryFile(std::move(bytes))});
 }
 
 std::string dump(Recording recording) {
@@ -229,6 +230,13 @@ private slots:
         bytes[RecordingMagic.size()] = 4;
         QCOMPARE(openBytes(bytes).error().message(),
                  "byte 8: the recording has format version 4, and this build reads versions 1 to 3");
+    }
+
+    void traceStreamIsNotARecording() {
+        std::string stream;
+        const StreamWriter writer(stream, traceOf(0).settings);
+        QCOMPARE(readRecordingHeader(*makeMemoryFile(stream)).error().message(),
+                 "byte 0: not a recording: missing QSRECORD signature");
     }
 
     void quotaDropsTheOldestSegments() {
@@ -359,9 +367,9 @@ private slots:
     }
 
     void goldenFilesStillOpen() {
-        checkGoldenFiles({}, "version8.trace", "version1.qsrec");
-        checkGoldenFiles(ProxyCoverage, "version9.trace", "version2.qsrec");
-        checkGoldenFiles(ProxyCoverage, "version9.trace", "version3.qsrec");
+        checkGoldenFiles({}, "version1.qsrec");
+        checkGoldenFiles(ProxyCoverage, "version2.qsrec");
+        checkGoldenFiles(ProxyCoverage, "version3.qsrec");
     }
 
     /// The events that FaultChanged has replaced are read as the events that the same commands produce now.
@@ -380,18 +388,10 @@ private slots:
     }
 
 private:
-    static void checkGoldenFiles(const Coverage& coverage, const char* streamName, const char* recordingName) {
+    static void checkGoldenFiles(const Coverage& coverage, const char* recordingName) {
         Trace trace = traceOf(2);
         trace.settings.coverage = coverage;
         const std::string expected = golden("records.txt", dump(trace.batches));
-        std::string written;
-        StreamWriter writer(written, trace.settings);
-        for (const Batch& batch : trace.batches)
-            writer.write(batch);
-        const std::string stream = golden(streamName, written);
-        QVERIFY(StreamReader::open(stream).value().settings().coverage == coverage);
-        QVERIFY(dump({StreamReader::open(stream).value().next(SIZE_MAX).value()}) == expected);
-        QVERIFY(dump(convertTraceStream(stream).value()) == expected);
         Recording recording = openBytes(golden(recordingName, flushedRecordingOf(trace, 60))).value();
         QVERIFY(recording.header().settings.coverage == coverage);
         QVERIFY(dump(std::move(recording)) == expected);
