@@ -15688,8 +15688,8 @@ token (czxid) %4</source>
         <translation>打开场景、已保存的运行、录制，或 ZooKeeper 服务器的快照或日志</translation>
     </message>
     <message>
-        <source>Scenarios, recordings and server data (*.scenario *.qsrec *.trace snapshot.* log.*);;All files (*)</source>
-        <translation>场景、录制和服务器数据 (*.scenario *.qsrec *.trace snapshot.* log.*);;所有文件 (*)</translation>
+        <source>Scenarios, recordings and server data (*.scenario *.qsrec snapshot.* log.*);;All files (*)</source>
+        <translation>场景、录制和服务器数据 (*.scenario *.qsrec snapshot.* log.*);;所有文件 (*)</translation>
     </message>
     <message>
         <source>Copy l&amp;ink</source>
