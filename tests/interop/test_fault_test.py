@@ -6,6 +6,7 @@ import re
 import shlex
 import signal
 import subprocess
+from xml.etree import ElementTree
 
 from fault_testing import FaultTestCase, python, recipe
 from harness import DEADLINE, free_block, main, require
@@ -25,7 +26,8 @@ class Findings(FaultTestCase):
         run = self.failed_run(report, TWICE, "response-lost", "setData /counter")
         self.reproduce(run, 'has the data "2" instead of "1"')
         self.expect(0, "quorumscope", "run", run["scenario"], *python((CORRECT % "b'1'").replace("/a", "/counter")))
-        self.assertIn('failures="1" errors="0"', (self.folder / "report.xml").read_text())
+        suite = ElementTree.parse(self.folder / "report.xml").getroot()
+        self.assertEqual((suite.get("failures"), suite.get("errors")), ("1", "0"))
 
     def test_accepted_finding(self):
         self.write("accepted.txt", "# Keep this comment.")

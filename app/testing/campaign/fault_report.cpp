@@ -1,11 +1,10 @@
 #include "app/testing/campaign/fault_report.h"
 
 #include <QJsonArray>
-#include <QXmlStreamWriter>
 #include <algorithm>
 
 #include "app/common/plain_text.h"
-#include "engine/base/printable.h"
+#include "engine/base/junit_xml.h"
 #include "engine/trace/command/tokens.h"
 
 namespace qs::app {
@@ -216,43 +215,24 @@ QJsonObject FaultReport::toJson() const {
 }
 
 QByteArray FaultReport::toJunitXml(const QString& suiteName) const {
-    const auto printable = [](const QString& text) {
-        return QString::fromStdString(toPrintableLines(text.toStdString()));
-    };
-    const auto failures = std::ranges::count_if(runs, [this](const FaultRun& run) { return counts(run); });
-    const int errors = error.isEmpty() ? 0 : 1;
-    QByteArray out;
-    QXmlStreamWriter xml(&out);
-    xml.setAutoFormatting(true);
-    xml.writeStartDocument();
-    xml.writeStartElement(u"testsuite"_s);
-    xml.writeAttribute(u"name"_s, printable(suiteName));
-    xml.writeAttribute(u"tests"_s, QString::number(std::ssize(runs) + errors));
-    xml.writeAttribute(u"failures"_s, QString::number(failures));
-    xml.writeAttribute(u"errors"_s, QString::number(errors));
-    xml.writeAttribute(u"skipped"_s, QString::number(std::ssize(runs) - failures - countOf(FaultOutcome::Passed)));
-    const auto addCase = [&](const QString& name, const QString& result, const QString& message,
-                             const QString& details) {
-        xml.writeStartElement(u"testcase"_s);
-        xml.writeAttribute(u"classname"_s, printable(suiteName));
-        xml.writeAttribute(u"name"_s, name);
-        if (!result.isEmpty()) {
-            xml.writeStartElement(result);
-            xml.writeAttribute(u"message"_s, printable(message));
-            xml.writeCharacters(printable(details));
-            xml.writeEndElement();
-        }
-        xml.writeEndElement();
-    };
+    junit::TestSuite suite{.name = suiteName.toStdString()};
     for (const FaultRun& run : runs) {
         const FaultOutcome outcome = run.judgment.outcome;
-        const QString result = counts(run) ? u"failure"_s : outcome == FaultOutcome::Passed ? QString() : u"skipped"_s;
-        addCase(run.title(), result, isFailure(outcome) ? symptomTitle(run.judgment.symptom) : outcomeTitle(outcome),
-                isFailure(outcome) ? describe({&run}) : excludingOption(run));
+        junit::TestCase& test = suite.cases.emplace_back(junit::TestCase{.name = run.title().toStdString()});
+        if (outcome == FaultOutcome::Passed) continue;
+
+        test.outcome = counts(run) ? junit::Outcome::Failure : junit::Outcome::Skipped;
+        test.message = (isFailure(outcome) ? symptomTitle(run.judgment.symptom) : outcomeTitle(outcome)).toStdString();
+        test.details = (isFailure(outcome) ? describe({&run}) : excludingOption(run)).toStdString();
     }
-    if (errors > 0) addCase(u"fault-test"_s, u"error"_s, error.section(u'\n', 0, 0), error);
-    xml.writeEndDocument();
-    return out;
+
+    if (!error.isEmpty()) {
+        suite.cases.push_back({.name = "fault-test",
+                               .outcome = junit::Outcome::Error,
+                               .message = error.section(u'\n', 0, 0).toStdString(),
+                               .details = error.toStdString()});
+    }
+    return QByteArray::fromStdString(junit::toXml({suite}));
 }
 
 }  // namespace qs::app

@@ -1,6 +1,7 @@
 #include "engine/simulation/scenario/report.h"
 
 #include "engine/base/format.h"
+#include "engine/base/junit_xml.h"
 #include "engine/base/printable.h"
 #include "engine/simulation/scenario/step_evaluator.h"
 
@@ -8,58 +9,37 @@ namespace qs::scenario {
 
 namespace {
 
-/// Escapes `text` for use as the value of an XML attribute.
-std::string escaped(const std::string& text) {
-    std::string out;
-    for (const char c : toPrintable(text)) {
-        if (c == '&') {
-            out += "&amp;";
-        } else if (c == '<') {
-            out += "&lt;";
-        } else if (c == '>') {
-            out += "&gt;";
-        } else if (c == '"') {
-            out += "&quot;";
-        } else {
-            out += c;
-        }
-    }
-    return out;
+junit::TestCase failedCase(const std::string& name, const std::string& message) {
+    return {.name = toPrintable(name), .outcome = junit::Outcome::Failure, .message = toPrintable(message)};
 }
 
-std::string junitSuite(const Scenario& scenario, const ScenarioReport& report) {
-    const std::string suite = escaped(scenario.name.text.empty() ? scenario.file : scenario.name.text);
-    std::string cases;
-    int tests = 0;
-    int failures = 0;
-    int skipped = 0;
-    const auto add = [&](const std::string& name, const std::string& content) {
-        ++tests;
-        cases += fmt::format(R"(  <testcase classname="{}" name="{}")", suite, escaped(name));
-        cases += content.empty() ? "/>\n" : ">" + content + "</testcase>\n";
-    };
-    const auto fail = [&](const std::string& name, const std::string& message) {
-        ++failures;
-        add(name, fmt::format(R"(<failure message="{}"/>)", escaped(message)));
-    };
+std::string formatWithoutPassword(const StepAction& action) {
+    const auto* commandStep = std::get_if<RunCommand>(&action);
+    if (!commandStep) return format(action);
+
+    return format(RunCommand{withoutPassword(commandStep->text), commandStep->repeatCount});
+}
+
+junit::TestSuite toJunitSuite(const Scenario& scenario, const ScenarioReport& report) {
+    const std::string& name = scenario.name.text.empty() ? scenario.file : scenario.name.text;
+    junit::TestSuite suite{.name = toPrintable(name), .duration = report.endTime};
+
     for (std::size_t i = 0; i < scenario.steps.size(); ++i) {
         const StepAction& action = scenario.steps[i].action;
         if (i == report.completedStepCount && report.failure) {
-            const auto* commandStep = std::get_if<RunCommand>(&action);
-            fail(
-                format(commandStep ? RunCommand{withoutPassword(commandStep->text), commandStep->repeatCount} : action),
-                report.failure->message());
+            suite.cases.push_back(failedCase(formatWithoutPassword(action), report.failure->message()));
         } else if (StepEvaluator::canEvaluate(action)) {
-            if (i >= report.completedStepCount) ++skipped;
-            add(format(action), i >= report.completedStepCount ? "<skipped/>" : "");
+            const auto outcome = i < report.completedStepCount ? junit::Outcome::Passed : junit::Outcome::Skipped;
+            suite.cases.push_back({.name = toPrintable(format(action)), .outcome = outcome});
         }
     }
-    for (const trace::CheckerStatus& check : report.checkerStatuses)
-        if (check.violationCount > 0 && report.unexpectedViolationCount > 0)
-            fail(fmt::format("{} {}", check.id, check.name), fmt::format("{} violations", check.violationCount));
-    return fmt::format(R"(<testsuite name="{}" tests="{}" failures="{}" skipped="{}" errors="0" time="{}">)", suite,
-                       tests, failures, skipped, std::to_string(static_cast<double>(report.endTime.us) / 1e6)) +
-           "\n" + cases + "</testsuite>\n";
+
+    for (const trace::CheckerStatus& check : report.checkerStatuses) {
+        if (check.violationCount == 0 || report.unexpectedViolationCount == 0) continue;
+        suite.cases.push_back(
+            failedCase(fmt::format("{} {}", check.id, check.name), fmt::format("{} violations", check.violationCount)));
+    }
+    return suite;
 }
 
 }  // namespace
@@ -93,11 +73,11 @@ std::string toText(const Scenario& scenario, const ScenarioReport& report) {
 }
 
 std::string toJunitXml(const std::vector<ScenarioResult>& runs) {
-    std::string suites;
+    std::vector<junit::TestSuite> suites;
+    suites.reserve(runs.size());
     for (const ScenarioResult& run : runs)
-        suites += junitSuite(run.scenario, run.report);
-    if (runs.size() > 1) suites = "<testsuites>\n" + suites + "</testsuites>\n";
-    return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" + suites;
+        suites.push_back(toJunitSuite(run.scenario, run.report));
+    return junit::toXml(suites);
 }
 
 }  // namespace qs::scenario
