@@ -20,7 +20,7 @@ add_custom_target(gui_programs DEPENDS quorumscope-gui drive_gui)
 set(QS_INTEROP_PYTHON /usr/bin/python3 CACHE FILEPATH "A Python interpreter that can import kazoo")
 set(python ${QS_INTEROP_PYTHON} -B -W ignore)
 # All ports must stay below 32768. Linux uses higher ones for outgoing connections, which could take the port of a server
-# that is restarting. The unit tests use ports from 20000.
+# that is restarting. The benchmarks use ports from 23000, and the unit tests from 24300.
 set(port 3300)
 
 # qs_interop_tests(LABELS PROGRAM NAME...) adds a test for each script test_NAME.py and reserves 150 ports for it. A
@@ -36,8 +36,8 @@ macro(qs_interop_tests labels program)
                 $<TARGET_FILE:${program}> ENVIRONMENT QS_FIRST_PORT=${port} QS_PROTOCOL=${protocol})
     set_tests_properties(interop_${name} PROPERTIES SKIP_RETURN_CODE 77)
     math(EXPR port "${port} + 150")
-    if(port GREATER 20000)
-      message(FATAL_ERROR "The ports of interop_${name} overlap those of the unit tests.")
+    if(port GREATER 23000)
+      message(FATAL_ERROR "The ports of interop_${name} overlap those of the benchmarks.")
     endif()
   endforeach()
 endmacro()
