@@ -86,7 +86,7 @@ qs_module(client USES engine/base engine/base/io engine/base/platform engine/zoo
 
 qs_module(cluster/files USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec
           engine/zookeeper/config engine/server/storage engine/server/control common net backend/local)
-qs_module(cluster/backup USES engine/base engine/trace/record engine/server/storage common)
+qs_module(cluster/backup USES engine/base engine/trace/record engine/server/storage engine/server/files common)
 qs_module(cluster/history USES engine/trace/* recording)
 qs_module(cluster/daemon USES engine/base engine/base/platform engine/trace/recording engine/invariants common net
           process backend/api backend/local cluster/files cluster/history)

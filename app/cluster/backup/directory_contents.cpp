@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "app/common/plain_error.h"
+#include "app/common/save_file.h"
+#include "engine/server/files/unlocked_reader.h"
 #include "engine/server/storage/names.h"
 
 namespace qs::app {
@@ -26,51 +28,36 @@ bool startsWith(const QString& path, QByteArrayView magic) {
     return file.open(QIODevice::ReadOnly) && file.read(magic.size()).startsWith(magic);
 }
 
-class DataFileReader : public storage::DirectoryReader {
-public:
-    explicit DataFileReader(const DirectoryContents& contents) {
-        for (const QString& directory : {contents.snapshotDirectory, contents.logDirectory})
-            if (!directory.isEmpty())
-                for (const QFileInfo& file : QDir(directory).entryInfoList(QDir::Files, QDir::Unsorted))
-                    m_paths[file.fileName().toStdString()] = file.filePath();
-    }
+/// Returns a name of ZooKeeper's form for a snapshot that may have any name.
+Result<std::string> snapshotNameOf(const QString& path, const storage::HistoryReadOptions& options) {
+    const std::string name = QFileInfo(path).fileName().toStdString();
+    if (storage::isSnapshotName(name)) return name;
 
-    /// Makes a snapshot with any name readable under one of ZooKeeper's names.
-    Result<void> addSnapshot(const QString& path, const storage::HistoryReadOptions& options) {
-        std::string name = QFileInfo(path).fileName().toStdString();
-        if (!storage::isSnapshotName(name)) {
-            const auto nameFor = [suffix = startsWith(path, GzipMagic) ? ".gz" : ""](Zxid zxid) {
-                return storage::makeFileName(storage::SnapshotPrefix, zxid) + suffix;
-            };
-            DataFileReader alone{DirectoryContents()};
-            alone.m_paths[nameFor({})] = path;
-            const auto history = storage::readHistory(alone, options);
-            if (!history) return Error{path.toStdString(), history.error().text};
-            name = nameFor(history->keyframes.begin()->second.exactFrom);
-        }
-        m_paths[name] = path;
-        return {};
-    }
+    const char* suffix = startsWith(path, GzipMagic) ? ".gz" : "";
+    const auto nameFor = [suffix](Zxid zxid) { return storage::makeFileName(storage::SnapshotPrefix, zxid) + suffix; };
 
-    Result<std::vector<std::string>> fileNames() const override {
-        std::vector<std::string> out;
-        out.reserve(m_paths.size());
-        for (const auto& [name, path] : m_paths)
-            out.push_back(name);
-        return out;
-    }
+    server::UnlockedReader alone;
+    alone.addFile(nameFor({}), nativePath(path));
+    const auto history = storage::readHistory(alone, options);
+    if (!history) return Error{path.toStdString(), history.error().text};
 
-    Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const override {
-        QFile file(m_paths.at(name));
-        const bool isReady = file.open(QIODevice::ReadOnly | QIODevice::Unbuffered) && file.seek(qint64(offset));
-        const qint64 count = isReady ? file.read(into.data(), std::ssize(into)) : -1;
-        if (count < 0) return plainError(file.errorString());
-        return static_cast<std::size_t>(count);
-    }
+    return nameFor(history->keyframes.begin()->second.exactFrom);
+}
 
-private:
-    std::map<std::string, QString> m_paths;
-};
+Result<server::UnlockedReader> dataFilesOf(const DirectoryContents& contents,
+                                           const storage::HistoryReadOptions& options) {
+    server::UnlockedReader files;
+    for (const QString& directory : {contents.snapshotDirectory, contents.logDirectory})
+        if (!directory.isEmpty()) files.addDirectory(nativePath(directory));
+
+    const bool isSingleSnapshot = QFileInfo(contents.snapshotDirectory).isFile();
+    if (isSingleSnapshot) {
+        const auto name = snapshotNameOf(contents.snapshotDirectory, options);
+        if (!name) return name.error();
+        files.addFile(*name, nativePath(contents.snapshotDirectory));
+    }
+    return files;
+}
 
 }  // namespace
 
@@ -126,9 +113,10 @@ Result<DirectoryContentsPtr> DirectoryContents::read(const QStringList& paths,
         if (isAlone) out->snapshotDirectory = file.absoluteFilePath();
         if (!isAlone) QS_TRY(out->search(path));
     }
-    DataFileReader files(*out);
-    if (QFileInfo(out->snapshotDirectory).isFile()) QS_TRY(files.addSnapshot(out->snapshotDirectory, options));
-    auto history = storage::readHistory(files, options);
+    const auto files = dataFilesOf(*out, options);
+    if (!files) return files.error();
+
+    auto history = storage::readHistory(*files, options);
     if (!history) return history.error();
     out->history = std::move(history).value();
     std::vector<trace::TxnEntry> entries;

@@ -11,6 +11,7 @@
 #include "engine/server/files/data_directory.h"
 #include "engine/server/files/log.h"
 #include "engine/server/files/start_state.h"
+#include "engine/server/files/unlocked_reader.h"
 #include "engine/server/storage/directory_history.h"
 #include "engine/server/storage/names.h"
 #include "engine/zookeeper/codec/txn_log.h"
@@ -55,35 +56,12 @@ std::string hostsFileOf(NodeId self) {
     return out;
 }
 
-/// Reads the files of a running server, which server::DataDirectory refuses to open.
-class LiveFileReader : public storage::DirectoryReader {
-public:
-    explicit LiveFileReader(const config::ZooConfig& config) {
-        std::error_code ignored;
-        for (const std::string& directory : {config.dataDir, config.dataLogDir}) {
-            if (directory.empty()) continue;
-            for (const fs::directory_entry& each : fs::directory_iterator(server::versionDirectory(directory), ignored))
-                m_paths[each.path().filename().string()] = each.path();
-        }
-    }
-
-    Result<std::vector<std::string>> fileNames() const override {
-        std::vector<std::string> out;
-        out.reserve(m_paths.size());
-        for (const auto& [name, path] : m_paths)
-            out.push_back(name);
-        return out;
-    }
-
-    Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const override {
-        std::ifstream file(m_paths.at(name), std::ios::binary);
-        if (!file.seekg(static_cast<std::streamoff>(offset))) return Error{name, "cannot read the file"};
-        return static_cast<std::size_t>(file.read(into.data(), std::ssize(into)).gcount());
-    }
-
-private:
-    std::map<std::string, fs::path> m_paths;
-};
+server::UnlockedReader liveFilesOf(const config::ZooConfig& config) {
+    server::UnlockedReader files;
+    for (const std::string& directory : {config.dataDir, config.dataLogDir})
+        if (!directory.empty()) files.addDirectory(server::versionDirectory(directory));
+    return files;
+}
 
 /// Returns the history after the last snapshot that the logs do not cover.
 zab::History readableHistory(const storage::DirectoryReader& files) {
@@ -171,7 +149,7 @@ std::shared_ptr<const tree::Tree> readTreeAfter(const config::ZooConfig& config,
     constexpr std::chrono::milliseconds RetryInterval{500};
 
     for (int attempt = 0; attempt < MaxAttempts; ++attempt) {
-        const auto found = storage::readHistory(LiveFileReader(config), {.around = zxid});
+        const auto found = storage::readHistory(liveFilesOf(config), {.around = zxid});
         // No transaction has the zxid with which an epoch begins.
         const bool isLogged =
             found && !found->txns.empty() && (found->txns.back()->zxid >= zxid || zxid.counter() == 0);
