@@ -1,22 +1,16 @@
-// The simulator backend. It drives a SimulatorRun from a real-time timer at the speed that SimulatorClock sets.
-// GatewayBridge serves external clients, and SimulatorReporter emits the trace. A failed assertion (QS_CHECK) stops
-// only this backend.
+// The simulator backend. It owns a SimulatorRun, executes commands on it, and replaces it to switch branches.
+// SimulatorPacer advances the run, GatewayBridge serves external clients, and SimulatorReporter emits the trace. A
+// failed assertion (QS_CHECK) stops only this backend.
 #pragma once
 
-#include <QDeadlineTimer>
-#include <QElapsedTimer>
 #include <QRandomGenerator>
-#include <QTimer>
 #include <functional>
-#include <memory>
 #include <optional>
 
 #include "app/backend/api/backend.h"
-#include "app/backend/simulator/client_ports.h"
 #include "app/backend/simulator/fault_pattern.h"
 #include "app/backend/simulator/run_checkpoints.h"
-#include "app/backend/simulator/simulator_clock.h"
-#include "app/backend/simulator/simulator_reporter.h"
+#include "app/backend/simulator/simulator_pacer.h"
 #include "app/common/challenge.h"
 
 namespace qs::app {
@@ -101,57 +95,14 @@ private:
     void fail(const Text& reason);
     /// Advances the simulation to the current time, runs `action`, and passes its effects to the gateway and the UI.
     void intervene(const std::function<void()>& action);
-    /// If paused, executes the requests that arrived during the pause, runs `step`, and publishes the trace.
-    void stepWhilePaused(const std::function<void()>& step);
-
     void tick();
-    void onRequestsPending();
-    /// Advances virtual time as far as the speed or the stop condition allows, then serves external clients. Does
-    /// nothing while the simulation is paused or too many trace batches are unacknowledged.
-    void pump();
-    /// Advances virtual time by one short interval. Returns false if the clock's time budget is spent or the stop
-    /// condition is met.
-    bool advanceOnce(const QDeadlineTimer& deadline);
-    /// Executes the events up to `until`. Stops early at the deadline, because a single instant can have many events.
-    void workUntil(VirtualTime until, const QDeadlineTimer& deadline);
-    /// Executes the pending requests of external clients and any events that become due as a result.
-    void serveRequests(const QDeadlineTimer& deadline);
-    /// Returns true while the simulation is paused so that the user can read the scenario's last caption.
-    bool waitsForReader();
-    /// In manual delivery mode, completes all pending work except message deliveries and timers. No virtual time
-    /// passes.
-    void settle();
-    /// Propagates the simulation's effects to the gateway and the UI, and pauses if the stop condition is met. Must be
-    /// called after every simulation step.
-    void propagate();
-    void checkGoal();
-    void stopAtGoal(quint64 record);
-    SimulatorReporter::CollectedTrace collect();
-    void flush();
 
-    bool replaying() const { return m_goal && m_goal->kind == StopCondition::Kind::ScenarioEnd; }
-    simulator::Simulator& simulator() { return m_run->simulator(); }
-
-    SimulatorBackendOptions m_options;  ///< describes the current branch
-    SimulatorClock m_clock;
-    std::optional<StopCondition> m_goal;
+    SimulatorBackendOptions m_options;            ///< describes the current branch
     std::optional<RunCheckpoints> m_checkpoints;  ///< set by setTraceStore()
-    // start() creates the run, reporter, ports and timer on the backend's thread.
-    std::optional<SimulatorRun> m_run;
-    std::optional<SimulatorReporter> m_reporter;
-    std::unique_ptr<ClientPorts> m_ports;
+    SimulatorParts m_parts;                       ///< start() creates them on the backend's thread
+    SimulatorPacer m_pacer;
     /// See ExternalConnection. All branches share it, so that a client can resume its session in another branch.
     std::uint64_t m_passwordMask = QRandomGenerator::system()->generate64();
-    QTimer m_timer{this};
-    QElapsedTimer m_wall;
-    qint64 m_lastPumpUs = 0;
-    qint64 m_lastPublishUs = 0;
-    qint64 m_captionReadUs = 0;  ///< real time by which the user should have read the scenario's last caption, or 0
-    /// Sequence number of the record that the UI must process before the simulation continues, or 0.
-    std::uint64_t m_unread = 0;
-    /// Last logged count of the external connections that are waiting for the pause to end.
-    int m_loggedWaiting = 0;
-    bool m_pumping = false;
     bool m_stopped = false;
 };
 

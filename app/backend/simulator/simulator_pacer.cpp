@@ -1,0 +1,372 @@
+#include "app/backend/simulator/simulator_pacer.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "app/common/slow_motion.h"
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+namespace {
+
+// Intervals of the timer that drives the simulation. QuietTickMs applies while the only events are heartbeats and
+// timers that the UI does not animate.
+constexpr int TickMs = 5;
+constexpr int QuietTickMs = 20;
+constexpr int PausedTickMs = 50;
+// Minimum intervals between the batches that tick() publishes. A large batch is published earlier.
+constexpr qint64 FrameUs = 16'000;
+constexpr qint64 QuietFrameUs = 250'000;
+constexpr std::size_t LargeBatchRecords = 4'000;
+
+/// Returns true if the record ends a step of a request other than a message between nodes: the request's arrival, an
+/// fsync of the log, or the response's arrival.
+bool isLocalStep(const trace::Record& record) {
+    const auto* persisted = trace::as<trace::Persisted>(record);
+    return trace::as<trace::ClientCall>(record) || trace::as<trace::ResponseReceived>(record) ||
+           trace::as<trace::SlotAccepted>(record) || (persisted && persisted->what == trace::PersistedKind::Txn);
+}
+
+qint64 elapsedUs(const QElapsedTimer& timer) {
+    return timer.nsecsElapsed() / 1000;
+}
+
+/// Limits how long the simulation runs without returning to the event loop.
+QDeadlineTimer timeSlice() {
+    return QDeadlineTimer(std::chrono::milliseconds{12}, Qt::PreciseTimer);
+}
+
+}  // namespace
+
+SimulatorPacer::SimulatorPacer(Backend& backend, SimulatorParts& parts, const simulator::SimulatorConfig& config,
+                               const SpeedSettings& speed, std::function<bool()> isConsumerBehind)
+    : m_backend(backend),
+      m_parts(parts),
+      m_isConsumerBehind(std::move(isConsumerBehind)),
+      m_clock(config),
+      m_speedAfterReplay(speed),
+      m_timer(&backend) {
+    m_clock.setSpeed(speed);
+    m_timer.setObjectName(QStringLiteral("tickTimer"));
+    m_timer.setTimerType(Qt::PreciseTimer);
+}
+
+void SimulatorPacer::start() {
+    m_timer.start(m_clock.speed().paused ? PausedTickMs : TickMs);
+    m_wall.start();
+    m_parts.reporter->reportSpeed(m_clock.speedReport(0));
+    flush();
+}
+
+void SimulatorPacer::restart(const simulator::SimulatorConfig& config) {
+    m_clock = SimulatorClock(config);
+    m_unread = 0;
+    m_timer.start(TickMs);
+}
+
+void SimulatorPacer::stop() {
+    m_pumping = false;
+    m_timer.stop();
+}
+
+void SimulatorPacer::startReplay(const SpeedSettings& speedAfterReplay) {
+    m_speedAfterReplay = speedAfterReplay;
+    m_goal = StopCondition{StopCondition::Kind::ScenarioEnd};
+    m_clock.setSpeed(SpeedSettings{false, true, speedAfterReplay.factor});
+}
+
+void SimulatorPacer::setSpeed(const SpeedSettings& speed) {
+    if (!isReplaying()) m_goal.reset();
+    pump();
+    m_parts.run->setPauseAtCaptions(false);  // A user who changes the speed does not want to wait for a caption.
+    if (!m_goal) m_clock.setSpeed(speed);
+    m_unread = 0;
+    m_loggedWaiting = 0;
+    settle();
+    if (m_clock.speed().paused) flush();  // The UI must show everything up to the pause.
+    m_timer.start(m_clock.speed().paused ? PausedTickMs : TickMs);
+    m_parts.reporter->reportSpeed(m_clock.speedReport(0));
+}
+
+void SimulatorPacer::resumeAfter(quint64 record) {
+    if (m_unread == 0 || record < m_unread) return;
+    m_unread = 0;
+    pump();
+}
+
+void SimulatorPacer::stepEvent() {
+    stepWhilePaused([this] {
+        if (!m_parts.run->step()) emit m_backend.messageLogged(qs::makeText<Phrase::NothingPending>());
+        propagate();
+    });
+}
+
+void SimulatorPacer::stepMessage() {
+    stepWhilePaused([this] {
+        const QDeadlineTimer deadline = timeSlice();
+        const std::uint64_t before = simulator().activity().deliveredCount;
+        bool isDone = false;
+        // After a crash, Raft sends nothing until an election timer runs out.
+        const trace::EnsembleSettings settings = simulator().ensembleSettings();
+        const VirtualTime silence =
+            traitsOf(settings.protocol).hasRequestLog ? settings.timeLimits.syncTimeout() : VirtualTime{};
+        const VirtualTime latest = simulator().now() + std::max(silence, VirtualTime::ofMs(1000));
+        const bool willDeliver = m_parts.run->willDeliverMessageBy(latest);
+
+        while (!isDone && (willDeliver || simulator().activity().isActive()) &&
+               m_parts.run->nextEventTime().value_or(VirtualTime::never()) <= latest) {
+            const bool wasActive = simulator().activity().isActive();
+            if (!m_parts.run->step()) break;
+            isDone = simulator().activity().deliveredCount > before ||
+                     (wasActive && std::ranges::any_of(collect().records, isLocalStep));
+            propagate();
+            if (m_parts.ports->nextPingAt() <= simulator().now()) m_parts.ports->tick(simulator().now());
+            serveRequests(deadline);
+        }
+        if (!isDone) emit m_backend.messageLogged(qs::makeText<Phrase::NoMessagesInFlight>());
+    });
+}
+
+void SimulatorPacer::stepWhilePaused(const std::function<void()>& step) {
+    if (!m_clock.speed().paused) return;
+    collect();
+    serveRequests(timeSlice());
+    propagate();
+    step();
+    settle();
+    flush();
+}
+
+void SimulatorPacer::runUntil(const StopCondition& goal) {
+    if (isReplaying()) return;
+    m_goal.reset();
+    pump();
+    if (goal.kind == StopCondition::Kind::Time && goal.time <= simulator().now()) {
+        emit m_backend.messageLogged(qs::makeText<Phrase::TimeAlreadyPassed>());
+        return stopAtGoal(0);
+    }
+    collect();
+    m_goal = goal;
+    SpeedSettings speed = m_clock.speed();
+    speed.paused = false;
+    m_clock.setSpeed(speed);
+    m_timer.start(TickMs);
+    m_parts.reporter->reportSpeed(m_clock.speedReport(0));
+}
+
+bool SimulatorPacer::tick() {
+    pump();
+    if (!isReplaying()) m_parts.ports->tick(simulator().now());
+    const qint64 now = elapsedUs(m_wall);
+    if (m_isConsumerBehind()) return false;
+
+    collect();
+    const trace::Batch& pending = m_parts.reporter->pendingBatch();
+    const SpeedSettings& speed = m_clock.speed();
+    const bool animated = m_clock.speedFactor() != 0 && m_clock.speedFactor() < 1;
+    const bool quiet = !simulator().activity().isActive() && !animated && pending.narrations.empty() &&
+                       std::ranges::all_of(pending.records, slow_motion::isHeartbeatOrTimerRecord);
+    const int interval = quiet && !m_goal ? QuietTickMs : TickMs;
+    if (!speed.paused && m_timer.interval() != interval) m_timer.setInterval(interval);
+
+    const bool isFrameDue = now - m_lastPublishUs >= (quiet ? QuietFrameUs : FrameUs);
+    if (!isFrameDue && pending.records.size() < LargeBatchRecords) return false;
+
+    m_parts.reporter->reportSpeed(m_clock.speedReport(now - std::exchange(m_lastPublishUs, now)));
+    m_parts.reporter->reportRate(now);
+    const bool slowMotion = !speed.paused && (speed.autoSlowMotion || speed.factor < 1);
+    m_parts.reporter->reportClientWait(slowMotion, m_parts.ports->longestWaitMs(), now);
+    m_parts.reporter->publish();
+    return true;
+}
+
+void SimulatorPacer::onRequestsPending() {
+    if (m_pumping) return;
+    if (!m_clock.speed().paused) return pump();
+
+    if (m_clock.speed().manualDelivery) {
+        serveRequests(QDeadlineTimer(QDeadlineTimer::Forever));
+        propagate();
+        settle();
+        return;
+    }
+
+    const int waiting = m_parts.ports->pendingConnectionCount();
+    if (waiting <= m_loggedWaiting) return;
+    m_loggedWaiting = waiting;
+    emit m_backend.messageLogged(waiting == 1 ? qs::makeText<Phrase::OneConnectionWaiting>()
+                                              : qs::makeText<Phrase::ConnectionsWaiting>(waiting));
+}
+
+void SimulatorPacer::pump() {
+    const qint64 now = elapsedUs(m_wall);
+    const qint64 passed = now - std::exchange(m_lastPumpUs, now);
+    const SpeedSettings& speed = m_clock.speed();
+    if (speed.paused || m_unread != 0 || m_isConsumerBehind()) return m_clock.discardBudget();
+
+    m_pumping = true;
+    m_parts.run->setPauseAtCaptions((speed.autoSlowMotion || speed.pausesAtCaptions) && !m_goal);
+    m_clock.addBudget(passed);
+
+    const QDeadlineTimer deadline = timeSlice();
+    bool hasMore = true;
+    while (hasMore && !deadline.hasExpired())
+        hasMore = advanceOnce(deadline);
+    if (hasMore)
+        m_clock.discardBudget();  // The simulation cannot keep up with this speed, and does not try to catch up.
+
+    // A response can unblock a request that the gateway deferred, so several rounds may be needed. Any remaining
+    // requests wait for the next call.
+    constexpr int MaxRounds = 8;
+    for (int round = 0; round < MaxRounds; ++round) {
+        if (speed.paused || m_unread != 0 || isReplaying() || m_parts.ports->pendingConnectionCount() == 0) break;
+        serveRequests(deadline);
+        propagate();
+    }
+    m_pumping = false;
+}
+
+bool SimulatorPacer::advanceOnce(const QDeadlineTimer& deadline) {
+    constexpr VirtualTime Stride = VirtualTime::ofMs(20);  // maximum virtual time between two checks of the deadline
+    if (waitsForReader()) {
+        m_clock.discardBudget();
+        return false;
+    }
+    const SpeedSettings& speed = m_clock.speed();
+    if (isReplaying()) {
+        constexpr int ReplayStride = 256;  // events between two checks of the deadline
+        for (int i = 0; i < ReplayStride && m_parts.run->isPlayingScenario(); ++i)
+            m_parts.run->step();
+        propagate();
+        return !speed.paused;
+    }
+
+    const VirtualTime now = simulator().now();
+    m_clock.updateSpeed(simulator().activity(), now);
+    const bool fullSpeed = m_goal && m_goal->runAtFullSpeed;
+    VirtualTime until = fullSpeed ? now + Stride : m_clock.budgetEndTime(now);
+    if (until == now) return false;
+
+    until = std::min({until, now + Stride, m_parts.ports->nextPingAt()});
+    if (m_goal && m_goal->kind == StopCondition::Kind::Time) until = std::min(until, m_goal->time);
+    const auto next = m_parts.run->nextEventTime();
+    // Slow motion advances from event to event, because each event can change the speed.
+    const bool slowMotion = speed.autoSlowMotion && !fullSpeed;
+    if (slowMotion) until = std::min(until, next.value_or(until));
+    until = std::max(until, now);
+
+    const bool mayStopAtEvent = m_goal ? m_goal->kind != StopCondition::Kind::Time : speed.pausesAtCaptions;
+    if (mayStopAtEvent && next && *next <= until) {
+        m_parts.run->step();
+    } else {
+        workUntil(until, deadline);
+    }
+    m_clock.spendBudget(simulator().now() - now);
+    propagate();
+
+    // Collect the trace after every event, so that the clock can pause exactly at a commit.
+    if (slowMotion && simulator().activity().isActive()) collect();
+    if (!speed.paused && m_parts.ports->nextPingAt() <= simulator().now()) {
+        m_parts.ports->tick(simulator().now());
+        serveRequests(deadline);
+        propagate();
+    }
+    return !speed.paused && m_unread == 0;
+}
+
+void SimulatorPacer::workUntil(VirtualTime until, const QDeadlineTimer& deadline) {
+    while (m_parts.run->nextEventTime().value_or(VirtualTime::never()) <= until) {
+        m_parts.run->step();
+        if (deadline.hasExpired()) return;
+    }
+    m_parts.run->runUntil(until);
+}
+
+void SimulatorPacer::serveRequests(const QDeadlineTimer& deadline) {
+    if (m_parts.ports->executeRequests()) workUntil(simulator().now(), deadline);
+}
+
+bool SimulatorPacer::waitsForReader() {
+    const BilingualText* caption = m_parts.run->unreadCaption();
+    if (!caption) {
+        m_captionReadUs = 0;
+    } else if (m_captionReadUs == 0) {
+        m_captionReadUs = m_lastPumpUs + SimulatorClock::readingTimeUs(*caption);
+    } else if (m_lastPumpUs >= m_captionReadUs) {
+        m_parts.run->markCaptionRead();
+        m_captionReadUs = 0;
+    }
+    m_clock.setWaitingForReader(m_parts.run->isPausedAtCaption());
+    return m_parts.run->isPausedAtCaption();
+}
+
+void SimulatorPacer::settle() {
+    if (!m_clock.speed().manualDelivery || isReplaying()) return;
+    workUntil(simulator().now(), timeSlice());
+    propagate();
+    if (m_parts.run->settle()) propagate();
+    flush();
+}
+
+void SimulatorPacer::propagate() {
+    m_parts.ports->propagate();
+    m_parts.reporter->reportChanges();
+    if (m_goal) return checkGoal();
+    if (!m_clock.speed().pausesAtCaptions || m_clock.speed().paused) return;
+
+    // If a new record may produce a caption, wait until the UI has processed the record. This lets the UI pause the run
+    // at the caption.
+    const auto records = collect().records;
+    if (std::ranges::all_of(records, slow_motion::isHeartbeatOrTimerRecord)) return;
+    m_unread = records.back().seq;
+    m_parts.reporter->publish();
+}
+
+void SimulatorPacer::checkGoal() {
+    const auto [records, violations] = collect();
+    switch (m_goal->kind) {
+        case StopCondition::Kind::Time:
+            if (simulator().now() >= m_goal->time) stopAtGoal(0);
+            return;
+        case StopCondition::Kind::ScenarioEnd:
+            if (!m_parts.run->isPlayingScenario()) stopAtGoal(0);
+            return;
+        case StopCondition::Kind::Violation:
+            if (!violations.empty()) stopAtGoal(violations.front().recordSeq);
+            return;
+        case StopCondition::Kind::Event:
+        case StopCondition::Kind::RoleChange:
+        case StopCondition::Kind::BlockedProposal:
+        case StopCondition::Kind::Committed:
+            break;
+    }
+    const auto met = std::ranges::find_if(records, [this](const trace::Record& each) { return m_goal->isMetBy(each); });
+    if (met != records.end()) stopAtGoal(met->seq);
+}
+
+void SimulatorPacer::stopAtGoal(quint64 record) {
+    SpeedSettings speed = m_clock.speed();
+    speed.paused = true;
+    speed.manualDelivery = isReplaying() && m_speedAfterReplay.manualDelivery;
+    m_goal.reset();
+    m_clock.setSpeed(speed);
+    m_timer.start(PausedTickMs);
+    m_parts.reporter->reportSpeed(m_clock.speedReport(0));
+    flush();
+    emit m_backend.timeSignals.goalReached(record);
+}
+
+SimulatorReporter::CollectedTrace SimulatorPacer::collect() {
+    const SimulatorReporter::CollectedTrace added = m_parts.reporter->collect();
+    m_clock.observe(added.records);
+    return added;
+}
+
+void SimulatorPacer::flush() {
+    collect();
+    m_parts.reporter->publish();
+}
+
+}  // namespace qs::app
