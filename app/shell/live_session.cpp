@@ -306,7 +306,12 @@ void LiveSession::connectWindowSignals() {
 
 void LiveSession::switchTo(const OpenRequest& what) {
     const auto* next = std::get_if<Challenge>(&what);
-    next&& m_challenge&& m_live.failureReason().isEmpty() ? m_challenge->startAttempt(*next) : m_reopen(what);
+    const bool isNextAttempt = next && m_challenge && m_live.failureReason().isEmpty();
+    if (isNextAttempt) {
+        m_challenge->startAttempt(*next);
+    } else {
+        m_reopen(what);
+    }
 }
 
 void LiveSession::stopAt(quint64 record) {

@@ -68,8 +68,11 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Wind
 void WindowMenus::updateFor(const Workspace& workspace) {
     m_runActions.setEnabled(workspace.hasTimeBar);
     m_panelActions.setEnabled(workspace.hasRail);
-    if (m_createZnode)
-        workspace.showsEnsemble ? m_window.addAction(m_createZnode) : m_window.removeAction(m_createZnode);
+    if (m_createZnode && workspace.showsEnsemble) {
+        m_window.addAction(m_createZnode);
+    } else if (m_createZnode) {
+        m_window.removeAction(m_createZnode);
+    }
     m_find->setEnabled(workspace.hasRail || workspace.name == u"learn" ||
                        dynamic_cast<Searchable*>(m_targets.frame.currentView()));
 }

@@ -176,79 +176,83 @@ void DaemonBackend::read() {
 /// Handles one message from the daemon, or reads more bytes from the socket. Returns false if no input is available.
 bool DaemonBackend::readOnce() {
     if (m_state == State::Stopped) return false;
+
     auto message = m_decoder.next();
-    if (!message) return failWithReason(message.error().message()), false;
-    if (*message) return handleMessage(**message);
+    if (!message) {
+        failWithReason(message.error().message());
+        return false;
+    }
+    if (*message) {
+        handleMessage(**message);
+        return true;
+    }
+
     const QByteArray bytes = m_socket->isOpen() ? m_socket->read(ReadChunkBytes) : QByteArray();
     if (bytes.isEmpty()) return false;
     m_decoder.feed(bytes);
     return true;
 }
 
-/// Handles one message. Returns false if reading must stop.
-bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
-    return std::visit(
+void DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
+    std::visit(
         overload{
-            [this](const daemon_protocol::Hello& m) {
-                if (m.version != daemon_protocol::Version) {
-                    failWithReason(qs::makeText<Phrase::DaemonVersionMismatch>());
-                    return false;
-                }
-                if (m_state == State::Connected) {
-                    m_state = State::Ready;
-                    m_socket->write(daemon_protocol::encode(daemon_protocol::Subscribe{}));
-                    for (const PendingRequest& each : std::as_const(m_pending))
-                        m_socket->write(daemon_protocol::encode(each.message));
-                }
-                emit timeSignals.speedChanged(1.0, {});
-                return true;
-            },
-            [this](const daemon_protocol::TraceStart& m) { return openRecording(m); },
-            [this](const daemon_protocol::TraceBlock& m) { return handleBlock(m.bytes); },
-            [this](const daemon_protocol::Response& m) { return completeNextRequest(m.ok, m.text), true; },
-            [this](const daemon_protocol::EndpointsUpdate& m) { return emit endpointsChanged(m.endpoints), true; },
-            [this](const daemon_protocol::LeaderUpdate& m) { return emit leaderChanged(m.leader), true; },
-            [this](const daemon_protocol::RecordRate& m) { return emit rateMeasured(m.recordsPerSecond), true; },
-            [this](const daemon_protocol::UsageReport& m) { return emit serverSignals.usageMeasured(m.usage), true; },
-            [this](const daemon_protocol::ReadTracing& m) {
-                return emit serverSignals.readTracingChanged(m.isOn), true;
-            },
-            [this](const daemon_protocol::LogLine& m) { return emit messageLogged(m.text), true; },
-            [this](const daemon_protocol::ServerPaused& m) {
-                return emit serverSignals.serverPaused(m.server, m.time), true;
-            },
+            [this](const daemon_protocol::Hello& m) { handleHello(m); },
+            [this](const daemon_protocol::TraceStart& m) { openRecording(m); },
+            [this](const daemon_protocol::TraceBlock& m) { handleBlock(m.bytes); },
+            [this](const daemon_protocol::Response& m) { completeNextRequest(m.ok, m.text); },
+            [this](const daemon_protocol::EndpointsUpdate& m) { emit endpointsChanged(m.endpoints); },
+            [this](const daemon_protocol::LeaderUpdate& m) { emit leaderChanged(m.leader); },
+            [this](const daemon_protocol::RecordRate& m) { emit rateMeasured(m.recordsPerSecond); },
+            [this](const daemon_protocol::UsageReport& m) { emit serverSignals.usageMeasured(m.usage); },
+            [this](const daemon_protocol::ReadTracing& m) { emit serverSignals.readTracingChanged(m.isOn); },
+            [this](const daemon_protocol::LogLine& m) { emit messageLogged(m.text); },
+            [this](const daemon_protocol::ServerPaused& m) { emit serverSignals.serverPaused(m.server, m.time); },
             [this](const daemon_protocol::ClientResponse& m) {
-                return emit serverSignals.clientResponseReceived(toResponse(m)), true;
+                emit serverSignals.clientResponseReceived(toResponse(m));
             },
-            [this](const daemon_protocol::ClusterFailed& m) { return failWithReason(m.reason), false; },
-            [this](const auto&) { return failWithReason(qs::makeText<Phrase::DaemonProtocolError>()), false; },
+            [this](const daemon_protocol::ClusterFailed& m) { failWithReason(m.reason); },
+            [this](const auto&) { failWithReason(qs::makeText<Phrase::DaemonProtocolError>()); },
         },
         message);
 }
 
-bool DaemonBackend::openRecording(const daemon_protocol::TraceStart& start) {
+void DaemonBackend::handleHello(const daemon_protocol::Hello& hello) {
+    if (hello.version != daemon_protocol::Version) return failWithReason(qs::makeText<Phrase::DaemonVersionMismatch>());
+
+    if (m_state == State::Connected) {
+        m_state = State::Ready;
+        m_socket->write(daemon_protocol::encode(daemon_protocol::Subscribe{}));
+        for (const PendingRequest& each : std::as_const(m_pending))
+            m_socket->write(daemon_protocol::encode(each.message));
+    }
+    emit timeSignals.speedChanged(1.0, {});
+}
+
+void DaemonBackend::openRecording(const daemon_protocol::TraceStart& start) {
     m_clockOrigin = start.origin;
     std::size_t size = 0;
     const auto header = trace::decodeRecordingHeader(start.header.toStdString(), size);
-    if (!header) return failWithReason(header.error().message()), false;
+    if (!header) return failWithReason(header.error().message());
+
     const Cluster& cluster = m_options.cluster;
     if (header->settings.membership != settingsOf(m_options).membership)
-        return failWithReason(qs::makeText<Phrase::ClusterMembershipDiffers>(cluster.directory().toStdString())), false;
+        return failWithReason(qs::makeText<Phrase::ClusterMembershipDiffers>(cluster.directory().toStdString()));
+
     auto history = m_options.readsHistory ? openHistory(cluster.historyDirectory()) : Error{};
     if (history) m_recording = std::make_shared<trace::Recording>(std::move(history).value());
     // The files are missing, or belong to an earlier run, if the daemon has not stored anything yet.
     if (!m_recording || m_recording->header().startUnixMs != header->startUnixMs)
         m_recording = std::make_shared<trace::Recording>(*header, nullptr, 0,
                                                          invariants::CheckerSuite(header->settings).statuses());
-    return true;
 }
 
-bool DaemonBackend::handleBlock(const QByteArray& block) {
-    if (!m_recording) return emitBlock(block), true;
+void DaemonBackend::handleBlock(const QByteArray& block) {
+    if (!m_recording) return emitBlock(block);
+
     const auto progress = m_recording->appendBlock({block.constData(), static_cast<std::size_t>(block.size())});
-    if (!progress) return failWithReason(progress.error().message()), false;
+    if (!progress) return failWithReason(progress.error().message());
+
     emit recordingOpened(std::exchange(m_recording, nullptr), true);
-    return true;
 }
 
 trace::EnsembleSettings settingsOf(const DaemonBackendOptions& options) {

@@ -68,9 +68,10 @@ private:
     bool readOnce();
     void completeNextRequest(bool ok, const Text& text);
     void failPendingRequests();
-    bool handleMessage(const daemon_protocol::Message& message);
-    bool openRecording(const daemon_protocol::TraceStart& start);
-    bool handleBlock(const QByteArray& block);
+    void handleMessage(const daemon_protocol::Message& message);
+    void handleHello(const daemon_protocol::Hello& hello);
+    void openRecording(const daemon_protocol::TraceStart& start);
+    void handleBlock(const QByteArray& block);
     struct PendingRequest {
         daemon_protocol::Message message;
         std::optional<QString> command;  ///< the command with any password hashed, or nullopt for a status request

@@ -17,10 +17,18 @@ QString logTime(const QDateTime& time) {
     return time.toString(u"yyyy-MM-dd HH:mm:ss,zzz");
 }
 
+LogEntry::Level logLevelNamed(const QString& name) {
+    if (name == u"INFO") return LogEntry::Level::Info;
+    if (name == u"WARN") return LogEntry::Level::Warn;
+    return LogEntry::Level::Error;
+}
+
 }  // namespace
 
 QString LogEntry::levelName() const {
-    return level == Level::Info ? u"INFO"_s : level == Level::Warn ? u"WARN"_s : u"ERROR"_s;
+    if (level == Level::Info) return u"INFO"_s;
+    if (level == Level::Warn) return u"WARN"_s;
+    return u"ERROR"_s;
 }
 
 void logToCluster(const Cluster& cluster, LogEntry::Level level, const QString& message) {
@@ -73,11 +81,7 @@ void ClusterLogReader::readFile(NodeId server, qint64 maxBytes, QList<LogEntry>&
         }
         // Apache ZooKeeper prints each file that it purges. Any other line without a level is a fatal error.
         const QString level = line.startsWith(u"Removing file: ") ? u"INFO"_s : match.captured(2);
-        out.append({match.captured(1), server,
-                    level == u"INFO"   ? LogEntry::Level::Info
-                    : level == u"WARN" ? LogEntry::Level::Warn
-                                       : LogEntry::Level::Error,
-                    match.hasMatch() ? match.captured(3) : line});
+        out.append({match.captured(1), server, logLevelNamed(level), match.hasMatch() ? match.captured(3) : line});
         last = out.last();
     }
     // A line without a timestamp was written no later than the next line.

@@ -62,7 +62,13 @@ HistoryWriter::HistoryWriter(QString directory, const trace::RecordingHeader& he
     if (!earlier.isEmpty()) m_lastNumber = numberOf(earlier.last());
     for (qsizetype age = 0; age < earlier.size(); ++age) {
         const auto file = openRecordingFile(earlier[earlier.size() - 1 - age], FileOwnership::Owned);
-        if (file) age < MaxEarlierFiles ? m_recording.addOlderFile(*file) : (*file)->discard();
+        if (!file) continue;
+
+        if (age < MaxEarlierFiles) {
+            m_recording.addOlderFile(*file);
+        } else {
+            (*file)->discard();
+        }
     }
     m_recording.setMaxDiskBytes(allowedBytes());
 }

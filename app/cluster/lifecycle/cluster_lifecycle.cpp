@@ -315,11 +315,13 @@ Result<void> ClusterLifecycle::waitUntilServing(NodeSet servers,
         for (const ServerStatus& server : now->servers) {
             if (!servers.contains(server.id) || (server.isHealthy() && (!isReady || isReady(server)))) continue;
             isDone = false;
-            const QString problem = !isUp(server)           ? tr("server %1 has exited")
-                                    : server.isFrozen       ? tr("server %1 is frozen")
-                                    : deadline.hasExpired() ? tr("server %1 is not serving after 60 s")
-                                                            : QString();
-            if (!problem.isEmpty()) return withLoggedErrors(plainError(problem.arg(server.id.value)));
+
+            const auto fail = [&](const QString& problem) {
+                return withLoggedErrors(plainError(problem.arg(server.id.value)));
+            };
+            if (!isUp(server)) return fail(tr("server %1 has exited"));
+            if (server.isFrozen) return fail(tr("server %1 is frozen"));
+            if (deadline.hasExpired()) return fail(tr("server %1 is not serving after 60 s"));
         }
         if (isDone) return {};
     }
