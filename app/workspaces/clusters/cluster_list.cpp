@@ -62,6 +62,25 @@ bool isDegraded(const ClusterStatus& status) {
            !std::ranges::all_of(status.report.servers, &ServerStatus::isHealthy);
 }
 
+/// Requires: `servers` is not empty.
+QString clientPortsText(const QList<ServerStatus>& servers) {
+    const int first = servers.first().clientPort;
+    const int last = servers.last().clientPort;
+    if (servers.size() == 1) return ClusterList::tr("Port %1").arg(first);
+
+    const bool areConsecutive = last - first + 1 == servers.size();
+    if (areConsecutive) return ClusterList::tr("Ports %1 to %2").arg(first).arg(last);
+    return ClusterList::tr("First port %1").arg(first);
+}
+
+/// Returns an invalid color for a cluster that was stopped.
+QColor clusterStateColor(const ClusterStatus& cluster, const Theme& theme) {
+    if (cluster.state == Cluster::State::Crashed || cluster.lacksQuorum()) return theme.statusError;
+    if (isDegraded(cluster)) return theme.statusWarning;
+    if (cluster.state == Cluster::State::Running) return theme.statusOk;
+    return {};
+}
+
 }  // namespace
 
 QString clusterStateText(const ClusterStatus& status) {
@@ -93,18 +112,10 @@ QList<ClusterList::Entry> ClusterList::entriesFor(const QList<ClusterStatus>& cl
         const QList<ServerStatus>& servers = cluster.report.servers;
         QStringList details{tr("Invalid configuration")};
         if (!servers.isEmpty()) {
-            const int first = servers.first().clientPort;
-            const int last = servers.last().clientPort;
             details = {tr("%1, %n server(s)", nullptr, static_cast<int>(servers.size())).arg(protocolTitle(cluster)),
-                       servers.size() == 1                  ? tr("Port %1").arg(first)
-                       : last - first + 1 == servers.size() ? tr("Ports %1 to %2").arg(first).arg(last)
-                                                            : tr("First port %1").arg(first)};
+                       clientPortsText(servers)};
         }
-        const bool isDown = cluster.state == Cluster::State::Crashed || cluster.lacksQuorum();
-        const QColor color = isDown                                     ? theme.statusError
-                             : isDegraded(cluster)                      ? theme.statusWarning
-                             : cluster.state == Cluster::State::Running ? theme.statusOk
-                                                                        : QColor();
+        const QColor color = clusterStateColor(cluster, theme);
         const QString state = clusterStateText(cluster);
         out.append({{Qt::DisplayRole, cluster.name},
                     {ClusterRole, cluster.name},

@@ -90,7 +90,10 @@ void ClusterMonitor::onPolled() {
     emit clustersRead(done->clusters);
     if (done == m_next && done->selected) emit detailsRead(done->details);
     m_running.reset();
-    m_timer.start(done != m_next ? 0 : done->selected ? DetailsIntervalMs : ListIntervalMs);
+
+    const bool isOutdated = done != m_next;
+    const int intervalMs = done->selected ? DetailsIntervalMs : ListIntervalMs;
+    m_timer.start(isOutdated ? 0 : intervalMs);
 }
 
 }  // namespace qs::app

@@ -74,7 +74,11 @@ QLayout* ClusterPage::createHeader() {
     m_rolling->setToolTip(tr("Restart one server at a time, the leader last, without losing the quorum"));
     m_open->setPrimary(true);
     connect(m_startStop, &QPushButton::clicked, this, [this] {
-        m_details.status.state == Cluster::State::Running ? request(u"stop"_s) : emit startRequested(m_details.status);
+        if (m_details.status.state == Cluster::State::Running) {
+            request(u"stop"_s);
+        } else {
+            emit startRequested(m_details.status);
+        }
     });
     connect(m_rolling, &QPushButton::clicked, this, [this] { request(u"restart"_s, {u"--rolling"_s}); });
     auto* roles = named(new QMenu(m_add), u"addServerMenu"_s);

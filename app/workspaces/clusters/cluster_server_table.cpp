@@ -29,6 +29,36 @@ public:
     }
 };
 
+QString serverStateText(const ServerStatus& server, const ClusterStatus& cluster) {
+    if (server.pid == 0) {
+        if (cluster.error && cluster.state == Cluster::State::Running) return ClusterServerTable::tr("Unknown");
+        if (server.hasCrashed || cluster.state == Cluster::State::Crashed) return ClusterServerTable::tr("Crashed");
+        return ClusterServerTable::tr("Stopped");
+    }
+
+    if (server.isFrozen) return ClusterServerTable::tr("Frozen");
+    if (!server.isMember) return ClusterServerTable::tr("Not a member");
+    return server.isServing ? ClusterServerTable::tr("Serving") : ClusterServerTable::tr("Not serving");
+}
+
+QString serverUptimeText(const ServerStatus& server) {
+    const qint64 minutes = server.uptimeMs / 60'000;
+    if (minutes == 0) return ClusterServerTable::tr("%1 s").arg(server.uptimeMs / 1000);
+    if (minutes < 60) return ClusterServerTable::tr("%1 min").arg(minutes);
+    return ClusterServerTable::tr("%1 h %2 min").arg(minutes / 60).arg(minutes % 60);
+}
+
+QColor serverStateColor(const ServerStatus& server, const Theme& theme) {
+    if (server.isHealthy()) return theme.statusOk;
+    if (server.hasCrashed) return theme.statusError;
+    return server.pid == 0 ? theme.mutedText : theme.statusWarning;
+}
+
+QColor serverRoleColor(const ServerStatus& server, const Theme& theme) {
+    if (server.hasCrashed) return theme.statusError;
+    return server.isFrozen ? theme.frozenNode : colorOf(server.role, theme);
+}
+
 }  // namespace
 
 ClusterServerTable::ClusterServerTable(QWidget* parent) : QTableWidget(0, Actions + 1, parent) {
@@ -72,26 +102,18 @@ QSize ClusterServerTable::minimumSizeHint() const {
 QStringList ClusterServerTable::cellTexts(const ServerStatus& server) const {
     const QString id = QString::number(server.id.value);
     const QString port = QString::number(server.clientPort);
-    if (server.pid == 0) {
-        const bool isUnknown = m_status.error && m_status.state == Cluster::State::Running;
-        const bool hasCrashed = server.hasCrashed || m_status.state == Cluster::State::Crashed;
-        return {id, isUnknown ? tr("Unknown") : hasCrashed ? tr("Crashed") : tr("Stopped"), {}, port};
-    }
-    const qint64 minutes = server.uptimeMs / 60'000;
+    const QString state = serverStateText(server, m_status);
+    if (server.pid == 0) return {id, state, {}, port};
+
     return {id,
-            server.isFrozen    ? tr("Frozen")
-            : !server.isMember ? tr("Not a member")
-            : server.isServing ? tr("Serving")
-                               : tr("Not serving"),
+            state,
             toQString(trace::toString(server.role)),
             port,
             QString::number(server.pid),
             QString::fromStdString(formatPosition(m_status.report.protocol, Zxid{server.lastZxid})),
             QString::number(server.connectionCount),
             tr("%1 MiB").arg(server.residentBytes >> 20),
-            minutes == 0   ? tr("%1 s").arg(server.uptimeMs / 1000)
-            : minutes < 60 ? tr("%1 min").arg(minutes)
-                           : tr("%1 h %2 min").arg(minutes / 60).arg(minutes % 60)};
+            serverUptimeText(server)};
 }
 
 QWidget* ClusterServerTable::createButtons(int row) {
@@ -133,16 +155,9 @@ void ClusterServerTable::setStatus(const ClusterStatus& status, bool isBusy, con
             if (row >= oldCount) setItem(row, column, new QTableWidgetItem);
             item(row, column)->setText(texts.value(column));
         }
-        item(row, State)
-            ->setForeground(server.isHealthy()  ? theme.statusOk
-                            : server.hasCrashed ? theme.statusError
-                            : server.pid == 0   ? theme.mutedText
-                                                : theme.statusWarning);
+        item(row, State)->setForeground(serverStateColor(server, theme));
         for (const Column column : {Id, Role})
-            item(row, column)
-                ->setForeground(server.hasCrashed ? theme.statusError
-                                : server.isFrozen ? theme.frozenNode
-                                                  : colorOf(server.role, theme));
+            item(row, column)->setForeground(serverRoleColor(server, theme));
         item(row, Role)->setFont(uiFont(FontSize::Table, server.role == trace::Role::Leading));
         const auto buttons = cellWidget(row, Actions)->findChildren<QToolButton*>();
         buttons[0]->setText(server.pid == 0 ? tr("Start") : tr("Restart"));

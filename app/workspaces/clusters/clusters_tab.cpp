@@ -129,12 +129,19 @@ void ClustersTab::onSelected(const QString& cluster, const QString& address) {
     m_address = address;
     m_page->reset(cluster);
     m_monitor->select(cluster);
-    address.isEmpty() ? m_pages->setCurrentIndex(cluster.isEmpty() ? EmptyPageIndex : ClusterPageIndex)
-                      : showConnectionPage();
+
+    if (!address.isEmpty()) {
+        showConnectionPage();
+        m_command->setPlainText(u"quorumscope connect "_s + address);
+    } else if (cluster.isEmpty()) {
+        m_pages->setCurrentIndex(EmptyPageIndex);
+        m_command->setPlainText(clusterCommandLine({u"list"_s}));
+    } else {
+        m_pages->setCurrentIndex(ClusterPageIndex);
+        m_command->setPlainText(clusterCommandLine({u"status"_s, cluster}));
+    }
+
     m_connectionTitle->setText(address.isEmpty() ? QString() : connectionFor(address).title());
-    m_command->setPlainText(!address.isEmpty()  ? u"quorumscope connect "_s + address
-                            : cluster.isEmpty() ? clusterCommandLine({u"list"_s})
-                                                : clusterCommandLine({u"status"_s, cluster}));
     m_result->hide();
 }
 

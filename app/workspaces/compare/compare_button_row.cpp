@@ -12,6 +12,20 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Returns why no fault can be injected now, or an empty string.
+QString faultsDisabledReason(const ComparisonState* state, bool hasStarted) {
+    if (!state) return CompareButtonRow::tr("The systems are starting.");
+    if (!hasStarted) return CompareButtonRow::tr("Click Start first.");
+    if (state->isViewingHistory()) return CompareButtonRow::tr("You are viewing history. Click \"Go to live\" first.");
+    if (state->isFinished)
+        return CompareButtonRow::tr("The comparison has finished. Click \"Start over\" to run a new one.");
+    return {};
+}
+
+}  // namespace
+
 CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* parent)
     : ButtonRow(parent),
       m_workloadText(
@@ -60,14 +74,8 @@ void CompareButtonRow::setSavedReportPath(const QString& file) {
 /// Highlights the button for the suggested next step.
 void CompareButtonRow::refresh(const ComparisonState* state, bool hasStarted) {
     const bool isFinished = state && state->isFinished;
-    const bool isPast = state && state->isViewingHistory();
     const bool hasFaults = state && (!state->faults.isEmpty() || !state->nextCommandTime().isNever());
-    const QString disabledReason = !state        ? tr("The systems are starting.")
-                                   : !hasStarted ? tr("Click Start first.")
-                                   : isPast      ? tr("You are viewing history. Click \"Go to live\" first.")
-                                   : isFinished
-                                       ? tr("The comparison has finished. Click \"Start over\" to run a new one.")
-                                       : QString();
+    const QString disabledReason = faultsDisabledReason(state, hasStarted);
     setStatusText(state && state->activePartition() ? tr("Partitions are inevitable. You choose the trade-off.")
                                                     : m_workloadText);
     m_start->setText(hasStarted ? tr("Start over") : tr("Start"));

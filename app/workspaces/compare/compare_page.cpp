@@ -280,7 +280,11 @@ void ComparePage::goToMoment(bool isForward) {
     moments.erase(moments.lower_bound(m_latest->liveTime), moments.end());
     if (isForward) {
         const auto next = moments.upper_bound(m_eventAt);
-        next == moments.end() ? goLive() : showHistory({*next});
+        if (next == moments.end()) {
+            goLive();
+        } else {
+            showHistory({*next});
+        }
     } else if (const auto current = moments.lower_bound(m_eventAt); current != moments.begin()) {
         showHistory({*std::prev(current)});
     }

@@ -164,6 +164,12 @@ bool isReconciling(const ComparisonState& state) {
            state.now - state.lastPartition()->endTime < ReconcileTime;
 }
 
+QString shortLostWritePattern(const compare::LostWrite& lost) {
+    if (lost.replacedBy.empty()) return CompareText::tr("key %1 = %2 on node %3 was lost");
+    if (lost.lostToUnacknowledgedWrite) return CompareText::tr("key %1 = %2 on node %3 overwritten by unacked %4");
+    return CompareText::tr("key %1 = %2 on node %3 overwritten by %4");
+}
+
 MetricRow lostWritesRow(const SystemState& system, const ComparisonState& state) {
     const SystemMetrics& metrics = system.metrics;
     const compare::LostWriteCounts& lost = metrics.lostWriteCounts;
@@ -186,10 +192,7 @@ MetricRow lostWritesRow(const SystemState& system, const ComparisonState& state)
                                          .arg(metrics.atRiskWriteCount);
         out.details = CompareText::tr("will be lost when the partition heals");
     } else if (const compare::LostWrite* last = exampleLostWrite(system, state)) {
-        const QString text = last->replacedBy.empty() ? CompareText::tr("key %1 = %2 on node %3 was lost")
-                             : last->lostToUnacknowledgedWrite
-                                 ? CompareText::tr("key %1 = %2 on node %3 overwritten by unacked %4")
-                                 : CompareText::tr("key %1 = %2 on node %3 overwritten by %4");
+        const QString text = shortLostWritePattern(*last);
         out.details = text.arg(last->write.key).arg(toQString(last->write.value)).arg(last->write.node.value);
         if (!last->replacedBy.empty()) out.details = out.details.arg(toQString(last->replacedBy));
     } else if (metrics.siblingMergeCount > 0 && !metrics.lastMergedSiblings.empty()) {
@@ -331,6 +334,14 @@ QString costSentence(const ComparisonState& state) {
     return joinAsSentence(state, hasLostWrites ? lossClause : writeLatencyClause);
 }
 
+QString recentPeriodPattern(const ComparisonState& state) {
+    if (state.isViewingHistory() || state.isFinished) return CompareText::tr("just before that, %1");
+
+    const bool isSinceChange = state.systems.front().metrics.isRecentWindowTruncated;
+    if (!isSinceChange) return CompareText::tr("in the last two seconds, %1");
+    return state.faults.isEmpty() ? CompareText::tr("since recovery, %1") : CompareText::tr("since then, %1");
+}
+
 /// Returns a sentence that describes the recent availability of the systems and names the period it covers.
 QString recentAvailabilitySentence(const ComparisonState& state) {
     const bool isFullyAvailable = std::ranges::all_of(state.systems, [](const SystemState& system) {
@@ -344,13 +355,7 @@ QString recentAvailabilitySentence(const ComparisonState& state) {
     const QString clauses =
         isFullyAvailable ? CompareText::tr("both systems were fully available") : joinClauses(state, recentClause);
     if (clauses.isEmpty()) return CompareText::tr("Waiting for responses.");
-    const bool isOld = state.isViewingHistory() || state.isFinished;
-    const bool isSinceChange = state.systems.front().metrics.isRecentWindowTruncated;
-    const QString when = isOld                    ? CompareText::tr("just before that, %1")
-                         : !isSinceChange         ? CompareText::tr("in the last two seconds, %1")
-                         : state.faults.isEmpty() ? CompareText::tr("since recovery, %1")
-                                                  : CompareText::tr("since then, %1");
-    return asSentence(when.arg(clauses));
+    return asSentence(recentPeriodPattern(state).arg(clauses));
 }
 
 /// Describes one lost write, or returns an empty string if none was lost.
@@ -360,6 +365,25 @@ QString lostWriteExample(const ComparisonState& state) {
             return asSentence(CompareText::tr("for example, %1", "a lost write").arg(lostWriteText(*last))) + u' ' +
                    CompareText::tr("Click \"Why?\" to go to that write.");
     return {};
+}
+
+QString lostWritePattern(const compare::LostWrite& lost) {
+    if (lost.replacedBy.empty()) return CompareText::tr("key %1 = %2, acknowledged by node %3, was lost");
+    if (lost.lostToUnacknowledgedWrite)
+        return CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by the unacknowledged write %4");
+    if (lost.lostToEarlierWrite)
+        return CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by the earlier write %4");
+    return CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by %4");
+}
+
+QString anomalyPattern(const SystemState& system) {
+    if (system.metrics.consistency == compare::ConsistencyLevel::None)
+        return CompareText::tr("%1 violated monotonic reads: a client had already seen a newer value",
+                               "within a sentence");
+    if (compare::countStaleReads(system.counterexample).count > 0)
+        return CompareText::tr(
+            "%1 is not linearizable: the last read returned a value that had already been overwritten");
+    return CompareText::tr("%1 is not linearizable: no order of these operations is consistent with real time");
 }
 
 }  // namespace
@@ -386,13 +410,7 @@ const compare::LostWrite* exampleLostWrite(const SystemState& system, const Comp
 }
 
 QString lostWriteText(const compare::LostWrite& lost) {
-    const QString what =
-        lost.replacedBy.empty() ? CompareText::tr("key %1 = %2, acknowledged by node %3, was lost")
-        : lost.lostToUnacknowledgedWrite
-            ? CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by the unacknowledged write %4")
-        : lost.lostToEarlierWrite
-            ? CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by the earlier write %4")
-            : CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by %4");
+    const QString what = lostWritePattern(lost);
     const QString text = what.arg(lost.write.key).arg(toQString(lost.write.value)).arg(lost.write.node.value);
     return lost.replacedBy.empty() ? text : text.arg(toQString(lost.replacedBy));
 }
@@ -479,14 +497,7 @@ QString activeFaultText(const ComparisonState& state) {
 
 QString anomalyText(const SystemState& system) {
     if (system.counterexample.empty()) return {};
-    const QString text =
-        system.metrics.consistency == compare::ConsistencyLevel::None
-            ? CompareText::tr("%1 violated monotonic reads: a client had already seen a newer value",
-                              "within a sentence")
-        : compare::countStaleReads(system.counterexample).count > 0
-            ? CompareText::tr(
-                  "%1 is not linearizable: the last read returned a value that had already been overwritten")
-            : CompareText::tr("%1 is not linearizable: no order of these operations is consistent with real time");
+    const QString text = anomalyPattern(system);
     const QString name = systemName(system.plan);
     return text.arg(
         traitsOf(system.plan.config.protocol).hasLeader ? CompareText::tr("%1 (CP for writes only)").arg(name) : name);

@@ -67,8 +67,17 @@ std::vector<CompareTimeline::Bar> CompareTimeline::barsForRow(int row, const The
     for (const AvailabilitySpan& span : system.availabilityHistory) {
         const bool isBad = !span.unavailableServers.empty() || span.stoppedServers.size() == servers;
         const bool isGood = !isBad && span.readOnlyServers.empty();
-        const QColor color = isGood ? theme.statusOk : isBad ? theme.statusError : theme.statusWarning;
-        const QColor fill = isGood ? theme.okTint : isBad ? theme.errorTint : theme.warningTint;
+
+        QColor color = theme.statusWarning;
+        QColor fill = theme.warningTint;
+        if (isGood) {
+            color = theme.statusOk;
+            fill = theme.okTint;
+        } else if (isBad) {
+            color = theme.statusError;
+            fill = theme.errorTint;
+        }
+
         out.push_back({span.startTime,
                        span.endTime,
                        availabilityText(span, servers),

@@ -110,10 +110,13 @@ QWidget* HistoricalTreeView::createHistoryPage() {
     connect(children, &QCheckBox::toggled, m_history, &HistoryModel::setIncludeChildren);
     connect(m_history, &HistoryModel::scanProgressed, this, [this, summary] {
         const int count = m_history->rowCount();
-        summary->setText(m_history->isScanning() ? tr("%n change(s) so far...", nullptr, count)
-                         : m_contents->history.hasGaps
-                             ? tr("%n change(s). The logs have gaps, so others may be missing.", nullptr, count)
-                             : tr("%n change(s) in the transactions below", nullptr, count));
+        if (m_history->isScanning()) {
+            summary->setText(tr("%n change(s) so far...", nullptr, count));
+        } else if (m_contents->history.hasGaps) {
+            summary->setText(tr("%n change(s). The logs have gaps, so others may be missing.", nullptr, count));
+        } else {
+            summary->setText(tr("%n change(s) in the transactions below", nullptr, count));
+        }
     });
     connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this](const QItemSelection& rows) {
         if (!rows.isEmpty()) emit zxidActivated(m_contents->tables.zxid(m_history->txnAt(rows.first().top())));

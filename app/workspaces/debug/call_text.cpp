@@ -230,10 +230,14 @@ void CallFormatter::formatExpiry(const ClientCallEntry& call, const trace::Sessi
     out.target =
         isCommitted ? CallStrings::tr("leader expires the session") : CallStrings::tr("leader proposes an expiry");
     out.status = isCommitted ? CardResponseStatus::Failure : CardResponseStatus::Unknown;
-    out.result = isByCommand ? CallStrings::tr("forced by a command")
-                 : session
-                     ? CallStrings::tr("last ping over %1 ago").arg(elapsedText(VirtualTime::ofMs(session->timeoutMs)))
-                     : CallStrings::tr("heartbeat timeout");
+
+    if (isByCommand) {
+        out.result = CallStrings::tr("forced by a command");
+    } else if (session) {
+        out.result = CallStrings::tr("last ping over %1 ago").arg(elapsedText(VirtualTime::ofMs(session->timeoutMs)));
+    } else {
+        out.result = CallStrings::tr("heartbeat timeout");
+    }
 }
 
 /// Formats a disconnect. A connection that never established a session is shown as a connection attempt.
@@ -268,10 +272,16 @@ void CallFormatter::formatFault(const ClientFault& fault, CallText& out) const {
     out.target = isFinished ? CallStrings::tr("network restored") : CallStrings::tr("network fault");
     out.status = isFinished ? CardResponseStatus::Success : CardResponseStatus::Failure;
     const bool isIsolated = m_run->index.membership().allMembers().without(cut).empty();
-    out.result = isFinished    ? CallStrings::tr("can reach all servers")
-                 : isIsolated  ? CallStrings::tr("isolated from all servers")
-                 : cut.empty() ? CallStrings::tr("delayed by %1").arg(elapsedText(fault.delay))
-                               : CallStrings::tr("cannot reach %1").arg(nodeListText(cut));
+
+    if (isFinished) {
+        out.result = CallStrings::tr("can reach all servers");
+    } else if (isIsolated) {
+        out.result = CallStrings::tr("isolated from all servers");
+    } else if (cut.empty()) {
+        out.result = CallStrings::tr("delayed by %1").arg(elapsedText(fault.delay));
+    } else {
+        out.result = CallStrings::tr("cannot reach %1").arg(nodeListText(cut));
+    }
 }
 
 CallText CallFormatter::format(const ClientCallEntry& call) {

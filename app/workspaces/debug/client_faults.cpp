@@ -127,16 +127,13 @@ void ClientFaultPanel::updateClientButtons(const PlacedClient* client) {
     const bool isCut = command::clears(cut.command, FaultKind::ClientCut);
     const QString isolatedReason =
         isClientIsolated(name, now) ? tr("This client is isolated from all servers.") : disconnectedReason;
-    configureButton(Cut, cut,
-                    disabledReason(cut.command, isUnnamed ? unnamedReason
-                                                : isCut   ? noClientReason
-                                                          : isolatedReason));
+    const QString cutReason = isCut ? noClientReason : isolatedReason;
+    configureButton(Cut, cut, disabledReason(cut.command, isUnnamed ? unnamedReason : cutReason));
+
     const ClientMenuItem all = isolateClientMenuItem(name, now);
     const bool heals = command::clears(all.command, FaultKind::ClientCut);
-    configureButton(Isolate, all,
-                    disabledReason(all.command, isUnnamed ? unnamedReason
-                                                : heals   ? QString()
-                                                          : noClientReason));
+    const QString isolateReason = heals ? QString() : noClientReason;
+    configureButton(Isolate, all, disabledReason(all.command, isUnnamed ? unnamedReason : isolateReason));
 }
 
 void ClientFaultPanel::updateEnsembleButtons() {
@@ -160,9 +157,11 @@ void ClientFaultPanel::refresh() {
     const std::string& name = m_context.run.viewState.selectedClient();
     const std::optional<PlacedClient> client = findClientByName(name, m_context.run);
     m_title->setText(name.empty() ? tr("Test a program") : tr("Test %1").arg(clientListName(name)));
-    m_location->setText(!client              ? QString()
-                        : client->connection ? tr("on node %1").arg(client->node.value)
-                                             : tr("not connected"));
+
+    QString location;
+    if (client) location = client->connection ? tr("on node %1").arg(client->node.value) : tr("not connected");
+    m_location->setText(location);
+
     updateClientButtons(client ? &*client : nullptr);
     updateEnsembleButtons();
 }

@@ -235,9 +235,15 @@ void RequestView::refresh() {
 void RequestView::showReadTracing() {
     const Capabilities& capabilities = m_context.live.capabilities();
     const bool isOn = m_context.live.isTracingReads();
-    m_omitted->setWrappedText(capabilities.isReadOnly ? tr("Reads that set no watch may not have been recorded.")
-                              : isOn                  ? tr("All reads are being recorded.")
-                                                      : tr("Reads that set no watch are not being recorded."));
+
+    if (capabilities.isReadOnly) {
+        m_omitted->setWrappedText(tr("Reads that set no watch may not have been recorded."));
+    } else if (isOn) {
+        m_omitted->setWrappedText(tr("All reads are being recorded."));
+    } else {
+        m_omitted->setWrappedText(tr("Reads that set no watch are not being recorded."));
+    }
+
     m_omitted->setVisible(!capabilities.tracesAllReads);
     m_traceReads->setVisible(!capabilities.tracesAllReads && !capabilities.isReadOnly);
     if (std::exchange(m_wasTracingReads, isOn) != isOn) m_traceReads->setChecked(isOn);

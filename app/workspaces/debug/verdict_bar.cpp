@@ -46,9 +46,14 @@ void VerdictBar::refresh() {
     for (const auto& each : std::span(faults).last(std::min(faults.size(), MaxShownFaults)))
         shown << tr("%1 at %2", "a fault and its time")
                      .arg(abbreviated(toQString(each.command)), timeText(each.time, extent.startUnixMs));
-    m_faults->setWrappedText(faults.empty()                   ? tr("No fault was injected.")
-                             : faults.size() > MaxShownFaults ? tr("Latest faults: %1").arg(shown.join(u"; "))
-                                                              : tr("Faults: %1").arg(shown.join(u"; ")));
+
+    if (faults.empty()) {
+        m_faults->setWrappedText(tr("No fault was injected."));
+    } else if (faults.size() > MaxShownFaults) {
+        m_faults->setWrappedText(tr("Latest faults: %1").arg(shown.join(u"; ")));
+    } else {
+        m_faults->setWrappedText(tr("Faults: %1").arg(shown.join(u"; ")));
+    }
 }
 
 void VerdictBar::paintEvent(QPaintEvent*) {

@@ -138,6 +138,17 @@ bool ChallengePanel::canUndo() const {
     return m_challenge.previousAttempt || (m_evaluator.moveCount() > 0 && !m_challenge.showsSolution);
 }
 
+QString ChallengePanel::breakItProgressText() const {
+    if (m_challenge.showsSolution) {
+        if (m_context.run.index.isLive()) return tr("Playing the solution. Watch the messages.");
+        return tr("Viewing history. Return to the live view to continue the demo.");
+    }
+
+    if (!m_challenge.previousDefeat.value.empty())
+        return ChallengeText::previousFailureExplanation(m_challenge.previousDefeat, m_context.run.index.tables());
+    return m_evaluator.moveCount() > 0 ? tr("Attempt in progress.") : tr("Propose a value, then deliver messages.");
+}
+
 void ChallengePanel::refreshBreakIt() {
     const trace::Tables& tables = m_context.run.index.tables();
     m_hintButton->setEnabled(verdict() == Verdict::InProgress && !m_challenge.showsSolution);
@@ -145,14 +156,7 @@ void ChallengePanel::refreshBreakIt() {
     switch (verdict()) {
         case Verdict::InProgress:
         case Verdict::Undetermined:
-            return m_state->setWrappedText(
-                m_challenge.showsSolution && !m_context.run.index.isLive()
-                    ? tr("Viewing history. Return to the live view to continue the demo.")
-                : m_challenge.showsSolution ? tr("Playing the solution. Watch the messages.")
-                : !m_challenge.previousDefeat.value.empty()
-                    ? ChallengeText::previousFailureExplanation(m_challenge.previousDefeat, tables)
-                : m_evaluator.moveCount() > 0 ? tr("Attempt in progress.")
-                                              : tr("Propose a value, then deliver messages."));
+            return m_state->setWrappedText(breakItProgressText());
         case Verdict::Lost:
             return m_state->setWrappedText(
                 tr("This attempt can no longer succeed. %1")
@@ -175,9 +179,14 @@ void ChallengePanel::refreshStallIt() {
         m_best = messages;
         emit bestScoreChanged(messages);
     }
-    const QString bestText = beatsBest && usedHint ? tr("No new record because you used hints.")
-                             : m_best > 0          ? tr("Your best: %1.").arg(m_best)
-                                                   : QString();
+
+    QString bestText;
+    if (beatsBest && usedHint) {
+        bestText = tr("No new record because you used hints.");
+    } else if (m_best > 0) {
+        bestText = tr("Your best: %1.").arg(m_best);
+    }
+
     m_hintButton->setEnabled(m_evaluator.verdict() == Verdict::InProgress);
     if (m_evaluator.verdict() == Verdict::Invalid && m_evaluator.hasDroppedMessage())
         return m_state->setWrappedText(tr("A message was dropped, so this attempt does not count."));

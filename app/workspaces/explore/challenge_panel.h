@@ -46,6 +46,7 @@ private:
     void setUpLayout();
     void applyStyle();
     void refresh();
+    QString breakItProgressText() const;
     void refreshBreakIt();
     void refreshStallIt();
     /// Returns the current verdict. An Undetermined attempt is reported as InProgress until the solver proves that no

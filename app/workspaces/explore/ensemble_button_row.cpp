@@ -96,7 +96,8 @@ void EnsembleButtonRow::refresh() {
     const QList<ActiveFault> faults = activeFaults(index);
     const bool hasFaults = m_context.sink.isReplayingLiveCluster() ? hasAnyFault(targetState()) : !faults.isEmpty();
     const bool any = hasFaults || !m_context.live.armedTriggerText().isEmpty();
-    const QString why = !historyReason.isEmpty() ? historyReason : any ? QString() : tr("There are no active faults.");
+    QString why = historyReason;
+    if (why.isEmpty() && !any) why = tr("There are no active faults.");
     setButtonState(*m_heal, why, formatCommands(recoveryCommandsFor(faults)));
 
     const QString& trigger = m_context.live.armedTriggerText();

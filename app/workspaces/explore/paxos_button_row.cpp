@@ -133,10 +133,10 @@ void PaxosButtonRow::refreshButtons(const QString& historyReason) {
     setButtonState(*m_propose, historyReason.isEmpty() ? disabledReason : historyReason,
                    disabledReason.isEmpty() ? m_proposing.nextProposalLabel() : QString());
     const NodeId node = crashTarget();
-    const QString noNodeReason = tr("No node is running.");
+    const QString noNodeReason = node ? QString() : tr("No node is running.");
     const QString tip =
         node ? tr("Crash %1. Click the arrow to select a different node.").arg(nodePhrase(node, tables)) : QString();
-    setButtonState(*m_crash, !historyReason.isEmpty() ? historyReason : node ? QString() : noNodeReason, tip);
+    setButtonState(*m_crash, historyReason.isEmpty() ? noNodeReason : historyReason, tip);
 }
 
 }  // namespace qs::app

@@ -160,15 +160,22 @@ void FaultTestPage::refresh() {
     const bool hasRuns = !m_session->runs().isEmpty();
     const QJsonObject& report = m_session->report();
     const QString error = report[u"error"].toString();
-    m_run->setPlainText(isRunning ? tr("Cancel") : report.isEmpty() ? tr("Run", "a test") : tr("Run again"));
+
+    if (isRunning) {
+        m_run->setPlainText(tr("Cancel"));
+        m_headline->setText(m_session->progress()[u"text"].toString());
+    } else if (report.isEmpty()) {
+        m_run->setPlainText(tr("Run", "a test"));
+        m_headline->setText(tr("Find out which faults break your program"));
+    } else {
+        m_run->setPlainText(tr("Run again"));
+        m_headline->setText(hasRuns ? report[u"summary"].toString() : tr("The program was not tested"));
+    }
+
     m_run->setLineIcon(isRunning ? Icon::Pause : Icon::Resume);
     m_run->setPrimary(!isRunning);
     m_run->setEnabled(isRunning || !m_command->text().trimmed().isEmpty());
     m_headline->setFont(uiFont(FontSize::Heading, true));
-    m_headline->setText(isRunning          ? m_session->progress()[u"text"].toString()
-                        : report.isEmpty() ? tr("Find out which faults break your program")
-                        : hasRuns          ? report[u"summary"].toString()
-                                           : tr("The program was not tested"));
     m_progress->setVisible(isRunning);
     m_progress->setRange(0, m_session->progress()[u"total"].toInt(1));
     m_progress->setValue(m_session->progress()[u"done"].toInt());

@@ -99,10 +99,13 @@ private:
         if (!isOpen)
             return drawText(p, uiFont(FontSize::Small), theme.mutedText, box, Qt::AlignCenter | Qt::TextWordWrap,
                             cell.data().toString());
-        const auto [symbol, color, fill] =
-            outcome == Different ? std::tuple(Icon::Fault, theme.statusError, theme.errorTint)
-            : outcome == Hang    ? std::tuple(Icon::Clock, theme.statusWarning, theme.warningTint)
-                                 : std::tuple(Icon::Close, theme.text, theme.background);
+
+        const auto styleOfFailure = [&] {
+            if (outcome == Different) return std::tuple(Icon::Fault, theme.statusError, theme.errorTint);
+            if (outcome == Hang) return std::tuple(Icon::Clock, theme.statusWarning, theme.warningTint);
+            return std::tuple(Icon::Close, theme.text, theme.background);
+        };
+        const auto [symbol, color, fill] = styleOfFailure();
         drawRoundedRect(p, Qt::NoPen, fill, box, Radius);
         const qreal width = p.fontMetrics().horizontalAdvance(cell.data().toString()) + 4;
         if (width + icon.width() + 4 <= box.width()) {

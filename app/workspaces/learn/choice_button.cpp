@@ -33,9 +33,11 @@ ChoiceButton::ChoiceButton(const QString& label, QWidget* parent) : QAbstractBut
 
 void ChoiceButton::setVerdict(Verdict verdict) {
     m_verdict = verdict;
-    setAccessibleDescription(verdict == Verdict::Correct     ? tr("correct")
-                             : verdict == Verdict::Incorrect ? tr("incorrect")
-                                                             : QString());
+
+    QString description;
+    if (verdict == Verdict::Correct) description = tr("correct");
+    if (verdict == Verdict::Incorrect) description = tr("incorrect");
+    setAccessibleDescription(description);
     update();
 }
 
@@ -64,13 +66,22 @@ void ChoiceButton::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     const bool right = m_verdict == Verdict::Correct;
     const bool wrong = m_verdict == Verdict::Incorrect;
-    const QColor mark = right ? theme.statusOk : wrong ? theme.statusError : theme.accent;
     const bool isHighlighted = right || wrong || isChecked();
-    QColor fill = right         ? theme.okTint
-                  : wrong       ? theme.errorTint
-                  : isChecked() ? theme.selectionBackground
-                                : theme.surface;
-    if (!isHighlighted && underMouse() && isEnabled()) fill = theme.raisedSurface;
+
+    QColor mark = theme.accent;
+    QColor fill = theme.surface;
+    if (right) {
+        mark = theme.statusOk;
+        fill = theme.okTint;
+    } else if (wrong) {
+        mark = theme.statusError;
+        fill = theme.errorTint;
+    } else if (isChecked()) {
+        fill = theme.selectionBackground;
+    } else if (underMouse() && isEnabled()) {
+        fill = theme.raisedSurface;
+    }
+
     paintRoundedBox(p, rect(), fill, isHighlighted ? mark : theme.controlBorder, isHighlighted ? 2 : 1);
     if (hasFocus()) paintRoundedBox(p, rect().adjusted(3, 3, -3, -3), Qt::transparent, theme.accent, 1);
 

@@ -17,6 +17,11 @@ constexpr int LessonCardPadding = 12;
 constexpr int LessonCardIconSize = 14;
 constexpr int QuestionLines = 3;
 
+Icon lessonKindIcon(const LessonEntry& lesson) {
+    if (lesson.isLesson()) return Icon::Clock;
+    return lesson.isInGuide() ? Icon::File : Icon::Resume;
+}
+
 }  // namespace
 
 LessonCard::LessonCard(const LessonEntry& lesson, QWidget* parent)
@@ -68,8 +73,7 @@ void LessonCard::paintEvent(QPaintEvent*) {
     area.setTop(area.bottom() - p.fontMetrics().height());
     const int side = scaled(LessonCardIconSize);
     const auto iconAt = [&](int x) { return QRectF(x, area.center().y() - side / 2.0 + 1, side, side); };
-    const Icon icon = m_lesson.isLesson() ? Icon::Clock : m_lesson.isInGuide() ? Icon::File : Icon::Resume;
-    paintIcon(p, icon, iconAt(area.left()), theme.mutedText);
+    paintIcon(p, lessonKindIcon(m_lesson), iconAt(area.left()), theme.mutedText);
     p.setPen(theme.mutedText);
     p.drawText(area.adjusted(side + scaled(4), 0, 0, 0), Qt::AlignVCenter, lengthText());
     QRect status;

@@ -50,6 +50,12 @@ QString withNonBreakingPaths(QString text) {
     return text.replace(begin, u"/\u2060"_s);
 }
 
+TaskCard::State taskStateAt(LessonPosition::Stage stage) {
+    if (stage == LessonPosition::Stage::Question) return TaskCard::State::Upcoming;
+    if (stage == LessonPosition::Stage::Task) return TaskCard::State::Active;
+    return TaskCard::State::Done;
+}
+
 }  // namespace
 
 LessonPanel::LessonPanel(LessonState& lesson, const TraceIndex& index, QWidget* parent)
@@ -180,7 +186,12 @@ void LessonPanel::advance() {
     if (m_lesson.position().stage == Stage::Task) return m_doIt->click();
     if (m_lesson.position().stage == Stage::Failed) return m_back->click();
     if (m_lesson.position().stage != Stage::Finished) return m_lesson.advance();
-    emit m_nextLesson.isEmpty() ? lessonListRequested() : nextLessonRequested();
+
+    if (m_nextLesson.isEmpty()) {
+        emit lessonListRequested();
+    } else {
+        emit nextLessonRequested();
+    }
 }
 
 void LessonPanel::setNextLesson(const QString& question) {
@@ -236,11 +247,17 @@ void LessonPanel::restoreFocus() {
     if (isUsable && m_next->isEnabled() == m_next->hasFocus()) return;
     const bool mayChoose = !m_choices.isEmpty() && m_choices.first()->isEnabled() && m_lesson.selectedChoiceIndex() < 0;
     const bool hasFailed = m_lesson.position().stage == Stage::Failed;
-    QWidget* next = m_next->isEnabled()   ? static_cast<QWidget*>(m_next)
-                    : mayChoose           ? m_choices.first()
-                    : m_doIt->isVisible() ? static_cast<QWidget*>(m_doIt)
-                    : hasFailed           ? static_cast<QWidget*>(m_back)
-                                          : this;
+
+    QWidget* next = this;
+    if (m_next->isEnabled()) {
+        next = m_next;
+    } else if (mayChoose) {
+        next = m_choices.first();
+    } else if (m_doIt->isVisible()) {
+        next = m_doIt;
+    } else if (hasFailed) {
+        next = m_back;
+    }
     next->setFocus(Qt::OtherFocusReason);
 }
 
@@ -283,10 +300,14 @@ void LessonPanel::refreshChoices() {
         const bool right = m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isCorrect();
         const bool chosen = m_lesson.selectedChoiceIndex() == i;
         using Verdict = ChoiceButton::Verdict;
-        button.setVerdict(!isGraded ? Verdict::Ungraded
-                          : right   ? Verdict::Correct
-                          : chosen  ? Verdict::Incorrect
-                                    : Verdict::Ungraded);
+        Verdict verdict = Verdict::Ungraded;
+        if (isGraded && right) {
+            verdict = Verdict::Correct;
+        } else if (isGraded && chosen) {
+            verdict = Verdict::Incorrect;
+        }
+
+        button.setVerdict(verdict);
         button.setChecked(chosen);
         button.setEnabled(open);
         button.setVisible(stage != Stage::Finished);
@@ -298,9 +319,7 @@ void LessonPanel::refreshText() {
     const Stage stage = m_lesson.position().stage;
     const bool hasTask = page && !page->task.text.empty() && stage != Stage::Finished && stage != Stage::Failed;
     m_task->setVisible(hasTask);
-    m_task->setState(stage == Stage::Question ? TaskCard::State::Upcoming
-                     : stage == Stage::Task   ? TaskCard::State::Active
-                                              : TaskCard::State::Done);
+    m_task->setState(taskStateAt(stage));
     QString verdict;
     QString text;
     if (m_playbackState == PlaybackState::ViewingHistory && (stage == Stage::Task || stage == Stage::Playing)) {
@@ -339,14 +358,23 @@ void LessonPanel::refreshText() {
 void LessonPanel::refreshButtons() {
     const Stage stage = m_lesson.position().stage;
     const bool last = m_lesson.position().pageNumber == m_lesson.lesson().pages.size();
-    m_next->setText(stage == Stage::Finished ? (m_nextLesson.isEmpty() ? tr("All lessons") : tr("Next lesson"))
-                    : last && stage == Stage::Explanation ? tr("Finish")
-                                                          : tr("Next"));
+
+    QString text = tr("Next");
+    QString toolTip;
+    if (stage == Stage::Question && m_lesson.selectedChoiceIndex() < 0) {
+        toolTip = tr("Select an answer first.");
+    } else if (stage == Stage::Task) {
+        toolTip = tr("Complete the task first.");
+    } else if (stage == Stage::Explanation && last) {
+        text = tr("Finish");
+    } else if (stage == Stage::Finished) {
+        text = m_nextLesson.isEmpty() ? tr("All lessons") : tr("Next lesson");
+        toolTip = m_nextLesson;
+    }
+    m_next->setText(text);
     m_next->setEnabled(stage == Stage::Finished || m_lesson.canContinue());
-    m_next->setToolTip(stage == Stage::Question && m_lesson.selectedChoiceIndex() < 0 ? tr("Select an answer first.")
-                       : stage == Stage::Task                                         ? tr("Complete the task first.")
-                       : stage == Stage::Finished                                     ? m_nextLesson
-                                                                                      : QString());
+    m_next->setToolTip(toolTip);
+
     m_back->setEnabled(backPage() > 0);
     m_back->setToolTip(backPage() > 0 ? tr("Replay the lesson up to step %1").arg(backPage()) : QString());
     m_doIt->setVisible(stage == Stage::Task);
@@ -373,10 +401,10 @@ void LessonPanel::collapseToFit() {
         part->show();
 
     using Groups = QList<QList<QWidget*>>;
-    const Groups expendable = stage == Stage::Question ? Groups{task}
-                              : stage == Stage::Explanation
-                                  ? Groups{task, otherChoices, situation, {m_question}, gradedChoices}
-                                  : Groups{otherChoices, situation};
+    Groups expendable{otherChoices, situation};
+    if (stage == Stage::Question) expendable = Groups{task};
+    if (stage == Stage::Explanation) expendable = Groups{task, otherChoices, situation, {m_question}, gradedChoices};
+
     const QWidget& inside = *m_area->widget();
     for (const QList<QWidget*>& group : expendable) {
         // The parts know their heights only after the layout has given them their widths.

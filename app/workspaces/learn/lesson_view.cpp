@@ -63,9 +63,8 @@ void LessonView::updatePanel() {
 
 void LessonView::updatePlaybackState() {
     using enum LessonPanel::PlaybackState;
-    m_panel->setPlaybackState(!m_context.run.index.isLive()          ? ViewingHistory
-                              : m_context.live.speedSetting().paused ? Paused
-                                                                     : Running);
+    const auto liveState = m_context.live.speedSetting().paused ? Paused : Running;
+    m_panel->setPlaybackState(m_context.run.index.isLive() ? liveState : ViewingHistory);
     showHint();
 }
 

@@ -35,9 +35,13 @@ void TaskCard::setTask(const QString& text) {
 
 void TaskCard::setState(State state) {
     m_done = state == State::Done;
-    m_note->setWrappedText(m_done                     ? tr("Done.")
-                           : state == State::Upcoming ? tr("Select an answer above first.")
-                                                      : tr("Paused until you complete the task."));
+    if (m_done) {
+        m_note->setWrappedText(tr("Done."));
+    } else if (state == State::Upcoming) {
+        m_note->setWrappedText(tr("Select an answer above first."));
+    } else {
+        m_note->setWrappedText(tr("Paused until you complete the task."));
+    }
     update();
 }
 

@@ -18,24 +18,41 @@ QString configValueText(const ConfigValue& value) {
     return value.text.isEmpty() ? ConfigScene::tr("(empty)", "a value") : value.text;
 }
 
-RecipeCard cardOf(const ConfigState& config, std::size_t i, const QRectF& box) {
-    const ConfigValue& value = config.values[i];
-    const bool isCurrent = i + 1 == config.values.size();
+QString valueStateText(const ConfigState& config, std::size_t i) {
     const auto readers = std::ranges::count_if(
         config.readers, [i](const ConfigReader& each) { return each.valueIndex == i && !each.isUncertain; });
+    if (readers > 0) return ConfigScene::tr("cached by %n client(s)", nullptr, static_cast<int>(readers));
+
+    const bool isCurrent = i + 1 == config.values.size();
+    if (config.values[i].wasRead)
+        return isCurrent ? ConfigScene::tr("has been read") : ConfigScene::tr("read, then replaced");
+    if (!config.areReadsComplete) return ConfigScene::tr("no read recorded");
+    return isCurrent ? ConfigScene::tr("not read yet") : ConfigScene::tr("never read");
+}
+
+RecipeCard::Style valueStyle(const ConfigState& config, std::size_t i) {
+    const bool isCurrent = i + 1 == config.values.size();
+    if (isCurrent) return RecipeCard::Style::Good;
+
+    const bool mayHaveBeenRead = config.values[i].wasRead || !config.areReadsComplete;
+    return mayHaveBeenRead ? RecipeCard::Style::Waiting : RecipeCard::Style::Stale;
+}
+
+QString readerStateText(const ConfigState& config, const ConfigReader& reader) {
+    if (reader.isUncertain) return ConfigScene::tr("value unknown");
+    if (!reader.valueIndex) return ConfigScene::tr("has a stale value");
+    if (*reader.valueIndex + 1 == config.values.size()) return ConfigScene::tr("up to date");
+    return ConfigScene::tr("still has %1").arg(configValueText(config.values[*reader.valueIndex]));
+}
+
+RecipeCard cardOf(const ConfigState& config, std::size_t i, const QRectF& box) {
+    const ConfigValue& value = config.values[i];
     RecipeCard out;
     out.box = box;
     out.title = configValueText(value);
     out.znodeName = value.writerName.isEmpty() ? QString() : ConfigScene::tr("set by %1").arg(value.writerName);
-    out.stateText = readers > 0 ? ConfigScene::tr("cached by %n client(s)", nullptr, static_cast<int>(readers))
-                    : value.wasRead
-                        ? (isCurrent ? ConfigScene::tr("has been read") : ConfigScene::tr("read, then replaced"))
-                    : !config.areReadsComplete ? ConfigScene::tr("no read recorded")
-                    : isCurrent                ? ConfigScene::tr("not read yet")
-                                               : ConfigScene::tr("never read");
-    out.style = isCurrent                                   ? RecipeCard::Style::Good
-                : value.wasRead || !config.areReadsComplete ? RecipeCard::Style::Waiting
-                                                            : RecipeCard::Style::Stale;
+    out.stateText = valueStateText(config, i);
+    out.style = valueStyle(config, i);
     out.badge = ConfigScene::tr("version %1").arg(value.version);
     return out;
 }
@@ -50,11 +67,7 @@ RecipeCard cardOf(const ConfigState& config, const ConfigReader& reader, const Q
     if (reader.isUncertain)
         out.toolTip = ConfigScene::tr(
             "Its watch has fired. It may have read again without a watch, and such reads are not all recorded.");
-    out.stateText = reader.isUncertain   ? ConfigScene::tr("value unknown")
-                    : !reader.valueIndex ? ConfigScene::tr("has a stale value")
-                    : isUpToDate
-                        ? ConfigScene::tr("up to date")
-                        : ConfigScene::tr("still has %1").arg(configValueText(config.values[*reader.valueIndex]));
+    out.stateText = readerStateText(config, reader);
     return out;
 }
 

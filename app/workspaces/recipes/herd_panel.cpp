@@ -134,21 +134,23 @@ void HerdPanel::showLock(const LockState& lock, command::Recipe recipe) {
     const QString foreign =
         isElection ? tr("This election belongs to another program.") : tr("This lock belongs to another program.");
     const QString other = lock.queue.empty() ? tr("The queue is empty.") : foreign;
-    const QString why = !historyReason.isEmpty() ? historyReason : isBuiltIn ? QString() : other;
+    QString why = historyReason;
+    if (why.isEmpty() && !isBuiltIn) why = other;
+
     const bool herd = isBuiltIn ? group()->wakesAll : lock.hasHerdEffect;
     m_modes->setCurrentIndex(herd);
-    m_note->setWrappedText(!herd        ? tr("Each waiter watches its predecessor.")
-                           : isElection ? tr("All watch the leader, then retry.")
-                                        : tr("All watch the holder, then retry."));
+    const QString herdNote =
+        isElection ? tr("All watch the leader, then retry.") : tr("All watch the holder, then retry.");
+    m_note->setWrappedText(herd ? herdNote : tr("Each waiter watches its predecessor."));
     recordNotifications(lock, herd);
     for (QWidget* each : std::initializer_list<QWidget*>{m_modes, m_many}) {
         each->setEnabled(why.isEmpty());
         each->setToolTip(why);
     }
     const bool isMany = isBuiltIn && group()->clients >= LargeClientCount;
-    const QString text = isElection ? (isMany ? tr("Back to %1 candidates") : tr("Run with %1 candidates"))
-                                    : (isMany ? tr("Back to %1 clients") : tr("Run with %1 clients"));
-    m_many->setText(text.arg(isMany ? SmallClientCount : LargeClientCount));
+    const QString fewer = isElection ? tr("Back to %1 candidates") : tr("Back to %1 clients");
+    const QString more = isElection ? tr("Run with %1 candidates") : tr("Run with %1 clients");
+    m_many->setText(isMany ? fewer.arg(SmallClientCount) : more.arg(LargeClientCount));
 }
 
 /// Records how many clients the last lock release woke. Ignores a count that was measured in the previous watch mode.

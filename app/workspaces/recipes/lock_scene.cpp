@@ -22,9 +22,19 @@ struct Dimensions {
     explicit Dimensions(QSizeF available, qreal factor) : scale(factor), size(available / factor) {
         const bool low = size.height() < 480;
         const bool veryLow = size.height() < 360;
+
+        if (veryLow) {
+            holderCardSize = {212, 124};
+            waiterCardSize = {168, 112};
+        } else if (low) {
+            holderCardSize = {212, 142};
+            waiterCardSize = {168, 122};
+        } else {
+            holderCardSize = {224, 170};
+            waiterCardSize = {176, 144};
+        }
+
         holderTop = veryLow ? 60 : 72;
-        holderCardSize = low ? QSizeF(212, veryLow ? 124 : 142) : QSizeF(224, 170);
-        waiterCardSize = low ? QSizeF(168, veryLow ? 112 : 122) : QSizeF(176, 144);
         resourceHeight = low ? 96 : 116;
         margin = size.width() < 900 ? 24 : 32;
     }
@@ -73,10 +83,7 @@ public:
             return m_out;
         }
         if (m_lock.queue.empty()) {
-            m_out.placeholderText =
-                m_isBuiltIn ? (isElection() ? tr("The candidates are connecting.") : tr("The clients are connecting."))
-                : isElection() ? tr("No election has been detected. If your program holds one, enter its path above.")
-                               : tr("No lock has been detected. If your program uses one, enter its path above.");
+            m_out.placeholderText = emptyQueueText();
             return m_out;
         }
         m_out.subtitle = ruleText();
@@ -171,22 +178,14 @@ private:
         if (i > 0 && !entry.isHolder && !entry.isUncertain && !entry.isDeadlocked && !isSingleZnode())
             out.badge = m_lock.queue[i - 1].isHolder && i == 1 ? tr("next", "in the queue")
                                                                : tr("position %1", "in the queue").arg(i + 1);
-        out.stateText = !entry.isHolder  ? tr("waiting")
-                        : !wasNotified   ? tr("first, not notified")
-                        : !knowsItHolds  ? (isElection() ? tr("resigning") : tr("releasing the lock"))
-                        : entry.isReader ? tr("holds a read lock")
-                        : isElection()   ? tr("leader")
-                                         : tr("holds the lock");
+        out.stateText = queueStateText(entry, wasNotified, knowsItHolds);
         if (entry.isUncertain && !builtIn) out.stateText = tr("unknown", "whether a client holds the lock");
         if (isSingleZnode()) out.stateText = singleZnodeStateText(entry);
         if (entry.isDeadlocked) {
             out.style = RecipeCard::Style::Error;
             out.stateText = tr("deadlocked");
         }
-        if (entry.lifetime.isPartitioned)
-            out.stateText = !entry.isHolder ? tr("waiting, isolated")
-                            : isElection()  ? tr("leader, isolated")
-                                            : tr("holder, isolated");
+        if (entry.lifetime.isPartitioned) out.stateText = isolatedStateText(entry);
         if (builtIn && builtIn->state == trace::ClientProcessState::Frozen) out.stateText = tr("frozen");
         if (builtIn && builtIn->state == trace::ClientProcessState::Dead) out.stateText = tr("crashed");
         if (builtIn && entry.isHolder && knowsItHolds) out.holdDurationText = secondsSince(builtIn->heldSince);
@@ -198,6 +197,25 @@ private:
                 .arg(out.znodeName, toQString(entry.session), QString::number(timeout / 1000), tokenText(entry.token));
         if (!out.znodeData.isEmpty()) out.toolTip += u'\n' + out.znodeData;
         return out;
+    }
+
+    QString emptyQueueText() const {
+        if (m_isBuiltIn) return isElection() ? tr("The candidates are connecting.") : tr("The clients are connecting.");
+        if (isElection()) return tr("No election has been detected. If your program holds one, enter its path above.");
+        return tr("No lock has been detected. If your program uses one, enter its path above.");
+    }
+
+    QString queueStateText(const LockEntry& entry, bool wasNotified, bool knowsItHolds) const {
+        if (!entry.isHolder) return tr("waiting");
+        if (!wasNotified) return tr("first, not notified");
+        if (!knowsItHolds) return isElection() ? tr("resigning") : tr("releasing the lock");
+        if (entry.isReader) return tr("holds a read lock");
+        return isElection() ? tr("leader") : tr("holds the lock");
+    }
+
+    QString isolatedStateText(const LockEntry& entry) const {
+        if (!entry.isHolder) return tr("waiting, isolated");
+        return isElection() ? tr("leader, isolated") : tr("holder, isolated");
     }
 
     QString singleZnodeStateText(const LockEntry& entry) const {
@@ -380,12 +398,14 @@ private:
                                                 : tr("Stopped writing when the connection was lost.");
     }
 
+    QString lateWriteResultText(const ResourceWrite& late) const {
+        if (late.isRejected) return tr("rejected: %1 < %2").arg(tokenText(late.token), tokenText(late.highestToken));
+        return late.token < late.highestToken ? tr("accepted: no fencing") : tr("accepted: no newer token");
+    }
+
     void addLateWrite(const ResourceWrite& late, const QRectF& card) {
         const qreal y = card.center().y();
-        const QString text = late.isRejected
-                                 ? tr("rejected: %1 < %2").arg(tokenText(late.token), tokenText(late.highestToken))
-                             : late.token < late.highestToken ? tr("accepted: no fencing")
-                                                              : tr("accepted: no newer token");
+        const QString text = lateWriteResultText(late);
         m_out.arrows.push_back({late.isRejected ? RecipeArrow::Style::RejectedWrite : RecipeArrow::Style::StaleWrite,
                                 {card.left(), y, m_out.resource->box.right(), y},
                                 tr("write, token %1").arg(tokenText(late.token)),

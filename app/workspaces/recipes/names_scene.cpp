@@ -25,11 +25,14 @@ QString stateOf(const AssignedName& name) {
     return name.number < 0 ? NamesScene::tr("counter overflowed") : name.znodeName;
 }
 
+RecipeCard::Style cardStyleOf(const AssignedName& name) {
+    if (name.isDuplicate) return RecipeCard::Style::Error;
+    return name.isDeleted ? RecipeCard::Style::Stale : RecipeCard::Style::Waiting;
+}
+
 RecipeCard cardOf(const AssignedName& name, const QRectF& box) {
     RecipeCard out;
-    out.style = name.isDuplicate ? RecipeCard::Style::Error
-                : name.isDeleted ? RecipeCard::Style::Stale
-                                 : RecipeCard::Style::Waiting;
+    out.style = cardStyleOf(name);
     out.box = box;
     out.title = QString::number(name.number);
     out.badge = name.clientLabel;

@@ -18,9 +18,15 @@ struct RecipeCardText {
 void RecipeCard::setSessionState(const SessionLifetime& session, std::int32_t timeoutMs) {
     isExpiring = session.state != SessionLifetime::State::Renewed;
     const bool isKnown = isExpiring || !session.isExternal;
-    sessionText = isExpiring ? lifetimeText(session)
-                  : isKnown  ? RecipeCardText::tr("session")
-                             : RecipeCardText::tr("session timeout %1 s").arg(timeoutMs / 1000.0);
+
+    if (isExpiring) {
+        sessionText = lifetimeText(session);
+    } else if (isKnown) {
+        sessionText = RecipeCardText::tr("session");
+    } else {
+        sessionText = RecipeCardText::tr("session timeout %1 s").arg(timeoutMs / 1000.0);
+    }
+
     if (isKnown)
         remainingTimeoutFraction =
             std::clamp(static_cast<qreal>(session.remaining.ms()) / std::max(1, timeoutMs), 0.0, 1.0);

@@ -35,10 +35,17 @@ RecipeCard cardOf(const RegisteredService& service, const QRectF& box) {
     out.style = out.isExpiring ? RecipeCard::Style::Stale : RecipeCard::Style::Good;
     const QString silent = RegistryScene::tr("%1 s", "time since the instance's last heartbeat")
                                .arg(service.timeSinceHeartbeat.ms() / 1000);
-    out.stateText = service.processState == Dead     ? RegistryScene::tr("crashed, registered")
-                    : service.processState == Frozen ? RegistryScene::tr("frozen, registered")
-                    : out.isExpiring                 ? RegistryScene::tr("no heartbeat, registered")
-                                                     : RegistryScene::tr("registered");
+
+    if (service.processState == Dead) {
+        out.stateText = RegistryScene::tr("crashed, registered");
+    } else if (service.processState == Frozen) {
+        out.stateText = RegistryScene::tr("frozen, registered");
+    } else if (out.isExpiring) {
+        out.stateText = RegistryScene::tr("no heartbeat, registered");
+    } else {
+        out.stateText = RegistryScene::tr("registered");
+    }
+
     if (out.isExpiring) out.badge = silent;
     const qreal timeout = std::max(1, service.timeoutMs);
     constexpr qsizetype MaxToolTipName = 200;

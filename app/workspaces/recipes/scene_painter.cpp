@@ -43,7 +43,11 @@ public:
         const QColor line = colorOf(card.style);
         drawRoundedRect(m_p, QPen(line, card.style == Holder ? 3 : 1.5, dashed ? Qt::DashLine : Qt::SolidLine),
                         card.style == Holder ? m_theme.okTint : m_theme.surface, card.box, Radius);
-        card.isTextOnly ? drawTextCard(card) : drawCardLines(card, line);
+        if (card.isTextOnly) {
+            drawTextCard(card);
+        } else {
+            drawCardLines(card, line);
+        }
     }
 
     void drawArrow(const RecipeArrow& arrow) {

@@ -17,6 +17,13 @@ NodeId nodeIdOfRow(int row) {
     return NodeId{static_cast<std::uint8_t>(row + 1)};
 }
 
+trace::Role roleOfMode(const QString& mode) {
+    if (mode == u"leader" || mode == u"standalone") return trace::Role::Leading;
+    if (mode == u"follower") return trace::Role::Following;
+    if (mode == u"observer") return trace::Role::Observing;
+    return trace::Role::Looking;
+}
+
 NodeItem nodeOf(const ServerTableModel& servers, int row) {
     const auto cell = [&](ServerTableModel::Column column) { return servers.index(row, column).data().toString(); };
     NodeItem out;
@@ -29,10 +36,7 @@ NodeItem nodeOf(const ServerTableModel& servers, int row) {
     if (!report) return out;
     out.hasStarted = out.alive = true;
     out.isVoter = report->mode != u"observer";
-    out.role = report->mode == u"leader" || report->mode == u"standalone" ? trace::Role::Leading
-               : report->mode == u"follower"                              ? trace::Role::Following
-               : out.isVoter                                              ? trace::Role::Looking
-                                                                          : trace::Role::Observing;
+    out.role = roleOfMode(report->mode);
     out.detailText = cell(ServerTableModel::Zxid);
     out.data.fields = {{{RemoteSceneText::tr("last zxid"), cell(ServerTableModel::Zxid)},
                         {RemoteSceneText::tr("lag"), cell(ServerTableModel::Lag)}}};

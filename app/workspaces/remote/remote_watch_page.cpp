@@ -90,7 +90,11 @@ RemoteWatchPage::RemoteWatchPage(std::vector<client::ServerAddress> servers, con
     });
     connect(view, &QTableView::activated, this, [this, proxy](const QModelIndex& index) {
         const ListedWatch& watch = m_model->at(proxy->mapToSource(index).row());
-        index.column() == Model::Session ? emit sessionRequested(watch.session) : emit znodeRequested(watch.path);
+        if (index.column() == Model::Session) {
+            emit sessionRequested(watch.session);
+        } else {
+            emit znodeRequested(watch.path);
+        }
     });
 }
 

@@ -504,7 +504,11 @@ void RemoteZnodePanel::submitDialog(const RequestDialog& dialog) {
         if (!access) return;  // the user closed the dialog in the meantime
         const std::optional<tree::Znode> current = znodeWithAcl(response);
         const QString problem = current ? access->znodeMismatchError(&*current) : failureReason(response);
-        problem.isEmpty() ? send(request, current) : reportFailure(request, problem, true, current);
+        if (problem.isEmpty()) {
+            send(request, current);
+        } else {
+            reportFailure(request, problem, true, current);
+        }
     });
 }
 

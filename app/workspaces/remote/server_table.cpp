@@ -77,7 +77,8 @@ QVariant ServerTableModel::data(const QModelIndex& index, int role) const {
     if (role != Qt::DisplayRole) return {};
     if (index.column() == Address) return nameOf(row.address);
     if (row.report) return cellText(*row.report, index.column());
-    return index.column() == Role ? (row.errorSummary.isEmpty() ? tr("querying...") : row.errorSummary) : QString();
+    if (index.column() != Role) return QString();
+    return row.errorSummary.isEmpty() ? tr("querying...") : row.errorSummary;
 }
 
 QString ServerTableModel::cellText(const ServerReport& report, int column) const {

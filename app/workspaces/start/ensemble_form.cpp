@@ -50,6 +50,17 @@ bool hasCustomSettings(const EnsembleOptions& options) {
            scenarioEnsembleLine(options) != scenarioEnsembleLine({plain});
 }
 
+QString ensembleSizeLabel(const ProtocolTraits& traits) {
+    if (traits.hasRoles) return EnsembleForm::tr("&Acceptors");
+    return traits.hasLeader ? EnsembleForm::tr("&Voters") : EnsembleForm::tr("&Nodes");
+}
+
+ProtocolVariant variantWith(bool hasPreVote, bool hasCheckQuorum) {
+    using enum ProtocolVariant;
+    if (hasPreVote) return hasCheckQuorum ? None : NoCheckQuorum;
+    return hasCheckQuorum ? NoPreVote : BasicRaft;
+}
+
 }  // namespace
 
 EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
@@ -177,7 +188,7 @@ EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
 
 void EnsembleForm::showProtocol() {
     const ProtocolTraits& traits = traitsOf(protocol());
-    m_sizeLabel->setText(traits.hasRoles ? tr("&Acceptors") : traits.hasLeader ? tr("&Voters") : tr("&Nodes"));
+    m_sizeLabel->setText(ensembleSizeLabel(traits));
     m_size->setAccessibleName(m_sizeLabel->text().remove(u'&'));
     const auto range = traits.hasRoles ? bounds::PaxosRoleCountRange : bounds::VoterCountRange;
     m_size->setRange(range.min, range.max);
@@ -239,10 +250,8 @@ EnsembleFormResult EnsembleForm::readOptions() const {
 
 void EnsembleForm::readLeaderOptionsInto(EnsembleFormResult& out) const {
     simulator::SimulatorConfig& simulator = out.options.simulatorConfig;
-    using enum ProtocolVariant;
     if (hasOptionalPreVote(traitsOf(protocol())))
-        simulator.variant = m_preVote->isChecked() ? (m_checkQuorum->isChecked() ? None : NoCheckQuorum)
-                                                   : (m_checkQuorum->isChecked() ? NoPreVote : BasicRaft);
+        simulator.variant = variantWith(m_preVote->isChecked(), m_checkQuorum->isChecked());
     simulator.observerCount = m_observers->value();
     out.readDuration(*m_tick, simulator.tickTime);
     simulator.initLimit = m_initLimit->value();

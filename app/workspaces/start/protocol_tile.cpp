@@ -9,6 +9,15 @@ namespace qs::app {
 
 namespace {
 
+/// Returns the colors of the outline and the fill.
+std::pair<QColor, QColor> sketchColorsOf(SketchNode::Role role, const Theme& theme) {
+    using enum SketchNode::Role;
+    if (role == Leader) return {theme.leaderNode, theme.leaderTint};
+    if (role == Proposer) return {theme.lookingNode, theme.lookingTint};
+    if (role == Learner || role == Peer) return {theme.statusOk, theme.okTint};
+    return {theme.followerNode, theme.followerTint};
+}
+
 void paintSketch(QPainter& p, const QList<SketchNode>& nodes, const QRectF& area, const Theme& theme) {
     using enum SketchNode::Role;
     const qreal radius = area.height() / 7.5;
@@ -22,11 +31,7 @@ void paintSketch(QPainter& p, const QList<SketchNode>& nodes, const QRectF& area
             if (a.role == Leader || (a.role == Peer && &a < &b) || (a.role == Acceptor && b.role != Acceptor))
                 p.drawLine(centerOf(a), centerOf(b));
     for (const SketchNode& node : nodes) {
-        const auto [line, fill] = node.role == Leader     ? std::pair(theme.leaderNode, theme.leaderTint)
-                                  : node.role == Proposer ? std::pair(theme.lookingNode, theme.lookingTint)
-                                  : node.role == Learner || node.role == Peer
-                                      ? std::pair(theme.statusOk, theme.okTint)
-                                      : std::pair(theme.followerNode, theme.followerTint);
+        const auto [line, fill] = sketchColorsOf(node.role, theme);
         const QRectF box(centerOf(node) - QPointF(radius, radius), QSizeF(radius, radius) * 2);
         drawRoundedRect(p, QPen(line, node.role == Leader ? 2.5 : 1.5), fill, box,
                         node.role == Acceptor ? radius / 3 : radius);
