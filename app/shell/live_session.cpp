@@ -235,7 +235,7 @@ void LiveSession::connectBackendSignals() {
         const QString message = translated(text);
         m_live.reportCommandResult(command, ok, message);
         if (ok) return m_run.markModified();
-        const bool isOffTask = m_lesson && text.english == scenario::OffTaskError;
+        const bool isOffTask = m_lesson && text.phrase == Phrase::CommandIsOffTask;
         emit m_live.noticePosted(isOffTask ? m_lesson->offTaskHint() : MainWindow::tr("Failed: %1").arg(message));
     });
     connect(&backend, &Backend::messageLogged, this, [this](const Text& line) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/base/overload.h"
+#include "engine/base/phrases.h"
 
 namespace qs::app {
 
@@ -202,7 +203,7 @@ bool SimulatorRun::step() {
 Result<Text> SimulatorRun::execute(const command::Command& command, trace::CommandSource source, bool keepAlive) {
     const command::Command resolved = m_runner ? scenario::resolveSelectors(command, simulator()) : command::Command();
     if (m_runner && source == trace::CommandSource::User && m_runner->isOffTask(resolved))
-        return Error{{}, scenario::OffTaskError};
+        return Error{{}, makeText<Phrase::CommandIsOffTask>()};
     takeCommands();
     const CommandLog::Mark before = m_log.mark();
     // Log the command before executing it, so that a failure report ends with the command that caused it.

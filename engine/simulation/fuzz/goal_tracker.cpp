@@ -94,7 +94,10 @@ void GoalTracker::observe(const trace::Record& r, const trace::Tables& tables) {
     } else if (const auto* failed = trace::as<trace::DiskFailed>(r)) {
         onDiskFailed(node, tables.translatableText(failed->reason).phrase);
     } else if (const auto* damaged = trace::as<trace::DiskDamaged>(r)) {
-        if (!damaged->readable && tables.text(damaged->what).find("log.") != std::string_view::npos) hit(27);
+        // A phrase about one file has the file's name as its first argument.
+        const std::vector<Text>& arguments = tables.translatableText(damaged->what).parts;
+        const bool isLog = !arguments.empty() && arguments.front().english.find("log.") != std::string::npos;
+        if (!damaged->readable && isLog) hit(27);
     } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
         onRole(r.node, node, *role);
     } else if (const auto* vote = trace::as<trace::VoteChanged>(r)) {

@@ -10,9 +10,6 @@
 
 namespace qs::scenario {
 
-/// The error message for a command that LessonProgress::isOffTask().
-inline constexpr const char* OffTaskError = "this command is not part of the lesson's current step";
-
 class LessonProgress {
 public:
     using Stage = LessonPosition::Stage;

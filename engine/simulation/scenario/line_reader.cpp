@@ -4,6 +4,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/parse_integer.h"
+#include "engine/base/phrases.h"
 #include "engine/base/utf8.h"
 #include "engine/trace/command/select.h"
 #include "engine/zookeeper/tree/txn.h"
@@ -14,10 +15,10 @@ using command::Token;
 
 namespace {
 
-/// Extracts N from an error location of the form "column N".
+/// Returns the column that was passed to command::errorAtColumn(), or 1 for any other error.
 int columnOf(const Error& e) {
-    const std::string_view location = e.location.english;
-    return parseInteger<int>(location.substr(location.rfind(' ') + 1)).value_or(1);
+    if (e.location.phrase != Phrase::Column) return 1;
+    return parseInteger<int>(e.location.parts.front().english).value_or(1);
 }
 
 bool isLetter(char c) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/format.h"
+#include "engine/base/phrases.h"
 
 namespace qs::trace {
 
@@ -12,7 +13,6 @@ namespace {
 constexpr std::size_t RecentSegments = 3;
 /// The disk quota is split into this many files, so that the oldest part can be deleted.
 constexpr std::uint64_t FilesPerQuota = 16;
-constexpr const char* UnfinishedText = "the file ends before the run does";
 
 class MemoryFile final : public RecordingFile {
 public:
@@ -94,11 +94,11 @@ Result<void> Recording::indexFile(const RecordingFilePtr& file) {
 
 /// Returns 0 at the end marker.
 Result<std::uint64_t> Recording::indexBlock(const RecordingFilePtr& file, std::uint64_t offset) {
-    const auto errorHere = [offset](const char* problem) { return Error{fmt::format("byte {}", offset), problem}; };
+    const auto errorHere = [offset](const Text& problem) { return Error{fmt::format("byte {}", offset), problem}; };
     const auto prefix = file->read(offset, BlockPrefixBytes);
     if (!prefix) return prefix.error();
     if (*prefix == RecordingEndMarker) return std::uint64_t{0};
-    if (prefix->empty()) return errorHere(UnfinishedText);
+    if (prefix->empty()) return errorHere(makeText<Phrase::RecordingIsUnfinished>());
     if (prefix->size() < BlockPrefixBytes) return errorHere("the file is truncated");
     if (prefix->starts_with(VerdictMagic)) {
         std::size_t size = 0;
@@ -132,7 +132,7 @@ Result<std::uint64_t> Recording::indexBlock(const RecordingFilePtr& file, std::u
 }
 
 bool Recording::isUnfinished() const {
-    return m_problem && m_problem->text.english == UnfinishedText;
+    return m_problem && m_problem->text.phrase == Phrase::RecordingIsUnfinished;
 }
 
 void Recording::addViolations(std::span<const Violation> violations) {
