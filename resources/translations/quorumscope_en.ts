@@ -62,6 +62,40 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>Campaign</name>
+    <message numerus="yes">
+        <source>the program is too busy to be repeated for every fault, and was stopped after %n request(s); give it less work</source>
+        <translation>
+            <numerusform>the program is too busy to be repeated for every fault, and was stopped after %n request; give it less work</numerusform>
+            <numerusform>the program is too busy to be repeated for every fault, and was stopped after %n requests; give it less work</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>without faults, the program was still running after %1 s and %n request(s); %2</source>
+        <translation>
+            <numerusform>without faults, the program was still running after %1 s and %n request; %2</numerusform>
+            <numerusform>without faults, the program was still running after %1 s and %n requests; %2</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>CampaignOutput</name>
+    <message numerus="yes">
+        <source>%1: %n run(s)</source>
+        <translation>
+            <numerusform>%1: %n run</numerusform>
+            <numerusform>%1: %n runs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%n finding(s) so far)</source>
+        <translation>
+            <numerusform>%1 (%n finding so far)</numerusform>
+            <numerusform>%1 (%n findings so far)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>CaptionController</name>
     <message numerus="yes">
         <source>It leaves out %n other request(s).</source>
@@ -431,6 +465,16 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>Explainer</name>
+    <message numerus="yes">
+        <source>%n znode(s)</source>
+        <translation>
+            <numerusform>%n znode</numerusform>
+            <numerusform>%n znodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>FaultReport</name>
     <message numerus="yes">
         <source>%n finding(s)</source>
@@ -458,37 +502,6 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%1 covers %n failed run.</numerusform>
             <numerusform>%1 covers %n failed runs.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>FaultTest</name>
-    <message numerus="yes">
-        <source>the program is too busy to be repeated for every fault, and was stopped after %n request(s); give it less work</source>
-        <translation>
-            <numerusform>the program is too busy to be repeated for every fault, and was stopped after %n request; give it less work</numerusform>
-            <numerusform>the program is too busy to be repeated for every fault, and was stopped after %n requests; give it less work</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>without faults, the program was still running after %1 s and %n request(s); raise --timeout, or test it as a service with --ready or --znode</source>
-        <translation>
-            <numerusform>without faults, the program was still running after %1 s and %n request; raise --timeout, or test it as a service with --ready or --znode</numerusform>
-            <numerusform>without faults, the program was still running after %1 s and %n requests; raise --timeout, or test it as a service with --ready or --znode</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n run(s)</source>
-        <translation>
-            <numerusform>%1: %n run</numerusform>
-            <numerusform>%1: %n runs</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 (%n finding(s) so far)</source>
-        <translation>
-            <numerusform>%1 (%n finding so far)</numerusform>
-            <numerusform>%1 (%n findings so far)</numerusform>
         </translation>
     </message>
 </context>
@@ -601,16 +614,6 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n not tested yet</numerusform>
             <numerusform>%n not tested yet</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>Judge</name>
-    <message numerus="yes">
-        <source>%n znode(s)</source>
-        <translation>
-            <numerusform>%n znode</numerusform>
-            <numerusform>%n znodes</numerusform>
         </translation>
     </message>
 </context>

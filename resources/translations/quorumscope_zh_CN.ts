@@ -1003,6 +1003,136 @@ The current branch is kept, with everything that the clients have done.</source>
     </message>
 </context>
 <context>
+    <name>Campaign</name>
+    <message>
+        <source>Injecting faults</source>
+        <translation>正在注入故障</translation>
+    </message>
+    <message>
+        <source>Repeating inconclusive runs</source>
+        <translation>正在重复没有结论的运行</translation>
+    </message>
+    <message>
+        <source>nothing was tested: no run reached its fault; the program may behave differently every time</source>
+        <translation>未进行任何测试：没有一次运行触发了故障；程序每次的行为可能都不同</translation>
+    </message>
+    <message>
+        <source>Running without faults</source>
+        <translation>正在无故障运行</translation>
+    </message>
+    <message>
+        <source>Checking that runs do not collide</source>
+        <translation>正在检查并行运行是否冲突</translation>
+    </message>
+    <message>
+        <source>Parallel runs disturb each other, perhaps through a file or a port, so they run one at a time.</source>
+        <translation>并行运行会相互干扰（可能共用了文件或端口），因此改为逐个运行。</translation>
+    </message>
+    <message>
+        <source>nothing was tested: the program sends no requests</source>
+        <translation>未进行任何测试：程序没有发送请求</translation>
+    </message>
+    <message>
+        <source>nothing was tested: %1 and %2 leave out every run; the requests include:</source>
+        <translation>未进行任何测试：%1 和 %2 排除了所有运行。程序的请求包括：</translation>
+    </message>
+    <message>
+        <source>Running without faults again</source>
+        <translation>正在再次无故障运行</translation>
+    </message>
+    <message>
+        <source>The program also fails without faults, so these findings may be false.</source>
+        <translation>程序在无故障时也会失败，因此这些问题可能是误报。</translation>
+    </message>
+    <message>
+        <source>Repeating failures one at a time</source>
+        <translation>正在逐个重复失败的运行</translation>
+    </message>
+    <message>
+        <source>These runs failed once and then passed alone. To tell a race from a shared file, use %1: %2</source>
+        <translation>以下运行曾失败一次，单独运行时则通过。如需区分竞态和共用文件，请使用 %1：%2</translation>
+    </message>
+    <message>
+        <source>Giving hangs more time</source>
+        <translation>正在延长挂起运行的时限</translation>
+    </message>
+    <message>
+        <source>These runs timed out once, but not with more time: %1</source>
+        <translation>以下运行曾超时一次，但延长时限后没有超时：%1</translation>
+    </message>
+    <message>
+        <source>Confirming failures</source>
+        <translation>正在确认失败</translation>
+    </message>
+    <message>
+        <source>Added to %1: %2</source>
+        <translation>已添加到 %1：%2</translation>
+    </message>
+    <message>
+        <source>These znodes differ even without faults, so they were not fully compared: %1</source>
+        <translation>以下 znode 在无故障时也会变化，因此未完整比较：%1</translation>
+    </message>
+    <message>
+        <source>These accepted findings did not occur: %1</source>
+        <translation>以下已接受的问题没有出现：%1</translation>
+    </message>
+    <message>
+        <source>the program never connected; it must use the servers in ZOOKEEPER_HOSTS</source>
+        <translation>程序始终没有连接；它必须使用 ZOOKEEPER_HOSTS 中的服务器</translation>
+    </message>
+    <message>
+        <source>the program ended before it connected to the servers in ZOOKEEPER_HOSTS: %1</source>
+        <translation>程序在连接 ZOOKEEPER_HOSTS 中的服务器之前就已结束：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>the program is too busy to be repeated for every fault, and was stopped after %n request(s); give it less work</source>
+        <translation>
+            <numerusform>程序的工作量太大，无法针对每种故障重复运行，已在 %n 个请求后停止；请减少其工作量</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>raise timeout=</source>
+        <translation>请增大 timeout=</translation>
+    </message>
+    <message>
+        <source>raise --timeout, or test it as a service with --ready or --znode</source>
+        <translation>请增大 --timeout，或用 --ready 或 --znode 将其作为服务测试</translation>
+    </message>
+    <message numerus="yes">
+        <source>without faults, the program was still running after %1 s and %n request(s); %2</source>
+        <translation>
+            <numerusform>无故障时，程序在 %1 秒、%n 个请求之后仍在运行；%2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the program fails without faults: %1</source>
+        <translation>程序在无故障时失败：%1</translation>
+    </message>
+    <message>
+        <source>the program passed at first, but then failed without faults: %1</source>
+        <translation>程序起初通过，但随后在无故障时失败：%1</translation>
+    </message>
+</context>
+<context>
+    <name>CampaignOutput</name>
+    <message numerus="yes">
+        <source>%1: %n run(s)</source>
+        <translation>
+            <numerusform>%1：共 %n 次</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2 of %3</source>
+        <translation>%1：%2/%3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%n finding(s) so far)</source>
+        <translation>
+            <numerusform>%1（已发现 %n 个问题）</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>CaptionBar</name>
     <message>
         <source>Caption</source>
@@ -7010,6 +7140,261 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
+    <name>Explainer</name>
+    <message>
+        <source>The client reconnected so late that its session expired too.</source>
+        <translation>客户端重连太晚，会话也已过期。</translation>
+    </message>
+    <message>
+        <source>A longer --session-timeout prevents that.</source>
+        <translation>增大 --session-timeout 可以避免这种情况。</translation>
+    </message>
+    <message>
+        <source>The write had been committed.</source>
+        <translation>该写入已提交。</translation>
+    </message>
+    <message>
+        <source>The connection broke before the server processed %1.</source>
+        <translation>连接在服务器处理 %1 之前断开。</translation>
+    </message>
+    <message>
+        <source>The response to %1 was lost.</source>
+        <translation>%1 的响应丢失。</translation>
+    </message>
+    <message>
+        <source>The connection broke just before the event for the watch of %1.</source>
+        <translation>连接在 %1 的 Watch 事件即将到达时断开。</translation>
+    </message>
+    <message>
+        <source>The connection broke while the service was ready.</source>
+        <translation>连接在服务就绪后断开。</translation>
+    </message>
+    <message>
+        <source>The session expired before the response to %1.</source>
+        <translation>会话在 %1 的响应到达之前过期。</translation>
+    </message>
+    <message>
+        <source>The session expired while the service was ready.</source>
+        <translation>会话在服务就绪后过期。</translation>
+    </message>
+    <message>
+        <source>The leader crashed before the response to %1.</source>
+        <translation>Leader 在 %1 的响应到达之前崩溃。</translation>
+    </message>
+    <message>
+        <source>The leader crashed while the service was ready.</source>
+        <translation>Leader 在服务就绪后崩溃。</translation>
+    </message>
+    <message>
+        <source>At %1, all servers went down for longer than the session timeout.</source>
+        <translation>发送 %1 时，所有服务器宕机，持续时间超过会话超时。</translation>
+    </message>
+    <message>
+        <source>While the service was ready, all servers went down for longer than the session timeout.</source>
+        <translation>服务就绪后，所有服务器宕机，持续时间超过会话超时。</translation>
+    </message>
+    <message>
+        <source>Result: %1.</source>
+        <translation>结果：%1。</translation>
+    </message>
+    <message>
+        <source>It printed: %1</source>
+        <translation>错误输出：%1</translation>
+    </message>
+    <message>
+        <source>The program was still running %1 s later.</source>
+        <translation>%1 秒后程序仍在运行。</translation>
+    </message>
+    <message>
+        <source>The service recovered.</source>
+        <translation>服务已恢复。</translation>
+    </message>
+    <message>
+        <source>The program exited with code 0 and left the same data.</source>
+        <translation>程序的退出码为 0，且留下的数据相同。</translation>
+    </message>
+    <message>
+        <source>The program exited with code 0, but its data differs.</source>
+        <translation>程序的退出码为 0，但数据不同。</translation>
+    </message>
+    <message>
+        <source>It was still sending requests. The last one was %1.</source>
+        <translation>它仍在发送请求，最后一个是 %1。</translation>
+    </message>
+    <message>
+        <source>It neither resumed its session nor opened a new one.</source>
+        <translation>它既没有恢复会话，也没有建立新会话。</translation>
+    </message>
+    <message>
+        <source>It had no watch. Its last request was %1.</source>
+        <translation>它没有 Watch，最后一个请求是 %1。</translation>
+    </message>
+    <message>
+        <source>Session &quot;%1&quot; had set a watch with %2, and never received an event for it.</source>
+        <translation>会话“%1”通过 %2 设置了 Watch，但始终没有收到事件。</translation>
+    </message>
+    <message>
+        <source>That znode is its own.</source>
+        <translation>该 znode 正是它自己创建的。</translation>
+    </message>
+    <message>
+        <source>That znode belongs to session &quot;%1&quot;.</source>
+        <translation>该 znode 属于会话“%1”。</translation>
+    </message>
+    <message>
+        <source>no znode</source>
+        <translation>没有 znode</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n znode(s)</source>
+        <translation>
+            <numerusform>%n 个 znode</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 with %2</source>
+        <comment>znodes and their data</comment>
+        <translation>%1（数据为 %2）</translation>
+    </message>
+    <message>
+        <source>Connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>new session</source>
+        <translation>新会话</translation>
+    </message>
+    <message>
+        <source>Reconnected</source>
+        <translation>已重连</translation>
+    </message>
+    <message>
+        <source>same session</source>
+        <translation>同一会话</translation>
+    </message>
+    <message>
+        <source>Event for %1</source>
+        <translation>%1 的事件</translation>
+    </message>
+    <message>
+        <source>committed as %1</source>
+        <translation>已提交为 %1</translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>watch set</source>
+        <translation>已设置 Watch</translation>
+    </message>
+    <message>
+        <source>Different</source>
+        <translation>结果不同</translation>
+    </message>
+    <message>
+        <source>Hang</source>
+        <translation>挂起</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>通过</translation>
+    </message>
+    <message>
+        <source>Not reached</source>
+        <translation>未触发</translation>
+    </message>
+    <message>
+        <source>Not run</source>
+        <translation>未运行</translation>
+    </message>
+    <message>
+        <source>The program failed</source>
+        <translation>程序失败</translation>
+    </message>
+    <message>
+        <source>The program hangs</source>
+        <translation>程序挂起</translation>
+    </message>
+    <message>
+        <source>The program left different data</source>
+        <translation>程序留下的数据不同</translation>
+    </message>
+    <message>
+        <source>The service did not recover</source>
+        <translation>服务没有恢复</translation>
+    </message>
+    <message>
+        <source>The check failed</source>
+        <translation>检查失败</translation>
+    </message>
+    <message>
+        <source>A retry got NodeExists for the program&apos;s own znode</source>
+        <translation>重试返回 NodeExists，但该 znode 正是程序自己创建的</translation>
+    </message>
+    <message>
+        <source>A retry got BadVersion after the program&apos;s own write</source>
+        <translation>程序的写入已生效，重试返回 BadVersion</translation>
+    </message>
+    <message>
+        <source>A retry got NoNode after the program&apos;s own delete</source>
+        <translation>程序的删除已生效，重试返回 NoNode</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode was orphaned</source>
+        <translation>遗留了临时 znode</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode is missing</source>
+        <translation>缺少临时 znode</translation>
+    </message>
+    <message>
+        <source>A retry applied the write twice</source>
+        <translation>重试使写入执行了两次</translation>
+    </message>
+    <message>
+        <source>Request lost</source>
+        <translation>请求丢失</translation>
+    </message>
+    <message>
+        <source>Response lost</source>
+        <translation>响应丢失</translation>
+    </message>
+    <message>
+        <source>Disconnect while waiting</source>
+        <translation>等待时断开</translation>
+    </message>
+    <message>
+        <source>Session expired</source>
+        <translation>会话过期</translation>
+    </message>
+    <message>
+        <source>Leader crashes</source>
+        <translation>Leader 崩溃</translation>
+    </message>
+    <message>
+        <source>Long outage</source>
+        <translation>长时间宕机</translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <comment>a service</comment>
+        <translation>就绪</translation>
+    </message>
+    <message>
+        <source>occurrence %1</source>
+        <translation>第 %1 次</translation>
+    </message>
+    <message>
+        <source>The request or its event did not occur in this run, so the fault was not injected.</source>
+        <translation>本次运行中没有出现该请求或其事件，因此未注入故障。</translation>
+    </message>
+</context>
+<context>
     <name>Explore</name>
     <message>
         <source>Explore</source>
@@ -7545,128 +7930,13 @@ Select one of the last two items in the Partition menu.</source>
         <source>Lesson:    %1</source>
         <translation>课程：%1</translation>
     </message>
-</context>
-<context>
-    <name>FaultTest</name>
     <message>
-        <source>These znodes differ even without faults, so they were not fully compared: %1</source>
-        <translation>以下 znode 在无故障时也会变化，因此未完整比较：%1</translation>
+        <source>%1 (the session expired too)</source>
+        <translation>%1（会话也已过期）</translation>
     </message>
     <message>
-        <source>Injecting faults</source>
-        <translation>正在注入故障</translation>
-    </message>
-    <message>
-        <source>Repeating inconclusive runs</source>
-        <translation>正在重复没有结论的运行</translation>
-    </message>
-    <message>
-        <source>Confirming failures</source>
-        <translation>正在确认失败</translation>
-    </message>
-    <message>
-        <source>Running without faults</source>
-        <translation>正在无故障运行</translation>
-    </message>
-    <message>
-        <source>Checking that runs do not collide</source>
-        <translation>正在检查并行运行是否冲突</translation>
-    </message>
-    <message>
-        <source>Parallel runs disturb each other, perhaps through a file or a port, so they run one at a time.</source>
-        <translation>并行运行会相互干扰（可能共用了文件或端口），因此改为逐个运行。</translation>
-    </message>
-    <message>
-        <source>nothing was tested: the program sends no requests</source>
-        <translation>未进行任何测试：程序没有发送请求</translation>
-    </message>
-    <message>
-        <source>nothing was tested: --only and --faults leave out every run; the requests include:</source>
-        <translation>未进行任何测试：--only 和 --faults 排除了所有运行。程序的请求包括：</translation>
-    </message>
-    <message>
-        <source>Running without faults again</source>
-        <translation>正在再次无故障运行</translation>
-    </message>
-    <message>
-        <source>The program also fails without faults, so these findings may be false.</source>
-        <translation>程序在无故障时也会失败，因此这些问题可能是误报。</translation>
-    </message>
-    <message>
-        <source>the program fails without faults: %1</source>
-        <translation>程序在无故障时失败：%1</translation>
-    </message>
-    <message>
-        <source>the program passed at first, but then failed without faults: %1</source>
-        <translation>程序起初通过，但随后在无故障时失败：%1</translation>
-    </message>
-    <message>
-        <source>the program never connected; it must use the servers in ZOOKEEPER_HOSTS</source>
-        <translation>程序始终没有连接；它必须使用 ZOOKEEPER_HOSTS 中的服务器</translation>
-    </message>
-    <message numerus="yes">
-        <source>the program is too busy to be repeated for every fault, and was stopped after %n request(s); give it less work</source>
-        <translation>
-            <numerusform>程序的工作量太大，无法针对每种故障重复运行，已在 %n 个请求后停止；请减少其工作量</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>without faults, the program was still running after %1 s and %n request(s); raise --timeout, or test it as a service with --ready or --znode</source>
-        <translation>
-            <numerusform>无故障时，程序在 %1 秒、%n 个请求之后仍在运行；请增大 --timeout，或用 --ready 或 --znode 将其作为服务测试</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>the test was interrupted, so the results are incomplete</source>
-        <translation>测试已中断，结果不完整</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n run(s)</source>
-        <translation>
-            <numerusform>%1：共 %n 次</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: %2 of %3</source>
-        <translation>%1：%2/%3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 (%n finding(s) so far)</source>
-        <translation>
-            <numerusform>%1（已发现 %n 个问题）</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>nothing was tested: no run reached its fault; the program may behave differently every time</source>
-        <translation>未进行任何测试：没有一次运行触发了故障；程序每次的行为可能都不同</translation>
-    </message>
-    <message>
-        <source>Giving hangs more time</source>
-        <translation>正在延长挂起运行的时限</translation>
-    </message>
-    <message>
-        <source>Repeating failures one at a time</source>
-        <translation>正在逐个重复失败的运行</translation>
-    </message>
-    <message>
-        <source>These runs timed out once, but not with more time: %1</source>
-        <translation>以下运行曾超时一次，但延长时限后没有超时：%1</translation>
-    </message>
-    <message>
-        <source>These accepted findings did not occur: %1</source>
-        <translation>以下已接受的问题没有出现：%1</translation>
-    </message>
-    <message>
-        <source>Added to %1: %2</source>
-        <translation>已添加到 %1：%2</translation>
-    </message>
-    <message>
-        <source>the program ended before it connected to the servers in ZOOKEEPER_HOSTS: %1</source>
-        <translation>程序在连接 ZOOKEEPER_HOSTS 中的服务器之前就已结束：%1</translation>
-    </message>
-    <message>
-        <source>These runs failed once and then passed alone. To tell a race from a shared file, use --jobs 1: %1</source>
-        <translation>以下运行曾失败一次，单独运行时则通过。如需区分竞态和共用文件，请使用 --jobs 1：%1</translation>
+        <source>If a finding is harmless, use accepted=, ignore= or timeout=.</source>
+        <translation>如果某个问题无害，可使用 accepted=、ignore= 或 timeout=。</translation>
     </message>
 </context>
 <context>
@@ -8706,257 +8976,6 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>The checks have stopped, because the trace is incomplete.</source>
         <translation>跟踪不完整，检查已停止。</translation>
-    </message>
-</context>
-<context>
-    <name>Judge</name>
-    <message>
-        <source>The write had been committed.</source>
-        <translation>该写入已提交。</translation>
-    </message>
-    <message>
-        <source>The connection broke before the server processed %1.</source>
-        <translation>连接在服务器处理 %1 之前断开。</translation>
-    </message>
-    <message>
-        <source>The response to %1 was lost.</source>
-        <translation>%1 的响应丢失。</translation>
-    </message>
-    <message>
-        <source>The connection broke just before the event for the watch of %1.</source>
-        <translation>连接在 %1 的 Watch 事件即将到达时断开。</translation>
-    </message>
-    <message>
-        <source>The connection broke while the service was ready.</source>
-        <translation>连接在服务就绪后断开。</translation>
-    </message>
-    <message>
-        <source>The session expired before the response to %1.</source>
-        <translation>会话在 %1 的响应到达之前过期。</translation>
-    </message>
-    <message>
-        <source>The session expired while the service was ready.</source>
-        <translation>会话在服务就绪后过期。</translation>
-    </message>
-    <message>
-        <source>The leader crashed before the response to %1.</source>
-        <translation>Leader 在 %1 的响应到达之前崩溃。</translation>
-    </message>
-    <message>
-        <source>The leader crashed while the service was ready.</source>
-        <translation>Leader 在服务就绪后崩溃。</translation>
-    </message>
-    <message>
-        <source>At %1, all servers went down for longer than the session timeout.</source>
-        <translation>发送 %1 时，所有服务器宕机，持续时间超过会话超时。</translation>
-    </message>
-    <message>
-        <source>While the service was ready, all servers went down for longer than the session timeout.</source>
-        <translation>服务就绪后，所有服务器宕机，持续时间超过会话超时。</translation>
-    </message>
-    <message>
-        <source>It was still sending requests. The last one was %1.</source>
-        <translation>它仍在发送请求，最后一个是 %1。</translation>
-    </message>
-    <message>
-        <source>It had no watch. Its last request was %1.</source>
-        <translation>它没有 Watch，最后一个请求是 %1。</translation>
-    </message>
-    <message>
-        <source>A retry got NodeExists for the program&apos;s own znode</source>
-        <translation>重试返回 NodeExists，但该 znode 正是程序自己创建的</translation>
-    </message>
-    <message>
-        <source>A retry got BadVersion after the program&apos;s own write</source>
-        <translation>程序的写入已生效，重试返回 BadVersion</translation>
-    </message>
-    <message>
-        <source>A retry got NoNode after the program&apos;s own delete</source>
-        <translation>程序的删除已生效，重试返回 NoNode</translation>
-    </message>
-    <message>
-        <source>The program failed</source>
-        <translation>程序失败</translation>
-    </message>
-    <message>
-        <source>An ephemeral znode was orphaned</source>
-        <translation>遗留了临时 znode</translation>
-    </message>
-    <message>
-        <source>An ephemeral znode is missing</source>
-        <translation>缺少临时 znode</translation>
-    </message>
-    <message>
-        <source>A retry applied the write twice</source>
-        <translation>重试使写入执行了两次</translation>
-    </message>
-    <message>
-        <source>The program left different data</source>
-        <translation>程序留下的数据不同</translation>
-    </message>
-    <message>
-        <source>no znode</source>
-        <translation>没有 znode</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n znode(s)</source>
-        <translation>
-            <numerusform>%n 个 znode</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 with %2</source>
-        <comment>znodes and their data</comment>
-        <translation>%1（数据为 %2）</translation>
-    </message>
-    <message>
-        <source>Connected</source>
-        <translation>已连接</translation>
-    </message>
-    <message>
-        <source>new session</source>
-        <translation>新会话</translation>
-    </message>
-    <message>
-        <source>Reconnected</source>
-        <translation>已重连</translation>
-    </message>
-    <message>
-        <source>same session</source>
-        <translation>同一会话</translation>
-    </message>
-    <message>
-        <source>Event for %1</source>
-        <translation>%1 的事件</translation>
-    </message>
-    <message>
-        <source>committed as %1</source>
-        <translation>已提交为 %1</translation>
-    </message>
-    <message>
-        <source>no response</source>
-        <translation>无响应</translation>
-    </message>
-    <message>
-        <source>watch set</source>
-        <translation>已设置 Watch</translation>
-    </message>
-    <message>
-        <source>Different</source>
-        <translation>结果不同</translation>
-    </message>
-    <message>
-        <source>Hang</source>
-        <translation>挂起</translation>
-    </message>
-    <message>
-        <source>Error</source>
-        <translation>错误</translation>
-    </message>
-    <message>
-        <source>Passed</source>
-        <translation>通过</translation>
-    </message>
-    <message>
-        <source>Not reached</source>
-        <translation>未触发</translation>
-    </message>
-    <message>
-        <source>Not run</source>
-        <translation>未运行</translation>
-    </message>
-    <message>
-        <source>Request lost</source>
-        <translation>请求丢失</translation>
-    </message>
-    <message>
-        <source>Response lost</source>
-        <translation>响应丢失</translation>
-    </message>
-    <message>
-        <source>Disconnect while waiting</source>
-        <translation>等待时断开</translation>
-    </message>
-    <message>
-        <source>Session expired</source>
-        <translation>会话过期</translation>
-    </message>
-    <message>
-        <source>Leader crashes</source>
-        <translation>Leader 崩溃</translation>
-    </message>
-    <message>
-        <source>Long outage</source>
-        <translation>长时间宕机</translation>
-    </message>
-    <message>
-        <source>ready</source>
-        <comment>a service</comment>
-        <translation>就绪</translation>
-    </message>
-    <message>
-        <source>occurrence %1</source>
-        <translation>第 %1 次</translation>
-    </message>
-    <message>
-        <source>The request or its event did not occur in this run, so the fault was not injected.</source>
-        <translation>本次运行中没有出现该请求或其事件，因此未注入故障。</translation>
-    </message>
-    <message>
-        <source>Result: %1.</source>
-        <translation>结果：%1。</translation>
-    </message>
-    <message>
-        <source>It printed: %1</source>
-        <translation>错误输出：%1</translation>
-    </message>
-    <message>
-        <source>The program hangs</source>
-        <translation>程序挂起</translation>
-    </message>
-    <message>
-        <source>The program was still running %1 s later.</source>
-        <translation>%1 秒后程序仍在运行。</translation>
-    </message>
-    <message>
-        <source>The service did not recover</source>
-        <translation>服务没有恢复</translation>
-    </message>
-    <message>
-        <source>The check failed</source>
-        <translation>检查失败</translation>
-    </message>
-    <message>
-        <source>The program exited with code 0, but its data differs.</source>
-        <translation>程序的退出码为 0，但数据不同。</translation>
-    </message>
-    <message>
-        <source>The service recovered.</source>
-        <translation>服务已恢复。</translation>
-    </message>
-    <message>
-        <source>The program exited with code 0 and left the same data.</source>
-        <translation>程序的退出码为 0，且留下的数据相同。</translation>
-    </message>
-    <message>
-        <source>It neither resumed its session nor opened a new one.</source>
-        <translation>它既没有恢复会话，也没有建立新会话。</translation>
-    </message>
-    <message>
-        <source>Session &quot;%1&quot; had set a watch with %2, and never received an event for it.</source>
-        <translation>会话“%1”通过 %2 设置了 Watch，但始终没有收到事件。</translation>
-    </message>
-    <message>
-        <source>That znode is its own.</source>
-        <translation>该 znode 正是它自己创建的。</translation>
-    </message>
-    <message>
-        <source>That znode belongs to session &quot;%1&quot;.</source>
-        <translation>该 znode 属于会话“%1”。</translation>
-    </message>
-    <message>
-        <source>The client reconnected so late that its session expired too. A longer --session-timeout prevents that.</source>
-        <translation>客户端重连太晚，会话也已过期。增大 --session-timeout 可以避免这种情况。</translation>
     </message>
 </context>
 <context>
@@ -19955,6 +19974,13 @@ token (czxid) %4</source>
         <translation>
             <numerusform>共 %n 个子节点，显示 %1 个</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>TrialPool</name>
+    <message>
+        <source>the test was interrupted, so the results are incomplete</source>
+        <translation>测试已中断，结果不完整</translation>
     </message>
 </context>
 <context>
