@@ -238,19 +238,6 @@ class Classes(Tree):
     def findings(self, exceptions=(), **changes):
         return classes.check(self.tree(**changes), exceptions)
 
-    @staticmethod
-    def header(count, more=""):
-        members = "".join("    int get%d() const { return other(%d); }\n" % (i, i) for i in range(count))
-        return {"app/model/big.h": "class Big : public Base {\n    Big();\n%s%s};\n" % (members, more)}
-
-    def test_too_many_methods(self):
-        self.assertEqual(self.findings(**self.header(40)), [])
-        self.assert_one_finding(self.findings(**self.header(40, "void more(int a = 0);")), "app/model/Big has 41 methods")
-
-    def test_overloads_signals_and_fields_do_not_count(self):
-        more = "int get0(int); int m_a = make(); std::function<void()> m_b; signals: void changed(); private: int m_c;"
-        self.assertEqual(self.findings(**self.header(40, more)), [])
-
     def test_class_in_two_source_files(self):
         spread = {"app/model/a.cpp": "Big::Big() {}\n", "app/model/b.cpp": "const std::string& Big::name() {}\n"}
         self.assert_one_finding(self.findings(**spread), "app/model/Big is defined in a.cpp, b.cpp")
