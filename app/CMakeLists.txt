@@ -62,18 +62,18 @@ qs_module(backend/local USES engine/base engine/base/io engine/base/platform eng
           common net backend/api)
 qs_module(backend/recording USES engine/base engine/trace/* common recording backend/api)
 
-qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/config engine/trace/* engine/invariants
-          common)
-qs_module(model/state USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/record
-          engine/trace/command engine/protocols/paxos model/store)
-qs_module(model/history USES engine/base engine/zookeeper/codec engine/trace/* model/store model/state)
-qs_module(model/clients USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
-          engine/client/recipes model/store model/state model/history)
-qs_module(model/recipes USES engine/zookeeper/tree engine/zookeeper/codec engine/trace/record engine/client/recipes common
-          model/store model/state model/clients)
+qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/config engine/trace/* common)
+qs_module(model/state USES engine/base engine/zookeeper/tree engine/trace/command engine/trace/record engine/analysis
+          engine/protocols/paxos model/store)
+qs_module(model/history USES engine/base engine/zookeeper/codec engine/trace/* engine/analysis model/store model/state)
+qs_module(model/clients USES engine/base engine/zookeeper/tree engine/trace/* engine/analysis engine/client/recipes
+          model/store model/state model/history)
+qs_module(model/recipes USES engine/zookeeper/tree engine/zookeeper/codec engine/trace/record engine/analysis
+          engine/client/recipes common model/store model/state model/clients)
 qs_module(model/znodes USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command engine/client/session
           common model/store model/clients)
-qs_module(model/text USES engine/base engine/trace/* common model/store model/state model/history model/clients)
+qs_module(model/text USES engine/base engine/trace/* engine/analysis common model/store model/state model/history
+          model/clients)
 qs_module(model/run USES engine/base engine/trace/* common common/theme model/store model/state model/history
           model/clients model/text)
 if(QS_SANITIZE)
@@ -96,27 +96,27 @@ qs_module(backend_factory USES engine/base backend/simulator backend/local backe
 
 qs_module(testing/run USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
           engine/invariants engine/analysis engine/simulation/scenario common net process recording backend/api
-          backend/simulator backend/local model/state model/clients cluster/files cluster/daemon backend_factory)
+          backend/simulator backend/local model/state cluster/files cluster/daemon backend_factory)
 qs_module(testing/campaign USES engine/base engine/base/io engine/zookeeper/tree engine/trace/*
           engine/simulation/scenario common net process recording model/store testing/run)
 
 set(precompiled qt_widgets)
 qs_module(views/common USES engine/base engine/trace/* ui/style ui/widgets model/*)
-qs_module(views/topology USES engine/base engine/trace/command ui/* model/* views/common)
+qs_module(views/topology USES engine/base engine/trace/command engine/analysis ui/* model/* views/common)
 qs_module(views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common ui/style ui/widgets model/*)
-qs_module(views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/trace/command engine/client/session
-          common ui/widgets model/* views/znodes/editor)
-qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree common ui/* model/* views/znodes/editor
-          views/znodes/actions)
-qs_module(views/clients USES common ui/widgets model/* views/common)
+qs_module(views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/trace/command engine/analysis
+          engine/client/session common ui/widgets model/* views/znodes/editor)
+qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree engine/analysis common ui/* model/*
+          views/znodes/editor views/znodes/actions)
+qs_module(views/clients USES engine/analysis common ui/widgets model/* views/common)
 qs_module(views/messages USES engine/trace/command ui/* model/* views/common)
 qs_module(views/faults USES engine/base ui/* model/* views/common views/messages)
-qs_module(views/playback USES engine/base engine/trace/* common ui/* model/* views/common)
+qs_module(views/playback USES engine/base engine/trace/* engine/analysis common ui/* model/* views/common)
 qs_module(views/history/charts USES engine/base common ui/* model/* LINKS Qt6::Charts)
 qs_module(views/history/events USES engine/base engine/trace/command ui/* model/*)
-qs_module(views/history/sequence USES engine/trace/record common ui/* model/* views/common)
-qs_module(views/history/timeline USES engine/base engine/trace/record engine/trace/command ui/* model/* views/common
-          views/history/charts)
+qs_module(views/history/sequence USES engine/trace/record engine/analysis common ui/* model/* views/common)
+qs_module(views/history/timeline USES engine/base engine/trace/command engine/trace/record engine/analysis ui/* model/*
+          views/common views/history/charts)
 qs_module(views/history/txn_log USES engine/base engine/trace/record common ui/* model/* views/common)
 qs_module(views/invariants USES engine/trace/record ui/* model/*)
 qs_module(views/run/pane USES common ui/* model/* views/topology views/playback views/history/sequence

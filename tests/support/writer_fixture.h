@@ -15,7 +15,7 @@ struct WriterFixture : RunFixture {
 
     using RunFixture::RunFixture;
     /// Returns the last request of the single client pinned to the node.
-    RequestOutcome lastAt(NodeId node) const {
+    analysis::RequestOutcome lastAt(NodeId node) const {
         for (const PlacedClient& client : clientsAt(run.index.liveState(), run.clients.requests))
             if (client.node == node && client.lastRequest) return *client.lastRequest;
         return {};

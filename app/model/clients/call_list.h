@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "app/model/clients/request_tracker.h"
 #include "app/model/history/trace_index.h"
+#include "engine/analysis/request_tracker.h"
 
 namespace qs::app {
 
@@ -26,10 +26,11 @@ struct ClientCallEntry {
     std::uint32_t responseDelayMs = 0;  ///< Injected response delay, which follows `endSeq`.
 };
 
-class CallList final : public Projection {
+class CallList final : public analysis::Projection {
 public:
     /// Requires: `index` and `requests` must apply each trace record before this object does.
-    CallList(const TraceIndex& index, const RequestTracker& requests) : m_index(&index), m_requests(&requests) {}
+    CallList(const TraceIndex& index, const analysis::RequestTracker& requests)
+        : m_index(&index), m_requests(&requests) {}
 
     void apply(const trace::Record& record) override;
     /// Returns all calls, ordered by `beginSeq`.
@@ -54,9 +55,10 @@ private:
     ClientFault faultOf(SessionId session, const trace::Record& record) const;
 
     const TraceIndex* m_index;
-    const RequestTracker* m_requests;
+    const analysis::RequestTracker* m_requests;
     std::vector<ClientCallEntry> m_calls;
-    std::map<RequestKey, PendingCall> m_pending;  ///< Includes requests whose response is blocked by a cut link.
+    std::map<analysis::RequestKey, PendingCall>
+        m_pending;  ///< Includes requests whose response is blocked by a cut link.
     std::map<std::string, std::uint64_t> m_resetCommands;  ///< The latest connection reset command, by client name.
     /// The latest close command for each unnamed client's connection.
     std::map<ConnectionId, std::uint64_t> m_closeCommands;

@@ -17,7 +17,8 @@ struct SessionText {
 };
 
 /// Returns the time at which the connection was closed or either end was frozen, or never() if it is still active.
-VirtualTime inactiveSince(const ConnectionSpan& span, const TraceIndex& index, const ClientIndex& clientIndex) {
+VirtualTime inactiveSince(const analysis::ConnectionSpan& span, const TraceIndex& index,
+                          const analysis::ClientIndex& clientIndex) {
     const VirtualTime now = index.now();
     if (!span.isOpenAt(now)) return span.closedAt;
     const auto server = index.nodes().find(span.node);
@@ -51,11 +52,11 @@ void ClientInfo::prepareRestart(bool isContinuous) {
         requests.forgetTables();
     } else {
         // Whoever waits for a response must not wait forever, because the response may be among the skipped records.
-        for (RequestOutcome& request : requests.unansweredRequests()) {
+        for (analysis::RequestOutcome& request : requests.unansweredRequests()) {
             request.isOutcomeKnown = false;
             m_responses.push_back(std::move(request));
         }
-        requests = RequestTracker(sessions, m_index.tables());
+        requests = analysis::RequestTracker(sessions, m_index.tables());
     }
     expiryTracker = ExpiryTracker(m_index, requests);
     locks = LockTracker(sessions, m_index.tables());
@@ -91,7 +92,7 @@ void ClientInfo::setReplaying(bool on) {
 
 void ClientInfo::finishBatch() {
     expiryTracker.advance(m_index.liveState().now());
-    for (const RequestOutcome& response : std::exchange(m_responses, {}))
+    for (const analysis::RequestOutcome& response : std::exchange(m_responses, {}))
         emit responseReceived(response);
     const std::size_t first = std::exchange(m_reportedWatches, sessions.watchEvents().size());
     if (m_reportedWatches > first) emit watchesFired(first);
@@ -100,12 +101,12 @@ void ClientInfo::finishBatch() {
 SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const TraceIndex& index,
                                 const ClientInfo& clients) {
     using enum SessionLifetime::State;
-    const ClientIndex& clientIndex = clients.sessions;
+    const analysis::ClientIndex& clientIndex = clients.sessions;
     const VirtualTime now = index.now();
     const VirtualTime timeout = VirtualTime::ofMs(timeoutMs);
     if (clientIndex.expiredAt(session) <= now) return {Expired, {}};
     if (!index.leader()) return {NoLeader, timeout};
-    const ConnectionSpan* span = clientIndex.connectionOf(session, now);
+    const analysis::ConnectionSpan* span = clientIndex.connectionOf(session, now);
     SessionLifetime out{Renewed, timeout};
     VirtualTime since;
     if (span) {
@@ -155,24 +156,24 @@ QString lifetimeText(const SessionLifetime& lifetime) {
     return {};
 }
 
-QString sessionName(SessionId session, const RequestTracker& requests) {
+QString sessionName(SessionId session, const analysis::RequestTracker& requests) {
     const QString name = shortSessionName(session, requests);
     return name == toQString(session) ? name : QStringLiteral("%1 (%2)").arg(name, toQString(session));
 }
 
-QString shortSessionName(SessionId session, const RequestTracker& requests) {
+QString shortSessionName(SessionId session, const analysis::RequestTracker& requests) {
     const QString name = clientName(session, requests);
     return name.isEmpty() ? toQString(session) : name;
 }
 
-QString clientName(SessionId session, const RequestTracker& requests) {
+QString clientName(SessionId session, const analysis::RequestTracker& requests) {
     const std::string& client = requests.builtInClientNameOf(session);
     if (isGuiClient(client)) return SessionText::tr("client \"%1\"").arg(QString::fromStdString(client));
     if (!client.empty()) return SessionText::tr("client %1").arg(QString::fromStdString(client));
     return QString::fromStdString(requests.externalName(session));
 }
 
-QString clientListName(SessionId session, const RequestTracker& requests) {
+QString clientListName(SessionId session, const analysis::RequestTracker& requests) {
     const std::string& name = requests.clientNameOf(session);
     return name.empty() ? toQString(session) : clientListName(name);
 }

@@ -7,12 +7,12 @@
 #include "app/model/clients/call_list.h"
 #include "app/model/clients/expiry_tracker.h"
 #include "app/model/clients/lock_tracker.h"
-#include "app/model/clients/request_tracker.h"
 #include "app/model/history/trace_index.h"
+#include "engine/analysis/request_tracker.h"
 
 namespace qs::app {
 
-class ClientInfo : public QObject, private Projection {
+class ClientInfo : public QObject, private analysis::Projection {
     Q_OBJECT
 public:
     /// Attaches the client projections to `index`, which then applies every record to them.
@@ -25,15 +25,15 @@ public:
 
     Protocol protocol() const { return m_index.settings().protocol; }
 
-    const ClientIndex& sessions;
-    RequestTracker requests;
+    const analysis::ClientIndex& sessions;
+    analysis::RequestTracker requests;
     ExpiryTracker expiryTracker;
     LockTracker locks;
     CallList calls;
 
 signals:
     /// Emitted when a request from a built-in client gets a response or fails with connection loss.
-    void responseReceived(const qs::app::RequestOutcome& response);
+    void responseReceived(const qs::analysis::RequestOutcome& response);
     /// Emitted when watches fire. The new entries in ClientIndex::watchEvents() start at index `first`.
     void watchesFired(std::size_t first);
 
@@ -43,7 +43,7 @@ private:
     void prepareRestart(bool isContinuous);
 
     const TraceIndex& m_index;
-    std::vector<RequestOutcome> m_responses;  ///< Responses that finishBatch() has not emitted yet.
+    std::vector<analysis::RequestOutcome> m_responses;  ///< Responses that finishBatch() has not emitted yet.
     std::size_t m_reportedWatches = 0;
     std::uint64_t m_newestSeq = 0;  ///< Older records are not reported again when they are replayed.
     bool m_isContinuous = true;     ///< Whether `requests` has kept its state in the last restart.
@@ -76,15 +76,15 @@ QString lifetimeText(const SessionLifetime& lifetime);
 
 /// Returns the session's display name: "client ada (0x1000...)", "python3 (0x1000...)" for an external client, or
 /// "0x1000..." for an unnamed client.
-QString sessionName(SessionId session, const RequestTracker& requests);
+QString sessionName(SessionId session, const analysis::RequestTracker& requests);
 /// Returns a session name for narrow columns: the client name, or the session ID if the client is unnamed.
-QString shortSessionName(SessionId session, const RequestTracker& requests);
+QString shortSessionName(SessionId session, const analysis::RequestTracker& requests);
 /// Returns the display name of the session's client, such as "client ada", or "python3" for an external client. Returns
 /// an empty string if the client is unnamed.
-QString clientName(SessionId session, const RequestTracker& requests);
+QString clientName(SessionId session, const analysis::RequestTracker& requests);
 /// Returns the name to show in a list of clients, such as "ada", "python3", or "you" for the GUI's client. Returns the
 /// session ID if the client is unnamed.
-QString clientListName(SessionId session, const RequestTracker& requests);
+QString clientListName(SessionId session, const analysis::RequestTracker& requests);
 /// Returns the name to show in a list of clients. `client` is the name used in console commands.
 QString clientListName(const std::string& client);
 /// Returns a client's name for the start of a sentence, such as `Client ada` or `Client "you"`.

@@ -6,8 +6,8 @@
 #include <map>
 #include <vector>
 
-#include "app/model/clients/request_tracker.h"
 #include "app/model/history/trace_index.h"
+#include "engine/analysis/request_tracker.h"
 
 namespace qs::app {
 
@@ -24,14 +24,15 @@ struct ExpiryNotice {
     VirtualTime noticeTime = VirtualTime::never();
 };
 
-class ExpiryTracker final : public Projection {
+class ExpiryTracker final : public analysis::Projection {
 public:
     /// How long to wait for the client of an expired session to reconnect. The wait is long because an application can
     /// keep running well after its session expires.
     static constexpr VirtualTime ReconnectTimeout = VirtualTime::ofMs(600'000);
 
     /// Requires: `index` and `requests` must apply each trace record before this object does.
-    ExpiryTracker(const TraceIndex& index, const RequestTracker& requests) : m_index(&index), m_requests(&requests) {}
+    ExpiryTracker(const TraceIndex& index, const analysis::RequestTracker& requests)
+        : m_index(&index), m_requests(&requests) {}
 
     void apply(const trace::Record& r) override;
     /// Matches each client's new session to the expired session that it replaces, once the client's name is known.
@@ -64,7 +65,7 @@ private:
     void recordNotice(SessionId session, ExpiryNotice notice);
 
     const TraceIndex* m_index;
-    const RequestTracker* m_requests;
+    const analysis::RequestTracker* m_requests;
     std::vector<Event> m_unnotifiedExpiries;  ///< Expiries whose clients have not been notified, oldest first.
     /// Reconnect attempts that were rejected because the session had expired, oldest first.
     std::vector<Event> m_rejections;

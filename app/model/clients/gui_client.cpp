@@ -4,6 +4,9 @@
 
 namespace qs::app {
 
+// Views show the requests of the history with elidedCommandText().
+static_assert(std::size_t{MaxCommandLength} <= analysis::RequestHistory::MaxTextLength);
+
 using command::ClientRequest;
 using command::ClientVerb;
 
@@ -98,7 +101,7 @@ bool isGuiClient(const std::string& name) {
            (rest.size() > 1 && rest[0] == '-' && rest.find_first_not_of("0123456789", 1) == std::string::npos);
 }
 
-std::string guiClientName(const RequestTracker& requests) {
+std::string guiClientName(const analysis::RequestTracker& requests) {
     std::string name = GuiClient::ClientName;
     for (int count = 2;; ++count) {
         const auto known = requests.clients().find(name);

@@ -5,8 +5,8 @@
 #include <QString>
 #include <string>
 
-#include "app/model/clients/request_tracker.h"
 #include "app/model/store/command_sink.h"
+#include "engine/analysis/request_tracker.h"
 #include "engine/zookeeper/tree/tree.h"
 #include "engine/zookeeper/tree/watch_table.h"
 
@@ -44,14 +44,14 @@ command::Command resetConnectionCommand(const std::string& client, ConnectionId 
 /// Returns whether `name` is the GUI's current client or one of its earlier clients.
 bool isGuiClient(const std::string& name);
 /// Returns the name of the client that the GUI will use for its next request.
-std::string guiClientName(const RequestTracker& requests);
+std::string guiClientName(const analysis::RequestTracker& requests);
 
 class GuiClient {
 public:
     static constexpr const char* ClientName = "you";
 
     /// `requests` is used to check whether the GUI's client has already been started in this run.
-    GuiClient(CommandSink& sink, const RequestTracker& requests) : m_sink(sink), m_requests(requests) {}
+    GuiClient(CommandSink& sink, const analysis::RequestTracker& requests) : m_sink(sink), m_requests(requests) {}
 
     /// Sends the request from the GUI's client, starting the client first if necessary.
     void send(command::ClientRequest request);
@@ -65,7 +65,7 @@ public:
 
 private:
     CommandSink& m_sink;
-    const RequestTracker& m_requests;
+    const analysis::RequestTracker& m_requests;
     /// The name of the client that this object started, and CommandSink::runNumber() at that time. The RequestTracker
     /// may not have seen the start command yet.
     std::pair<std::string, int> m_startedClient;

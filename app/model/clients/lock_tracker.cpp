@@ -22,7 +22,7 @@ void LockTracker::apply(const trace::Record& record) {
     m_seq = record.seq;
     m_now = record.at;
     if (const auto* call = trace::as<trace::ClientCall>(record)) {
-        const auto verb = verbForOpcode(call->opcode);
+        const auto verb = analysis::verbForOpcode(call->opcode);
         if (verb == command::ClientVerb::Delete && !m_lost.empty()) markReleased(m_tables->text(call->path));
         if (verb == command::ClientVerb::Create) m_creates[{call->session, call->xid}] = call->path;
     } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {

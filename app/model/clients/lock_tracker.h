@@ -29,14 +29,15 @@ struct LockHold {
     std::uint64_t acquiredSeq = 0;  ///< Sequence number of the trace record at which the lock was acquired.
 };
 
-class LockTracker final : public Projection {
+class LockTracker final : public analysis::Projection {
 public:
     /// The limit on stored LockHold entries. At the limit, the finished entries in the older half are dropped. Entries
     /// for recently lost locks are kept.
     static constexpr std::size_t MaxLockHolds = 4096;
 
     /// Requires: `clients` must apply each trace record before this object does.
-    LockTracker(const ClientIndex& clients, const trace::Tables& tables) : m_clients(&clients), m_tables(&tables) {}
+    LockTracker(const analysis::ClientIndex& clients, const trace::Tables& tables)
+        : m_clients(&clients), m_tables(&tables) {}
 
     void apply(const trace::Record& record) override;
     /// Queues the lock znodes that exist at the checkpoint of `index`.
@@ -98,7 +99,7 @@ private:
     void retractHold(const LockHold& lockHold);
     void endHold(const std::string& znode, const LockHold& lockHold, bool isLost);
 
-    const ClientIndex* m_clients;
+    const analysis::ClientIndex* m_clients;
     const trace::Tables* m_tables;
     std::uint64_t m_seq = 0;  ///< Sequence number of the last applied record.
     VirtualTime m_now;        ///< The time of the last record.

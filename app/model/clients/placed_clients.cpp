@@ -10,14 +10,14 @@ namespace qs::app {
 
 namespace {
 
-bool isActiveAt(const BuiltInClient& client, VirtualTime t) {
+bool isActiveAt(const analysis::BuiltInClient& client, VirtualTime t) {
     return client.startedAt <= t && t < client.closedAt;
 }
 
 /// Returns when the client lost its session, or nullopt if it has received a response since.
-std::optional<VirtualTime> lostAt(const BuiltInClient& client, const std::optional<RequestOutcome>& last,
-                                  VirtualTime now) {
-    const auto later = std::ranges::upper_bound(client.lostSessions, now, {}, &LostSession::expiredAt);
+std::optional<VirtualTime> lostAt(const analysis::BuiltInClient& client,
+                                  const std::optional<analysis::RequestOutcome>& last, VirtualTime now) {
+    const auto later = std::ranges::upper_bound(client.lostSessions, now, {}, &analysis::LostSession::expiredAt);
     if (later == client.lostSessions.begin()) return {};
     const VirtualTime at = std::prev(later)->expiredAt;
     const VirtualTime newest = !last                         ? VirtualTime()
@@ -28,8 +28,8 @@ std::optional<VirtualTime> lostAt(const BuiltInClient& client, const std::option
 
 /// Returns the node at which to show a disconnected client, or a null ID if the client has sent no request or the node
 /// is unknown.
-NodeId lastNode(const std::string& name, const BuiltInClient& client, const ClusterState& state,
-                const RequestTracker& requests) {
+NodeId lastNode(const std::string& name, const analysis::BuiltInClient& client, const ClusterState& state,
+                const analysis::RequestTracker& requests) {
     const auto last = requests.history().lastRequest(name, state.now());
     if (!last) return {};
     const NodeId node = last->node ? last->node : client.firstNode;
@@ -44,7 +44,7 @@ ClientLinkState linkStateOf(const ClusterState& state, const std::string& client
     return fault.delay.us != 0 ? ClientLinkState::Delayed : ClientLinkState::Good;
 }
 
-std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTracker& requests) {
+std::vector<PlacedClient> clientsAt(const ClusterState& state, const analysis::RequestTracker& requests) {
     std::vector<PlacedClient> out;
     // Maps a session and client name to the client's index in `out`.
     std::map<std::pair<SessionId, std::string>, std::size_t> placed;
@@ -88,33 +88,34 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
     return out;
 }
 
-void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, const ClientIndex& index,
-                 const RequestTracker& requests, const trace::Tables& tables) {
+void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, const analysis::ClientIndex& index,
+                 const analysis::RequestTracker& requests, const trace::Tables& tables) {
     constexpr std::ptrdiff_t MaxWatches = 64;
     constexpr std::ptrdiff_t MaxEvents = 256;
-    const std::vector<WatchEvent>& events = index.watchEvents();
-    const auto eventsEnd = std::ranges::upper_bound(events, state.seq(), {}, &WatchEvent::seq);
-    std::map<SessionId, const WatchEvent*> lastEvents;
+    const std::vector<analysis::WatchEvent>& events = index.watchEvents();
+    const auto eventsEnd = std::ranges::upper_bound(events, state.seq(), {}, &analysis::WatchEvent::seq);
+    std::map<SessionId, const analysis::WatchEvent*> lastEvents;
     for (auto event = eventsEnd - std::min(MaxEvents, eventsEnd - events.begin()); event != eventsEnd; ++event)
         lastEvents[event->session] = &*event;
 
     // A disconnected client is known only by its name.
-    std::map<std::string_view, const WatchEvent*> lastEventsByName;
+    std::map<std::string_view, const analysis::WatchEvent*> lastEventsByName;
     for (const auto& [session, event] : lastEvents) {
-        const WatchEvent*& last = lastEventsByName[requests.builtInClientNameOf(session)];
+        const analysis::WatchEvent*& last = lastEventsByName[requests.builtInClientNameOf(session)];
         if (!last || last->seq < event->seq) last = event;
     }
 
     for (PlacedClient& client : clients) {
-        const ConnectionSpan* connection = index.connection(client.connection);
-        const WatchEvent* event = connection ? lastEvents[connection->session] : lastEventsByName[client.name];
+        const analysis::ConnectionSpan* connection = index.connection(client.connection);
+        const analysis::WatchEvent* event =
+            connection ? lastEvents[connection->session] : lastEventsByName[client.name];
         if (event) {
             client.watches.lastEvent = *event;
             client.watches.lastEventPath = tables.text(event->path);
         }
         if (!connection) continue;
 
-        const auto end = std::ranges::upper_bound(connection->watches, state.seq(), {}, &WatchSpan::setSeq);
+        const auto end = std::ranges::upper_bound(connection->watches, state.seq(), {}, &analysis::WatchSpan::setSeq);
         const auto begin = end - std::min(MaxWatches, end - connection->watches.begin());
         for (auto watch = end; watch != begin && !client.watches.hasOthers;) {
             if (!(--watch)->isSetAt(state.now())) continue;
@@ -124,7 +125,7 @@ void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, 
     }
 }
 
-NodeId servingNodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests) {
+NodeId servingNodeOf(const std::string& client, const ClusterState& state, const analysis::RequestTracker& requests) {
     const ClientConnectionState* newest = nullptr;
     for (const auto& [connection, view] : state.clients()) {
         const bool isSameClient =
@@ -134,7 +135,7 @@ NodeId servingNodeOf(const std::string& client, const ClusterState& state, const
     return newest ? newest->node : NodeId{};
 }
 
-std::string pinnedClientOf(NodeId node, const RequestTracker& requests) {
+std::string pinnedClientOf(NodeId node, const analysis::RequestTracker& requests) {
     std::string out;
     VirtualTime from;
     for (const auto& [name, client] : requests.clients()) {

@@ -5,8 +5,8 @@
 
 #include <vector>
 
-#include "app/model/clients/request_tracker.h"
 #include "app/model/state/cluster_state.h"
+#include "engine/analysis/request_tracker.h"
 
 namespace qs::app {
 
@@ -19,7 +19,7 @@ ClientLinkState linkStateOf(const ClusterState& state, const std::string& client
 struct ClientWatches {
     std::string newestPath;  ///< The path of the most recently set active watch, or empty if there is none.
     bool hasOthers = false;  ///< Whether other watches are active too.
-    std::optional<WatchEvent> lastEvent;
+    std::optional<analysis::WatchEvent> lastEvent;
     std::string lastEventPath;
 };
 
@@ -30,9 +30,9 @@ struct PlacedClient {
     VirtualTime connectedSince = {};  ///< When the session was established on this connection.
     bool isPinned = false;            ///< Whether the client connects only to this node.
     bool isExternal = false;
-    bool isFrozen = false;                              ///< Whether the client process is frozen.
-    ClientLinkState linkState = ClientLinkState::Good;  ///< The state of the link to `node`.
-    std::optional<RequestOutcome> lastRequest = {};     ///< The last request and its response.
+    bool isFrozen = false;                                     ///< Whether the client process is frozen.
+    ClientLinkState linkState = ClientLinkState::Good;         ///< The state of the link to `node`.
+    std::optional<analysis::RequestOutcome> lastRequest = {};  ///< The last request and its response.
     /// When a built-in client lost its session. The value is nullopt if the client never lost a session or has received
     /// a response since the loss.
     std::optional<VirtualTime> sessionLostAt = {};
@@ -48,18 +48,18 @@ struct SelectedClient {
 };
 
 /// Returns all clients that have a session and all built-in clients waiting for one, sorted by node and name.
-std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTracker& requests);
+std::vector<PlacedClient> clientsAt(const ClusterState& state, const analysis::RequestTracker& requests);
 
 /// Sets the watches of each client. To bound the cost per frame, only a client's 64 most recent watches and
 /// the ensemble's 256 most recent watch events are examined.
-void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, const ClientIndex& index,
-                 const RequestTracker& requests, const trace::Tables& tables);
+void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, const analysis::ClientIndex& index,
+                 const analysis::RequestTracker& requests, const trace::Tables& tables);
 
 /// Returns the node that serves a built-in client, or a null ID if no node does.
-NodeId servingNodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests);
+NodeId servingNodeOf(const std::string& client, const ClusterState& state, const analysis::RequestTracker& requests);
 
 /// Returns the name of the most recently started active client that connects only to `node`, or an empty string if
 /// there is none.
-std::string pinnedClientOf(NodeId node, const RequestTracker& requests);
+std::string pinnedClientOf(NodeId node, const analysis::RequestTracker& requests);
 
 }  // namespace qs::app

@@ -32,7 +32,7 @@ void ActivityBucket::merge(const ActivityBucket& later) {
 }
 
 ActivityHistory::ActivityHistory(const Membership& membership, const RecordStore& records,
-                                 const IntervalIndex& intervals, const ClientIndex& clients,
+                                 const IntervalIndex& intervals, const analysis::ClientIndex& clients,
                                  const ClusterState& stateBefore)
     : m_records(&records),
       m_begin{records.checkpoint().time.us / BucketWidth.us * BucketWidth.us},

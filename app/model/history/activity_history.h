@@ -8,9 +8,9 @@
 
 #include "app/model/history/band_list.h"
 #include "app/model/history/latency_histogram.h"
-#include "app/model/state/client_index.h"
 #include "app/model/state/cluster_state.h"
 #include "app/model/state/interval_index.h"
+#include "engine/analysis/client_index.h"
 
 namespace qs::app {
 
@@ -40,12 +40,12 @@ struct ActivityBucket {
     void merge(const ActivityBucket& later);
 };
 
-class ActivityHistory final : public Projection {
+class ActivityHistory final : public analysis::Projection {
 public:
     /// Requires: `intervals` must apply each trace record before this object does. `clients` and `stateBefore` must
     /// apply it after this object does. The history begins at the checkpoint of `records`.
     ActivityHistory(const Membership& membership, const RecordStore& records, const IntervalIndex& intervals,
-                    const ClientIndex& clients, const ClusterState& stateBefore);
+                    const analysis::ClientIndex& clients, const ClusterState& stateBefore);
 
     void apply(const trace::Record& r) override;
     void restore(const trace::Checkpoint& checkpoint) override;
@@ -84,7 +84,7 @@ private:
     const RecordStore* m_records;
     VirtualTime m_begin;  ///< The start of the first bucket.
     const IntervalIndex* m_intervals;
-    const ClientIndex* m_clients;
+    const analysis::ClientIndex* m_clients;
     const ClusterState* m_before;
     std::vector<NodeId> m_nodes;
     std::map<NodeId, std::size_t> m_indexOf;  ///< The positions in m_nodes of the nodes that still exist.

@@ -314,7 +314,7 @@ private:
         out->hasQuorum = m_before.membership().isQuorum(reachableVoters(m_r.node, m_before));
         const bool isForced = trace::as<trace::CommandIssued>(m_context.records.at(cause)) != nullptr;
         if (isForced) out->expiryCause = ExpiryCause::Forced;
-        const SessionState* sessionState = m_context.clients.session(session);
+        const analysis::SessionState* sessionState = m_context.clients.session(session);
         if (!sessionState) return out;
         out->otherNode = sessionState->node;
         if (isForced) return out;
@@ -374,7 +374,7 @@ private:
 
     std::optional<Caption> opened(const trace::SessionOpened& e) const {
         if (!e.resumed) return none();
-        const SessionState* sessionState = m_context.clients.session(e.session);
+        const analysis::SessionState* sessionState = m_context.clients.session(e.session);
         const bool stayed = sessionState && sessionState->node == m_r.node;
         if (stayed && sessionState->pendingWriteCount == 0) return none();
         std::optional<Caption> out = forSession(CaptionKind::SessionMoved, e.session);
@@ -595,9 +595,9 @@ private:
         const tree::Txn& txn = *m_context.records.tables().txn(e.txn);
         const bool closed = std::holds_alternative<tree::CloseSessionTxn>(txn.body);
         if (!closed && isFromRecipe(e.txn)) return none();
-        const SessionState* sessionState = m_context.clients.session(txn.session);
+        const analysis::SessionState* sessionState = m_context.clients.session(txn.session);
         const bool hasExpired =
-            isUnrequestedClose(txn) && m_context.clients.commits().proposedExpiries().contains(txn.session);
+            analysis::isUnrequestedClose(txn) && m_context.clients.commits().proposedExpiries().contains(txn.session);
         std::optional<Caption> out = hasExpired ? expired(CaptionKind::SessionClosed, txn.session,
                                                           sessionState ? sessionState->expiryCauseSeq : 0)
                                                 : make(closed ? CaptionKind::SessionClosed : CaptionKind::Committed);
@@ -614,7 +614,8 @@ private:
 
     /// Returns whether a built-in client requested the transaction.
     bool isFromBuiltInClient(trace::TxnRef txn) const {
-        const SessionState* sessionState = m_context.clients.session(m_context.records.tables().txn(txn)->session);
+        const analysis::SessionState* sessionState =
+            m_context.clients.session(m_context.records.tables().txn(txn)->session);
         return sessionState && sessionState->isBuiltIn;
     }
 

@@ -308,7 +308,7 @@ Cursor CaptionLog::presentationStart() const {
     return m_records->firstSeq() > 1 ? Cursor() : Cursor{m_records->at(seq).at, seq};
 }
 
-CaptionLog::CaptionLog(const RecordStore& records, const ClientIndex& clients, const ClusterState& before)
+CaptionLog::CaptionLog(const RecordStore& records, const analysis::ClientIndex& clients, const ClusterState& before)
     : m_records(&records), m_clients(&clients), m_before(&before) {}
 
 }  // namespace qs::app

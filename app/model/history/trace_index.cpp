@@ -71,7 +71,7 @@ void TraceIndex::restart(const trace::Checkpoint& checkpoint, const trace::Batch
     m_histories = DataTreeCache(m_settings.firstSequenceNumber);
     m_live = ClusterState(m_settings, tables(), m_histories);
     m_intervals = IntervalIndex(m_records, members);
-    m_clients = ClientIndex(tables());
+    m_clients = analysis::ClientIndex(tables());
     m_captions = CaptionLog(m_records, m_clients, m_live);
     const bool isContinuous = checkpoint.lastSeq >= m_appliedAfter && checkpoint.lastSeq <= m_appliedUpTo;
     if (!isContinuous) {
@@ -81,7 +81,7 @@ void TraceIndex::restart(const trace::Checkpoint& checkpoint, const trace::Batch
     emit aboutToRestart(isContinuous);
     for (const trace::Record& record : checkpoint.retained)
         apply(record);
-    for (Projection* projection : m_projections)
+    for (analysis::Projection* projection : m_projections)
         if (checkpoint.lastSeq != 0 && (projection != &m_activity || !isContinuous)) projection->restore(checkpoint);
     if (!isContinuous) m_appliedAfter = m_appliedUpTo = checkpoint.lastSeq;
     m_keyframes = {m_live};
@@ -90,7 +90,7 @@ void TraceIndex::restart(const trace::Checkpoint& checkpoint, const trace::Batch
 }
 
 void TraceIndex::apply(const trace::Record& record) {
-    for (Projection* projection : m_projections)
+    for (analysis::Projection* projection : m_projections)
         if (projection != &m_activity || !isReplayed(record)) projection->apply(record);
     m_appliedUpTo = std::max(m_appliedUpTo, record.seq);
 }

@@ -12,10 +12,10 @@
 
 #include "app/model/history/activity_history.h"
 #include "app/model/history/caption_log.h"
-#include "app/model/state/client_index.h"
 #include "app/model/state/cluster_state.h"
 #include "app/model/state/interval_index.h"
 #include "app/model/store/record_store.h"
+#include "engine/analysis/client_index.h"
 
 namespace qs::app {
 
@@ -27,7 +27,7 @@ public:
 
     /// Applies all further records to `projection`, after the built-in projections. Requires: `projection` exists
     /// whenever applyBatch() is called.
-    void attach(Projection& projection) { m_projections.push_back(&projection); }
+    void attach(analysis::Projection& projection) { m_projections.push_back(&projection); }
     /// Applies a batch of trace records. If the cursor points to a past time, it stays there. Call notifyUpdated()
     /// afterward.
     void applyBatch(const trace::Batch& batch);
@@ -84,7 +84,7 @@ public:
     const std::vector<trace::CheckerStatus>& checkerStatuses() const { return m_checks; }
     const std::vector<trace::Violation>& violations() const { return m_violations; }
     const IntervalIndex& intervals() const { return m_intervals; }
-    const ClientIndex& clientIndex() const { return m_clients; }
+    const analysis::ClientIndex& clientIndex() const { return m_clients; }
     const ActivityHistory& activity() const { return m_activity; }
     const CaptionLog& captions() const { return m_captions; }
 
@@ -127,12 +127,12 @@ private:
     std::uint64_t m_appliedAfter = 0;
     std::uint64_t m_appliedUpTo = 0;
     IntervalIndex m_intervals;
-    ClientIndex m_clients;
+    analysis::ClientIndex m_clients;
     ActivityHistory m_activity;  ///< Outlives a continuous restart, so that the charts cover the whole run.
     CaptionLog m_captions;
     /// The projections, in the order in which they receive a record. While a projection handles a record, the earlier
     /// projections have already applied it and the later ones have not.
-    std::vector<Projection*> m_projections{&m_intervals, &m_activity, &m_captions, &m_clients, &m_live};
+    std::vector<analysis::Projection*> m_projections{&m_intervals, &m_activity, &m_captions, &m_clients, &m_live};
     std::vector<trace::CheckerStatus> m_checks;
     std::vector<trace::Violation> m_violations;
 };

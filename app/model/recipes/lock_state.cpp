@@ -10,8 +10,8 @@
 #include "app/model/clients/semaphore_paths.h"
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/state/recipe_tracker.h"
-#include "app/model/store/program_name.h"
 #include "app/model/store/znode_text.h"
+#include "engine/analysis/program_name.h"
 #include "engine/client/recipes/lock_contender.h"
 
 namespace qs::app {
@@ -47,11 +47,11 @@ std::vector<ContenderZnode> contendersIn(const tree::Tree& tree, const std::stri
 }
 
 /// Counts the watch events for the znode most recently deleted from the lock queue. Only recent events are examined.
-int countNotified(const std::string& path, const TraceIndex& index, const ClientIndex& clientIndex) {
+int countNotified(const std::string& path, const TraceIndex& index, const analysis::ClientIndex& clientIndex) {
     constexpr VirtualTime ShownFor = VirtualTime::ofMs(15'000);
     constexpr std::ptrdiff_t MaxEvents = 1000;
-    const std::vector<WatchEvent>& fired = clientIndex.watchEvents();
-    const auto end = std::ranges::upper_bound(fired, index.now(), {}, &WatchEvent::at);
+    const std::vector<analysis::WatchEvent>& fired = clientIndex.watchEvents();
+    const auto end = std::ranges::upper_bound(fired, index.now(), {}, &analysis::WatchEvent::at);
     const auto begin = end - std::min(MaxEvents, end - fired.begin());
     const std::string* deleted = nullptr;
     int out = 0;
@@ -69,20 +69,21 @@ int countNotified(const std::string& path, const TraceIndex& index, const Client
 /// Calls f(path, watch) for the session's recent watches that are set at the cursor.
 template <class F>
 void forEachWatch(SessionId session, const TraceIndex& index, F f) {
-    const ConnectionSpan* span = index.clientIndex().connectionOf(session, index.now());
+    const analysis::ConnectionSpan* span = index.clientIndex().connectionOf(session, index.now());
     if (!span) return;
-    const auto end = std::ranges::upper_bound(span->watches, index.shownState().seq(), {}, &WatchSpan::setSeq);
+    const auto end =
+        std::ranges::upper_bound(span->watches, index.shownState().seq(), {}, &analysis::WatchSpan::setSeq);
     for (auto watch = end - std::min(MaxWatches, end - span->watches.begin()); watch != end; ++watch)
         if (watch->isSetAt(index.now())) f(index.tables().text(watch->path), *watch);
 }
 
-bool reportsChildren(const WatchSpan& watch) {
+bool reportsChildren(const analysis::WatchSpan& watch) {
     return !tree::selects(tree::WatcherType::DataWatches, watch.kind);
 }
 
 bool watchesChildrenOf(const std::string& path, SessionId session, const TraceIndex& index) {
     bool out = false;
-    forEachWatch(session, index, [&](const std::string& watched, const WatchSpan& watch) {
+    forEachWatch(session, index, [&](const std::string& watched, const analysis::WatchSpan& watch) {
         out = out || (watched == path && reportsChildren(watch));
     });
     return out;
@@ -119,7 +120,7 @@ void applyWatches(LockState& state, std::size_t position, const ContenderZnode& 
                   const std::map<std::string_view, std::size_t>& positions, const TraceIndex& index) {
     LockEntry& entry = state.queue[position];
     std::set<std::size_t> later;
-    forEachWatch(entry.session, index, [&](const std::string& path, const WatchSpan& watch) {
+    forEachWatch(entry.session, index, [&](const std::string& path, const analysis::WatchSpan& watch) {
         const auto watched = !path.empty() && tree::parentPath(path) == state.path
                                  ? positions.find(tree::baseName(path))
                                  : positions.end();
@@ -242,7 +243,7 @@ LockState semaphoreAt(const SemaphorePaths& paths, const tree::Tree& tree, const
 /// same, so this does not count if a third client watches the parent, as the consumer of a registry does.
 bool isContended(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     const auto programOf = [&clients](SessionId session) {
-        return programNameOf(clientNameOrSessionId(session, clients.requests).toStdString());
+        return analysis::programNameOf(clientNameOrSessionId(session, clients.requests).toStdString());
     };
     const std::vector<LockHold>& owners = clients.locks.ownersOf(path);
     const std::map<SessionId, VirtualTime>& rivals = clients.locks.rivalsFor(path);
@@ -264,7 +265,8 @@ std::set<SessionId> watchersOf(const std::string& path, bool includesParent, con
     for (const auto& [connection, client] : index.clients()) {
         if (out.size() == LockState::MaxQueueEntries) break;
         forEachWatch(
-            client.session, index, [&, session = client.session](const std::string& watched, const WatchSpan& watch) {
+            client.session, index,
+            [&, session = client.session](const std::string& watched, const analysis::WatchSpan& watch) {
                 if (watched == path || (includesParent && watched == tree::parentPath(path) && reportsChildren(watch)))
                     out.insert(session);
             });
@@ -341,7 +343,7 @@ QString noticeText(const LostLock& lost) {
 
 }  // namespace
 
-QString lockHolderName(const LockHold& lockHold, const RequestTracker& requests) {
+QString lockHolderName(const LockHold& lockHold, const analysis::RequestTracker& requests) {
     return clientNameOrSessionId(lockHold.session, requests);
 }
 

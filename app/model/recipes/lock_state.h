@@ -100,7 +100,7 @@ QString describeLostLock(const LostLock& lost);
 VirtualTime assumedHeldUntil(const LockHold& lost, const ClientInfo& clients);
 
 /// Returns the name of the client that held the lock.
-QString lockHolderName(const LockHold& lockHold, const RequestTracker& requests);
+QString lockHolderName(const LockHold& lockHold, const analysis::RequestTracker& requests);
 /// Formats the data that a client wrote to its znode, as in `data "worker-a"`. Returns an empty string if the data is
 /// not text or is just the client's name.
 QString lockDataText(const tree::Data& written, const QString& clientLabel);

@@ -25,11 +25,12 @@ std::set<SessionId> activeSessions(const TraceIndex& index) {
 }
 
 bool isWatching(SessionId session, const std::string& path, tree::WatchKind kind, const TraceIndex& index) {
-    const ConnectionSpan* span = index.clientIndex().connectionOf(session, index.now());
+    const analysis::ConnectionSpan* span = index.clientIndex().connectionOf(session, index.now());
     if (!span) return false;
-    const auto latest = std::find_if(span->watches.rbegin(), span->watches.rend(), [&](const WatchSpan& watch) {
-        return watch.kind == kind && watch.startTime <= index.now() && index.tables().text(watch.path) == path;
-    });
+    const auto latest =
+        std::find_if(span->watches.rbegin(), span->watches.rend(), [&](const analysis::WatchSpan& watch) {
+            return watch.kind == kind && watch.startTime <= index.now() && index.tables().text(watch.path) == path;
+        });
     return latest != span->watches.rend() && latest->isSetAt(index.now());
 }
 
@@ -75,7 +76,7 @@ RecordedReads recordedReads(const std::string& path, command::ClientVerb verb, b
         if (static_cast<codec::Opcode>(request->opcode) == codec::Opcode::MultiRead &&
             target.find(path) != std::string::npos)
             out.isComplete = false;
-        if (verbForOpcode(request->opcode) != verb || target != path) continue;
+        if (analysis::verbForOpcode(request->opcode) != verb || target != path) continue;
         const auto* response = trace::as<trace::ClientReturn>(index.records().at(call->endSeq));
         if (response && response->error == tree::ErrorCode::Ok)
             out.reads.push_back({request->session, call->lastApplied});
@@ -83,7 +84,7 @@ RecordedReads recordedReads(const std::string& path, command::ClientVerb verb, b
     return out;
 }
 
-QString clientNameOrSessionId(SessionId session, const RequestTracker& requests) {
+QString clientNameOrSessionId(SessionId session, const analysis::RequestTracker& requests) {
     const std::string& name = requests.builtInClientNameOf(session);
     return name.empty() ? shortSessionName(session, requests) : toQString(name);
 }
@@ -103,7 +104,7 @@ std::set<std::string> watchedZnodes(const TraceIndex& index, std::size_t limit) 
     const NodeState* node = newestReplica(index);
     std::set<std::string> out;
     for (const auto& [connection, client] : index.clients()) {
-        const ConnectionSpan* span = index.clientIndex().connection(connection);
+        const analysis::ConnectionSpan* span = index.clientIndex().connection(connection);
         if (!span || !node) continue;
         for (const auto& watch : std::span(span->watches).last(std::min(span->watches.size(), MaxWatchesPerClient))) {
             const std::string& path = index.tables().text(watch.path);

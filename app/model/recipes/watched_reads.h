@@ -45,7 +45,7 @@ std::vector<WatchedRead> watchedReads(const std::string& path, tree::WatchKind k
                                       const ClientInfo& clients);
 
 /// Returns the client name to show on a card, such as "ada" or "python3", or the session ID if the client is unnamed.
-QString clientNameOrSessionId(SessionId session, const RequestTracker& requests);
+QString clientNameOrSessionId(SessionId session, const analysis::RequestTracker& requests);
 
 /// Returns the leader at the cursor or, if there is none, the replica that has applied the most transactions. Returns
 /// nullptr if no replica is running.

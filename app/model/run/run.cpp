@@ -58,7 +58,7 @@ bool Run::isUnsavedChange(const trace::Record& record) const {
     if (!proposed && !chosen) return false;
     const tree::Txn& txn = *index.tables().txn(proposed ? proposed->txn : chosen->txn);
     const bool ofSession = isOneOf<tree::CreateSessionTxn, tree::CloseSessionTxn>(txn.body);
-    const ConnectionSpan* span = ofSession ? nullptr : clients.sessions.connectionOf(txn.session, record.at);
+    const analysis::ConnectionSpan* span = ofSession ? nullptr : clients.sessions.connectionOf(txn.session, record.at);
     return span && span->isExternal && span->id > m_lastReplayedConnection;
 }
 

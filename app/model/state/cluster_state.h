@@ -8,14 +8,14 @@
 #include <set>
 #include <vector>
 
-#include "app/model/state/commit_tracker.h"
 #include "app/model/state/paxos_state.h"
 #include "app/model/state/raft_state.h"
 #include "app/model/state/recipe_tracker.h"
 #include "app/model/state/slot_state.h"
 #include "app/model/state/zab_state.h"
 #include "app/model/store/data_tree_cache.h"
-#include "app/model/store/projection.h"
+#include "engine/analysis/commit_tracker.h"
+#include "engine/analysis/projection.h"
 #include "engine/base/persistent_map.h"
 #include "engine/trace/record/active_faults.h"
 #include "engine/trace/record/ensemble_settings.h"
@@ -107,7 +107,7 @@ bool opensSession(trace::TxnRef txn, const trace::Tables& tables);
 /// Returns whether the transaction only records a failed request.
 bool isErrorTxn(trace::TxnRef txn, const trace::Tables& tables);
 
-class ClusterState final : public Projection {
+class ClusterState final : public analysis::Projection {
 public:
     /// `tables` and `histories` are used only by apply() and are shared between copies.
     ClusterState(const trace::EnsembleSettings& settings, const trace::Tables& tables, DataTreeCache& histories);
@@ -193,7 +193,7 @@ private:
     ZabState m_zab;
     std::optional<SlotState> m_slotLog;
     RaftState m_raft;
-    CommitTracker m_commits;
+    analysis::CommitTracker m_commits;
     RecipeTracker m_recipes;
     Protocol m_protocol;
     StoreRules m_store;

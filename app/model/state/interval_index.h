@@ -8,8 +8,8 @@
 #include <tuple>
 #include <vector>
 
-#include "app/model/store/projection.h"
 #include "app/model/store/record_store.h"
+#include "engine/analysis/projection.h"
 #include "engine/base/membership.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/active_faults.h"
@@ -49,7 +49,7 @@ struct NodeSpan {
     bool operator==(const NodeSpan&) const = default;
 };
 
-class IntervalIndex final : public Projection {
+class IntervalIndex final : public analysis::Projection {
 public:
     IntervalIndex(const RecordStore& records, const Membership& membership);
 

@@ -111,7 +111,8 @@ public:
 
 }  // namespace
 
-CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests) {
+CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index,
+                              const analysis::RequestTracker& requests) {
     const trace::Tables& tables = index.tables();
     const auto nameOf = [&](const auto& event) {
         return toQString(requests.currentName(tables.text(event.client), caption.record.seq));

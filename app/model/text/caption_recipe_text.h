@@ -6,6 +6,7 @@
 namespace qs::app {
 
 /// Returns the text for a recipe caption. Requires: the caption's kind is RecipeStep.
-CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests);
+CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index,
+                              const analysis::RequestTracker& requests);
 
 }  // namespace qs::app

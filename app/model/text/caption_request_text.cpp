@@ -82,8 +82,9 @@ private:
             isIsolated()
                 ? tr("It proposes %1 but cannot reach any other node.").arg(write)
                 : tr("It proposes %1 but can reach only %2.").arg(write, minorityVotersText(m_c.nodes, m_membership)),
-            isUnrequestedClose(txn) ? tr("An expiry has no effect unless it is committed.")
-                                    : tr("The client gets no response, but the write may still be committed later.")};
+            analysis::isUnrequestedClose(txn)
+                ? tr("An expiry has no effect unless it is committed.")
+                : tr("The client gets no response, but the write may still be committed later.")};
     }
 
     CaptionText committed() const {

@@ -14,7 +14,7 @@ namespace {
 class SessionCaptions {
     Q_DECLARE_TR_FUNCTIONS(CaptionFormatter)
 public:
-    SessionCaptions(const Caption& caption, const TraceIndex& index, const RequestTracker& requests)
+    SessionCaptions(const Caption& caption, const TraceIndex& index, const analysis::RequestTracker& requests)
         : m_c(caption), m_index(index), m_tables(index.tables()), m_requests(requests) {}
 
     CaptionText format() const {
@@ -174,12 +174,13 @@ private:
     const Caption& m_c;
     const TraceIndex& m_index;
     const trace::Tables& m_tables;
-    const RequestTracker& m_requests;
+    const analysis::RequestTracker& m_requests;
 };
 
 }  // namespace
 
-CaptionText sessionCaptionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests) {
+CaptionText sessionCaptionText(const Caption& caption, const TraceIndex& index,
+                               const analysis::RequestTracker& requests) {
     return SessionCaptions(caption, index, requests).format();
 }
 

@@ -6,6 +6,7 @@
 namespace qs::app {
 
 /// Returns an empty text for any other kind of caption.
-CaptionText sessionCaptionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests);
+CaptionText sessionCaptionText(const Caption& caption, const TraceIndex& index,
+                               const analysis::RequestTracker& requests);
 
 }  // namespace qs::app

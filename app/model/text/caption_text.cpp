@@ -9,7 +9,7 @@
 
 namespace qs::app {
 
-CaptionText captionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests) {
+CaptionText captionText(const Caption& caption, const TraceIndex& index, const analysis::RequestTracker& requests) {
     if (const auto text = presenterOf(index).captionOf(caption, index)) return *text;
 
     switch (caption.kind) {

@@ -5,9 +5,9 @@
 
 #include <QString>
 
-#include "app/model/clients/request_tracker.h"
 #include "app/model/history/caption.h"
 #include "app/model/history/trace_index.h"
+#include "engine/analysis/request_tracker.h"
 
 namespace qs::app {
 
@@ -20,6 +20,6 @@ struct CaptionText {
 };
 
 /// Returns the display text for the caption. `requests` provides the client names.
-CaptionText captionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests);
+CaptionText captionText(const Caption& caption, const TraceIndex& index, const analysis::RequestTracker& requests);
 
 }  // namespace qs::app

@@ -19,7 +19,7 @@ public:
         return m_clients && session ? clientName(session, m_clients->requests).toStdString() : std::string();
     }
     SessionId sessionOf(ConnectionId connection) const override {
-        const ConnectionSpan* span = m_clients ? m_clients->sessions.connection(connection) : nullptr;
+        const analysis::ConnectionSpan* span = m_clients ? m_clients->sessions.connection(connection) : nullptr;
         return span ? span->session : SessionId{};
     }
     std::string currentClientName(const std::string& client) const override {

@@ -273,11 +273,11 @@ void LocalScenarioRunner::readUpTo(std::size_t segment) {
 }
 
 void LocalScenarioRunner::restore(const trace::Checkpoint& checkpoint) {
-    const std::array<Projection*, 3> projections{&m_model->state, &m_model->clients, &m_model->requests};
+    const std::array<analysis::Projection*, 3> projections{&m_model->state, &m_model->clients, &m_model->requests};
     for (const trace::Record& record : checkpoint.retained)
-        for (Projection* projection : projections)
+        for (analysis::Projection* projection : projections)
             projection->apply(record);
-    for (Projection* projection : projections)
+    for (analysis::Projection* projection : projections)
         if (checkpoint.lastSeq != 0) projection->restore(checkpoint);
     m_evaluator.restore(checkpoint, m_model->tables);
 }

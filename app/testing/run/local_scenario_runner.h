@@ -12,9 +12,9 @@
 #include <set>
 
 #include "app/backend/api/command_dispatcher.h"
-#include "app/model/clients/request_tracker.h"
 #include "app/model/state/cluster_state.h"
 #include "app/testing/run/log_search.h"
+#include "engine/analysis/request_tracker.h"
 #include "engine/simulation/scenario/report.h"
 #include "engine/simulation/scenario/step_evaluator.h"
 #include "engine/trace/recording/trace_window.h"
@@ -64,8 +64,8 @@ private:
         trace::Tables tables;
         DataTreeCache histories;
         ClusterState state;
-        ClientIndex clients{tables, ClientIndex::HistoryPolicy::Discard};
-        RequestTracker requests{clients, tables};
+        analysis::ClientIndex clients{tables, analysis::ClientIndex::HistoryPolicy::Discard};
+        analysis::RequestTracker requests{clients, tables};
     };
 
     void restore(const trace::Checkpoint& checkpoint);

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
-#include "app/model/store/program_name.h"
 #include "app/model/store/text.h"
+#include "engine/analysis/program_name.h"
 
 namespace qs::app {
 
@@ -31,9 +31,9 @@ SessionModel::Session SessionModel::makeSession(SessionId id, std::int32_t timeo
     }
     out.ephemerals = toStringList(tree.ephemeralsOf(id));
 
-    const ConnectionSpan* span = m_clientState.sessions.connectionOf(id, now);
+    const analysis::ConnectionSpan* span = m_clientState.sessions.connectionOf(id, now);
     if (!span || !span->isOpenAt(now)) return out;
-    for (const WatchSpan& watch : span->watches) {
+    for (const analysis::WatchSpan& watch : span->watches) {
         if (watch.isSetAt(now)) out.watches << toQString(m_index.tables().text(watch.path));
     }
     return out;
@@ -41,7 +41,7 @@ SessionModel::Session SessionModel::makeSession(SessionId id, std::int32_t timeo
 
 /// Adds the most recently expired session of each isolated client that has no entry in `sessions`.
 void SessionModel::addIsolatedClients(std::vector<Session>& sessions) const {
-    const RequestTracker& requests = m_clientState.requests;
+    const analysis::RequestTracker& requests = m_clientState.requests;
     for (const Fault& cut : m_index.shownState().faults().of(FaultKind::ClientCut)) {
         const std::string client = requests.currentName(cut.text, m_index.shownState().seq());
         const auto belongsToClient = [&](SessionId session) { return requests.clientNameOf(session) == client; };
@@ -59,12 +59,12 @@ void SessionModel::addIsolatedClients(std::vector<Session>& sessions) const {
 void SessionModel::sortSessions(std::vector<Session>& sessions) const {
     // Sort key: expiry time, whether this is the client's newest session, and session ID.
     using Age = std::tuple<VirtualTime, bool, SessionId>;
-    const RequestTracker& requests = m_clientState.requests;
+    const analysis::RequestTracker& requests = m_clientState.requests;
     std::map<std::string, Age> firsts;
     const auto consider = [&](SessionId session, VirtualTime expired) {
         const std::string& name = requests.clientNameOf(session);
-        const Age age{expired, programNameOf(name) == name, session};
-        Age& first = firsts.try_emplace(programNameOf(name), age).first->second;
+        const Age age{expired, analysis::programNameOf(name) == name, session};
+        Age& first = firsts.try_emplace(analysis::programNameOf(name), age).first->second;
         first = std::min(first, age);
     };
     for (const auto& [session, at] : m_clientState.sessions.expiredSessions())
@@ -72,7 +72,7 @@ void SessionModel::sortSessions(std::vector<Session>& sessions) const {
     for (const Session& each : sessions)
         consider(each.id, VirtualTime::never());
     for (Session& each : sessions) {
-        const std::string program = programNameOf(requests.clientNameOf(each.id));
+        const std::string program = analysis::programNameOf(requests.clientNameOf(each.id));
         each.firstSessionId = program.empty() ? each.id : std::get<SessionId>(firsts.at(program));
     }
     std::ranges::sort(sessions, {}, &Session::sortKey);

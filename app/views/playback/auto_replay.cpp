@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/model/clients/request_tracker.h"
+#include "engine/analysis/request_tracker.h"
 
 namespace qs::app {
 
@@ -92,10 +92,10 @@ void AutoReplay::noteSubjectOf(const trace::Record& record) {
 
 bool AutoReplay::isUserRequest(const trace::Record& record) const {
     const trace::ClientCall* call = asProgramRequest(record);
-    const ConnectionSpan* connection = call ? m_index.clientIndex().connection(call->connection) : nullptr;
+    const analysis::ConnectionSpan* connection = call ? m_index.clientIndex().connection(call->connection) : nullptr;
     if (!connection || connection->isExternal) return false;
 
-    const bool isLoad = m_state.keepsWriting() && verbForOpcode(call->opcode) == command::ClientVerb::Set;
+    const bool isLoad = m_state.keepsWriting() && analysis::verbForOpcode(call->opcode) == command::ClientVerb::Set;
     return !isLoad && !m_index.liveState().recipes().clientOf(call->session);
 }
 

@@ -87,7 +87,7 @@ private:
     void goToLive();
 
     const TraceIndex& m_index;
-    const RequestTracker& m_requests;
+    const analysis::RequestTracker& m_requests;
     ViewState& m_state;
     LiveStatus& m_live;
     const Scope m_scope;

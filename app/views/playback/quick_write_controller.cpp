@@ -63,7 +63,7 @@ QString QuickWriteController::disabledReason() const {
 
 /// Clears the record of a pending create request if the request failed, so that the next write tries to create the
 /// znode again.
-void QuickWriteController::handleResponse(const RequestOutcome& response) {
+void QuickWriteController::handleResponse(const analysis::RequestOutcome& response) {
     const bool failed = !response.isOutcomeKnown || response.error != tree::ErrorCode::Ok;
     if (failed && m_created == std::pair(response.client, response.request.path)) m_created = {};
 }
@@ -94,7 +94,7 @@ void QuickWriteController::writeNextValue() {
 }
 
 NodeId QuickWriteController::defaultWriteNode() const {
-    const RequestTracker& requests = m_context.run.clients.requests;
+    const analysis::RequestTracker& requests = m_context.run.clients.requests;
     return servingNodeOf(guiClientName(requests), m_context.run.index.shownState(), requests);
 }
 

@@ -70,7 +70,7 @@ private:
     command::StartClient startCommand(NodeId node, const std::string& client) const;
     std::string nextValue() const;
     QString requestDisabledReason(const std::string& client) const;
-    void handleResponse(const RequestOutcome& response);
+    void handleResponse(const analysis::RequestOutcome& response);
     /// Returns the znode at `path` on the most up-to-date node, or null if it does not exist.
     const tree::Znode* find(const std::string& path) const;
 

@@ -6,8 +6,8 @@
 #include <tuple>
 
 #include "app/common/slow_motion.h"
-#include "app/model/clients/request_tracker.h"
 #include "app/views/common/message_style.h"
+#include "engine/analysis/request_tracker.h"
 #include "engine/base/overload.h"
 #include "engine/trace/record/multi_operations.h"
 
@@ -150,7 +150,7 @@ private:
         }
 
         // A read is answered locally, so whatever its node forwarded meanwhile came from another client.
-        const bool isSync = verbForOpcode(m_call.opcode) == command::ClientVerb::Sync;
+        const bool isSync = analysis::verbForOpcode(m_call.opcode) == command::ClientVerb::Sync;
         if (m_response && m_zxid == Zxid{} && !isSync) m_forwardSeq = 0;
     }
 
@@ -432,7 +432,7 @@ Replay planReplay(const ReplaySubject& subject, const TraceIndex& index) {
 
 const trace::ClientCall* asProgramRequest(const trace::Record& record) {
     const auto* call = trace::as<trace::ClientCall>(record);
-    return call && verbForOpcode(call->opcode) ? call : nullptr;
+    return call && analysis::verbForOpcode(call->opcode) ? call : nullptr;
 }
 
 }  // namespace qs::app

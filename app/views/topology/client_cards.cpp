@@ -47,7 +47,7 @@ VirtualTime lastActivityAt(const PlacedClient& client) {
 }
 
 /// Returns the request's command without the client name, such as `set /hello "c"`.
-QString requestText(const RequestOutcome& response, bool external) {
+QString requestText(const analysis::RequestOutcome& response, bool external) {
     QString text = GuiClient::requestPreviewText(response.request).section(QStringLiteral(": "), 1);
     // The data written by an external client is not known.
     if (external && text.endsWith(QStringLiteral(" \"\""))) text.chop(3);
@@ -72,12 +72,12 @@ QString refusalText(trace::AbandonReason reason, bool hasRecovered) {
 }
 
 /// Returns the data of a read as one line. Multi-line data, such as concurrent versions of a value, is joined.
-QString readDataText(const ReadResult& read) {
+QString readDataText(const analysis::ReadResult& read) {
     const QString text = QString::fromStdString(read.data.value_or("")).replace(u'\n', QStringLiteral(" | ")).left(40);
     return read.data ? QStringLiteral("\"%1\"").arg(text) : CardText::tr("a value");
 }
 
-QString readResultText(const ReadResult& read) {
+QString readResultText(const analysis::ReadResult& read) {
     const QString data = readDataText(read);
     if (read.unappliedWriteCount == 0) return CardText::tr("read %1").arg(data);
     return CardText::tr("read %1: %n write(s) behind", nullptr, read.unappliedWriteCount).arg(data);
@@ -89,7 +89,7 @@ bool isWrite(command::ClientVerb verb) {
 }
 
 bool hasWrittenRecently(const PlacedClient& client, VirtualTime now) {
-    const std::optional<RequestOutcome>& last = client.lastRequest;
+    const std::optional<analysis::RequestOutcome>& last = client.lastRequest;
     return last && isWrite(last->request.verb) && now - last->respondedAt < RecentDuration;
 }
 
@@ -98,7 +98,7 @@ bool hasRecovered(const PlacedClient& client) {
     return client.lastRequest->cancelReason && client.connectedSince > client.lastRequest->respondedAt;
 }
 
-CardResponseStatus statusOf(const RequestOutcome& last) {
+CardResponseStatus statusOf(const analysis::RequestOutcome& last) {
     if (last.respondedAt.isNever()) return CardResponseStatus::Pending;
     if (!last.isOutcomeKnown) return CardResponseStatus::Unknown;
     return last.cancelReason || last.error != tree::ErrorCode::Ok ? CardResponseStatus::Failure
@@ -106,7 +106,7 @@ CardResponseStatus statusOf(const RequestOutcome& last) {
 }
 
 QString responseText(const PlacedClient& client, bool isPaused) {
-    const RequestOutcome& last = *client.lastRequest;
+    const analysis::RequestOutcome& last = *client.lastRequest;
     constexpr tree::ErrorCode NotReadOnly{-119};
     switch (statusOf(last)) {
         case CardResponseStatus::Pending:
@@ -179,7 +179,7 @@ ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) 
     }
     if (!client.lastRequest) return out;
 
-    const RequestOutcome& last = *client.lastRequest;
+    const analysis::RequestOutcome& last = *client.lastRequest;
     // Label a write that was sent before the last link cut. Otherwise the user might think that the write succeeded
     // during the partition.
     if (isWritten && std::max(last.requestedAt, last.receivedAt) < context.lastLinkCutTime) {
@@ -200,13 +200,13 @@ ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) 
 }
 
 /// An exists request on a missing znode can set a watch, although it returns an error.
-bool hasFoundNoZnode(const RequestOutcome& outcome) {
+bool hasFoundNoZnode(const analysis::RequestOutcome& outcome) {
     return outcome.request.verb == command::ClientVerb::Exists && outcome.error == tree::ErrorCode::NoNode;
 }
 
 /// Returns true if the last request of a built-in client has set a watch.
 bool hasSetWatch(const PlacedClient& client) {
-    const std::optional<RequestOutcome>& last = client.lastRequest;
+    const std::optional<analysis::RequestOutcome>& last = client.lastRequest;
     if (client.isExternal || client.hasCrashed || !last) return false;
 
     const bool asksForWatch = last->request.watch || last->request.verb == command::ClientVerb::AddWatch;
@@ -225,7 +225,7 @@ void markPastResponse(ClientCard& card, const PlacedClient& client, VirtualTime 
     }
 
     if (card.status != CardResponseStatus::Success || !client.lastRequest->getResult) return;
-    const RequestOutcome& read = *client.lastRequest;
+    const analysis::RequestOutcome& read = *client.lastRequest;
     const bool isSameConnection = client.connection && client.connectedSince <= read.respondedAt;
     if (isSameConnection && now - read.respondedAt < RecentDuration) return;
 
@@ -239,7 +239,7 @@ void showWatches(ClientCard& card, const PlacedClient& client, VirtualTime now) 
     const ClientWatches& watches = client.watches;
     const QString type = watches.lastEvent ? toQString(watches.lastEvent->type) : QString();
     if (client.sessionLostAt || client.isFrozen) return;
-    const std::optional<RequestOutcome>& last = client.lastRequest;
+    const std::optional<analysis::RequestOutcome>& last = client.lastRequest;
     const bool isMissing = last && hasFoundNoZnode(*last);
     const bool isRefreshed = card.status == CardResponseStatus::StaleRead && wasNotified(client);
     const bool hasSucceeded = !last || card.status == CardResponseStatus::Success || isRefreshed || isMissing;
@@ -260,7 +260,7 @@ void showWatches(ClientCard& card, const PlacedClient& client, VirtualTime now) 
 
 /// Returns the request or response of a built-in client that is in flight at `now`, if any.
 std::optional<ClientMessage> messageInFlight(const PlacedClient& client, VirtualTime now) {
-    const std::optional<RequestOutcome>& last = client.lastRequest;
+    const std::optional<analysis::RequestOutcome>& last = client.lastRequest;
     const bool hasWorkingLink = client.connection && client.linkState == ClientLinkState::Good;
     const bool hasResponse = last && !last->cancelReason && last->isOutcomeKnown;
     if (client.isExternal || !hasWorkingLink || !hasResponse) return {};
@@ -283,7 +283,7 @@ std::optional<ClientMessage> messageInFlight(const PlacedClient& client, Virtual
 std::optional<ClientMessage> notificationOf(const PlacedClient& client, VirtualTime now) {
     if (!client.connection || !hasFreshNotification(client, now)) return {};
 
-    const WatchEvent& event = *client.watches.lastEvent;
+    const analysis::WatchEvent& event = *client.watches.lastEvent;
     return ClientMessage{ClientMessage::Kind::Notification, toQString(event.type), event.at};
 }
 
@@ -308,7 +308,7 @@ bool hasRecentActivity(const PlacedClient& client, VirtualTime now) {
 /// Returns true if `a` rather than `b` gets the card of their node.
 bool hasCardPrecedence(const PlacedClient& a, const PlacedClient& b, VirtualTime now) {
     const auto hasStaleRead = [](const PlacedClient& reader, const PlacedClient& other) {
-        const std::optional<RequestOutcome>& last = reader.lastRequest;
+        const std::optional<analysis::RequestOutcome>& last = reader.lastRequest;
         const bool isStale = last && last->getResult && last->getResult->unappliedWriteCount > 0;
         if (!isStale || !other.lastRequest) return false;
 

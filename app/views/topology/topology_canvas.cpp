@@ -100,7 +100,7 @@ void TopologyCanvas::addViewActions() {
     m_viewActions.last()->setSeparator(true);
     add(tr("Copy as &text"), {u"Ctrl+Shift+C"_s}, [this] {
         QApplication::clipboard()->setText(
-            TopologyText::describeTopology(m_index, m_requests ? *m_requests : RequestTracker()));
+            TopologyText::describeTopology(m_index, m_requests ? *m_requests : analysis::RequestTracker()));
     });
     m_viewActions.last()->setObjectName(u"copyAsText"_s);
 }
@@ -359,7 +359,7 @@ QString TopologyCanvas::toolTipFor(QPointF point) const {
     if (hit.card)
         return QStringList{hit.card->title, hit.card->requestText, hit.card->responseText}.join(u'\n').trimmed();
     if (hit.message) return TopologyText::toolTip(*hit.message, m_index, m_time, m_manualDelivery);
-    static const RequestTracker noRequests;
+    static const analysis::RequestTracker noRequests;
     if (hit.client) return TopologyText::toolTip(*hit.client, m_requests ? *m_requests : noRequests);
     if (hit.proposal) return TopologyText::toolTip(*hit.proposal, m_index);
     if (!hit.nodeOrLink()) return backgroundToolTip(camera().toScene(point));

@@ -39,7 +39,7 @@ public:
     /// Sets the text that identifies the running process of each node. It appears beside cards and in tooltips.
     void setProcessLabels(std::map<NodeId, QString> labels);
     /// Sets the source of the requests shown on client cards. `requests` must outlive the canvas.
-    void setRequestTracker(const RequestTracker& requests) { m_requests = &requests; }
+    void setRequestTracker(const analysis::RequestTracker& requests) { m_requests = &requests; }
     /// Sets the function that adds client actions to a node's context menu.
     void setNodeMenuCallback(std::function<void(QMenu&, NodeId)> fill) {
         m_commands.nodeMenuCallback = std::move(fill);
@@ -115,7 +115,7 @@ private:
     const TraceIndex& m_index;
     const ViewState& m_state;
     /// The source of the requests shown on client cards. If null, no cards are shown.
-    const RequestTracker* m_requests = nullptr;
+    const analysis::RequestTracker* m_requests = nullptr;
     std::map<NodeId, QString> m_notes;
     std::map<NodeId, QString> m_processLabels;
     /// The area that another widget covers and that message labels avoid, in widget coordinates.

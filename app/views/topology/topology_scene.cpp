@@ -189,7 +189,7 @@ ClientMessage clientMessageOf(const Replay::ClientFlight& flight, const RecordSt
         out.kind = Request;
         out.label = toQString(trace::opcodeName(call->opcode));
         for (const auto& [keyword, verb] : command::ClientVerbKeywords)
-            if (verb == verbForOpcode(call->opcode)) out.label = toQString(keyword).toUpper();
+            if (verb == analysis::verbForOpcode(call->opcode)) out.label = toQString(keyword).toUpper();
     } else if (const auto* fired = trace::as<trace::WatchFired>(records.at(flight.seq))) {
         out.kind = Notification;
         out.label = toQString(fired->type);
@@ -219,7 +219,7 @@ bool canCommunicate(NodeId a, NodeId b, const PaxosRules& rules) {
 }
 
 TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const SceneInteractionState& focus,
-                         const RequestTracker& requests) {
+                         const analysis::RequestTracker& requests) {
     TopologyScene s;
     const std::vector<PartitionSide> sides = partitionSides(index.shownState());
     for (const PartitionSide& side : sides) {

@@ -110,7 +110,7 @@ struct SceneInteractionState {
 };
 /// Builds the scene at the displayed time. `requests` provides the contents of the client cards.
 TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const SceneInteractionState& focus,
-                         const RequestTracker& requests = {});
+                         const analysis::RequestTracker& requests = {});
 
 /// Removes the tallies and the client cards, for which a compact view has no space. Replaces the symbols of each node's
 /// clients with a name or a count, and prefers the name `selectedClient`.

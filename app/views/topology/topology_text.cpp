@@ -99,7 +99,7 @@ QString TopologyText::toolTip(const ProposalState& p, const TraceIndex& index) {
     return lines.join(QLatin1Char('\n'));
 }
 
-QString TopologyText::toolTip(const ClientConnectionState& c, const RequestTracker& requests) {
+QString TopologyText::toolTip(const ClientConnectionState& c, const analysis::RequestTracker& requests) {
     QStringList lines{tr("%1, on node %2").arg(shortSessionName(c.session, requests), QString::number(c.node.value))};
     if (isGuiClient(requests.builtInClientNameOf(c.session))) lines << tr("The Write button uses this client.");
     if (c.isExternal) lines << tr("This is an external client.");
@@ -151,7 +151,7 @@ QString TopologyText::toolTip(DirectedLink link, const TraceIndex& index) {
     return (QStringList{text} + faultBadgeTexts(from, to, index)).join(u'\n');
 }
 
-QString TopologyText::describeTopology(const TraceIndex& index, const RequestTracker& requests) {
+QString TopologyText::describeTopology(const TraceIndex& index, const analysis::RequestTracker& requests) {
     QStringList parts{tr("At %1:").arg(toQString(index.now()))};
     for (const auto& [id, node] : index.nodes())
         parts << toolTip(node, index, index.now());

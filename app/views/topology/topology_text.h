@@ -4,10 +4,10 @@
 #include <QCoreApplication>
 #include <QString>
 
-#include "app/model/clients/request_tracker.h"
 #include "app/model/history/trace_index.h"
 #include "app/model/text/partition_sides.h"
 #include "app/views/topology/geometry.h"
+#include "engine/analysis/request_tracker.h"
 
 namespace qs::app {
 
@@ -27,14 +27,14 @@ public:
     static QString toolTip(const InFlightMessage& flight, const TraceIndex& index, VirtualTime now,
                            bool isManual = false);
     static QString toolTip(const ProposalState& proposal, const TraceIndex& index);
-    static QString toolTip(const ClientConnectionState& client, const RequestTracker& requests);
+    static QString toolTip(const ClientConnectionState& client, const analysis::RequestTracker& requests);
     static QString toolTip(SideStatus state);
     /// Returns the tooltip for the gap between partition sides. `age` is the formatted duration of the partition.
     static QString partitionToolTip(const QString& age);
     static QString toolTip(DirectedLink link, const TraceIndex& index);
     /// Describes everything on the canvas except heartbeats: the time, the nodes, links with faults, proposals,
     /// messages and clients.
-    static QString describeTopology(const TraceIndex& index, const RequestTracker& requests);
+    static QString describeTopology(const TraceIndex& index, const analysis::RequestTracker& requests);
 
 private:
     /// Describes the node's role and data, one line per entry.

@@ -20,7 +20,7 @@ struct CallStrings {
 };
 
 QString verbOfCall(std::int32_t opcode) {
-    const auto verb = verbForOpcode(opcode);
+    const auto verb = analysis::verbForOpcode(opcode);
     for (const auto& [word, known] : command::ClientVerbKeywords)
         if (verb == known) return toQString(word);
     return toQString(trace::opcodeName(opcode));
@@ -128,7 +128,7 @@ const tree::Tree& CallFormatter::treeAfter(trace::TxnRef txn) {
 
 std::string CallFormatter::clientNameOf(const ClientCallEntry& call) const {
     const auto* fault = trace::asFault(m_run->index.records().at(call.beginSeq), FaultKind::ClientLink);
-    const RequestTracker& requests = m_run->clients.requests;
+    const analysis::RequestTracker& requests = m_run->clients.requests;
     return fault ? requests.currentName(m_run->index.tables().text(fault->text), call.beginSeq)
                  : requests.clientNameOf(sessionOf(call));
 }
@@ -163,7 +163,7 @@ QString CallFormatter::successText(const ClientCallEntry& call, const trace::Cli
                                    const trace::ClientReturn& response) {
     using enum command::ClientVerb;
     const std::string& path = m_run->index.tables().text(clientCall.path);
-    const auto verb = verbForOpcode(clientCall.opcode);
+    const auto verb = analysis::verbForOpcode(clientCall.opcode);
     if (verb == Create || verb == Set || verb == Delete || verb == Multi) {
         const tree::Txn* txn = txnOf(response.zxid, call.lastApplied, m_run->index.tables());
         return txn ? writeResultText(*txn, path) : CallStrings::tr("done");
@@ -200,7 +200,7 @@ void CallFormatter::formatRequest(const ClientCallEntry& call, const trace::Clie
         return;
     }
     tree::ErrorCode error = response->error;
-    if (error == tree::ErrorCode::Ok && verbForOpcode(clientCall.opcode) == command::ClientVerb::Multi) {
+    if (error == tree::ErrorCode::Ok && analysis::verbForOpcode(clientCall.opcode) == command::ClientVerb::Multi) {
         const tree::Txn* txn = txnOf(response->zxid, call.lastApplied, m_run->index.tables());
         const auto* multi = txn ? std::get_if<tree::MultiTxn>(&txn->body) : nullptr;
         if (!txn) {  // The response to a failed multi has no error in its header.
@@ -244,7 +244,7 @@ void CallFormatter::formatExpiry(const ClientCallEntry& call, const trace::Sessi
 void CallFormatter::formatDisconnect(const ClientCallEntry& call, const trace::ClientDisconnected& disconnected,
                                      CallText& out) const {
     const Text& why = m_run->index.tables().translatableText(disconnected.reason);
-    const ConnectionSpan* span = m_run->clients.sessions.connection(disconnected.connection);
+    const analysis::ConnectionSpan* span = m_run->clients.sessions.connection(disconnected.connection);
     const bool isAttempt = !disconnected.session || (span && !span->session);
     out.verb = isAttempt ? QStringLiteral("connect") : QStringLiteral("disconnect");
     out.status = disconnected.session ? CardResponseStatus::Outdated : CardResponseStatus::Failure;

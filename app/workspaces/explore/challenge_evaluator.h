@@ -7,7 +7,7 @@
 
 namespace qs::app {
 
-class ChallengeEvaluator final : private Projection {
+class ChallengeEvaluator final : private analysis::Projection {
 public:
     enum class Verdict : std::uint8_t {
         InProgress,

@@ -46,7 +46,7 @@ bool KeepWritingBox::isWriteDue() const {
     if (isSimulated && m_context.live.speedSetting().paused) return false;
     if (!m_writer.disabledReason().isEmpty()) return false;
 
-    const RequestTracker& requests = m_context.run.clients.requests;
+    const analysis::RequestTracker& requests = m_context.run.clients.requests;
     const auto last = requests.history().lastRequest(guiClientName(requests), index.liveState().now());
     if (!last) return true;
     if (last->respondedAt.isNever()) return false;

@@ -470,7 +470,7 @@ void RemoteZnodePanel::showDeleteDialog() {
 /// Sends one request of m_batch.
 void RemoteZnodePanel::sendBatchRequest(const command::ClientRequest& request, const client::Request& exact) {
     m_client.sendRequest(exact, this, [this, request](const client::Response& response) {
-        RequestOutcome out;
+        analysis::RequestOutcome out;
         out.client = GuiClient::ClientName;
         out.request = request;
         out.isOutcomeKnown = !response.connectionLoss && !response.withdrawn;

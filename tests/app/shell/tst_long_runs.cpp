@@ -64,7 +64,7 @@ QStringList describeState(const Run& run, bool endsInstant) {
         if (!p.isCommitted) add("proposal", p.zxid, p.loggedBy.bits(), p.persistedBy.bits(), p.ackedBy.bits());
     for (const auto& [id, client] : state.clients()) {
         add("client", id.value, client.node, client.session, client.timeoutMs);
-        for (const WatchSpan& watch : run.clients.sessions.connection(id)->watches)
+        for (const analysis::WatchSpan& watch : run.clients.sessions.connection(id)->watches)
             if (endsInstant && watch.isSetAt(state.now()))
                 add("watch", id.value, watch.setSeq, tables.text(watch.path));
     }

@@ -17,10 +17,13 @@ class QLineEdit;
 class QStringListModel;
 class QToolButton;
 
+namespace qs::analysis {
+class RequestTracker;
+}
+
 namespace qs::app {
 
 class LongLineEdit;
-class RequestTracker;
 
 class CommandConsole : public QWidget {
     Q_OBJECT
@@ -28,7 +31,7 @@ public:
     CommandConsole(const TraceIndex& index, CommandSink& sink, LiveStatus& live, QWidget* parent = nullptr);
 
     /// Enables tab completion for the names of all clients in the run. `requests` must outlive the console.
-    void setRequestTracker(const RequestTracker& requests) { m_requests = &requests; }
+    void setRequestTracker(const analysis::RequestTracker& requests) { m_requests = &requests; }
     /// Copies the unsubmitted input from another console.
     void copyInputFrom(const CommandConsole& other);
     /// Focuses the input field. Pressing Esc restores the previous focus.
@@ -55,7 +58,7 @@ private:
     CommandSink& m_sink;
     LiveStatus& m_live;
     /// Provides client names for tab completion. If null, only names that the user has typed are completed.
-    const RequestTracker* m_requests = nullptr;
+    const analysis::RequestTracker* m_requests = nullptr;
     QLineEdit* m_line;
     QPointer<QWidget> m_previousFocus;  ///< The widget that had focus before focusInput().
     QLabel* m_response;

@@ -9,9 +9,9 @@
 #include <unordered_map>
 #include <vector>
 
-#include "app/model/store/projection.h"
 #include "app/model/store/record_store.h"
 #include "app/model/text/protocol_presenter.h"
+#include "engine/analysis/projection.h"
 #include "engine/trace/record/ensemble_settings.h"
 
 namespace qs::app {
@@ -35,7 +35,7 @@ struct SequenceRow {
     SequencePhase phase = SequencePhase::None;
 };
 
-class SequenceIndex final : private Projection {
+class SequenceIndex final : private analysis::Projection {
 public:
     /// If `foldsPings` is false, every heartbeat gets its own row.
     SequenceIndex(const RecordStore& records, const trace::EnsembleSettings& settings, bool foldsPings);

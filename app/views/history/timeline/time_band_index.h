@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "app/model/state/commit_tracker.h"
 #include "app/model/state/interval_index.h"
 #include "app/model/store/record_store.h"
+#include "engine/analysis/commit_tracker.h"
 #include "engine/trace/record/membership_tracker.h"
 
 namespace qs::app {
@@ -76,7 +76,7 @@ struct LockHolderSpan {
     VirtualTime endTime = VirtualTime::never();
 };
 
-class TimeBandIndex final : private Projection {
+class TimeBandIndex final : private analysis::Projection {
 public:
     TimeBandIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership);
 
@@ -121,7 +121,7 @@ private:
     const RecordStore* m_records;
     const IntervalIndex* m_intervals;
     trace::MembershipTracker m_membership;
-    CommitTracker m_commits;
+    analysis::CommitTracker m_commits;
     std::uint64_t m_read = 0;  ///< Sequence number of the record that is being applied or was applied last.
     std::vector<TimeBandEvent> m_events;
     std::vector<TimeBandEvent> m_writes;

@@ -46,7 +46,7 @@ struct EntryHistory {
     std::uint64_t removedSeq = 0;
 };
 
-class TxnLogIndex final : private Projection {
+class TxnLogIndex final : private analysis::Projection {
 public:
     TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership);
 

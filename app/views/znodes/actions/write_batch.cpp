@@ -93,7 +93,7 @@ void WriteBatch::handleRejection(const command::ClientRequest& request, const QS
                     .arg(m_title, QString::number(m_next), QString::number(m_requests.size()), reason));
 }
 
-void WriteBatch::handleResponse(const RequestOutcome& response) {
+void WriteBatch::handleResponse(const analysis::RequestOutcome& response) {
     if (!isWaitingFor(response.request)) return;
     if (m_import) {
         m_import->handleResult(response.isOutcomeKnown ? response.error : client::ConnectionLoss);

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "app/model/clients/gui_client.h"
-#include "app/model/clients/request_tracker.h"
+#include "engine/analysis/request_tracker.h"
 
 namespace qs::client {
 struct Request;
@@ -37,7 +37,7 @@ public:
     void start(const QString& title, std::shared_ptr<SubtreeImport> copy);
     /// Stops sending requests. The request in flight may still be applied.
     void cancel();
-    void handleResponse(const RequestOutcome& response);
+    void handleResponse(const analysis::RequestOutcome& response);
     /// Handles a request that the ensemble did not accept. `cause` is a sentence fragment.
     void handleRejection(const command::ClientRequest& request, const QString& cause);
 

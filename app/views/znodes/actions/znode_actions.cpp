@@ -15,7 +15,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-ZnodeActions::ZnodeActions(GuiClient& client, const RequestTracker& requests, WriteBatch& batch,
+ZnodeActions::ZnodeActions(GuiClient& client, const analysis::RequestTracker& requests, WriteBatch& batch,
                            std::function<const tree::Tree&()> tree, QWidget* window)
     : SubtreeActions(
           batch, localTreeReader(tree), {.isTraced = true}, [this] { return m_tree().find(m_path); }, window),

@@ -21,7 +21,7 @@ class ZnodeActions : public SubtreeActions {
     Q_OBJECT
 public:
     /// `tree` returns the tree that writes apply to. Dialogs are shown on top of `window`.
-    ZnodeActions(GuiClient& client, const RequestTracker& requests, WriteBatch& batch,
+    ZnodeActions(GuiClient& client, const analysis::RequestTracker& requests, WriteBatch& batch,
                  std::function<const tree::Tree&()> tree, QWidget* window);
 
     void setSaveEnabled(bool savable);
@@ -58,7 +58,7 @@ private:
     QStringList identities() const;
 
     GuiClient& m_client;
-    const RequestTracker& m_requests;
+    const analysis::RequestTracker& m_requests;
     std::function<const tree::Tree&()> m_tree;
     PendingDialogTracker m_dialogs;
     /// The identities of the client named by m_signedIn, as maintained by addIdentity().

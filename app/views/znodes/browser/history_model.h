@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "app/model/state/client_index.h"
 #include "app/model/store/txn_notation.h"
 #include "app/ui/widgets/table_model.h"
+#include "engine/analysis/client_index.h"
 
 namespace qs::app {
 

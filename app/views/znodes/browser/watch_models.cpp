@@ -44,11 +44,11 @@ bool ActiveWatchModel::refresh() {
     const ClusterState& state = m_index.shownState();
     std::vector<Row> rows;
     for (const auto& [id, client] : state.clients()) {
-        const ConnectionSpan* span = m_clients.sessions.connection(id);
+        const analysis::ConnectionSpan* span = m_clients.sessions.connection(id);
         // An isolated server may not know yet that the session has expired.
         if (!span || m_clients.sessions.expiredAt(client.session) <= state.now()) continue;
 
-        for (const WatchSpan& watch : span->watches)
+        for (const analysis::WatchSpan& watch : span->watches)
             if (watch.isSetAt(state.now()))
                 rows.push_back({client.session, client.node, watch.kind, watch.path, watch.setSeq});
     }
@@ -103,8 +103,8 @@ FiredWatchModel::FiredWatchModel(const TraceIndex& index, const ClientInfo& clie
 }
 
 void FiredWatchModel::refresh() {
-    const std::vector<WatchEvent>& events = m_clients.sessions.watchEvents();
-    const auto end = std::ranges::upper_bound(events, m_index.shownState().seq(), {}, &WatchEvent::seq);
+    const std::vector<analysis::WatchEvent>& events = m_clients.sessions.watchEvents();
+    const auto end = std::ranges::upper_bound(events, m_index.shownState().seq(), {}, &analysis::WatchEvent::seq);
     const auto count = static_cast<std::size_t>(end - events.begin());
     if (count > m_count) {
         beginInsertRows({}, 0, static_cast<int>(count - m_count) - 1);
@@ -117,7 +117,7 @@ void FiredWatchModel::refresh() {
     }
 }
 
-const WatchEvent& FiredWatchModel::eventAt(int row) const {
+const analysis::WatchEvent& FiredWatchModel::eventAt(int row) const {
     return m_clients.sessions.watchEvents().at(m_count - 1 - static_cast<std::size_t>(row));
 }
 
@@ -125,7 +125,7 @@ QVariant FiredWatchModel::data(const QModelIndex& index, int role) const {
     const bool isToolTip = role == Qt::ToolTipRole;
     if (!index.isValid() || (role != Qt::DisplayRole && !isToolTip)) return {};
 
-    const WatchEvent& event = eventAt(index.row());
+    const analysis::WatchEvent& event = eventAt(index.row());
     switch (static_cast<Column>(index.column())) {
         case Path:
             return toQString(m_index.tables().text(event.path));

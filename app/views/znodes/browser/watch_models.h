@@ -54,7 +54,7 @@ public:
     FiredWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent = nullptr);
     /// Shows the watches that have fired up to the cursor.
     void refresh();
-    const WatchEvent& eventAt(int row) const;
+    const analysis::WatchEvent& eventAt(int row) const;
 
     std::size_t size() const override { return m_count; }
     QVariant data(const QModelIndex& index, int role) const override;

@@ -138,7 +138,7 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
     connectTree();
     connectDetails();
     connectNavigationActions();
-    connect(&clients, &ClientInfo::responseReceived, this, [this](const RequestOutcome& response) {
+    connect(&clients, &ClientInfo::responseReceived, this, [this](const analysis::RequestOutcome& response) {
         if (isGuiClient(response.client)) onResponse(response);
     });
     connect(&clients, &ClientInfo::watchesFired, this, &ZnodePanel::reportFiredWatches);
@@ -600,7 +600,7 @@ void ZnodePanel::handleCommandResult(const QString& command, bool ok, const QStr
     m_actions->pendingDialogs().handleResponse(*request, text);
 }
 
-void ZnodePanel::onResponse(const RequestOutcome& response) {
+void ZnodePanel::onResponse(const analysis::RequestOutcome& response) {
     const bool refused = response.isOutcomeKnown && response.error != tree::ErrorCode::Ok;
     const bool isSave = response.request.verb == command::ClientVerb::Set;
     const bool inBatch = m_batch.isRunning() && !isSave;
@@ -636,7 +636,7 @@ void ZnodePanel::onResponse(const RequestOutcome& response) {
 /// earlier GUI instance are ignored.
 void ZnodePanel::reportFiredWatches(std::size_t firstNew) {
     if (!m_client.hasSentRequest()) return;
-    const std::vector<WatchEvent>& fired = m_clients.sessions.watchEvents();
+    const std::vector<analysis::WatchEvent>& fired = m_clients.sessions.watchEvents();
     for (std::size_t i = firstNew; i < fired.size(); ++i) {
         if (!isGuiClient(m_clients.requests.builtInClientNameOf(fired[i].session))) continue;
         emit statusMessage(

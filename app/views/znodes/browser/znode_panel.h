@@ -97,7 +97,7 @@ private:
     void goTo(const std::string& path);
     void showUnsaved();
     void showDraftOfDeletedZnode(const std::string& path);
-    void onResponse(const RequestOutcome& response);
+    void onResponse(const analysis::RequestOutcome& response);
     void reportFiredWatches(std::size_t firstNew);
 
     const TraceIndex& m_index;

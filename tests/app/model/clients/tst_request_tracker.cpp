@@ -14,13 +14,13 @@ namespace {
 struct Fixture {
     test::SmallEnsemble ensemble;
     ClientInfo clients{ensemble.index};
-    const RequestTracker& tracker = clients.requests;
-    std::vector<RequestOutcome> responses;
+    const analysis::RequestTracker& tracker = clients.requests;
+    std::vector<analysis::RequestOutcome> responses;
 
     Fixture() {
         ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
         QObject::connect(&clients, &ClientInfo::responseReceived,
-                         [this](const RequestOutcome& each) { responses.push_back(each); });
+                         [this](const analysis::RequestOutcome& each) { responses.push_back(each); });
     }
     void run(const std::string& text) {
         ensemble.run(text);
@@ -204,7 +204,7 @@ private slots:
         b.ensemble.pass(1000);
         b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
         b.ensemble.flush();
-        const RequestHistory& history = b.tracker.history();
+        const analysis::RequestHistory& history = b.tracker.history();
         QVERIFY(history.lastRequest("ada", VirtualTime::ofMs(999))->respondedAt.isNever());
         QVERIFY(!history.lastRequest("ada", VirtualTime::ofMs(1000))->isOutcomeKnown);
         QVERIFY(!history.lastRequest("bob", VirtualTime::ofMs(1000)));

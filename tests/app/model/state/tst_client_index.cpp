@@ -2,7 +2,7 @@
 #include <QTest>
 #include <ctime>
 
-#include "app/model/state/client_index.h"
+#include "engine/analysis/client_index.h"
 
 namespace tst_client_index {
 
@@ -16,7 +16,8 @@ constexpr ConnectionId Connection{1};
 constexpr SessionId Session{7};
 
 struct Fixture {
-    explicit Fixture(ClientIndex::HistoryPolicy history = ClientIndex::HistoryPolicy::Keep) : index(tables, history) {}
+    explicit Fixture(analysis::ClientIndex::HistoryPolicy history = analysis::ClientIndex::HistoryPolicy::Keep)
+        : index(tables, history) {}
 
     void apply(const trace::Event& event) {
         now = now + VirtualTime::ofMs(1);
@@ -33,7 +34,7 @@ struct Fixture {
     }
 
     trace::Tables tables;
-    ClientIndex index;
+    analysis::ClientIndex index;
     std::uint64_t seq = 0;
     VirtualTime now;
 };
@@ -71,7 +72,7 @@ private slots:
         f.apply(trace::WatchSet{Connection, Session, WatchKind::DataWatch, f.text("/a")});
         f.apply(trace::WatchSet{Connection, Session, WatchKind::DataWatch, f.text("/b")});
         f.apply(trace::WatchFired{Connection, Session, tree::WatchEventType::NodeDeleted, f.text("/a")});
-        const std::vector<WatchSpan>& watches = f.index.connection(Connection)->watches;
+        const std::vector<analysis::WatchSpan>& watches = f.index.connection(Connection)->watches;
         QVERIFY(watches[0].isSetAt(f.now));
         QVERIFY(!watches[1].isSetAt(f.now));
         f.apply(trace::WatchRemoved{Connection, Session, tree::WatcherType::AnyWatches, f.text("/a")});
@@ -80,7 +81,7 @@ private slots:
     }
 
     void discardsWatchesAndClosedConnections() {
-        Fixture f(ClientIndex::HistoryPolicy::Discard);
+        Fixture f(analysis::ClientIndex::HistoryPolicy::Discard);
         f.open(Connection);
         f.open(ConnectionId{2});
         f.apply(trace::WatchSet{Connection, Session, WatchKind::DataWatch, f.text("/a")});

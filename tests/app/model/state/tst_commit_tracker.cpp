@@ -17,7 +17,7 @@ private slots:
         config.protocol = Protocol::Raft;
         config.variant = ProtocolVariant::BasicRaft;
         SimulatorFixture f(config);
-        const ClientIndex& clients = f.index.clientIndex();
+        const analysis::ClientIndex& clients = f.index.clientIndex();
         f.executeCommand("client amy at follower");
         f.pass(1000);
         f.executeCommand("cut leader<->all");

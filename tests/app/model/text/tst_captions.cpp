@@ -33,7 +33,7 @@ const auto Z1 = Zxid::of(Epoch{1}, 1);
 /// A run with three voters. If `settled` is true, node 3 leads epoch 1, the others follow it, and all are serving.
 struct Fixture {
     TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
-    RequestTracker requests;
+    analysis::RequestTracker requests;
     test::Batches b;
     VirtualTime at = ms(10'000);
 

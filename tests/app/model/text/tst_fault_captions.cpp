@@ -18,7 +18,7 @@ namespace {
 struct Fixture {
     simulator::Simulator simulator;
     TraceIndex index{simulator.ensembleSettings()};
-    RequestTracker requests;
+    analysis::RequestTracker requests;
 
     explicit Fixture(Protocol protocol = Protocol::Zab) : simulator(configOf(protocol)) { pass(3000); }
     static simulator::SimulatorConfig configOf(Protocol protocol) {

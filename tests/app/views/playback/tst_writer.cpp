@@ -56,7 +56,7 @@ private slots:
         b.pass(1000);
         std::vector<bool> known;
         connect(&b.run.clients, &ClientInfo::responseReceived, &b.window,
-                [&](const RequestOutcome& response) { known.push_back(response.isOutcomeKnown); });
+                [&](const analysis::RequestOutcome& response) { known.push_back(response.isOutcomeKnown); });
         b.executeCommand("kill 1");  // the writer connects to node 1
         b.writer.writeNextValue();
         b.pass(3000);

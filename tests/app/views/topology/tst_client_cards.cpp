@@ -15,7 +15,7 @@ constexpr VirtualTime Now = VirtualTime::ofMs(20'000);
 
 /// Returns a client on node 4 that wrote /hello and received the response at `respondedAt`.
 PlacedClient client(const std::string& name, VirtualTime respondedAt = Now) {
-    RequestOutcome last;
+    analysis::RequestOutcome last;
     last.client = name;
     last.request.verb = command::ClientVerb::Set;
     last.request.path = "/hello";
@@ -67,7 +67,7 @@ private slots:
 
     void staleReadPrecedesOnlyConcurrentRequests() {
         PlacedClient rita = client("rita", VirtualTime::ofMs(19'000));
-        rita.lastRequest->getResult = ReadResult{"a", 1};
+        rita.lastRequest->getResult = analysis::ReadResult{"a", 1};
         PlacedClient cleo = client("cleo");
         QVERIFY(cardsOf({cleo, rita}).at(0).clientName == "rita");
         QVERIFY(cardsOf({rita, cleo}).at(0).clientName == "rita");
@@ -104,12 +104,12 @@ private slots:
         QFETCH(QString, text);
         QFETCH(int, sign);
         PlacedClient ada = client("ada");
-        RequestOutcome& last = *ada.lastRequest;
+        analysis::RequestOutcome& last = *ada.lastRequest;
         if (what == 1) last.respondedAt = VirtualTime::never();
         if (what == 2) last.isOutcomeKnown = false;
         if (what == 3) last.cancelReason = trace::AbandonReason::NoQuorum;
         if (what == 4) last.cancelReason = trace::AbandonReason::ServerUnresponsive;
-        if (what == 5) last.getResult = ReadResult{"a", 2};
+        if (what == 5) last.getResult = analysis::ReadResult{"a", 2};
         const ClientCard card = cardsOf({ada}).at(0);
         QCOMPARE(card.title, u"client ada, on node 4"_s);
         QCOMPARE(card.requestText, u"set /hello \"c\""_s);
@@ -125,7 +125,7 @@ private slots:
 
     void earlierReadHasNoCheckMark() {
         PlacedClient ada = client("ada", VirtualTime::ofMs(2000));
-        ada.lastRequest->getResult = ReadResult{"a", 0};
+        ada.lastRequest->getResult = analysis::ReadResult{"a", 0};
         QVERIFY(cardsOf({ada}, NodeId{4}).at(0).status == CardResponseStatus::EarlierRead);
 
         ada.lastRequest->respondedAt = Now;

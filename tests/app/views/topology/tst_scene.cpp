@@ -232,7 +232,7 @@ private slots:
     /// The view shows which node the Write button uses, both before and after the first request.
     void guiClientHasPencilIcon() {
         SimulatorFixture bench(3);
-        RequestTracker tracker(bench.index.clientIndex(), bench.index.tables());
+        analysis::RequestTracker tracker(bench.index.clientIndex(), bench.index.tables());
         bench.index.attach(tracker);
         for (const char* commandText : {"client ben at 2", "client you at 1,3", "client you: create /a"}) {
             QVERIFY(bench.simulator.execute(command::parse(commandText).value(), trace::CommandSource::User).ok());
@@ -256,7 +256,7 @@ private slots:
     void clientStaysVisibleDuringPartition() {
         QFETCH(const int, at);
         SimulatorFixture bench(3);
-        RequestTracker tracker(bench.index.clientIndex(), bench.index.tables());
+        analysis::RequestTracker tracker(bench.index.clientIndex(), bench.index.tables());
         bench.index.attach(tracker);
         TopologyCanvas canvas(bench.index, bench.view, bench);
         canvas.setRequestTracker(tracker);

@@ -3,7 +3,7 @@
 
 #include "engine/trace/record/checkpoint.h"
 
-namespace qs::app {
+namespace qs::analysis {
 
 /// A projection builds view state by applying each trace record of a run once, in order. Dependencies, such as the
 /// trace tables or other projections, are passed to its constructor. TraceIndex defines the order in which projections
@@ -18,4 +18,4 @@ public:
     virtual void restore(const trace::Checkpoint&) {}
 };
 
-}  // namespace qs::app
+}  // namespace qs::analysis

@@ -9,7 +9,7 @@
 #include "engine/trace/record/batch.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::app {
+namespace qs::analysis {
 
 class CommitTracker {
 public:
@@ -35,4 +35,4 @@ private:
 /// Returns whether the transaction closes a session without a request from its client.
 bool isUnrequestedClose(const tree::Txn& txn);
 
-}  // namespace qs::app
+}  // namespace qs::analysis

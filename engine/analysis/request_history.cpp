@@ -1,20 +1,17 @@
-#include "app/model/clients/request_history.h"
+#include "engine/analysis/request_history.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "app/model/store/command_sink.h"
-
-namespace qs::app {
+namespace qs::analysis {
 
 namespace {
 
-/// Truncates the request's data and operations to what elidedCommandText() can show, because the request is copied on
-/// every frame.
+/// Truncates the request's data and operations, because a view copies the request on every frame.
 RequestOutcome truncated(RequestOutcome outcome) {
-    constexpr std::size_t MaxBytes = 4 * MaxCommandLength;  // A UTF-8 character takes up to four bytes.
+    constexpr std::size_t MaxBytes = 4 * RequestHistory::MaxTextLength;  // A UTF-8 character takes up to four bytes.
     // The text of each operation is longer than four characters.
-    constexpr std::size_t MaxParts = MaxCommandLength / 4;
+    constexpr std::size_t MaxParts = RequestHistory::MaxTextLength / 4;
     const auto truncate = [](auto& all, std::size_t maxSize) {
         if (all.size() <= maxSize) return;
         all.resize(maxSize);
@@ -70,4 +67,4 @@ std::optional<RequestOutcome> RequestHistory::lastRequest(const std::string& cli
     return open;
 }
 
-}  // namespace qs::app
+}  // namespace qs::analysis

@@ -1,8 +1,8 @@
-#include "app/model/store/read_result.h"
+#include "engine/analysis/read_result.h"
 
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::analysis {
 
 namespace {
 
@@ -63,4 +63,4 @@ ReadResult reconstructRead(const invariants::DurableVersions::Versions& versions
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::analysis

@@ -3,7 +3,7 @@
 
 #include <string>
 
-namespace qs::app {
+namespace qs::analysis {
 
 /// Separates a program name from its numeric suffix, as in "ann #1". Client names used in commands never contain this
 /// separator.
@@ -14,4 +14,4 @@ inline std::string programNameOf(const std::string& sessionName) {
     return sessionName.substr(0, sessionName.find(SuffixSeparator));
 }
 
-}  // namespace qs::app
+}  // namespace qs::analysis

@@ -8,7 +8,7 @@
 #include "engine/invariants/durable_versions.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::app {
+namespace qs::analysis {
 
 struct ReadResult {
     /// The maximum number of bytes kept from each value. Without a limit, repeated reads of a large znode would exhaust
@@ -29,4 +29,4 @@ ReadResult reconstructRead(const std::string& path, trace::TxnRef lastApplied, t
 /// Returns the result of a read from an AP store. `versions` are the versions of the value on the node's disk.
 ReadResult reconstructRead(const invariants::DurableVersions::Versions& versions, const trace::Tables& tables);
 
-}  // namespace qs::app
+}  // namespace qs::analysis

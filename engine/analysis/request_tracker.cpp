@@ -1,12 +1,12 @@
-#include "app/model/clients/request_tracker.h"
+#include "engine/analysis/request_tracker.h"
 
 #include <algorithm>
 
-#include "app/model/store/program_name.h"
+#include "engine/analysis/program_name.h"
 #include "engine/trace/record/multi_operations.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
-namespace qs::app {
+namespace qs::analysis {
 
 using codec::Opcode;
 using command::ClientVerb;
@@ -441,4 +441,4 @@ void RequestTracker::finish(TrackedRequest tracked, VirtualTime at) {
     if (!tracked.external) m_responses.push_back(std::move(tracked.request));
 }
 
-}  // namespace qs::app
+}  // namespace qs::analysis

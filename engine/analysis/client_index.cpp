@@ -1,11 +1,11 @@
-#include "app/model/state/client_index.h"
+#include "engine/analysis/client_index.h"
 
 #include <algorithm>
 
 #include "engine/base/phrases.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
-namespace qs::app {
+namespace qs::analysis {
 
 void ClientIndex::apply(const trace::Record& record) {
     if (const auto* done = trace::as<trace::Applied>(record)) m_applied[record.node] = done->txn;
@@ -194,4 +194,4 @@ VirtualTime ClientIndex::expiredAt(SessionId session) const {
     return it == m_expired.end() ? VirtualTime::never() : it->second;
 }
 
-}  // namespace qs::app
+}  // namespace qs::analysis

@@ -7,10 +7,10 @@
 #include <optional>
 #include <string>
 
-#include "app/model/store/read_result.h"
+#include "engine/analysis/read_result.h"
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::analysis {
 
 struct RequestOutcome {
     std::string client;
@@ -33,6 +33,8 @@ public:
     /// The maximum number of requests stored per client, and the maximum number of external clients tracked.
     static constexpr std::size_t MaxRequestsPerClient = 32;
     static constexpr std::size_t MaxExternalClients = 64;
+    /// A stored request keeps enough of its data and operations to show this many characters of its command.
+    static constexpr std::size_t MaxTextLength = 300;
 
     /// Records a pending request. `number` must be greater than that of the client's earlier requests.
     void addPending(std::uint64_t number, RequestOutcome request);
@@ -50,4 +52,4 @@ private:
     std::map<std::string, std::deque<Entry>> m_entries;  ///< Keyed by client name, oldest first.
 };
 
-}  // namespace qs::app
+}  // namespace qs::analysis

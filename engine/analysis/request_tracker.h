@@ -13,10 +13,10 @@
 #include <utility>
 #include <vector>
 
-#include "app/model/clients/request_history.h"
-#include "app/model/state/client_index.h"
+#include "engine/analysis/client_index.h"
+#include "engine/analysis/request_history.h"
 
-namespace qs::app {
+namespace qs::analysis {
 
 /// A session that the leader expired.
 struct LostSession {
@@ -143,4 +143,4 @@ private:
     trace::TxnRef m_committed;            ///< The latest committed transaction.
 };
 
-}  // namespace qs::app
+}  // namespace qs::analysis

@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
-#include "app/model/state/commit_tracker.h"
-#include "app/model/store/projection.h"
+#include "engine/analysis/commit_tracker.h"
+#include "engine/analysis/projection.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::app {
+namespace qs::analysis {
 
 /// The lifetime of a watch. The server keeps data watches and child watches in separate tables (tree::WatchTable). Each
 /// table has its own end time, because a new watch on the same path can replace a persistent watch in only one of them.
@@ -141,4 +141,4 @@ private:
     std::map<ConnectionId, std::multimap<std::string, std::size_t>> m_activeWatches;
 };
 
-}  // namespace qs::app
+}  // namespace qs::analysis

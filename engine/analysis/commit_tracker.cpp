@@ -1,8 +1,8 @@
-#include "app/model/state/commit_tracker.h"
+#include "engine/analysis/commit_tracker.h"
 
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::analysis {
 
 bool isUnrequestedClose(const tree::Txn& txn) {
     return std::holds_alternative<tree::CloseSessionTxn>(txn.body) && txn.cxid == 0;
@@ -42,4 +42,4 @@ void CommitTracker::apply(const trace::Record& record, const trace::Tables& tabl
     m_highestCommitted = std::max(m_highestCommitted, tables.zxid(m_committed));
 }
 
-}  // namespace qs::app
+}  // namespace qs::analysis
