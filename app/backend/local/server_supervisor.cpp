@@ -8,6 +8,7 @@
 #include "app/common/plain_error.h"
 #include "app/common/save_file.h"
 #include "app/net/listen_address.h"
+#include "engine/analysis/leadership.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/base/phrases.h"
 #include "engine/zookeeper/config/properties.h"
@@ -148,15 +149,14 @@ void ServerSupervisor::shutDown() {
 }
 
 NodeId ServerSupervisor::leader() const {
-    NodeId out;
-    Epoch newest;
+    analysis::NewestLeader newest;
     for (const auto& [server, s] : m_servers) {
         const control::Status& now = s.process->status();
-        if (now.role != trace::Role::Leading || !now.serving || (out && now.epoch < newest)) continue;
-        out = server;
-        newest = now.epoch;
+        // Two Multi-Paxos leaders can have the same round, so the ballot decides.
+        if (analysis::isServingLeader(now.role, now.serving))
+            newest.add(server, Ballot::of(now.epoch.value, server).value);
     }
-    return out;
+    return newest.node();
 }
 
 bool ServerSupervisor::hasFailedToStart() const {

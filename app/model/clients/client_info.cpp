@@ -118,7 +118,7 @@ SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const
         since = std::min(inactiveSince(*span, index, clientIndex), std::max(cut, span->openedAt));
     }
     if (since.isNever()) return out;
-    const VirtualTime leading = index.intervals().lastLeaderStartTime(now);
+    const VirtualTime leading = index.intervals().roles().lastLeaderStartTime(now);
     if (!leading.isNever()) since = std::max(since, leading);
     out.state = Expiring;
     out.remaining = std::max(since + timeout - now, VirtualTime{});

@@ -8,7 +8,7 @@ namespace qs::app {
 
 namespace {
 
-ServiceState serviceOf(const NodeSpan& node, bool readOnly, Protocol protocol) {
+ServiceState serviceOf(const analysis::NodeSpan& node, bool readOnly, Protocol protocol) {
     if (!node.isAlive) return ServiceState::Down;
     if (node.isFrozen) return ServiceState::Frozen;
     // A proposer, acceptor or learner needs no leader to respond.
@@ -89,11 +89,12 @@ void ActivityHistory::applyToBands(const trace::Record& r) {
         if (fault.endSeq == r.seq) m_faults.close({fault.kind, fault.from, fault.to}, r.at);
     }
     if (!m_indexOf.contains(r.node)) return;
-    const NodeSpan& node = m_intervals->spans(r.node).back();
+    const analysis::NodeSpan& node = m_intervals->roles().spans(r.node).back();
     const auto* readOnly = trace::as<trace::ReadOnlyChanged>(r);
     if (node.seq != r.seq && !readOnly) return;
     const bool wasReadOnly = m_before->node(r.node).isReadOnly;
-    const ServiceState was = serviceOf(m_intervals->spanAt(r.node, r.seq - 1), wasReadOnly, m_before->protocol());
+    const ServiceState was =
+        serviceOf(m_intervals->roles().spanAt(r.node, r.seq - 1), wasReadOnly, m_before->protocol());
     const ServiceState now = serviceOf(node, readOnly ? readOnly->on : wasReadOnly, m_before->protocol());
     if (now == was) return;
     m_outages.close({was, r.node, {}}, r.at);

@@ -128,13 +128,11 @@ bool hasViolation(const TraceIndex& index) {
 
 QString leadershipText(const QString& letter, const TraceIndex& index) {
     if (index.shownState().isLeaderless()) return BranchComparison::tr("%1 needs no leader.").arg(letter);
-    const NodeId elected = index.shownState().raft().newestLeader(index.membership().voters);
-    const NodeId leader = elected ? elected : index.leader();
+
+    const NodeId leader = index.shownState().actingLeader(index.membership().allMembers());
     if (!leader) return BranchComparison::tr("%1 has no established leader.").arg(letter);
-    VirtualTime since;
-    for (const NodeSpan* span = &index.intervals().spanAt(leader, index.shownState().seq());
-         span->seq > 0 && span->leads(); span = &index.intervals().spanAt(leader, span->seq - 1))
-        since = span->startTime;
+
+    const VirtualTime since = index.intervals().roles().leadingSince(leader, index.shownState().seq());
     return BranchComparison::tr("In %1, node %2 has led since %3.").arg(letter, toQString(leader), toQString(since));
 }
 

@@ -87,12 +87,17 @@ NodeSet ClusterState::runningVoters() const {
 }
 
 NodeId ClusterState::leader() const {
-    const NodeState* best = nullptr;
-    for (const auto& [id, node] : m_nodes) {
-        if (!node.isServing || node.role != trace::Role::Leading) continue;
-        if (!best || node.term > best->term) best = &node;
-    }
-    return best ? best->id : NodeId{};
+    analysis::NewestLeader newest;
+    for (const auto& [id, node] : m_nodes)
+        if (analysis::isServingLeader(node.role, node.isServing)) newest.add(id, node.term);
+    return newest.node();
+}
+
+NodeId ClusterState::actingLeader(NodeSet nodes) const {
+    analysis::NewestLeader newest;
+    for (const auto& [id, node] : m_nodes)
+        if (nodes.contains(id) && analysis::isActingLeader(node, node.isServing)) newest.add(id, node.term);
+    return newest.node();
 }
 
 int ClusterState::uncommittedProposalCount(NodeId leader) const {
@@ -241,13 +246,12 @@ void ClusterState::apply(const trace::Record& r) {
     NodeState& node = found == m_nodes.end() ? m_nullNode : found->second;
     std::visit(overload{
                    [&](const trace::NodeStarted&) {
-                       node.hasStarted = node.isAlive = true;
+                       node.hasStarted = true;
                        node.wasShutDown = false;
                        m_paxos.onNodeStarted(node.id);
                    },
                    [&](const trace::NodeKilled& e) { endProcess(node, e.how); },
                    [&](const trace::FaultChanged& e) {
-                       if (e.kind == FaultKind::Frozen) node.isFrozen = e.on;
                        if (e.kind == FaultKind::Cut && e.on) m_cutAt = r.at;
                    },
                    [&](const trace::MessageSent& e) {
@@ -315,6 +319,7 @@ void ClusterState::apply(const trace::Record& r) {
                    [](const trace::InFamily<IgnoredEvents> auto&) {},
                },
                r.event);
+    node.updateRole(r);
     node.update(r, tables);
     if (m_slotLog) m_slotLog->apply(r);
     if (m_protocol == Protocol::Raft) m_raft.apply(r);

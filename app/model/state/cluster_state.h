@@ -15,6 +15,7 @@
 #include "app/model/state/zab_state.h"
 #include "app/model/store/data_tree_cache.h"
 #include "engine/analysis/commit_tracker.h"
+#include "engine/analysis/leadership.h"
 #include "engine/analysis/projection.h"
 #include "engine/base/persistent_map.h"
 #include "engine/trace/record/active_faults.h"
@@ -39,23 +40,17 @@ struct StoredVersion {
     std::map<Epoch, Zxid> knownWrites = {};
 };
 
-struct NodeState : trace::LogPosition {
+/// A server without a leader, as in the AP store, has the role of a follower.
+struct NodeState : trace::LogPosition, analysis::NodeRole {
     NodeId id;
     bool isVoter = true;
     /// Whether the node is in the committed configuration. Otherwise, it has not joined yet or has left.
     enum class Standing : std::uint8_t { Member, Joining, Removed } standing = Standing::Member;
     bool wasShutDown = false;  ///< Whether the node is down after a graceful stop.
     bool hasStarted = false;   ///< Whether the replica has ever been started.
-    bool isAlive = false;
-    bool isFrozen = false;
-    // The node's place in the protocol, which is reset when the process dies. A server without a leader, as in the AP
-    // store, is treated as a follower.
-    trace::Role role = trace::Role::Down;
-    trace::Phase phase = trace::Phase::None;
-    NodeId leader;            ///< The node itself if it is leading or a candidate, or null if it has no leader.
-    std::uint32_t term = 0;   ///< The number of that leader's term: an epoch, or the round of a ballot.
-    bool isReadOnly = false;  ///< Whether the node is serving reads without a leader.
-    ZabNodeState zab;         ///< The ZAB state. It keeps its default value if the node runs another protocol.
+    NodeId leader;             ///< The node itself if it is leading or a candidate, or null if it has no leader.
+    bool isReadOnly = false;   ///< Whether the node is serving reads without a leader.
+    ZabNodeState zab;          ///< The ZAB state. It keeps its default value if the node runs another protocol.
     /// The data of an AP store server by path, in order of arrival. Several versions of one znode are siblings.
     PersistentMap<std::string, std::vector<StoredVersion>> versions;
     std::map<trace::TimerKind, TimerState> timers;
@@ -162,8 +157,10 @@ public:
     const RecipeTracker& recipes() const { return m_recipes; }
     /// Returns the voters that are neither dead nor frozen.
     NodeSet runningVoters() const;
-    /// Returns the serving leader with the highest epoch, even if it is frozen, or a null ID if no leader is serving.
+    /// Returns the serving leader, or a null ID if there is none. engine/analysis/leadership.h defines both leaders.
     NodeId leader() const;
+    /// Returns the acting leader among `nodes`, or a null ID if there is none.
+    NodeId actingLeader(NodeSet nodes) const;
 
 private:
     void changeMembership(const trace::Record& r);

@@ -30,50 +30,31 @@ std::optional<command::Command> connectionResetOf(const trace::Record& r, const 
     return resets ? std::optional(*parsed) : std::nullopt;
 }
 
-IntervalIndex::IntervalIndex(const RecordStore& records, const Membership& membership) : m_records(&records) {
-    for (const NodeId node : membership.allMembers().nodes())
-        m_nodes[node].emplace_back();
-}
+IntervalIndex::IntervalIndex(const RecordStore& records, const Membership& membership)
+    : m_records(&records), m_roles(membership.allMembers()) {}
 
 void IntervalIndex::apply(const trace::Record& r) {
     m_active.apply(r, m_records->tables());
-    if (trace::as<trace::ServerAdded>(r)) m_nodes.try_emplace(r.node, 1);
-    if (trace::as<trace::ServerRemoved>(r)) {
-        for (const auto& [location, history] : m_byLocation)
-            if (const auto [kind, from, to] = location; from == r.node || to == r.node)
-                setFault(r, kind, from, to, false);
+    m_roles.apply(r);
+
+    if (const auto* fault = trace::as<trace::FaultChanged>(r)) {
+        applyFault(r, *fault);
+    } else if (trace::as<trace::ServerRemoved>(r)) {
+        endFaultsOfRemovedNode(r);
+    } else if (trace::as<trace::NodeStarted>(r) && m_roles.contains(r.node)) {
+        setFault(r, FaultKind::Dead, r.node, {}, false);
+    } else if (trace::as<trace::NodeKilled>(r) && m_roles.contains(r.node)) {
+        // A dead process is not frozen. Faults of its machine, such as a slow disk, remain.
+        setFault(r, FaultKind::Frozen, r.node, {}, false);
+        setFault(r, FaultKind::Dead, r.node, {}, true);
     }
-    if (const auto node = m_nodes.find(r.node); node != m_nodes.end()) applyToNode(r, node->second);
-    if (const auto* fault = trace::as<trace::FaultChanged>(r)) applyFault(r, *fault);
 }
 
-void IntervalIndex::applyToNode(const trace::Record& r, std::vector<NodeSpan>& spans) {
-    const auto set = [&](FaultKind kind, bool active) { setFault(r, kind, r.node, {}, active); };
-    NodeSpan next = spans.back();
-    if (trace::as<trace::NodeStarted>(r)) {
-        next.isAlive = true;
-        set(FaultKind::Dead, false);
-    } else if (trace::as<trace::NodeKilled>(r)) {
-        // A dead process is not frozen. Faults of its machine, such as a slow disk, remain.
-        next = {.seq = next.seq, .startTime = next.startTime, .epoch = {}};
-        set(FaultKind::Frozen, false);
-        set(FaultKind::Dead, true);
-    } else if (const auto* freeze = trace::asFault(r, FaultKind::Frozen)) {
-        next.isFrozen = freeze->on;
-    } else if (trace::as<trace::ServingStarted>(r)) {
-        next.isServing = true;
-        if (next.role == trace::Role::Leading) m_leaderStarts.push_back(r.at);
-    } else if (trace::as<trace::ServingStopped>(r)) {
-        next.isServing = false;
-    } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
-        next.role = role->role;
-        next.phase = role->phase;
-        next.epoch = role->epoch;
+void IntervalIndex::endFaultsOfRemovedNode(const trace::Record& r) {
+    for (const auto& [location, history] : m_byLocation) {
+        const auto [kind, from, to] = location;
+        if (from == r.node || to == r.node) setFault(r, kind, from, to, false);
     }
-    if (next == spans.back()) return;
-    next.seq = r.seq;
-    next.startTime = r.at;
-    spans.push_back(next);
 }
 
 void IntervalIndex::applyFault(const trace::Record& r, const trace::FaultChanged& e) {
@@ -126,15 +107,6 @@ const FaultSpan* IntervalIndex::lastFault(FaultKind kind, NodeId from, NodeId to
 bool IntervalIndex::isCut(NodeId from, NodeId to, std::uint64_t seq) const {
     const FaultSpan* cut = lastFault(FaultKind::Cut, from, to, seq);
     return cut && (cut->endSeq == 0 || cut->endSeq > seq);
-}
-
-const NodeSpan& IntervalIndex::spanAt(NodeId node, std::uint64_t seq) const {
-    return *std::prev(std::ranges::upper_bound(spans(node), seq, {}, &NodeSpan::seq));
-}
-
-VirtualTime IntervalIndex::lastLeaderStartTime(VirtualTime t) const {
-    const auto later = std::upper_bound(m_leaderStarts.begin(), m_leaderStarts.end(), t);
-    return later == m_leaderStarts.begin() ? VirtualTime::never() : *std::prev(later);
 }
 
 ClientFault IntervalIndex::clientFault(const std::string& client, std::uint64_t seq) const {

@@ -10,6 +10,7 @@
 
 #include "app/model/store/record_store.h"
 #include "engine/analysis/projection.h"
+#include "engine/analysis/role_history.h"
 #include "engine/base/membership.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/active_faults.h"
@@ -33,22 +34,6 @@ struct FaultSpan {
     std::uint64_t injectedSeq = 0;
 };
 
-/// An interval during which a node's state does not change. It starts at record `seq` and lasts until the node's next
-/// NodeSpan.
-struct NodeSpan {
-    std::uint64_t seq = 0;
-    VirtualTime startTime;
-    trace::Role role = trace::Role::Down;
-    trace::Phase phase = trace::Phase::None;
-    Epoch epoch;
-    bool isAlive = false;
-    bool isFrozen = false;
-    bool isServing = false;
-    /// A Raft node is the leader from its election on. Any other node counts as the leader only while it serves.
-    bool leads() const { return role == trace::Role::Leading && (isServing || traitsOf(phase).leadsOnceElected); }
-    bool operator==(const NodeSpan&) const = default;
-};
-
 class IntervalIndex final : public analysis::Projection {
 public:
     IntervalIndex(const RecordStore& records, const Membership& membership);
@@ -65,13 +50,7 @@ public:
     const FaultSpan* lastFault(FaultKind kind, NodeId from, NodeId to, std::uint64_t seq) const;
     bool isCut(NodeId from, NodeId to, std::uint64_t seq) const;
 
-    /// Returns the intervals of constant state for `node`, in chronological order. The first interval begins at the
-    /// start of the run.
-    const std::vector<NodeSpan>& spans(NodeId node) const { return m_nodes.at(node); }
-    /// Returns the state of a member after the record `seq`.
-    const NodeSpan& spanAt(NodeId node, std::uint64_t seq) const;
-    /// Returns the last time up to `t` at which a leader started serving, or never() if none had.
-    VirtualTime lastLeaderStartTime(VirtualTime t) const;
+    const analysis::RoleHistory& roles() const { return m_roles; }
 
     /// Returns the client's link faults just after record `seq`. `client` is the name that the client had at that
     /// point.
@@ -86,7 +65,7 @@ private:
         ClientFault fault;
     };
 
-    void applyToNode(const trace::Record& r, std::vector<NodeSpan>& spans);
+    void endFaultsOfRemovedNode(const trace::Record& r);
     void applyFault(const trace::Record& r, const trace::FaultChanged& e);
     /// Begins or ends a fault. `until` is the end of a new fault, if it is known in advance.
     void setFault(const trace::Record& r, FaultKind kind, NodeId from, NodeId to, bool active,
@@ -100,8 +79,7 @@ private:
     std::map<std::tuple<FaultKind, NodeId, NodeId>, std::vector<std::size_t>> m_byLocation;
     /// Indices into m_faults, keyed by the sequence number of the record that changed the fault.
     std::multimap<std::uint64_t, std::size_t> m_changedBy;
-    std::map<NodeId, std::vector<NodeSpan>> m_nodes;
-    std::vector<VirtualTime> m_leaderStarts;
+    analysis::RoleHistory m_roles;
     std::map<std::string, std::vector<ClientChange>> m_clients;
 };
 

@@ -39,13 +39,4 @@ const RaftNodeState& RaftState::node(NodeId id) const {
     return found == m_nodes.end() ? initial : found->second;
 }
 
-NodeId RaftState::newestLeader(NodeSet nodes) const {
-    NodeId out;
-    for (const auto& [id, each] : m_nodes)
-        if (nodes.contains(id) && each.role && each.role->role == trace::Role::Leading &&
-            each.currentTerm() > node(out).currentTerm())
-            out = id;
-    return out;
-}
-
 }  // namespace qs::app

@@ -27,8 +27,6 @@ public:
     void apply(const trace::Record& record);
     void onMessageReceived(NodeId node, NodeId from, const trace::MessageSent& message);
     const RaftNodeState& node(NodeId id) const;
-    /// Returns the one of `nodes` that leads the highest term, or a null ID if none leads.
-    NodeId newestLeader(NodeSet nodes) const;
 
 private:
     std::map<NodeId, RaftNodeState> m_nodes;

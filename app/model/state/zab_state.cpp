@@ -71,10 +71,7 @@ void ZabState::changeRole(NodeState& node, const trace::RoleChanged& e) {
         endLeadership(node.id);
     if (e.role == trace::Role::Looking && node.role != trace::Role::Looking) node.zab.peerVotes.clear();
     if (e.role == trace::Role::Looking) node.zab.candidacy = {node.id, e.lastZxid, 0, e.epoch};
-    node.role = e.role;
-    node.phase = e.phase;
     node.leader = e.leader;
-    node.term = e.epoch.value;
 }
 
 void ZabState::onDiskLost(NodeId node) {

@@ -84,6 +84,7 @@ public:
     int uncommittedProposalCount(NodeId leader) const;
 
 private:
+    /// Requires: `node` still has its previous role.
     void changeRole(NodeState& node, const trace::RoleChanged& e);
     void onProposed(const trace::Proposed& e, const trace::Record& r, const trace::Tables& tables);
     void onPersisted(const NodeState& node, const trace::Persisted& e);

@@ -224,7 +224,7 @@ public:
         const auto rankOf = [&](NodeId id) {
             return std::pair(raftStateOf(id, index).currentTerm(), raftStateOf(id, index).votes.size());
         };
-        const NodeId leader = index.shownState().raft().newestLeader(nodes);
+        const NodeId leader = index.shownState().actingLeader(nodes);
         NodeId owner = leader;
         for (const NodeId id : nodes.nodes())
             if (index.node(id).phase == trace::Phase::Candidate && rankOf(id) > rankOf(owner)) owner = id;

@@ -65,7 +65,7 @@ void AutoReplay::noteSubjectOf(const trace::Record& record) {
     if (changesOutcomeOfElections(record)) m_hasReplayedElection = false;
 
     if (const auto* changed = trace::as<trace::RoleChanged>(record)) {
-        if (changed->role == m_index.intervals().spanAt(record.node, record.seq - 1).role) return;
+        if (changed->role == m_index.intervals().roles().spanAt(record.node, record.seq - 1).role) return;
         if (isElectionWaiting && record.at - waiting.at < ReplayQuietPeriod) return;
 
         const Replay* current = m_state.replay();

@@ -205,7 +205,7 @@ private:
 bool changesEnsemble(const trace::Record& record, const TraceIndex& index) {
     if (trace::as<trace::FaultChanged>(record)) return true;
     return isOneOf<trace::NodeStarted, trace::NodeKilled, trace::RoleChanged, trace::ServingStarted>(record.event) &&
-           index.intervals().spanAt(record.node, record.seq).seq == record.seq;
+           index.intervals().roles().spanAt(record.node, record.seq).seq == record.seq;
 }
 
 int countRequests(const RecordStore& records, std::uint64_t firstSeq, std::uint64_t lastSeq) {
@@ -401,7 +401,7 @@ Replay planChangeReplay(const ReplaySubject& subject, const TraceIndex& index) {
 
     const Cursor& end = out.stops.back().cursor;
     const bool isStartup =
-        index.intervals().lastLeaderStartTime(records.at(startSeq).at).isNever() && records.firstSeq() == 1;
+        index.intervals().roles().lastLeaderStartTime(records.at(startSeq).at).isNever() && records.firstSeq() == 1;
     limitLength(out, isStartup ? MaxStartupLength : MaxChangeLength);
     out.realDuration = end.time - records.at(startSeq).at;
     out.otherRequestCount = countRequests(records, startSeq, end.recordSeq);

@@ -106,8 +106,9 @@ bool exchangeMessages(const NodeState& a, const NodeState& b) {
 void noteFirstRecovery(PlacedClient& client, const TraceIndex& index) {
     if (!client.lastRequest || !index.nodes().contains(client.node)) return;
     const VirtualTime failedAt = client.sessionLostAt.value_or(client.lastRequest->respondedAt);
-    for (const NodeSpan* span = &index.intervals().spanAt(client.node, index.shownState().seq());
-         span->seq > 0 && span->startTime > failedAt; span = &index.intervals().spanAt(client.node, span->seq - 1))
+    for (const analysis::NodeSpan* span = &index.intervals().roles().spanAt(client.node, index.shownState().seq());
+         span->seq > 0 && span->startTime > failedAt;
+         span = &index.intervals().roles().spanAt(client.node, span->seq - 1))
         if (span->isServing && !span->isFrozen && span->role != trace::Role::Looking)
             client.connectedSince = span->startTime;
 }
@@ -314,9 +315,9 @@ void addProcessLabels(TopologyScene& scene, const TraceIndex& index, const std::
         const auto label = labels.find(node.id);
         if (label == labels.end() || !node.alive) continue;
 
-        const std::vector<NodeSpan>& spans = index.intervals().spans(node.id);
-        const auto later = std::ranges::upper_bound(spans, index.shownState().seq(), {}, &NodeSpan::seq);
-        if (std::ranges::all_of(later, spans.end(), &NodeSpan::isAlive)) node.processText = label->second;
+        const std::vector<analysis::NodeSpan>& spans = index.intervals().roles().spans(node.id);
+        const auto later = std::ranges::upper_bound(spans, index.shownState().seq(), {}, &analysis::NodeSpan::seq);
+        if (std::ranges::all_of(later, spans.end(), &analysis::NodeSpan::isAlive)) node.processText = label->second;
     }
 }
 

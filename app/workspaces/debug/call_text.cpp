@@ -78,11 +78,9 @@ const tree::Txn* txnOf(Zxid zxid, trace::TxnRef last, const trace::Tables& table
 
 /// Returns whether a newer leader had already taken over from the node that wrote the record.
 bool isFromDeposedLeader(const trace::Record& record, const TraceIndex& index) {
-    const Epoch epoch = index.intervals().spanAt(record.node, record.seq).epoch;
-    return std::ranges::any_of(index.membership().voters.nodes(), [&](NodeId node) {
-        const NodeSpan& span = index.intervals().spanAt(node, record.seq);
-        return span.leads() && span.epoch > epoch;
-    });
+    const analysis::RoleHistory& roles = index.intervals().roles();
+    const NodeId leader = roles.actingLeaderAt(index.membership().voters, record.seq);
+    return leader && roles.spanAt(leader, record.seq).term > roles.spanAt(record.node, record.seq).term;
 }
 
 /// Returns whether this proposal has ended the session by the cursor. Several leaders may propose the same expiry.

@@ -2,6 +2,7 @@
 
 #include <stdexcept>
 
+#include "engine/analysis/leadership.h"
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
@@ -34,16 +35,13 @@ const SimNode& NodeManager::operator[](NodeId id) const {
 }
 
 NodeId NodeManager::leader() const {
-    NodeId best;
-    std::uint64_t term = 0;
+    analysis::NewestLeader newest;
     for (const auto& [id, node] : m_nodes) {
-        const ProcessStatus status = node.process ? node.process->status() : ProcessStatus{};
-        // A deposed leader may still be serving, but its term is lower.
-        if (!status.serving || status.role != trace::Role::Leading || (best && status.term <= term)) continue;
-        best = id;
-        term = status.term;
+        if (!node.process) continue;
+        const ProcessStatus status = node.process->status();
+        if (analysis::isServingLeader(status.role, status.serving)) newest.add(id, status.term);
     }
-    return best;
+    return newest.node();
 }
 
 command::NodeRoles NodeManager::nodeRoles() const {

@@ -67,7 +67,7 @@ void TimeBandIndex::apply(const trace::Record& r) {
     trackFaults(r);
     trackClientFault(r);
     if (r.node && m_membership.servers().allMembers().contains(r.node) &&
-        m_intervals->spanAt(r.node, r.seq).seq == r.seq)
+        m_intervals->roles().spanAt(r.node, r.seq).seq == r.seq)
         trackLeader(r);
     if (const auto* committed = trace::as<trace::Committed>(r)) trackCommit(r, committed->txn);
     if (const auto* stored = trace::as<trace::VersionStored>(r)) trackCommit(r, stored->txn);
@@ -131,15 +131,16 @@ TimeBandEvent& TimeBandIndex::add(TimeBandEvent::Kind kind, const trace::Record&
 
 // --- Leaders -------------------------------------------------------------------------------------------------------
 
-/// If there are several leaders, returns the one with the highest epoch. Frozen leaders are ignored.
+/// Returns the acting leader among the nodes that are not frozen.
 LeaderSpan TimeBandIndex::leaderAt(std::uint64_t seq) const {
-    LeaderSpan now{0, {}, {}};
-    for (const NodeId id : m_membership.servers().allMembers().nodes()) {
-        const NodeSpan& node = m_intervals->spanAt(id, seq);
-        const bool leads = node.leads() && !node.isFrozen;
-        if (leads && (!now.leader || node.epoch > now.epoch)) now = {0, id, node.epoch};
-    }
-    return now;
+    const analysis::RoleHistory& roles = m_intervals->roles();
+    NodeSet unfrozen;
+    for (const NodeId id : m_membership.servers().allMembers().nodes())
+        if (!roles.spanAt(id, seq).isFrozen) unfrozen.insert(id);
+
+    const NodeId leader = roles.actingLeaderAt(unfrozen, seq);
+    if (!leader) return {0, {}, {}};
+    return {0, leader, Epoch{roles.spanAt(leader, seq).term}};
 }
 
 void TimeBandIndex::trackLeader(const trace::Record& r) {
@@ -159,7 +160,7 @@ void TimeBandIndex::trackBallot(const trace::Record& r) {
     constexpr std::size_t Lanes = 2;
     if (const auto* begun = trace::as<trace::BallotStarted>(r)) {
         // Multi-Paxos nodes have roles, and their leaders are drawn instead of their ballots.
-        if (m_intervals->spanAt(r.node, r.seq).role != trace::Role::Down) return;
+        if (m_intervals->roles().spanAt(r.node, r.seq).role != trace::Role::Down) return;
         endBallot(r.node, r);
         if (m_ballots.size() == Lanes)
             endBallot(std::ranges::min_element(m_ballots, {}, [](const auto& each) { return each.second; })->first, r);
@@ -237,7 +238,7 @@ void TimeBandIndex::trackSessionExpiry(const trace::Record& r, SessionId session
 bool TimeBandIndex::reachesQuorum(NodeId leader) const {
     NodeSet reached;
     for (const NodeId voter : m_membership.servers().voters.nodes())
-        if (m_intervals->spanAt(voter, m_read).isAlive && canReach(leader, voter) && canReach(voter, leader))
+        if (m_intervals->roles().spanAt(voter, m_read).isAlive && canReach(leader, voter) && canReach(voter, leader))
             reached.insert(voter);
     return m_membership.servers().isQuorum(reached);
 }
@@ -290,7 +291,7 @@ void TimeBandIndex::trackClientFault(const trace::Record& r) {
 /// Counts the running nodes of each group that cannot reach the others in either direction, even indirectly.
 std::vector<int> TimeBandIndex::sides() const {
     const auto isRunning = [this](NodeId id) {
-        const NodeSpan& node = m_intervals->spanAt(id, m_read);
+        const analysis::NodeSpan& node = m_intervals->roles().spanAt(id, m_read);
         return node.isAlive && !node.isFrozen;
     };
     std::vector<NodeId> left = m_membership.servers().allMembers().nodes();

@@ -49,7 +49,7 @@ std::uint64_t RaftLogContent::subjectOf(const Caption& caption) const {
 
 LogFrame RaftLogContent::frame(std::size_t first, std::size_t last, bool hasText) const {
     const RaftState& raft = m_index.shownState().raft();
-    const NodeId leader = raft.newestLeader(m_index.membership().voters);
+    const NodeId leader = m_index.shownState().actingLeader(m_index.membership().voters);
     std::map<NodeId, trace::SentSlot> inFlight;
     for (const auto& [sent, flight] : m_index.inFlightMessages()) {
         const trace::MessageSent& m = flight.message;

@@ -39,8 +39,8 @@ VirtualTime electionStart(const TraceIndex& index, NodeId leader, std::uint64_t 
     for (const NodeId node : index.liveState().membershipTracker().allServers().nodes()) {
         if (intervals.isCut(node, leader, seq)) continue;
         bool hasLooked = false;
-        for (const NodeSpan* span = &intervals.spanAt(node, seq - 1); span->seq > 0 && span->isAlive;
-             span = &intervals.spanAt(node, span->seq - 1)) {
+        for (const analysis::NodeSpan* span = &intervals.roles().spanAt(node, seq - 1); span->seq > 0 && span->isAlive;
+             span = &intervals.roles().spanAt(node, span->seq - 1)) {
             const bool isLooking = span->role == trace::Role::Looking;
             if (!isLooking && (hasLooked || (span->isServing && span->role != trace::Role::Leading))) break;
             if (isLooking) out = std::min(out, span->startTime);

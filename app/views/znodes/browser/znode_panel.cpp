@@ -71,7 +71,7 @@ NodeId replicaWithNewestCommit(const TraceIndex& index) {
     const auto best = std::ranges::max_element(index.nodes(), {}, progress);
     if (best == index.nodes().end()) return {};
 
-    const bool hadLeader = !index.intervals().lastLeaderStartTime(index.now()).isNever();
+    const bool hadLeader = !index.intervals().roles().lastLeaderStartTime(index.now()).isNever();
     return hadLeader || best->second.lastCommittedTxn ? best->first : NodeId{};
 }
 

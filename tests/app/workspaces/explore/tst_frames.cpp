@@ -80,7 +80,7 @@ QString checkRaftLog(const TraceIndex& index, const TopologyScene& scene) {
     const RaftLogContent log(index);
     const LogFrame frame = log.frame(0, log.shownColumnCount(), true);
     const RaftState& raft = index.shownState().raft();
-    const RaftNodeState& leader = raft.node(raft.newestLeader(index.membership().voters));
+    const RaftNodeState& leader = raft.node(index.shownState().actingLeader(index.membership().voters));
     for (std::size_t row = 0; row < frame.rows.size(); ++row) {
         const NodeState& node = index.node(log.replicas()[row]);
         const auto& cells = frame.rows[row].cells;
