@@ -77,8 +77,8 @@ void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& 
 
 /// When a client's link is healed, delivers the responses that the link was blocking.
 void CallList::onFault(const trace::Record& record, const std::string& client) {
-    const ClientFault fault = m_index->intervals().clientFault(client, record.seq);
-    const bool hasChanged = fault != m_index->intervals().clientFault(client, record.seq - 1);
+    const ClientFault fault = m_index->intervals().clientFaults().faultAt(client, record.seq);
+    const bool hasChanged = fault != m_index->intervals().clientFaults().faultAt(client, record.seq - 1);
     if (hasChanged && !isCausedByRename(record, m_index->records())) add(record);
     std::erase_if(m_pending, [&](const auto& each) {
         const PendingCall& open = each.second;
@@ -102,7 +102,7 @@ void CallList::abortPending(const trace::Record& record, Predicate shouldAbort) 
 }
 
 ClientFault CallList::faultOf(SessionId session, const trace::Record& record) const {
-    return m_index->intervals().clientFault(m_requests->clientNameOf(session), record.seq);
+    return m_index->intervals().clientFaults().faultAt(m_requests->clientNameOf(session), record.seq);
 }
 
 }  // namespace qs::app

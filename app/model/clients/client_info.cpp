@@ -38,7 +38,7 @@ VirtualTime inactiveSince(const analysis::ConnectionSpan& span, const TraceIndex
 ClientInfo::ClientInfo(TraceIndex& index)
     : sessions(index.clientIndex()),
       requests(sessions, index.tables()),
-      expiryTracker(index, requests),
+      expiryTracker(sessions, requests, index.intervals().clientFaults(), index.tables()),
       locks(sessions, index.tables()),
       calls(index, requests),
       m_index(index) {
@@ -58,7 +58,7 @@ void ClientInfo::prepareRestart(bool isContinuous) {
         }
         requests = analysis::RequestTracker(sessions, m_index.tables());
     }
-    expiryTracker = ExpiryTracker(m_index, requests);
+    expiryTracker = ExpiryTracker(sessions, requests, m_index.intervals().clientFaults(), m_index.tables());
     locks = LockTracker(sessions, m_index.tables());
     calls = CallList(m_index, requests);
     m_reportedWatches = 0;
@@ -112,7 +112,7 @@ SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const
     if (span) {
         const std::string nameAtCursor =
             clients.requests.nameAt(clients.requests.clientNameOf(session), index.shownState().seq());
-        const VirtualTime cut = index.intervals().clientLinkCutTime(nameAtCursor, span->node, now);
+        const VirtualTime cut = index.intervals().clientFaults().cutTime(nameAtCursor, span->node, now);
         out.isPartitioned = !cut.isNever();
         out.isExternal = span->isExternal;
         since = std::min(inactiveSince(*span, index, clientIndex), std::max(cut, span->openedAt));

@@ -24,9 +24,8 @@ void ExpiryTracker::apply(const trace::Record& r) {
     } else if (const auto* call = trace::as<trace::ClientCall>(r); call && !m_running.empty()) {
         if (analysis::verbForOpcode(call->opcode) == command::ClientVerb::Close) onClientExited(call->session, r.at);
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(r)) {
-        if (!disconnected->session &&
-            m_index->tables().translatableText(disconnected->reason).phrase == Phrase::SessionExpired)
-            onRejected({r.seq, r.at, {}, isExternal(m_index->clientIndex().connection(disconnected->connection))});
+        if (!disconnected->session && m_tables->translatableText(disconnected->reason).phrase == Phrase::SessionExpired)
+            onRejected({r.seq, r.at, {}, isExternal(m_clients->connection(disconnected->connection))});
     } else if (const auto* opened = trace::as<trace::SessionOpened>(r); opened && !m_unnotifiedExpiries.empty()) {
         // A session survives if the leader that expired it fails before it can close the session.
         std::erase_if(m_unnotifiedExpiries, [opened](const Event& each) { return each.session == opened->session; });
@@ -46,10 +45,10 @@ void ExpiryTracker::advance(VirtualTime now) {
 
 void ExpiryTracker::onExpired(const trace::Record& record, SessionId session) {
     if (std::ranges::count(m_unnotifiedExpiries, session, &Event::session) != 0) return;
-    const analysis::ConnectionSpan* last = m_index->clientIndex().connectionOf(session, record.at);
+    const analysis::ConnectionSpan* last = m_clients->connectionOf(session, record.at);
     m_unnotifiedExpiries.push_back({record.seq, record.at, session, isExternal(last)});
     m_running.push_back(m_unnotifiedExpiries.back());
-    const bool isFaulty = m_index->intervals().clientFault(m_requests->clientNameOf(session), record.seq).isActive();
+    const bool isFaulty = m_faults->faultAt(m_requests->clientNameOf(session), record.seq).isActive();
     if (last && last->isClosedByClient && last->closedAt <= record.at && !isFaulty)
         onClientExited(session, last->closedAt);
 }

@@ -6,7 +6,7 @@
 #include <map>
 #include <vector>
 
-#include "app/model/history/trace_index.h"
+#include "engine/analysis/client_fault_history.h"
 #include "engine/analysis/request_tracker.h"
 
 namespace qs::app {
@@ -30,9 +30,10 @@ public:
     /// keep running well after its session expires.
     static constexpr VirtualTime ReconnectTimeout = VirtualTime::ofMs(600'000);
 
-    /// Requires: `index` and `requests` must apply each trace record before this object does.
-    ExpiryTracker(const TraceIndex& index, const analysis::RequestTracker& requests)
-        : m_index(&index), m_requests(&requests) {}
+    /// Requires: `clients`, `requests` and `faults` must apply each trace record before this object does.
+    ExpiryTracker(const analysis::ClientIndex& clients, const analysis::RequestTracker& requests,
+                  const analysis::ClientFaultHistory& faults, const trace::Tables& tables)
+        : m_clients(&clients), m_requests(&requests), m_faults(&faults), m_tables(&tables) {}
 
     void apply(const trace::Record& r) override;
     /// Matches each client's new session to the expired session that it replaces, once the client's name is known.
@@ -64,8 +65,10 @@ private:
     void onNewSession(const Event& opened);
     void recordNotice(SessionId session, ExpiryNotice notice);
 
-    const TraceIndex* m_index;
+    const analysis::ClientIndex* m_clients;
     const analysis::RequestTracker* m_requests;
+    const analysis::ClientFaultHistory* m_faults;
+    const trace::Tables* m_tables;
     std::vector<Event> m_unnotifiedExpiries;  ///< Expiries whose clients have not been notified, oldest first.
     /// Reconnect attempts that were rejected because the session had expired, oldest first.
     std::vector<Event> m_rejections;

@@ -58,10 +58,16 @@ void IntervalIndex::endFaultsOfRemovedNode(const trace::Record& r) {
 }
 
 void IntervalIndex::applyFault(const trace::Record& r, const trace::FaultChanged& e) {
+    if (e.kind == FaultKind::ClientLink) {
+        m_clientFaults.apply(r, m_records->tables());
+        return;
+    }
+
     const Fault fault = trace::toFault(e, m_records->tables());
-    if (e.kind == FaultKind::ClientLink) return m_clients[fault.text].push_back({r.seq, r.at, e.clientFault()});
     const FaultKind group = fault.type().group();
-    if (*typeOf(group).texts.marker == 0) return;
+    const bool hasMarker = *typeOf(group).texts.marker != 0;
+    if (!hasMarker) return;
+
     // A fault with a known end replaces the previous one.
     if (!fault.endTime().isNever()) setFault(r, group, e.from, e.to, false);
     setFault(r, group, e.from, e.to, m_active.has(group, e.from, e.to), fault.endTime());
@@ -107,23 +113,6 @@ const FaultSpan* IntervalIndex::lastFault(FaultKind kind, NodeId from, NodeId to
 bool IntervalIndex::isCut(NodeId from, NodeId to, std::uint64_t seq) const {
     const FaultSpan* cut = lastFault(FaultKind::Cut, from, to, seq);
     return cut && (cut->endSeq == 0 || cut->endSeq > seq);
-}
-
-ClientFault IntervalIndex::clientFault(const std::string& client, std::uint64_t seq) const {
-    const auto changes = m_clients.find(client);
-    if (changes == m_clients.end()) return {};
-    const auto later = std::ranges::upper_bound(changes->second, seq, {}, &ClientChange::seq);
-    return later == changes->second.begin() ? ClientFault{} : std::prev(later)->fault;
-}
-
-VirtualTime IntervalIndex::clientLinkCutTime(const std::string& client, NodeId node, VirtualTime t) const {
-    VirtualTime out = VirtualTime::never();
-    const auto changes = m_clients.find(client);
-    if (changes == m_clients.end()) return out;
-    for (const ClientChange& change : changes->second)
-        if (change.at <= t)
-            out = change.fault.unreachableNodes.contains(node) ? std::min(out, change.at) : VirtualTime::never();
-    return out;
 }
 
 }  // namespace qs::app

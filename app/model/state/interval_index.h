@@ -4,11 +4,11 @@
 
 #include <map>
 #include <optional>
-#include <string>
 #include <tuple>
 #include <vector>
 
 #include "app/model/store/record_store.h"
+#include "engine/analysis/client_fault_history.h"
 #include "engine/analysis/projection.h"
 #include "engine/analysis/role_history.h"
 #include "engine/base/membership.h"
@@ -51,20 +51,9 @@ public:
     bool isCut(NodeId from, NodeId to, std::uint64_t seq) const;
 
     const analysis::RoleHistory& roles() const { return m_roles; }
-
-    /// Returns the client's link faults just after record `seq`. `client` is the name that the client had at that
-    /// point.
-    ClientFault clientFault(const std::string& client, std::uint64_t seq) const;
-    /// Returns when the client's link to `node` was cut, or never() if it is not cut at `t`.
-    VirtualTime clientLinkCutTime(const std::string& client, NodeId node, VirtualTime t) const;
+    const analysis::ClientFaultHistory& clientFaults() const { return m_clientFaults; }
 
 private:
-    struct ClientChange {
-        std::uint64_t seq = 0;
-        VirtualTime at;
-        ClientFault fault;
-    };
-
     void endFaultsOfRemovedNode(const trace::Record& r);
     void applyFault(const trace::Record& r, const trace::FaultChanged& e);
     /// Begins or ends a fault. `until` is the end of a new fault, if it is known in advance.
@@ -80,7 +69,7 @@ private:
     /// Indices into m_faults, keyed by the sequence number of the record that changed the fault.
     std::multimap<std::uint64_t, std::size_t> m_changedBy;
     analysis::RoleHistory m_roles;
-    std::map<std::string, std::vector<ClientChange>> m_clients;
+    analysis::ClientFaultHistory m_clientFaults;
 };
 
 /// Returns whether the record was caused by a command that renames a client. Such a command transfers the client's

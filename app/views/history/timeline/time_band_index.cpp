@@ -274,7 +274,7 @@ void TimeBandIndex::trackClientFault(const trace::Record& r) {
         const std::string& client = tables.text(link->text);
         const auto activeFault = link->clientFault().unreachableNodes.empty() ? Delayed : Cut;
         const auto fault = link->on ? activeFault : Recovered;
-        const bool wasFaulty = m_intervals->clientFault(client, r.seq - 1).isActive();
+        const bool wasFaulty = m_intervals->clientFaults().faultAt(client, r.seq - 1).isActive();
         if ((fault != Recovered || wasFaulty) && !isCausedByRename(r, *m_records)) mark(fault, client);
     } else if (const auto* changed = trace::as<trace::ClientChanged>(r)) {
         const bool runs = changed->state == trace::ClientProcessState::Running;
