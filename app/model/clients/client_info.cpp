@@ -58,7 +58,7 @@ void ClientInfo::prepareRestart(bool isContinuous) {
         }
         requests = analysis::RequestTracker(sessions, m_index.tables());
     }
-    expiryTracker = ExpiryTracker(sessions, requests, m_index.intervals().clientFaults(), m_index.tables());
+    expiryTracker = analysis::ExpiryTracker(sessions, requests, m_index.intervals().clientFaults(), m_index.tables());
     locks = LockTracker(sessions, m_index.tables());
     calls = CallList(m_index, requests);
     m_reportedWatches = 0;

@@ -5,9 +5,9 @@
 #include <QObject>
 
 #include "app/model/clients/call_list.h"
-#include "app/model/clients/expiry_tracker.h"
 #include "app/model/clients/lock_tracker.h"
 #include "app/model/history/trace_index.h"
+#include "engine/analysis/expiry_tracker.h"
 #include "engine/analysis/request_tracker.h"
 
 namespace qs::app {
@@ -27,7 +27,7 @@ public:
 
     const analysis::ClientIndex& sessions;
     analysis::RequestTracker requests;
-    ExpiryTracker expiryTracker;
+    analysis::ExpiryTracker expiryTracker;
     LockTracker locks;
     CallList calls;
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "app/model/clients/expiry_tracker.h"
 #include "app/model/clients/semaphore_paths.h"
+#include "engine/analysis/expiry_tracker.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
@@ -276,7 +276,7 @@ void LockTracker::beginHold(LockHold lockHold) {
 void LockTracker::dropBefore(std::uint64_t seq) {
     std::erase_if(m_lockHolds, [&](const LockHold& each) {
         return each.acquiredSeq < seq &&
-               (each.endedBySessionExpiry ? m_now - each.deletedAt > ExpiryTracker::ReconnectTimeout
+               (each.endedBySessionExpiry ? m_now - each.deletedAt > analysis::ExpiryTracker::ReconnectTimeout
                                           : !each.deletedAt.isNever());
     });
 }
@@ -298,8 +298,9 @@ void LockTracker::endHold(const std::string& znode, const LockHold& lockHold, bo
     open->deletedAt = m_now;
     open->endedBySessionExpiry = isLost;
     if (!isLost) return;
-    std::erase_if(m_lost,
-                  [this](const auto& each) { return m_now - each.second.deletedAt > ExpiryTracker::ReconnectTimeout; });
+    std::erase_if(m_lost, [this](const auto& each) {
+        return m_now - each.second.deletedAt > analysis::ExpiryTracker::ReconnectTimeout;
+    });
     m_lost.insert_or_assign(znode, *open);
 }
 

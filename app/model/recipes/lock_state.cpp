@@ -326,7 +326,7 @@ QString secondsText(VirtualTime at) {
 
 /// Describes whether the client knows that it lost the lock, and how long it may have kept working.
 QString noticeText(const LostLock& lost) {
-    using enum ExpiryNotice::Kind;
+    using enum analysis::ExpiryNotice::Kind;
     const bool mayWork = lost.activeUntil.isNever();
     const QString until = mayWork ? QString() : secondsText(lost.activeUntil);
     if (lost.activeUntil <= lost.lostAt && lost.activeUntil < lost.expiryNotice.noticeTime)
@@ -367,7 +367,7 @@ std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index
     std::vector<LostLock> out;
     for (auto each = lockHolds.rbegin(); each != lockHolds.rend() && out.size() < MaxLost; ++each) {
         if (!each->endedBySessionExpiry || each->deletedAt > now ||
-            now - each->deletedAt > ExpiryTracker::ReconnectTimeout || !isKnown(*each))
+            now - each->deletedAt > analysis::ExpiryTracker::ReconnectTimeout || !isKnown(*each))
             continue;
         if ((!path.empty() && each->path != path) || index.shownState().recipes().clientOf(each->session)) continue;
         const VirtualTime workEnd = assumedHeldUntil(*each, clients);

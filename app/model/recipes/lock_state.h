@@ -37,7 +37,7 @@ struct LostLock {
     QString clientLabel;
     Zxid token;
     VirtualTime lostAt;  ///< When the client's lock znode was deleted.
-    ExpiryNotice expiryNotice;
+    analysis::ExpiryNotice expiryNotice;
     /// When the client stopped assuming that it held the lock, or never() if it still assumes so at the cursor time.
     VirtualTime activeUntil;
     /// The first client that acquired the lock while the expired client may still have been working, or empty if there

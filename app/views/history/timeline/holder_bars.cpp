@@ -51,7 +51,7 @@ void addExternalClientBars(std::vector<LockHolderBar>& out, const std::string& p
                        positionOf(each->deletedAt)});
         if (!each->endedBySessionExpiry) continue;
         const VirtualTime over =
-            std::min(assumedHeldUntil(*each, clients), each->deletedAt + ExpiryTracker::ReconnectTimeout);
+            std::min(assumedHeldUntil(*each, clients), each->deletedAt + analysis::ExpiryTracker::ReconnectTimeout);
         if (over <= each->deletedAt) continue;
         const QString label =
             HolderBars::tr("%1 may be unaware of loss", "the argument is a client that has lost the lock").arg(holder);

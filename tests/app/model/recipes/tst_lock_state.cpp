@@ -317,7 +317,7 @@ private slots:
         b.notifyExpired();  // only b can have reconnected
         b.notifyExpired();  // b's second attempt
         const LockState lock = b.lockState();
-        QVERIFY(lock.recentLosses.at(0).expiryNotice.kind == ExpiryNotice::Kind::Notified);
+        QVERIFY(lock.recentLosses.at(0).expiryNotice.kind == analysis::ExpiryNotice::Kind::Notified);
         QVERIFY(b.clients.expiryTracker.rejectedSession(b.ensemble.index.records().lastSeq()) == next);
         QVERIFY(describeLostLock(lock.recentLosses.at(1)).contains(u"probably exited"_s));
     }
@@ -356,7 +356,7 @@ private slots:
 
     /// The record of a rejected reconnect does not identify the session.
     void attributesNotificationToProgramThatReconnects() {
-        using enum ExpiryNotice::Kind;
+        using enum analysis::ExpiryNotice::Kind;
         Fixture b;
         const SessionId first = b.joinAsProgram("a", 0);
         const SessionId second = b.joinAsProgram("b", 1);

@@ -1,10 +1,10 @@
-#include "app/model/clients/expiry_tracker.h"
+#include "engine/analysis/expiry_tracker.h"
 
 #include <algorithm>
 
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::analysis {
 
 namespace {
 
@@ -12,7 +12,7 @@ namespace {
 /// session, and between the start of a session and the assignment of its client name.
 constexpr VirtualTime MaxMatchDelay = VirtualTime::ofMs(5000);
 
-bool isExternal(const analysis::ConnectionSpan* span) {
+bool isExternal(const ConnectionSpan* span) {
     return span && span->isExternal;
 }
 
@@ -22,7 +22,7 @@ void ExpiryTracker::apply(const trace::Record& r) {
     if (const auto* expired = trace::as<trace::SessionExpired>(r)) {
         onExpired(r, expired->session);
     } else if (const auto* call = trace::as<trace::ClientCall>(r); call && !m_running.empty()) {
-        if (analysis::verbForOpcode(call->opcode) == command::ClientVerb::Close) onClientExited(call->session, r.at);
+        if (verbForOpcode(call->opcode) == command::ClientVerb::Close) onClientExited(call->session, r.at);
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(r)) {
         if (!disconnected->session && m_tables->translatableText(disconnected->reason).phrase == Phrase::SessionExpired)
             onRejected({r.seq, r.at, {}, isExternal(m_clients->connection(disconnected->connection))});
@@ -45,7 +45,7 @@ void ExpiryTracker::advance(VirtualTime now) {
 
 void ExpiryTracker::onExpired(const trace::Record& record, SessionId session) {
     if (std::ranges::count(m_unnotifiedExpiries, session, &Event::session) != 0) return;
-    const analysis::ConnectionSpan* last = m_clients->connectionOf(session, record.at);
+    const ConnectionSpan* last = m_clients->connectionOf(session, record.at);
     m_unnotifiedExpiries.push_back({record.seq, record.at, session, isExternal(last)});
     m_running.push_back(m_unnotifiedExpiries.back());
     const bool isFaulty = m_faults->faultAt(m_requests->clientNameOf(session), record.seq).isActive();
@@ -131,4 +131,4 @@ SessionId ExpiryTracker::rejectedSession(std::uint64_t seq) const {
     return rejection != m_rejections.end() && rejection->seq == seq ? rejection->session : SessionId{};
 }
 
-}  // namespace qs::app
+}  // namespace qs::analysis

@@ -9,7 +9,7 @@
 #include "engine/analysis/client_fault_history.h"
 #include "engine/analysis/request_tracker.h"
 
-namespace qs::app {
+namespace qs::analysis {
 
 /// What a client knows about the expiry of its session.
 struct ExpiryNotice {
@@ -24,15 +24,15 @@ struct ExpiryNotice {
     VirtualTime noticeTime = VirtualTime::never();
 };
 
-class ExpiryTracker final : public analysis::Projection {
+class ExpiryTracker final : public Projection {
 public:
     /// How long to wait for the client of an expired session to reconnect. The wait is long because an application can
     /// keep running well after its session expires.
     static constexpr VirtualTime ReconnectTimeout = VirtualTime::ofMs(600'000);
 
     /// Requires: `clients`, `requests` and `faults` must apply each trace record before this object does.
-    ExpiryTracker(const analysis::ClientIndex& clients, const analysis::RequestTracker& requests,
-                  const analysis::ClientFaultHistory& faults, const trace::Tables& tables)
+    ExpiryTracker(const ClientIndex& clients, const RequestTracker& requests, const ClientFaultHistory& faults,
+                  const trace::Tables& tables)
         : m_clients(&clients), m_requests(&requests), m_faults(&faults), m_tables(&tables) {}
 
     void apply(const trace::Record& r) override;
@@ -65,9 +65,9 @@ private:
     void onNewSession(const Event& opened);
     void recordNotice(SessionId session, ExpiryNotice notice);
 
-    const analysis::ClientIndex* m_clients;
-    const analysis::RequestTracker* m_requests;
-    const analysis::ClientFaultHistory* m_faults;
+    const ClientIndex* m_clients;
+    const RequestTracker* m_requests;
+    const ClientFaultHistory* m_faults;
     const trace::Tables* m_tables;
     std::vector<Event> m_unnotifiedExpiries;  ///< Expiries whose clients have not been notified, oldest first.
     /// Reconnect attempts that were rejected because the session had expired, oldest first.
@@ -78,4 +78,4 @@ private:
     std::map<SessionId, VirtualTime> m_exitTimes;
 };
 
-}  // namespace qs::app
+}  // namespace qs::analysis
