@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "engine/base/phrases.h"
-#include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::analysis {
 
@@ -16,8 +15,8 @@ void ClientIndex::apply(const trace::Record& record) {
     for (const SessionId expired : m_commits.committedExpiries())
         onExpired(expired, record.at);
 
-    onSession(record);  // Counts the pending writes of a closing connection before onRequest() aborts them.
-    onRequest(record);
+    onSession(record);  // Counts the pending writes of a closing connection before they are aborted.
+    m_pending.apply(record);
     if (m_keepsHistory) onWatch(record);
 }
 
@@ -34,7 +33,7 @@ void ClientIndex::close(ConnectionSpan& span, VirtualTime at) {
         watch.endTime = std::min(watch.endTime, at);
     const auto state = m_sessions.find(span.session);
     if (state != m_sessions.end() && state->second.isBuiltIn)
-        state->second.pendingWriteCount = pendingWriteCountOf(span.id);
+        state->second.pendingWriteCount = m_pending.writeCountOf(span.id);
     m_activeWatches.erase(span.id);
     if (m_keepsHistory) return;
     std::vector<ConnectionId>& ofSession = m_bySession[span.session];
@@ -82,24 +81,6 @@ void ClientIndex::onExpired(SessionId session, VirtualTime at) {
         m_connections.at(id).hasSessionExpired = true;
 }
 
-void ClientIndex::onRequest(const trace::Record& record) {
-    m_aborted.clear();
-    const auto* disconnected = trace::as<trace::ClientDisconnected>(record);
-    if (const auto* call = trace::as<trace::ClientCall>(record)) {
-        const bool closes = call->opcode == static_cast<std::int32_t>(codec::Opcode::CloseSession);
-        m_pending[{call->connection, call->xid}] = {record.node, record.at,
-                                                    codec::isWriteOpcode(call->opcode) && !closes};
-    } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
-        m_pending.erase({response->connection, response->xid});
-    } else if (disconnected || trace::as<trace::NodeKilled>(record)) {
-        for (const auto& [key, request] : m_pending)
-            if (disconnected ? key.first == disconnected->connection : request.node == record.node)
-                m_aborted.push_back(key);
-        for (const RequestKey& key : m_aborted)
-            m_pending.erase(key);
-    }
-}
-
 void ClientIndex::onWatch(const trace::Record& record) {
     const auto endWatches = [&](ConnectionId connection, trace::TextRef path, const auto& ends) {
         const auto span = m_connections.find(connection);
@@ -128,16 +109,6 @@ void ClientIndex::onWatch(const trace::Record& record) {
 const SessionState* ClientIndex::session(SessionId id) const {
     const auto it = m_sessions.find(id);
     return it == m_sessions.end() ? nullptr : &it->second;
-}
-
-int ClientIndex::pendingWriteCountOf(ConnectionId connection) const {
-    const auto counts = [&](const auto& each) { return each.second.isWrite && each.first.first == connection; };
-    return static_cast<int>(std::ranges::count_if(m_pending, counts));
-}
-
-int ClientIndex::pendingWriteCountAt(NodeId node) const {
-    const auto counts = [&](const auto& each) { return each.second.isWrite && each.second.node == node; };
-    return static_cast<int>(std::ranges::count_if(m_pending, counts));
 }
 
 trace::TxnRef ClientIndex::lastApplied(NodeId node) const {

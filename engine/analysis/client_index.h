@@ -4,12 +4,12 @@
 #pragma once
 
 #include <map>
-#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "engine/analysis/commit_tracker.h"
+#include "engine/analysis/pending_requests.h"
 #include "engine/analysis/projection.h"
 #include "engine/trace/record/tables.h"
 
@@ -58,16 +58,6 @@ struct SessionState {
     std::uint64_t expiryCauseSeq = 0;  ///< The record that caused the expiry, or 0 if it is unknown.
 };
 
-/// Identifies a request by its connection and xid.
-using RequestKey = std::pair<ConnectionId, std::int32_t>;
-
-/// A request that a node has received but not responded to.
-struct PendingRequest {
-    NodeId node;
-    VirtualTime receivedAt;
-    bool isWrite = false;  ///< The request changes znodes. Closing a session does not count.
-};
-
 class ClientIndex final : public Projection {
 public:
     /// Whether the index keeps history. With Discard, it ignores watches and does not retain closed connections or
@@ -87,12 +77,7 @@ public:
     /// Returns the session's state, or nullptr if no node has served the session or its closeSession transaction is
     /// committed.
     const SessionState* session(SessionId id) const;
-    const std::map<RequestKey, PendingRequest>& pendingRequests() const { return m_pending; }
-    int pendingWriteCountOf(ConnectionId connection) const;
-    int pendingWriteCountAt(NodeId node) const;
-    /// Returns the pending requests that were aborted because the last applied record closed their connection or killed
-    /// their node.
-    const std::vector<RequestKey>& abortedRequests() const { return m_aborted; }
+    const PendingRequests& pendingRequests() const { return m_pending; }
     /// Returns the last transaction that the node has applied, or TxnRef 0 if there is none.
     trace::TxnRef lastApplied(NodeId node) const;
 
@@ -119,7 +104,6 @@ public:
 
 private:
     void close(ConnectionSpan& span, VirtualTime at);
-    void onRequest(const trace::Record& record);
     void onSession(const trace::Record& record);
     void onExpired(SessionId session, VirtualTime at);
     void onWatch(const trace::Record& record);
@@ -132,8 +116,7 @@ private:
     std::map<SessionId, VirtualTime> m_expired;
     std::set<ConnectionId> m_open;
     std::map<SessionId, SessionState> m_sessions;
-    std::map<RequestKey, PendingRequest> m_pending;
-    std::vector<RequestKey> m_aborted;
+    PendingRequests m_pending;
     std::map<NodeId, trace::TxnRef> m_applied;
     std::vector<WatchEvent> m_fired;
     /// The active watches by connection and path, as indices into ConnectionSpan::watches. A path has at most four

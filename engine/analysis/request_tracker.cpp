@@ -119,8 +119,8 @@ std::string RequestTracker::nameAt(std::string client, std::uint64_t seq) const 
 void RequestTracker::apply(const trace::Record& record) {
     const trace::Tables& tables = *m_tables;
     m_responses.clear();
-    for (const RequestKey& key : m_index->abortedRequests())
-        if (auto open = m_inFlight.extract(key)) finishWithConnectionLoss(open.mapped(), record.at);
+    for (const ReceivedRequest& aborted : m_index->pendingRequests().aborted())
+        if (auto open = m_inFlight.extract(aborted.key)) finishWithConnectionLoss(open.mapped(), record.at);
     for (const SessionId expired : m_index->commits().committedExpiries())
         onExpired(expired, record.at);
 

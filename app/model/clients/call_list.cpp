@@ -1,5 +1,7 @@
 #include "app/model/clients/call_list.h"
 
+#include <algorithm>
+
 #include "engine/base/phrases.h"
 #include "engine/trace/command/command.h"
 
@@ -15,12 +17,12 @@ std::uint32_t msOf(VirtualTime span) {
 
 void CallList::apply(const trace::Record& record) {
     if (const auto* call = trace::as<trace::ClientCall>(record)) {
-        m_pending[{call->connection, call->xid}] = {m_calls.size(), record.node, call->session, 0, {}};
         add(record);
         m_calls.back().requestDelayMs = msOf(faultOf(call->session, record).delay);
     } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
         onReturn(record, *response);
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(record)) {
+        endAbortedCalls(record);
         onDisconnected(record, *disconnected);
     } else if (const auto command = connectionResetOf(record, m_index->tables())) {
         if (const auto* reset = std::get_if<command::ResetClient>(&*command))
@@ -28,13 +30,18 @@ void CallList::apply(const trace::Record& record) {
         if (const auto* close = std::get_if<command::CloseClientConnection>(&*command))
             m_closeCommands[close->connection] = record.seq;
     } else if (trace::as<trace::NodeKilled>(record)) {
-        abortPending(record, [&record](const auto& open) { return open.second.node == record.node; });
+        endAbortedCalls(record);
     } else if (const auto* link = trace::asFault(record, FaultKind::ClientLink)) {
         onFault(record, m_index->tables().text(link->text));
     } else if (trace::as<trace::WatchFired>(record) || trace::as<trace::SessionOpened>(record) ||
                trace::as<trace::SessionExpired>(record)) {
         add(record);
     }
+}
+
+ClientCallEntry* CallList::entryOf(const analysis::ReceivedRequest& request) {
+    const auto entry = std::ranges::lower_bound(m_calls, request.callSeq, {}, &ClientCallEntry::beginSeq);
+    return entry != m_calls.end() && entry->beginSeq == request.callSeq ? &*entry : nullptr;
 }
 
 void CallList::add(const trace::Record& record) {
@@ -46,7 +53,6 @@ void CallList::add(const trace::Record& record) {
 /// zxid than the node.
 void CallList::onDisconnected(const trace::Record& record, const trace::ClientDisconnected& disconnected) {
     const Text& reason = m_index->tables().translatableText(disconnected.reason);
-    abortPending(record, [&disconnected](const auto& open) { return open.first.first == disconnected.connection; });
     const bool isBehind = reason.phrase == Phrase::ClientIsAhead;
     const bool isNotable =
         reason.phrase == Phrase::SessionExpired || (isBehind && m_listedRejections.insert(reason.english).second);
@@ -60,43 +66,47 @@ void CallList::onDisconnected(const trace::Record& record, const trace::ClientDi
 }
 
 void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& response) {
-    const auto open = m_pending.find({response.connection, response.xid});
-    if (open == m_pending.end()) return;
-    ClientCallEntry& call = m_calls[open->second.callIndex];
-    call.lastApplied = m_index->clientIndex().lastApplied(record.node);
+    const std::optional<analysis::ReceivedRequest>& request = m_index->clientIndex().pendingRequests().answered();
+    ClientCallEntry* call = request ? entryOf(*request) : nullptr;
+    if (!call) return;
+
+    call->lastApplied = m_index->clientIndex().lastApplied(record.node);
     const ClientFault fault = faultOf(response.session, record);
     if (fault.unreachableNodes.contains(record.node)) {
-        open->second.blockedResponseSeq = record.seq;
-        open->second.returnedAt = record.at;
+        m_blockedResponses.push_back({*request, response.session, record.seq, record.at});
         return;
     }
-    call.endSeq = record.seq;
-    call.responseDelayMs = msOf(fault.delay);
-    m_pending.erase(open);
+    call->endSeq = record.seq;
+    call->responseDelayMs = msOf(fault.delay);
 }
 
 /// When a client's link is healed, delivers the responses that the link was blocking.
 void CallList::onFault(const trace::Record& record, const std::string& client) {
-    const ClientFault fault = m_index->intervals().clientFaults().faultAt(client, record.seq);
-    const bool hasChanged = fault != m_index->intervals().clientFaults().faultAt(client, record.seq - 1);
+    const analysis::ClientFaultHistory& faults = m_index->intervals().clientFaults();
+    const ClientFault fault = faults.faultAt(client, record.seq);
+    const bool hasChanged = fault != faults.faultAt(client, record.seq - 1);
     if (hasChanged && !isCausedByRename(record, m_index->records())) add(record);
-    std::erase_if(m_pending, [&](const auto& each) {
-        const PendingCall& open = each.second;
-        const bool arrives = open.blockedResponseSeq != 0 && !fault.unreachableNodes.contains(open.node) &&
-                             m_requests->clientNameOf(open.session) == client;
-        if (!arrives) return false;
-        m_calls[open.callIndex].endSeq = open.blockedResponseSeq;
-        m_calls[open.callIndex].responseDelayMs = msOf(record.at - open.returnedAt + fault.delay);
+
+    std::erase_if(m_blockedResponses, [&](const BlockedResponse& blocked) {
+        const bool isReachable = !fault.unreachableNodes.contains(blocked.request.node);
+        if (!isReachable || m_requests->clientNameOf(blocked.session) != client) return false;
+
+        ClientCallEntry& call = *entryOf(blocked.request);
+        call.endSeq = blocked.returnSeq;
+        call.responseDelayMs = msOf(record.at - blocked.returnedAt + fault.delay);
         return true;
     });
 }
 
-/// Aborts the pending requests that match the predicate.
-template <class Predicate>
-void CallList::abortPending(const trace::Record& record, Predicate shouldAbort) {
-    std::erase_if(m_pending, [&](const auto& each) {
-        if (!shouldAbort(each)) return false;
-        m_calls[each.second.callIndex].endSeq = record.seq;
+/// Handles a closed connection or a killed node. Either one also discards the responses that are blocked.
+void CallList::endAbortedCalls(const trace::Record& record) {
+    for (const analysis::ReceivedRequest& request : m_index->clientIndex().pendingRequests().aborted())
+        if (ClientCallEntry* call = entryOf(request)) call->endSeq = record.seq;
+
+    std::erase_if(m_blockedResponses, [&](const BlockedResponse& blocked) {
+        if (!blocked.request.isCutOffBy(record)) return false;
+
+        entryOf(blocked.request)->endSeq = record.seq;
         return true;
     });
 }

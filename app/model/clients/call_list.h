@@ -37,28 +37,27 @@ public:
     const std::vector<ClientCallEntry>& entries() const { return m_calls; }
 
 private:
-    /// A request that is waiting for its response.
-    struct PendingCall {
-        std::size_t callIndex = 0;  ///< index in m_calls
-        NodeId node;
+    /// A response that a server has sent, but that a cut link keeps from its client.
+    struct BlockedResponse {
+        analysis::ReceivedRequest request;
         SessionId session;
-        std::uint64_t blockedResponseSeq = 0;  ///< Sequence number of a response blocked by a cut link, or 0.
+        std::uint64_t returnSeq = 0;  ///< Sequence number of the ClientReturn record.
         VirtualTime returnedAt;
     };
 
+    /// Returns nullptr if the request is older than this list.
+    ClientCallEntry* entryOf(const analysis::ReceivedRequest& request);
     void add(const trace::Record& record);
     void onDisconnected(const trace::Record& record, const trace::ClientDisconnected& disconnected);
     void onReturn(const trace::Record& record, const trace::ClientReturn& response);
     void onFault(const trace::Record& record, const std::string& client);
-    template <class Predicate>
-    void abortPending(const trace::Record& record, Predicate shouldAbort);
+    void endAbortedCalls(const trace::Record& record);
     ClientFault faultOf(SessionId session, const trace::Record& record) const;
 
     const TraceIndex* m_index;
     const analysis::RequestTracker* m_requests;
     std::vector<ClientCallEntry> m_calls;
-    std::map<analysis::RequestKey, PendingCall>
-        m_pending;  ///< Includes requests whose response is blocked by a cut link.
+    std::vector<BlockedResponse> m_blockedResponses;
     std::map<std::string, std::uint64_t> m_resetCommands;  ///< The latest connection reset command, by client name.
     /// The latest close command for each unnamed client's connection.
     std::map<ConnectionId, std::uint64_t> m_closeCommands;

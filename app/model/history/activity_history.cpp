@@ -55,11 +55,10 @@ void ActivityHistory::apply(const trace::Record& r) {
     applyToBands(r);
     applyToQueues(r);
     applyToLags(r);
+
     const auto* response = trace::as<trace::ClientReturn>(r);
-    if (!response) return;
-    const auto request = m_clients->pendingRequests().find({response->connection, response->xid});
-    if (request != m_clients->pendingRequests().end() && request->second.isWrite)
-        ensureBucket(r.at).writeLatency.add((r.at - request->second.receivedAt).us);
+    const analysis::ReceivedRequest* request = response ? m_clients->pendingRequests().find(*response) : nullptr;
+    if (request && request->isWrite) ensureBucket(r.at).writeLatency.add((r.at - request->receivedAt).us);
 }
 
 void ActivityHistory::applyToNodes(const trace::Record& r) {

@@ -272,7 +272,7 @@ private:
         out->nodes = linked;
         constexpr int MaxExamined = 8;
         int examined = 0;
-        for (const auto& [key, request] : m_context.clients.pendingRequests()) {
+        for (const auto& [key, request] : m_context.clients.pendingRequests().all()) {
             if (++examined > MaxExamined) break;
             const auto client = m_before.clients().find(key.first);
             if (request.isWrite && client != m_before.clients().end() && !client->second.isExternal &&
@@ -368,7 +368,7 @@ private:
         std::optional<Caption> out = make(kind);
         out->previousRole = m_before.node(m_r.node).role;
         out->uncommittedProposalCount = m_before.uncommittedProposalCount(m_r.node);
-        out->pendingWriteCount = m_context.clients.pendingWriteCountAt(m_r.node);
+        out->pendingWriteCount = m_context.clients.pendingRequests().writeCountAt(m_r.node);
         return out;
     }
 
@@ -419,18 +419,18 @@ private:
             return none();
         const auto client = m_before.clients().find(e.connection);
         if (client == m_before.clients().end() || client->second.isExternal) return none();
-        constexpr std::uint64_t MaxSearchDepth = 256;
-        for (std::uint64_t seq = m_r.seq - 1; m_context.records.contains(seq) && seq + MaxSearchDepth > m_r.seq;
-             --seq) {
-            const auto* call = trace::as<trace::ClientCall>(m_context.records.at(seq));
-            if (!call || call->connection != e.connection || call->xid != e.xid) continue;
-            std::optional<Caption> out = make(isWritten ? CaptionKind::WriteAcknowledged : CaptionKind::ReadServed);
-            if (!trace::hasOperations(call->opcode)) out->text = call->path;
-            const auto* znode = m_before.node(m_r.node).tree.find(m_context.records.tables().text(call->path));
-            if (znode) out->data = znode->data;
-            return out;
-        }
-        return none();
+
+        constexpr std::uint64_t MaxRecordsSinceCall = 256;
+        const analysis::ReceivedRequest* request = m_context.clients.pendingRequests().find(e);
+        if (!request || m_r.seq - request->callSeq >= MaxRecordsSinceCall) return none();
+        const auto* call = trace::as<trace::ClientCall>(m_context.records.at(request->callSeq));
+        if (!call) return none();
+
+        std::optional<Caption> out = make(isWritten ? CaptionKind::WriteAcknowledged : CaptionKind::ReadServed);
+        if (!trace::hasOperations(call->opcode)) out->text = call->path;
+        const auto* znode = m_before.node(m_r.node).tree.find(m_context.records.tables().text(call->path));
+        if (znode) out->data = znode->data;
+        return out;
     }
 
     std::optional<Caption> stored(const trace::VersionStored& e) const {
@@ -447,7 +447,7 @@ private:
 
     std::optional<Caption> disconnected(const trace::ClientDisconnected& e) const {
         std::optional<Caption> out = make(CaptionKind::ResponsesLost);
-        out->pendingWriteCount = m_context.clients.pendingWriteCountOf(e.connection);
+        out->pendingWriteCount = m_context.clients.pendingRequests().writeCountOf(e.connection);
         if (out->pendingWriteCount > 0) return out;
         const trace::CommandIssued* userCommand = this->userCommand();
         const std::string text = userCommand ? m_context.records.tables().text(userCommand->text) : std::string();
