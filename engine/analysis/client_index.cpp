@@ -1,6 +1,7 @@
 #include "engine/analysis/client_index.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "engine/base/phrases.h"
 
@@ -28,14 +29,17 @@ void ClientIndex::restore(const trace::Checkpoint& checkpoint) {
 /// Closes the connection. This invalidates `span` unless the index keeps history.
 void ClientIndex::close(ConnectionSpan& span, VirtualTime at) {
     if (m_open.erase(span.id) == 0) return;
+
     span.closedAt = at;
     for (WatchSpan& watch : span.watches)
         watch.endTime = std::min(watch.endTime, at);
+    m_activeWatches.erase(span.id);
+
     const auto state = m_sessions.find(span.session);
     if (state != m_sessions.end() && state->second.isBuiltIn)
         state->second.pendingWriteCount = m_pending.writeCountOf(span.id);
-    m_activeWatches.erase(span.id);
     if (m_keepsHistory) return;
+
     std::vector<ConnectionId>& ofSession = m_bySession[span.session];
     std::erase(ofSession, span.id);
     if (ofSession.empty()) m_bySession.erase(span.session);
@@ -44,16 +48,9 @@ void ClientIndex::close(ConnectionSpan& span, VirtualTime at) {
 
 void ClientIndex::onSession(const trace::Record& record) {
     if (const auto* connected = trace::as<trace::ClientConnected>(record)) {
-        m_connections[connected->connection] = {record.node, connected->external,  {}, record.at, VirtualTime::never(),
-                                                {},          connected->connection};
-        m_open.insert(connected->connection);
-        m_activeWatches.erase(connected->connection);
+        onConnected(record, *connected);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
-        const auto span = m_connections.find(opened->connection);
-        m_sessions[opened->session] = {record.node, span != m_connections.end() && !span->second.isExternal};
-        if (span == m_connections.end()) return;
-        span->second.session = opened->session;
-        m_bySession[opened->session].push_back(opened->connection);
+        onOpened(record, *opened);
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(record)) {
         const auto span = m_connections.find(disconnected->connection);
         if (span == m_connections.end()) return;
@@ -72,6 +69,23 @@ void ClientIndex::onSession(const trace::Record& record) {
     }
 }
 
+void ClientIndex::onConnected(const trace::Record& record, const trace::ClientConnected& connected) {
+    const ConnectionId id = connected.connection;
+    m_connections[id] = {.id = id, .node = record.node, .isExternal = connected.external, .openedAt = record.at};
+    m_open.insert(id);
+    m_activeWatches.erase(id);
+}
+
+void ClientIndex::onOpened(const trace::Record& record, const trace::SessionOpened& opened) {
+    const auto span = m_connections.find(opened.connection);
+    const bool isKnown = span != m_connections.end();
+    m_sessions[opened.session] = {.node = record.node, .isBuiltIn = isKnown && !span->second.isExternal};
+    if (!isKnown) return;
+
+    span->second.session = opened.session;
+    m_bySession[opened.session].push_back(opened.connection);
+}
+
 void ClientIndex::onExpired(SessionId session, VirtualTime at) {
     if (m_keepsHistory) m_expired.emplace(session, at);
 
@@ -81,29 +95,41 @@ void ClientIndex::onExpired(SessionId session, VirtualTime at) {
         m_connections.at(id).hasSessionExpired = true;
 }
 
+/// Ends the connection's watches on `path` whose kind satisfies `ends`.
+template <class Predicate>
+void ClientIndex::endWatches(ConnectionId connection, trace::TextRef path, VirtualTime at, Predicate ends) {
+    const auto span = m_connections.find(connection);
+    if (span == m_connections.end()) return;
+
+    auto& active = m_activeWatches[connection];
+    for (auto [it, last] = active.equal_range(m_tables->text(path)); it != last;) {
+        WatchSpan& watch = span->second.watches[it->second];
+        if (ends(watch.kind)) watch.endTime = std::min(watch.endTime, at);
+        it = watch.isSetAt(at) ? std::next(it) : active.erase(it);
+    }
+}
+
 void ClientIndex::onWatch(const trace::Record& record) {
-    const auto endWatches = [&](ConnectionId connection, trace::TextRef path, const auto& ends) {
-        const auto span = m_connections.find(connection);
-        if (span == m_connections.end()) return;
-        auto& active = m_activeWatches[connection];
-        for (auto [it, last] = active.equal_range(m_tables->text(path)); it != last;) {
-            WatchSpan& watch = span->second.watches[it->second];
-            if (ends(watch.kind)) watch.endTime = std::min(watch.endTime, record.at);
-            it = watch.isSetAt(record.at) ? std::next(it) : active.erase(it);
-        }
-    };
     if (const auto* set = trace::as<trace::WatchSet>(record)) {
-        const auto span = m_connections.find(set->connection);
-        if (span == m_connections.end()) return;
-        endWatches(set->connection, set->path, std::bind_front(tree::selects, tree::watcherTypeOf(set->kind)));
-        m_activeWatches[set->connection].emplace(m_tables->text(set->path), span->second.watches.size());
-        span->second.watches.push_back({set->kind, set->path, record.seq, lastApplied(record.node), record.at});
+        onWatchSet(record, *set);
     } else if (const auto* removed = trace::as<trace::WatchRemoved>(record)) {
-        endWatches(removed->connection, removed->path, std::bind_front(tree::selects, removed->type));
+        endWatches(removed->connection, removed->path, record.at, std::bind_front(tree::selects, removed->type));
     } else if (const auto* fired = trace::as<trace::WatchFired>(record)) {
         m_fired.push_back({record.seq, record.at, record.node, fired->session, fired->type, fired->path});
-        endWatches(fired->connection, fired->path, std::bind_front(tree::consumes, fired->type));
+        endWatches(fired->connection, fired->path, record.at, std::bind_front(tree::consumes, fired->type));
     }
+}
+
+void ClientIndex::onWatchSet(const trace::Record& record, const trace::WatchSet& set) {
+    const auto span = m_connections.find(set.connection);
+    if (span == m_connections.end()) return;
+
+    // The new watch replaces an earlier one of the same type.
+    endWatches(set.connection, set.path, record.at, std::bind_front(tree::selects, tree::watcherTypeOf(set.kind)));
+
+    std::vector<WatchSpan>& watches = span->second.watches;
+    m_activeWatches[set.connection].emplace(m_tables->text(set.path), watches.size());
+    watches.push_back({set.kind, set.path, record.seq, lastApplied(record.node), record.at});
 }
 
 const SessionState* ClientIndex::session(SessionId id) const {

@@ -27,14 +27,15 @@ struct WatchSpan {
     bool isSetAt(VirtualTime t) const { return startTime <= t && t < endTime; }
 };
 
+/// The lifetime of a client's connection to a node.
 struct ConnectionSpan {
+    ConnectionId id;
     NodeId node;
     bool isExternal = false;
-    SessionId session;  ///< Null until the handshake completes.
+    SessionId session = {};  ///< Null until the handshake completes.
     VirtualTime openedAt;
     VirtualTime closedAt = VirtualTime::never();
-    std::vector<WatchSpan> watches;
-    ConnectionId id;
+    std::vector<WatchSpan> watches = {};
     bool isClosedByClient = false;
     /// Whether the session expired after this connection attached to it. The connection may still be open.
     bool hasSessionExpired = false;
@@ -105,8 +106,13 @@ public:
 private:
     void close(ConnectionSpan& span, VirtualTime at);
     void onSession(const trace::Record& record);
+    void onConnected(const trace::Record& record, const trace::ClientConnected& connected);
+    void onOpened(const trace::Record& record, const trace::SessionOpened& opened);
     void onExpired(SessionId session, VirtualTime at);
     void onWatch(const trace::Record& record);
+    void onWatchSet(const trace::Record& record, const trace::WatchSet& set);
+    template <class Predicate>
+    void endWatches(ConnectionId connection, trace::TextRef path, VirtualTime at, Predicate ends);
 
     const trace::Tables* m_tables;
     bool m_keepsHistory;

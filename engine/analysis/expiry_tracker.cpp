@@ -45,12 +45,14 @@ void ExpiryTracker::advance(VirtualTime now) {
 
 void ExpiryTracker::onExpired(const trace::Record& record, SessionId session) {
     if (std::ranges::count(m_unnotifiedExpiries, session, &Event::session) != 0) return;
+
     const ConnectionSpan* last = m_clients->connectionOf(session, record.at);
     m_unnotifiedExpiries.push_back({record.seq, record.at, session, isExternal(last)});
     m_running.push_back(m_unnotifiedExpiries.back());
+
+    const bool hasDisconnected = last && last->isClosedByClient && last->closedAt <= record.at;
     const bool isFaulty = m_faults->faultAt(m_requests->clientNameOf(session), record.seq).isActive();
-    if (last && last->isClosedByClient && last->closedAt <= record.at && !isFaulty)
-        onClientExited(session, last->closedAt);
+    if (hasDisconnected && !isFaulty) onClientExited(session, last->closedAt);
 }
 
 /// Records the exit time for all of the client's expired sessions.
@@ -69,15 +71,22 @@ void ExpiryTracker::onClientExited(SessionId session, VirtualTime at) {
 void ExpiryTracker::onRejected(Event rejection) {
     std::vector<SessionId> running;
     std::vector<SessionId> ended;
-    for (const Event& each : m_unnotifiedExpiries)
-        if (each.external == rejection.external)
-            (m_exitTimes.contains(each.session) ? ended : running).push_back(each.session);
+    for (const Event& each : m_unnotifiedExpiries) {
+        if (each.external != rejection.external) continue;
+        if (m_exitTimes.contains(each.session)) {
+            ended.push_back(each.session);
+        } else {
+            running.push_back(each.session);
+        }
+    }
+    const std::vector<SessionId>& candidates = running.empty() ? ended : running;
+
     const Event* last = m_rejections.empty() ? nullptr : &m_rejections.back();
-    const bool follows =
+    const bool mayRepeatLast =
         last && last->session && last->external == rejection.external && rejection.at - last->at <= MaxMatchDelay;
-    if (running.empty() && follows) {
+    if (running.empty() && mayRepeatLast) {
         rejection.session = last->session;
-    } else if (const std::vector<SessionId>& candidates = running.empty() ? ended : running; candidates.size() == 1) {
+    } else if (candidates.size() == 1) {
         rejection.session = candidates.front();
         recordNotice(rejection.session, {ExpiryNotice::Kind::Notified, rejection.at});
     }
@@ -92,9 +101,14 @@ void ExpiryTracker::onNewSession(const Event& opened) {
                m_requests->clientNameOf(each.session) == m_requests->clientNameOf(opened.session);
     });
     if (expired == m_unnotifiedExpiries.end()) return;
+
     for (auto rejection = m_rejections.rbegin(); rejection != m_rejections.rend(); ++rejection) {
-        if (rejection->seq < expired->seq || opened.at - rejection->at > MaxMatchDelay) break;
-        if (rejection->session || rejection->seq > opened.seq || rejection->external != expired->external) continue;
+        const bool isTooOld = rejection->seq < expired->seq || opened.at - rejection->at > MaxMatchDelay;
+        if (isTooOld) break;
+
+        const bool mayBeThisClient = !rejection->session && rejection->external == expired->external;
+        if (!mayBeThisClient || rejection->seq > opened.seq) continue;
+
         rejection->session = expired->session;
         return recordNotice(expired->session, {ExpiryNotice::Kind::Notified, rejection->at});
     }
@@ -103,17 +117,22 @@ void ExpiryTracker::onNewSession(const Event& opened) {
 
 void ExpiryTracker::recordNotice(SessionId session, ExpiryNotice notice) {
     m_notices.emplace(session, notice);
-    if (notice.kind == ExpiryNotice::Kind::Notified &&
-        m_exitTimes.erase(session) != 0)  // the client reconnected, so it is running
+
+    // A client that has reconnected is running, even if it appeared to have exited.
+    if (notice.kind == ExpiryNotice::Kind::Notified && m_exitTimes.contains(session)) {
+        m_exitTimes.erase(session);
         m_running.push_back(*std::ranges::find(m_unnotifiedExpiries, session, &Event::session));
+    }
     std::erase_if(m_unnotifiedExpiries, [session](const Event& each) { return each.session == session; });
 }
 
 ExpiryNotice ExpiryTracker::noticeFor(SessionId session, VirtualTime t) const {
     if (const auto known = m_notices.find(session); known != m_notices.end())
         return known->second.noticeTime <= t ? known->second : ExpiryNotice{};
+
     const auto expired = std::ranges::find(m_unnotifiedExpiries, session, &Event::session);
     if (expired == m_unnotifiedExpiries.end()) return {ExpiryNotice::Kind::Unknown};
+
     const auto later = std::ranges::upper_bound(m_rejections, expired->seq, {}, &Event::seq);
     const bool mayBeNotified = std::any_of(later, m_rejections.end(), [&](const Event& each) {
         return !each.session && each.at <= t && each.external == expired->external;

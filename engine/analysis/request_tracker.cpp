@@ -54,6 +54,20 @@ NodeId firstOf(const command::NodeSelection& nodes) {
     return out;
 }
 
+/// Returns the path that a server sees for a client's path. A request without a path stays without one.
+std::string withChroot(const std::string& chroot, const std::string& path) {
+    if (chroot.empty() || path.empty()) return path;
+    return path == "/" ? chroot : chroot + path;
+}
+
+bool canConnectTo(const BuiltInClient& client, NodeId node) {
+    return !client.pinnedNode || client.pinnedNode == node;
+}
+
+bool haveSameOptions(const BuiltInClient& a, const BuiltInClient& b) {
+    return a.chroot == b.chroot && a.pinnedNode == b.pinnedNode && a.firstNode == b.firstNode;
+}
+
 /// Returns whether this kind of request is stored in an external client's history.
 bool isTracked(ClientVerb verb) {
     using enum ClientVerb;
@@ -100,8 +114,8 @@ const std::string& RequestTracker::externalName(SessionId session) const {
 }
 
 const std::string& RequestTracker::clientNameOf(SessionId session) const {
-    const std::string& isBuiltIn = builtInClientNameOf(session);
-    return isBuiltIn.empty() ? externalName(session) : isBuiltIn;
+    const std::string& builtInName = builtInClientNameOf(session);
+    return builtInName.empty() ? externalName(session) : builtInName;
 }
 
 std::string RequestTracker::currentName(std::string client, std::uint64_t seq) const {
@@ -136,7 +150,8 @@ void RequestTracker::apply(const trace::Record& record) {
         nameBuiltIn(named->session, tables.text(named->client));
         m_guesses.erase(named->session);
     } else if (const auto* call = trace::as<trace::ClientCall>(record)) {
-        onCall(record, *call, tables.text(trace::hasOperations(call->opcode) ? trace::TextRef() : call->path));
+        const trace::TextRef path = trace::hasOperations(call->opcode) ? trace::TextRef() : call->path;
+        onCall(record, *call, tables.text(path));
     } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
         onReturn(record, *response);
     } else if (const auto* abandoned = trace::as<trace::RequestAbandoned>(record)) {
@@ -192,78 +207,100 @@ void RequestTracker::nameBuiltIn(SessionId session, const std::string& client) {
     m_hadSession.insert(client);
 }
 
-/// Guesses which built-in client owns a new session by picking the first client that could have opened it on this node.
 void RequestTracker::onOpened(const trace::Record& record, const trace::SessionOpened& opened) {
     const auto given = m_connectionNames.extract(opened.connection);
     if (const auto known = m_externalNames.find(opened.session); known != m_externalNames.end()) {
+        // A session that has lost its name to a newer one regains the name when it reconnects.
         const std::string program = programNameOf(known->second);
-        if (program != known->second) nameExternal(opened.session, program);  // the client has reconnected
+        if (program != known->second) nameExternal(opened.session, program);
     } else if (given) {
         nameExternal(opened.session, given.mapped());
     }
-    if (const ConnectionSpan* span = m_index->connection(opened.connection); span && span->isExternal) return;
-    if (m_clients.contains(builtInClientNameOf(opened.session))) return;
 
-    std::optional<std::pair<bool, std::uint64_t>> first;
+    const ConnectionSpan* span = m_index->connection(opened.connection);
+    const bool isExternal = span && span->isExternal;
+    const bool hasOwner = m_clients.contains(builtInClientNameOf(opened.session));
+    if (!isExternal && !hasOwner) guessOwner(opened.session, record.node);
+}
+
+/// Guesses which built-in client owns a new session by picking the first client that could have opened it on this node.
+void RequestTracker::guessOwner(SessionId session, NodeId node) {
     const std::set<std::string_view> connected = connectedClients();
+    const std::string* first = nullptr;
     for (const auto& [name, client] : m_clients) {
-        const bool elsewhere = client.pinnedNode && client.pinnedNode != record.node;
-        if (elsewhere || !client.closedAt.isNever() || connected.contains(name)) continue;
-        if (first && *first < rankOf(name)) continue;
-        first = rankOf(name);
-        m_guesses[opened.session] = name;
+        const bool needsSession = client.closedAt.isNever() && !connected.contains(name);
+        if (!needsSession || !canConnectTo(client, node)) continue;
+        if (!first || rankOf(name) <= rankOf(*first)) first = &name;
     }
+    if (first) m_guesses[session] = *first;
 }
 
 void RequestTracker::onExpired(SessionId session, VirtualTime at) {
-    std::erase_if(m_named, [session](const auto& named) { return named.second == session; });
+    releaseName(session);
     const auto client = m_clients.find(builtInClientNameOf(session));
     if (client != m_clients.end()) client->second.lostSessions.push_back({session, at});
 }
 
 void RequestTracker::onCommand(const trace::Record& record, const std::string& text) {
-    const std::string_view line = text;
-    if (!line.starts_with("client ") && !line.starts_with("name ")) return;
+    if (!text.starts_with("client ") && !text.starts_with("name ")) return;  // Faster than parsing.
     const auto parsed = command::parse(text);
     if (!parsed) return;
-    if (const auto* named = std::get_if<command::NameClient>(&*parsed)) onNamed(record, *named);
-    if (const auto* start = std::get_if<command::StartClient>(&*parsed)) {
-        const auto& set = start->nodes.set;
-        const bool isPinned = !start->nodes.isGroup() && set.size() == 1 && set.front().node;
-        const BuiltInClient newClient{start->chroot, isPinned ? set.front().node : NodeId{}, firstOf(start->nodes),
-                                      record.at, record.seq};
-        // On a named cluster, a run can reuse the name of a client that an earlier run has removed.
-        BuiltInClient& known = m_clients.try_emplace(start->name, newClient).first->second;
-        if (!known.closedAt.isNever() || std::tie(known.chroot, known.pinnedNode, known.firstNode) !=
-                                             std::tie(newClient.chroot, newClient.pinnedNode, newClient.firstNode))
-            known = newClient;
+
+    if (const auto* named = std::get_if<command::NameClient>(&*parsed)) {
+        onNamed(record, *named);
+    } else if (const auto* start = std::get_if<command::StartClient>(&*parsed)) {
+        onStarted(record, *start);
     } else if (const auto* request = std::get_if<command::ClientRequest>(&*parsed)) {
-        BuiltInClient& client = m_clients[request->client];
-        client.isClosing = client.isClosing || request->verb == ClientVerb::Close;
-        TrackedRequest tracked;
-        tracked.number = ++client.requestCount;
-        tracked.request.client = request->client;
-        tracked.request.request = *request;
-        tracked.request.requestedAt = record.at;
-        m_history.addPending(tracked.number, tracked.request);
-        std::deque<TrackedRequest>& waiting = m_waiting[request->client];
-        waiting.push_back(std::move(tracked));
-        if (waiting.size() > MaxWaiting) waiting.pop_front();
+        onRequested(record, *request);
     }
+}
+
+void RequestTracker::onStarted(const trace::Record& record, const command::StartClient& start) {
+    const bool hasOneNode = !start.nodes.isGroup() && start.nodes.set.size() == 1;
+    const BuiltInClient started{.chroot = start.chroot,
+                                .pinnedNode = hasOneNode ? start.nodes.set.front().node : NodeId{},
+                                .firstNode = firstOf(start.nodes),
+                                .startedAt = record.at,
+                                .startCommandSeq = record.seq};
+
+    // On a named cluster, a run can reuse the name of a client that an earlier run has removed.
+    BuiltInClient& known = m_clients.try_emplace(start.name, started).first->second;
+    const bool isSameClient = known.closedAt.isNever() && haveSameOptions(known, started);
+    if (!isSameClient) known = started;
+}
+
+void RequestTracker::onRequested(const trace::Record& record, const command::ClientRequest& request) {
+    BuiltInClient& client = m_clients[request.client];
+    if (request.verb == ClientVerb::Close) client.isClosing = true;
+
+    TrackedRequest tracked;
+    tracked.number = ++client.requestCount;
+    tracked.request.client = request.client;
+    tracked.request.request = request;
+    tracked.request.requestedAt = record.at;
+    m_history.addPending(tracked.number, tracked.request);
+
+    std::deque<TrackedRequest>& waiting = m_waiting[request.client];
+    waiting.push_back(std::move(tracked));
+    if (waiting.size() > MaxWaiting) waiting.pop_front();
 }
 
 /// Handles a command that names a client. The new name also applies to the client's earlier sessions. The initial name
 /// that a client gets when it connects does not count as a rename.
 void RequestTracker::onNamed(const trace::Record& record, const command::NameClient& named) {
     const ConnectionSpan* span = m_index->connection(named.connection);
-    if (!span || !span->session || !span->closedAt.isNever()) {
+    const bool hasSession = span && span->session && span->closedAt.isNever();
+    if (!hasSession) {
         m_connectionNames[named.connection] = named.name;
         return;
     }
+
     const std::string before = externalName(span->session);
     nameExternal(span->session, named.name);
-    if (before.empty() || std::get<trace::CommandIssued>(record.event).source == trace::CommandSource::ExternalClient)
-        return;
+    const trace::CommandSource source = std::get<trace::CommandIssued>(record.event).source;
+    const bool isInitialName = before.empty() || source == trace::CommandSource::ExternalClient;
+    if (isInitialName) return;
+
     m_renamings.push_back({record.seq, before, named.name});
     for (auto& [session, name] : m_externalNames)
         if (name == before || programNameOf(name) == before)
@@ -273,13 +310,18 @@ void RequestTracker::onNamed(const trace::Record& record, const command::NameCli
 /// Assigns `name` to the external client that owns `session`. A restarted program reuses its name, and its old session
 /// may still be alive. In that case, the old session's name gets a numeric suffix to keep names unique.
 void RequestTracker::nameExternal(SessionId session, const std::string& name) {
-    std::erase_if(m_named, [session](const auto& named) { return named.second == session; });
+    releaseName(session);
     const auto [holder, isFree] = m_named.try_emplace(name, session);
     if (!isFree) {
         const SessionId before = std::exchange(holder->second, session);
         renameExternal(before, name + SuffixSeparator + std::to_string(++m_nameReuseCounts[name]));
     }
     renameExternal(session, name);
+}
+
+/// Lets a later session take the name of this one without a suffix being added.
+void RequestTracker::releaseName(SessionId session) {
+    std::erase_if(m_named, [session](const auto& named) { return named.second == session; });
 }
 
 void RequestTracker::renameExternal(SessionId session, const std::string& name) {
@@ -294,26 +336,42 @@ bool RequestTracker::matches(const TrackedRequest& tracked, const trace::ClientC
                              const std::string& path) const {
     const command::ClientRequest& request = tracked.request.request;
     if (verbForOpcode(call.opcode) != request.verb) return false;
+
     const auto client = m_clients.find(request.client);
-    const std::string& prefix = client == m_clients.end() ? std::string() : client->second.chroot;
-    const std::string& relativePath = request.path;
-    return path == (prefix.empty() || relativePath.empty() ? relativePath
-                    : relativePath == "/"                  ? prefix
-                                                           : prefix + relativePath);
+    if (client == m_clients.end()) return path == request.path;
+    return path == withChroot(client->second.chroot, request.path);
 }
 
 /// Returns the clients that could have made the call, sorted by rankOf().
 std::vector<std::string> RequestTracker::possibleCallers(const trace::Record& record, const trace::ClientCall& call,
                                                          const std::string& path) const {
     std::vector<std::string> out;
-    for (const auto& [name, waiting] : m_waiting) {
-        const BuiltInClient& client = m_clients.at(name);
-        const auto isMatch = [&](const TrackedRequest& tracked) { return matches(tracked, call, path); };
-        const bool elsewhere = client.pinnedNode && client.pinnedNode != record.node;
-        if (!elsewhere && std::any_of(waiting.begin(), waiting.end(), isMatch)) out.push_back(name);
-    }
+    const auto isMatch = [&](const TrackedRequest& tracked) { return matches(tracked, call, path); };
+    for (const auto& [name, waiting] : m_waiting)
+        if (canConnectTo(m_clients.at(name), record.node) && std::ranges::any_of(waiting, isMatch)) out.push_back(name);
+
     std::ranges::sort(out, {}, [this](const std::string& name) { return rankOf(name); });
     return out;
+}
+
+bool RequestTracker::hasConfirmedConnection(const std::string& client) const {
+    return std::ranges::any_of(m_index->openConnections(), [&](ConnectionId id) {
+        const ConnectionSpan& span = *m_index->connection(id);
+        const auto named = m_names.find(span.session);
+        return !span.hasSessionExpired && named != m_names.end() && named->second == client;
+    });
+}
+
+/// Counts the connections to `node` that have a lower ID, and that belong to built-in clients of unconfirmed name.
+std::size_t RequestTracker::unconfirmedConnectionsBefore(ConnectionId connection, NodeId node) const {
+    std::size_t count = 0;
+    for (const ConnectionId id : m_index->openConnections()) {
+        if (id >= connection) break;
+        const ConnectionSpan& span = *m_index->connection(id);
+        const bool isUnconfirmed = !span.isExternal && span.session && !m_names.contains(span.session);
+        if (isUnconfirmed && span.node == node) ++count;
+    }
+    return count;
 }
 
 /// Returns the name of the client that made the call, or nullopt if it is unknown. An unnamed session is attributed to
@@ -323,39 +381,36 @@ std::optional<std::string> RequestTracker::callerOf(const trace::Record& record,
                                                     const std::string& path) {
     const auto known = m_names.find(call.session);
     if (known != m_names.end()) return known->second;
+
     std::vector<std::string> callers = possibleCallers(record, call, path);
-    std::erase_if(callers, [this](const std::string& name) {
-        return std::ranges::any_of(m_index->openConnections(), [&](ConnectionId id) {
-            const ConnectionSpan& span = *m_index->connection(id);
-            const auto named = m_names.find(span.session);
-            return !span.hasSessionExpired && named != m_names.end() && named->second == name;
-        });
-    });
+    std::erase_if(callers, [this](const std::string& name) { return hasConfirmedConnection(name); });
     if (callers.empty()) return std::nullopt;
-    const auto earlier = std::ranges::count_if(m_index->openConnections(), [&](ConnectionId id) {
-        const ConnectionSpan& other = *m_index->connection(id);
-        return id < call.connection && !other.isExternal && other.node == record.node && other.session &&
-               !m_names.contains(other.session);
-    });
-    const std::size_t rank = std::min(static_cast<std::size_t>(earlier), callers.size() - 1);
-    nameBuiltIn(call.session, callers[rank]);
-    std::erase_if(m_guesses, [&](const auto& guess) { return guess.second == callers[rank]; });
-    return callers[rank];
+
+    const std::size_t rank = std::min(unconfirmedConnectionsBefore(call.connection, record.node), callers.size() - 1);
+    const std::string& caller = callers[rank];
+    nameBuiltIn(call.session, caller);
+    std::erase_if(m_guesses, [&](const auto& guess) { return guess.second == caller; });
+    return caller;
 }
 
 void RequestTracker::onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path) {
     if (!m_index->openConnections().contains(call.connection)) return;
     if (m_index->connection(call.connection)->isExternal) return onExternalCall(record, call, path);
+
+    // The clients of recipes send requests without a command.
     const auto caller = callerOf(record, call, path);
-    if (!caller || !m_clients.contains(*caller)) return;  // lock recipe clients send requests without a command
+    if (!caller || !m_clients.contains(*caller)) return;
+
+    // A client also sends requests on its own, such as setWatches after a reconnect.
     std::deque<TrackedRequest>& waiting = m_waiting[*caller];
     const auto isMatch = [&](const TrackedRequest& tracked) { return matches(tracked, call, path); };
-    const auto found = std::find_if(waiting.begin(), waiting.end(), isMatch);
-    // The client sent this request on its own, such as setWatches after a reconnect.
+    const auto found = std::ranges::find_if(waiting, isMatch);
     if (found == waiting.end()) return;
+
     // A client's requests arrive in order, so those sent before `found` were lost in transit.
     for (auto lost = waiting.begin(); lost != found; ++lost)
         finishWithConnectionLoss(*lost, record.at);
+
     found->path = path;
     found->request.node = record.node;
     found->request.receivedAt = record.at;
@@ -367,15 +422,16 @@ void RequestTracker::onCall(const trace::Record& record, const trace::ClientCall
 void RequestTracker::onExternalCall(const trace::Record& record, const trace::ClientCall& call,
                                     const std::string& path) {
     const auto verb = verbForOpcode(call.opcode);
-    if (verb == ClientVerb::Close)
-        std::erase_if(m_named, [&call](const auto& named) { return named.second == call.session; });
+    if (verb == ClientVerb::Close) releaseName(call.session);
     if (!verb || !isTracked(*verb)) return;
+
     auto name = m_externalNames.find(call.session);
     if (name == m_externalNames.end()) {
         const std::size_t count = m_externalNames.size();
         if (count == RequestHistory::MaxExternalClients) return;
         name = m_externalNames.emplace(call.session, "client " + std::to_string(count + 1)).first;
     }
+
     TrackedRequest tracked;
     tracked.number = ++m_externalRequestCount;
     tracked.external = true;
@@ -389,27 +445,27 @@ void RequestTracker::onExternalCall(const trace::Record& record, const trace::Cl
 }
 
 void RequestTracker::onReturn(const trace::Record& record, const trace::ClientReturn& response) {
-    const trace::Tables& tables = *m_tables;
-    const auto open = m_inFlight.find({response.connection, response.xid});
-    if (open == m_inFlight.end()) return;
-    TrackedRequest tracked = std::move(open->second);
-    m_inFlight.erase(open);
-    const ClientVerb verb = tracked.request.request.verb;
-    tracked.request.error = response.error;
-    tracked.request.zxid = response.zxid;
-    if (verb == ClientVerb::Multi && response.error == tree::ErrorCode::Ok && !tracked.external) {
-        tracked.request.error = errorOfMulti(response.session, response.xid, tables);
+    auto open = m_inFlight.extract({response.connection, response.xid});
+    if (!open) return;
+
+    TrackedRequest& tracked = open.mapped();
+    RequestOutcome& outcome = tracked.request;
+    outcome.error = response.error;
+    outcome.zxid = response.zxid;
+
+    if (!tracked.external && response.error == tree::ErrorCode::Ok) {
+        const ClientVerb verb = outcome.request.verb;
+        if (verb == ClientVerb::Multi) outcome.error = errorOfMulti(response.session, response.xid, *m_tables);
+        if (verb == ClientVerb::Get) outcome.getResult = readAt(record.node, tracked.path);
+        if (verb == ClientVerb::Close) m_clients[outcome.client].closedAt = record.at;
     }
-    const bool ok = tracked.request.error == tree::ErrorCode::Ok;
-    if (verb == ClientVerb::Get && ok && !tracked.external) {
-        const std::string& path = tracked.path;
-        const invariants::DurableVersions::Versions& versions = m_disks.versions(record.node, path);
-        tracked.request.getResult = versions.empty()
-                                        ? reconstructRead(path, m_index->lastApplied(record.node), m_committed, tables)
-                                        : reconstructRead(versions, tables);
-    }
-    if (verb == ClientVerb::Close && ok) m_clients[tracked.request.client].closedAt = record.at;
     finish(std::move(tracked), record.at);
+}
+
+ReadResult RequestTracker::readAt(NodeId node, const std::string& path) const {
+    const invariants::DurableVersions::Versions& versions = m_disks.versions(node, path);
+    if (!versions.empty()) return reconstructRead(versions, *m_tables);
+    return reconstructRead(path, m_index->lastApplied(node), m_committed, *m_tables);
 }
 
 void RequestTracker::finishWithConnectionLoss(TrackedRequest& tracked, VirtualTime at) {
@@ -424,6 +480,7 @@ void RequestTracker::onAbandoned(const trace::Record& record, const trace::Reque
     std::deque<TrackedRequest>& waiting = known->second;
     const auto tracked = std::ranges::find(waiting, abandoned.request, &TrackedRequest::number);
     if (tracked == waiting.end()) return;
+
     tracked->request.node = record.node;
     if (abandoned.outcome == trace::AbandonReason::OutcomeUnknown) {
         tracked->request.isOutcomeKnown = false;

@@ -1,7 +1,7 @@
-// Matches each request from a built-in client to its response, using only trace records. The GUI uses the result to
-// report errors and to label sessions with client names. Records do not identify the client behind a connection, so the
-// tracker infers the client from the first request of each session. Requests from external clients are also stored,
-// with fewer details.
+// Follows each request from its client's point of view: from the command that submits it to its outcome. The servers'
+// view comes from PendingRequests. Records do not identify the client behind a connection, so the tracker infers the
+// client from the first request of each session, and thereby names the sessions. Requests from external clients are
+// also stored, with fewer details.
 #pragma once
 
 #include <deque>
@@ -98,8 +98,10 @@ private:
 
     void onNamed(const trace::Record& record, const command::NameClient& named);
     void nameExternal(SessionId session, const std::string& name);
+    void releaseName(SessionId session);
     void renameExternal(SessionId session, const std::string& name);
     void onOpened(const trace::Record& record, const trace::SessionOpened& opened);
+    void guessOwner(SessionId session, NodeId node);
     void onExpired(SessionId session, VirtualTime at);
     void nameBuiltIn(SessionId session, const std::string& client);
     /// Returns the names of the connected built-in clients. The string views refer to this tracker's storage.
@@ -108,9 +110,12 @@ private:
     /// and ties are broken by start order.
     std::pair<bool, std::uint64_t> rankOf(const std::string& client) const;
     void onCommand(const trace::Record& record, const std::string& text);
+    void onStarted(const trace::Record& record, const command::StartClient& start);
+    void onRequested(const trace::Record& record, const command::ClientRequest& request);
     void onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
     void onExternalCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
     void onReturn(const trace::Record& record, const trace::ClientReturn& response);
+    ReadResult readAt(NodeId node, const std::string& path) const;
     void onAbandoned(const trace::Record& record, const trace::RequestAbandoned& abandoned);
     void finishWithConnectionLoss(TrackedRequest& tracked, VirtualTime at);
     void finish(TrackedRequest tracked, VirtualTime at);
@@ -118,6 +123,8 @@ private:
                                         const std::string& path);
     std::vector<std::string> possibleCallers(const trace::Record& record, const trace::ClientCall& call,
                                              const std::string& path) const;
+    bool hasConfirmedConnection(const std::string& client) const;
+    std::size_t unconfirmedConnectionsBefore(ConnectionId connection, NodeId node) const;
     bool matches(const TrackedRequest& tracked, const trace::ClientCall& call, const std::string& path) const;
 
     const ClientIndex* m_index = nullptr;
