@@ -21,16 +21,16 @@ VirtualTime inactiveSince(const analysis::ConnectionSpan& span, const TraceIndex
                           const analysis::ClientIndex& clientIndex) {
     const VirtualTime now = index.now();
     if (!span.isOpenAt(now)) return span.closedAt;
-    const auto server = index.nodes().find(span.node);
-    const bool isServed = server == index.nodes().end() || !server->second.isFrozen;
+
+    const bool isServerFrozen = index.node(span.node).isFrozen;
     // A frozen built-in client keeps its connection but stops sending pings.
     const RecipeClient* client = index.shownState().recipes().clientOf(span.session);
     const bool isClientFrozen = client && client->state == trace::ClientProcessState::Frozen;
-    if (isServed && !isClientFrozen) return VirtualTime::never();
-    const VirtualTime frozen = isServed
-                                   ? client->stateSince
-                                   : index.intervals().lastFault(FaultKind::Frozen, span.node, {}, UINT64_MAX)->beginAt;
-    return std::max(std::min(frozen, now), clientIndex.lastDisconnectTime(span.session, now));
+    if (!isServerFrozen && !isClientFrozen) return VirtualTime::never();
+
+    const FaultSpan* freeze = index.intervals().lastFault(FaultKind::Frozen, span.node, {}, UINT64_MAX);
+    const VirtualTime frozenAt = isServerFrozen ? freeze->beginAt : client->stateSince;
+    return std::max(std::min(frozenAt, now), clientIndex.lastDisconnectTime(span.session, now));
 }
 
 }  // namespace

@@ -8,6 +8,15 @@
 
 namespace qs::app {
 
+namespace {
+
+NodeState::Standing standingOf(NodeId node, const trace::MembershipTracker& membership) {
+    if (membership.committed().allMembers().contains(node)) return NodeState::Standing::Member;
+    return membership.joining().contains(node) ? NodeState::Standing::Joining : NodeState::Standing::Removed;
+}
+
+}  // namespace
+
 bool opensSession(trace::TxnRef txn, const trace::Tables& tables) {
     return txn && std::holds_alternative<tree::CreateSessionTxn>(tables.txn(txn)->body);
 }
@@ -56,24 +65,28 @@ const NodeState& ClusterState::node(NodeId id) const {
         out.standing = NodeState::Standing::Removed;
         return out;
     }();
-    const auto found = m_nodes.find(id);
-    return found != m_nodes.end() ? found->second : id && m_membership.allServers().contains(id) ? deleted : future;
+
+    if (const auto found = m_nodes.find(id); found != m_nodes.end()) return found->second;
+    const bool hasExisted = id && m_membership.allServers().contains(id);
+    return hasExisted ? deleted : future;
 }
 
 void ClusterState::changeMembership(const trace::Record& r) {
     m_membership.apply(r);
     m_zab.markJointQuorums(r.node, m_membership.configurationOf(r.node));
+
     const NodeSet existing = membership().allMembers();
     for (const NodeId id : existing.nodes()) {
-        using enum NodeState::Standing;
         NodeState& node = m_nodes[id];
         node.id = id;
         node.isVoter = membership().voters.contains(id);
-        node.standing = m_membership.committed().allMembers().contains(id) ? Member
-                        : m_membership.joining().contains(id)              ? Joining
-                                                                           : Removed;
+        node.standing = standingOf(id, m_membership);
     }
-    if (!r.node || existing.contains(r.node) || m_nodes.erase(r.node) == 0) return;
+
+    const bool isDeleted = r.node && !existing.contains(r.node) && m_nodes.contains(r.node);
+    if (!isDeleted) return;
+
+    m_nodes.erase(r.node);
     std::erase_if(m_inFlightMessages,
                   [&](const auto& each) { return each.second.from == r.node || each.second.message.to == r.node; });
     std::erase_if(m_clients, [&](const auto& each) { return each.second.node == r.node; });
@@ -147,8 +160,9 @@ trace::TxnRef ClusterState::writeLostBy(NodeId id, const trace::VersionStored& s
         return std::pair(isOneOf<tree::DeleteTxn>(body), std::string(*tree::dataOf(body)));
     };
     if (effectOf(stored.txn) == effectOf(versions->back().txn)) return {};
-    return writesKnownAtOriginOf(stored.txn)[stored.replaced.epoch()] < stored.replaced ? versions->back().txn
-                                                                                        : trace::TxnRef();
+
+    const Zxid knownToWinner = writesKnownAtOriginOf(stored.txn)[stored.replaced.epoch()];
+    return knownToWinner < stored.replaced ? versions->back().txn : trace::TxnRef();
 }
 
 /// Removes the version `removed` of the znode that `txn` writes. Adds `txn` as a version if `isStored` is true.
@@ -203,6 +217,21 @@ void ClusterState::onMessageReceived(NodeState& node, const trace::Record& r, co
 
 // --- Messages ------------------------------------------------------------------------------------------------------
 
+void ClusterState::send(const trace::Record& r, const trace::MessageSent& e) {
+    if (!m_nodes.contains(e.to) || !m_nodes.contains(r.node)) return;  // One end has been deleted.
+
+    // A message that is held from the start is drawn slightly away from its sender.
+    constexpr double HeldFraction = 0.12;
+    const bool isHeld = e.expectedAt.isNever();
+    m_inFlightMessages[r.seq] = {.sentSeq = r.seq,
+                                 .message = e,
+                                 .from = r.node,
+                                 .isBlocked = isHeld,
+                                 .startFraction = isHeld ? HeldFraction : 0.0,
+                                 .startAt = r.at,
+                                 .endAt = isHeld ? r.at : e.expectedAt};
+}
+
 void ClusterState::hold(std::uint64_t sent, VirtualTime at) {
     const auto it = m_inFlightMessages.find(sent);
     if (it == m_inFlightMessages.end()) return;
@@ -254,13 +283,7 @@ void ClusterState::apply(const trace::Record& r) {
                    [&](const trace::FaultChanged& e) {
                        if (e.kind == FaultKind::Cut && e.on) m_cutAt = r.at;
                    },
-                   [&](const trace::MessageSent& e) {
-                       if (!m_nodes.contains(e.to) || !m_nodes.contains(r.node)) return;  // One end has been deleted.
-                       // A message that is held from the start is drawn slightly away from its sender.
-                       const bool held = e.expectedAt.isNever();
-                       const VirtualTime due = held ? r.at : e.expectedAt;
-                       m_inFlightMessages[r.seq] = {r.seq, e, r.node, held, held ? 0.12 : 0.0, r.at, due};
-                   },
+                   [&](const trace::MessageSent& e) { send(r, e); },
                    [&](const trace::MessageHeld& e) { hold(e.sent, r.at); },
                    [&](const trace::MessageReleased& e) { release(e, r.at); },
                    [&](const trace::MessageReceived& e) {

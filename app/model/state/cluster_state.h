@@ -171,6 +171,7 @@ private:
     void trackResponse(const trace::Record& r);
     void noteWrite(trace::TxnRef txn);
     void onMessageReceived(NodeState& node, const trace::Record& r, const trace::MessageReceived& e);
+    void send(const trace::Record& r, const trace::MessageSent& e);
     void hold(std::uint64_t sent, VirtualTime at);
     void release(const trace::MessageReleased& e, VirtualTime at);
 
