@@ -65,7 +65,8 @@ qs_module(backend/recording USES engine/base engine/trace/* common recording bac
 qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/config engine/trace/* common)
 qs_module(model/state USES engine/base engine/zookeeper/tree engine/trace/command engine/trace/record engine/analysis
           engine/protocols/paxos model/store)
-qs_module(model/history USES engine/base engine/zookeeper/codec engine/trace/* engine/analysis model/store model/state)
+qs_module(model/history USES engine/base engine/zookeeper/codec engine/trace/* engine/analysis common model/store
+          model/state)
 qs_module(model/clients USES engine/base engine/zookeeper/tree engine/trace/* engine/analysis engine/client/recipes
           model/store model/state model/history)
 qs_module(model/recipes USES engine/zookeeper/tree engine/zookeeper/codec engine/trace/record engine/analysis

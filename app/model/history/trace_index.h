@@ -6,12 +6,11 @@
 #pragma once
 
 #include <QObject>
-#include <deque>
-#include <optional>
 #include <vector>
 
 #include "app/model/history/activity_history.h"
 #include "app/model/history/caption_log.h"
+#include "app/model/history/state_seeker.h"
 #include "app/model/state/cluster_state.h"
 #include "app/model/state/interval_index.h"
 #include "app/model/store/record_store.h"
@@ -48,7 +47,7 @@ public:
     /// Moves the cursor to the end of the trace and keeps it there.
     void goLive();
     /// Returns whether the cursor follows the end of the trace.
-    bool isLive() const { return !m_past; }
+    bool isLive() const { return m_seeker.isLive(); }
 
     const trace::EnsembleSettings& settings() const { return m_settings; }
     /// Returns the nodes that exist at the cursor. It is valid until the next batch or seek.
@@ -56,7 +55,7 @@ public:
     const RecordStore& records() const { return m_records; }
     const trace::Tables& tables() const { return m_records.tables(); }
     /// Returns the state at the cursor. It is valid until the next batch or seek.
-    const ClusterState& shownState() const { return m_past ? *m_past : m_live; }
+    const ClusterState& shownState() const { return m_seeker.shownState(); }
     /// Returns the state after the last record in memory.
     const ClusterState& liveState() const { return m_live; }
 
@@ -108,8 +107,6 @@ private:
     void notifyMembership();
     void apply(const trace::Record& record);
     void applyRecordsOf(const trace::Batch& batch);
-    /// Updates m_past to match m_cursor. Replays from the nearest keyframe or from the previous position.
-    void seek();
 
     trace::EnsembleSettings m_settings;
     Membership m_notifiedMembership = m_settings.membership;
@@ -117,11 +114,8 @@ private:
     /// Caches reconstructed data trees. It is mutable because caching has no observable effect.
     mutable DataTreeCache m_histories;
     ClusterState m_live;
-    std::deque<ClusterState> m_keyframes;  ///< Copies of earlier states, ordered by seq().
-    std::optional<ClusterState> m_past;
-    Cursor m_cursor;               ///< The requested position. Valid if m_past is set.
-    bool m_isSeekPending = false;  ///< Whether m_past is only the nearest state to m_cursor.
-    bool m_hasJumped = false;      ///< Whether notifyUpdated() must emit cursorChanged().
+    StateSeeker m_seeker;
+    bool m_hasJumped = false;  ///< Whether notifyUpdated() must emit cursorChanged().
     HistoryExtent m_extent;
     /// The projections that outlive a restart have applied the records after m_appliedAfter, up to m_appliedUpTo.
     std::uint64_t m_appliedAfter = 0;
