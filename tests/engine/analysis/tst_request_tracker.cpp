@@ -1,27 +1,20 @@
 // Tests RequestTracker, which matches responses to the requests of built-in clients and maps sessions to clients.
 #include <QTest>
 
-#include "app/model/clients/client_info.h"
-#include "tests/support/small_ensemble.h"
+#include "tests/engine/analysis/analyzed_ensemble.h"
 
 namespace tst_request_tracker {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::analysis;
 
 namespace {
 
 struct Fixture {
-    test::SmallEnsemble ensemble;
-    ClientInfo clients{ensemble.index};
-    const analysis::RequestTracker& tracker = clients.requests;
-    std::vector<analysis::RequestOutcome> responses;
+    test::AnalyzedEnsemble ensemble;
+    const RequestTracker& tracker = ensemble.requests;
+    const std::vector<RequestOutcome>& responses = ensemble.responses;
 
-    Fixture() {
-        ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
-        QObject::connect(&clients, &ClientInfo::responseReceived,
-                         [this](const analysis::RequestOutcome& each) { responses.push_back(each); });
-    }
     void run(const std::string& text) {
         ensemble.run(text);
         ensemble.flush();
@@ -204,14 +197,14 @@ private slots:
         b.ensemble.pass(1000);
         b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
         b.ensemble.flush();
-        const analysis::RequestHistory& history = b.tracker.history();
+        const RequestHistory& history = b.tracker.history();
         QVERIFY(history.lastRequest("ada", VirtualTime::ofMs(999))->respondedAt.isNever());
         QVERIFY(!history.lastRequest("ada", VirtualTime::ofMs(1000))->isOutcomeKnown);
         QVERIFY(!history.lastRequest("bob", VirtualTime::ofMs(1000)));
     }
 };
 
-QTEST_MAIN(TstRequestTracker)
+QTEST_APPLESS_MAIN(TstRequestTracker)
 
 }  // namespace tst_request_tracker
 

@@ -7,7 +7,7 @@
 namespace tst_client_index {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::analysis;
 using tree::WatchKind;
 
 namespace {
@@ -16,8 +16,7 @@ constexpr ConnectionId Connection{1};
 constexpr SessionId Session{7};
 
 struct Fixture {
-    explicit Fixture(analysis::ClientIndex::HistoryPolicy history = analysis::ClientIndex::HistoryPolicy::Keep)
-        : index(tables, history) {}
+    explicit Fixture(ClientIndex::HistoryPolicy history = ClientIndex::HistoryPolicy::Keep) : index(tables, history) {}
 
     void apply(const trace::Event& event) {
         now = now + VirtualTime::ofMs(1);
@@ -34,7 +33,7 @@ struct Fixture {
     }
 
     trace::Tables tables;
-    analysis::ClientIndex index;
+    ClientIndex index;
     std::uint64_t seq = 0;
     VirtualTime now;
 };
@@ -72,7 +71,7 @@ private slots:
         f.apply(trace::WatchSet{Connection, Session, WatchKind::DataWatch, f.text("/a")});
         f.apply(trace::WatchSet{Connection, Session, WatchKind::DataWatch, f.text("/b")});
         f.apply(trace::WatchFired{Connection, Session, tree::WatchEventType::NodeDeleted, f.text("/a")});
-        const std::vector<analysis::WatchSpan>& watches = f.index.connection(Connection)->watches;
+        const std::vector<WatchSpan>& watches = f.index.connection(Connection)->watches;
         QVERIFY(watches[0].isSetAt(f.now));
         QVERIFY(!watches[1].isSetAt(f.now));
         f.apply(trace::WatchRemoved{Connection, Session, tree::WatcherType::AnyWatches, f.text("/a")});
@@ -81,7 +80,7 @@ private slots:
     }
 
     void discardsWatchesAndClosedConnections() {
-        Fixture f(analysis::ClientIndex::HistoryPolicy::Discard);
+        Fixture f(ClientIndex::HistoryPolicy::Discard);
         f.open(Connection);
         f.open(ConnectionId{2});
         f.apply(trace::WatchSet{Connection, Session, WatchKind::DataWatch, f.text("/a")});

@@ -1,0 +1,31 @@
+// A ScriptedEnsemble whose trace is applied to all accounts of clients.
+#pragma once
+
+#include "engine/analysis/expiry_tracker.h"
+#include "tests/support/scripted_ensemble.h"
+
+namespace qs::test {
+
+struct AnalyzedEnsemble : ScriptedEnsemble {
+    void run(const std::string& text) { execute(command::parse(text).value()); }
+    /// Applies the new records to the accounts.
+    void flush() {
+        const trace::Batch batch = takeBatch();
+        for (const trace::Record& each : batch.records) {
+            faults.apply(each, tables());
+            clients.apply(each);
+            requests.apply(each);
+            expiries.apply(each);
+            responses.insert(responses.end(), requests.responses().begin(), requests.responses().end());
+        }
+        expiries.advance(batch.endTime);
+    }
+
+    analysis::ClientFaultHistory faults;
+    analysis::ClientIndex clients{tables()};
+    analysis::RequestTracker requests{clients, tables()};
+    analysis::ExpiryTracker expiries{clients, requests, faults, tables()};
+    std::vector<analysis::RequestOutcome> responses;  ///< The outcomes of all requests of built-in clients.
+};
+
+}  // namespace qs::test
