@@ -1,13 +1,13 @@
-// The interface for classes that build view state from trace records.
+// The interface for classes that fold trace records into state.
 #pragma once
 
 #include "engine/trace/record/checkpoint.h"
 
 namespace qs::analysis {
 
-/// A projection builds view state by applying each trace record of a run once, in order. Dependencies, such as the
-/// trace tables or other projections, are passed to its constructor. TraceIndex defines the order in which projections
-/// receive each record. When the records in memory are replaced, it assigns a new value to each projection.
+/// A projection applies each trace record of a run once, in order. Dependencies, such as the trace tables or other
+/// projections, are passed to its constructor. The owner of the projections defines the order in which they receive
+/// each record. When the records in memory are replaced, the owner assigns a new value to each projection.
 class Projection {
 public:
     virtual ~Projection() = default;

@@ -1,5 +1,5 @@
-// Indexes the intervals during which each fault was active and each node had a given role. Queries take a sequence
-// number, so views can look up the state at any record without replaying the trace.
+// Indexes the intervals during which each node and link fault was active, and owns the histories of roles and of client
+// faults. Queries take a sequence number, so views can look up the state at any record without replaying the trace.
 #pragma once
 
 #include <map>
