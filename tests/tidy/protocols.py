@@ -33,7 +33,6 @@ ALLOWED = {
 }
 ALLOWED_INDIRECT = {
     "app/model/history/caption_causes.cpp",  # Finds the messages of a Paxos step.
-    "app/model/run/branch_comparison.cpp",  # Asks for the newest Raft leader.
     "app/model/state/cluster_state.cpp",  # Feeds the projection of each protocol.
     "app/views/history/sequence/sequence_index.cpp",  # Follows the synchronization of a ZAB learner.
     "engine/server/replica/admin_commands.cpp",  # Reports the state of ZAB as ZooKeeper does.

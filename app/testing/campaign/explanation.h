@@ -1,4 +1,4 @@
-// Puts the judgment of one run into words. All texts are in the UI language, and no decision depends on them.
+// Describes the judgment of one run. All texts are in the UI language, and no decision depends on them.
 #pragma once
 
 #include <QStringList>

@@ -1,5 +1,5 @@
 // Decides what a fault has done to a program. It names a cause only if the recording proves it. The functions do no
-// I/O, and read no message. explanation.h puts their result into words.
+// I/O, and read no message. explanation.h describes their result.
 #pragma once
 
 #include <QString>

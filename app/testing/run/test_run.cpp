@@ -279,7 +279,7 @@ void TestRun::trackUnawaitedFault(const scenario::StepAction& action) {
 
 Result<bool> TestRun::probeProgram(const scenario::ExpectProgram& step, VirtualTime time) {
     using enum scenario::ExpectProgram::Condition;
-    const RunFacts current = facts();
+    const RunState current = state();
     const bool hasOnlyHelpers =
         current.program.hasProcesses && !isProgramActive(current, *m_audit) && m_audit->hasConnected();
     const bool hasExited = time >= m_audit->exitTime() || hasOnlyHelpers;
@@ -334,7 +334,7 @@ void TestRun::onAllStepsEnded() {
 
     if (m_options.terminatesProgram || m_options.printsJson) return;
     QTimer::singleShot(ExitHintDelayMs, this, [this] {
-        if (m_audit && isProgramActive(facts(), *m_audit))
+        if (m_audit && isProgramActive(state(), *m_audit))
             printDiagnostic(u"waiting for the program to exit; for a service that never exits, use --terminate"_s);
     });
 }
@@ -349,7 +349,7 @@ void TestRun::respondToQuery(StatementReader::Query query, const std::string& ar
         case StatementReader::Query::Audit:
             break;
     }
-    RunFacts current = facts();
+    RunState current = state();
     current.steps.failure.reset();  // The caller has already seen which statements have failed.
     const Verdict verdict = judgeRun(current, *m_audit);
     m_statements->respondToQuery(verdict.hasPassed(), QString::fromStdString(verdict.message));
@@ -373,7 +373,7 @@ void TestRun::listSessions() {
 
 // --- Ending
 
-RunFacts TestRun::facts() const {
+RunState TestRun::state() const {
     const bool isViolated =
         m_statements ? m_statements->exitCode() == ExitViolation : countUnexpected(*m_scenario, m_trace.checks()) > 0;
     return {.now = m_trace.endTime(),
@@ -390,7 +390,7 @@ RunFacts TestRun::facts() const {
 void TestRun::advance() {
     // Ctrl+C also reaches the program, whose death is then no failure.
     if (m_stage != Stage::Playing || QuitSignals::lastSignalNumber() != 0) return;
-    if (!canEndRun(facts(), *m_audit)) return;
+    if (!canEndRun(state(), *m_audit)) return;
 
     m_stage = Stage::Judging;
     if (m_statements) m_statements->stop();
@@ -403,7 +403,7 @@ void TestRun::conclude() {
     if (m_stage == Stage::Leaving || m_hasEnsembleFailed) return;
     leave();
 
-    const bool hadPassed = judgeRun(facts(), *m_audit).hasPassed();
+    const bool hadPassed = judgeRun(state(), *m_audit).hasPassed();
     RunOutcome outcome = judgeAndTerminate();
     if (const int signal = QuitSignals::lastSignalNumber(); signal != 0 && hadPassed && m_options.isTest()) {
         m_result.reset();
@@ -424,7 +424,7 @@ void TestRun::conclude() {
 }
 
 RunOutcome TestRun::judgeAndTerminate() {
-    const RunFacts before = facts();
+    const RunState before = state();
     RunOutcome out{.verdict = judgeRun(before, *m_audit)};
     const bool hasExitedEarly = m_options.terminatesProgram && !before.program.hasProcesses;
     const bool hasOnlyHelpers = before.program.hasProcesses && !before.program.isRunning;
@@ -434,7 +434,7 @@ RunOutcome TestRun::judgeAndTerminate() {
     m_program.terminate();
 
     // The program can also fail while it shuts down. After a failed step, that is only a consequence.
-    const RunFacts after = facts();
+    const RunState after = state();
     if (out.verdict.hasPassed()) out.verdict = judgeRun(after, *m_audit);
     const auto failure = programFailure(m_steps.failure ? before : after, *m_audit);
     out.hasProgramFailed = failure || hasExitedEarly;
@@ -500,7 +500,7 @@ void TestRun::onSignal() {
     abort(m_options.isTest() ? 128 + signal : m_statements->exitCode());
     if (signal != SIGTERM || !hasStartedProgram || !m_trace.recording()) return;
 
-    RunFacts current = facts();
+    RunState current = state();
     current.wasStopped = true;
     report({.exitCode = m_exitCode, .verdict = judgeRun(current, *m_audit)});
 }

@@ -64,7 +64,7 @@ private:
     void respondToQuery(StatementReader::Query query, const std::string& argument);
     void listSessions();
 
-    RunFacts facts() const;
+    RunState state() const;
     /// Ends the run if it has failed, or has nothing left to wait for.
     void advance();
     void conclude();
@@ -94,7 +94,7 @@ private:
     QuitSignals m_quit;
 
     Stage m_stage = Stage::Starting;
-    VirtualTime m_startTime;  ///< See RunFacts::startTime.
+    VirtualTime m_startTime;  ///< See RunState::startTime.
     StepsState m_steps;
     command::NodeBindings m_nodeNames;  ///< The names that the steps bind. Their values are arbitrary.
     std::optional<scenario::ScenarioResult> m_result;

@@ -13,21 +13,21 @@ bool hasServiceDied(const FaultAudit& audit) {
     return !audit.exitTime().isNever() && !audit.sessions().openSessions().empty();
 }
 
-VerdictKind decide(const RunFacts& facts, const FaultAudit& audit) {
+VerdictKind decide(const RunState& run, const FaultAudit& audit) {
     using enum VerdictKind;
-    if (facts.wasStopped) return Stopped;
-    if (facts.hasUnexpectedViolation) return InvariantViolated;
-    if (programFailure(facts, audit)) return ProgramFailed;
-    if (facts.steps.failure) return StepFailed;
+    if (run.wasStopped) return Stopped;
+    if (run.hasUnexpectedViolation) return InvariantViolated;
+    if (programFailure(run, audit)) return ProgramFailed;
+    if (run.steps.failure) return StepFailed;
 
     // Nothing has failed, but a pass means that something was tested.
     if (audit.awaitsFirstSession()) return NeverConnected;
-    if (!facts.steps.unawaitedFault.empty() && facts.program.hasProcesses) return FaultNotAwaited;
-    if (audit.missedFault(facts.now)) return FaultMissed;
+    if (!run.steps.unawaitedFault.empty() && run.program.hasProcesses) return FaultNotAwaited;
+    if (audit.missedFault(run.now)) return FaultMissed;
 
-    if (!facts.terminatesProgram) return Passed;
+    if (!run.terminatesProgram) return Passed;
     if (hasServiceDied(audit)) return audit.faults().empty() ? Passed : ServiceExited;
-    if (facts.isOver && audit.hasVanished()) return ServiceVanished;
+    if (run.isOver && audit.hasVanished()) return ServiceVanished;
     return Passed;
 }
 
@@ -59,49 +59,49 @@ std::string explain(const MissedFault& missed, VirtualTime pingInterval) {
                        missed.duration.ms(), pingInterval.ms());
 }
 
-trace::Verdict explainMissedFault(const RunFacts& facts, const FaultAudit& audit) {
-    const MissedFault missed = *audit.missedFault(facts.now);
+trace::Verdict explainMissedFault(const RunState& run, const FaultAudit& audit) {
+    const MissedFault missed = *audit.missedFault(run.now);
     const std::string reason = explain(missed, audit.pingInterval());
     return {missed.fault.time, fmt::format("\"{}\" reached nobody: {}", missed.fault.command, reason)};
 }
 
-trace::Verdict explainFailedStep(const RunFacts& facts, const FaultAudit& audit) {
-    trace::Verdict out = *facts.steps.failure;
-    if (audit.exitTime() <= out.time && !facts.steps.isExitExpected)
-        out.message += fmt::format(" (the program had already exited at {})", audit.exitTime() - facts.startTime);
+trace::Verdict explainFailedStep(const RunState& run, const FaultAudit& audit) {
+    trace::Verdict out = *run.steps.failure;
+    if (audit.exitTime() <= out.time && !run.steps.isExitExpected)
+        out.message += fmt::format(" (the program had already exited at {})", audit.exitTime() - run.startTime);
     return out;
 }
 
-std::string explainMissingConnection(const RunFacts& facts) {
+std::string explainMissingConnection(const RunState& run) {
     const std::string problem = "nothing was tested: the program never connected";
-    if (!facts.startsProgram) return problem;
-    if (facts.program.hasProcesses) return problem + " before the last step; begin with \"wait client program\"";
+    if (!run.startsProgram) return problem;
+    if (run.program.hasProcesses) return problem + " before the last step; begin with \"wait client program\"";
     return problem + "; it must connect to the servers in ZOOKEEPER_HOSTS";
 }
 
-trace::Verdict explain(VerdictKind kind, const RunFacts& facts, const FaultAudit& audit) {
+trace::Verdict explain(VerdictKind kind, const RunState& run, const FaultAudit& audit) {
     using enum VerdictKind;
     switch (kind) {
         case Stopped:
-            return {facts.now, "the run was stopped by SIGTERM"};
+            return {run.now, "the run was stopped by SIGTERM"};
         case InvariantViolated:
-            return facts.firstViolation.value_or(trace::Verdict{facts.now, "an invariant was violated"});
+            return run.firstViolation.value_or(trace::Verdict{run.now, "an invariant was violated"});
         case ProgramFailed:
-            return {facts.now, programFailure(facts, audit)->describe()};
+            return {run.now, programFailure(run, audit)->describe()};
         case StepFailed:
-            return explainFailedStep(facts, audit);
+            return explainFailedStep(run, audit);
         case NeverConnected:
-            return {facts.now, explainMissingConnection(facts)};
+            return {run.now, explainMissingConnection(run)};
         case FaultNotAwaited:
-            return {facts.now, fmt::format("nothing was tested: --terminate would stop the program right after \"{}\"; "
-                                           "add a wait or expect step",
-                                           facts.steps.unawaitedFault)};
+            return {run.now, fmt::format("nothing was tested: --terminate would stop the program right after \"{}\"; "
+                                         "add a wait or expect step",
+                                         run.steps.unawaitedFault)};
         case FaultMissed:
-            return explainMissedFault(facts, audit);
+            return explainMissedFault(run, audit);
         case ServiceExited:
-            return {facts.now, "the program exited after a fault, although --terminate expects it to keep running"};
+            return {run.now, "the program exited after a fault, although --terminate expects it to keep running"};
         case ServiceVanished:
-            return {facts.now, "the program did not come back after the last fault, so it may have crashed"};
+            return {run.now, "the program did not come back after the last fault, so it may have crashed"};
         case Passed:
             break;
     }
@@ -121,37 +121,37 @@ int exitCodeOf(VerdictKind kind) {
     return kind == VerdictKind::InvariantViolated ? ExitViolation : ExitRefused;
 }
 
-std::optional<ProcessFailure> programFailure(const RunFacts& facts, const FaultAudit& audit) {
-    const ProgramState& program = facts.program;
+std::optional<ProcessFailure> programFailure(const RunState& run, const FaultAudit& audit) {
+    const ProgramState& program = run.program;
     if (program.daemonFailure) return program.daemonFailure;
     if (program.failure) return program.failure;
 
     // What outlives the first process is only a helper, unless the program has kept using the cluster.
-    if (audit.wasConnectedAfter(program.firstProcessEnd, facts.now)) return program.lateFailure;
+    if (audit.wasConnectedAfter(program.firstProcessEnd, run.now)) return program.lateFailure;
     return std::nullopt;
 }
 
-bool isProgramActive(const RunFacts& facts, const FaultAudit& audit) {
-    if (facts.program.isRunning) return true;
-    return facts.program.hasProcesses && audit.isUsingCluster(facts.now);
+bool isProgramActive(const RunState& run, const FaultAudit& audit) {
+    if (run.program.isRunning) return true;
+    return run.program.hasProcesses && audit.isUsingCluster(run.now);
 }
 
-bool canEndRun(const RunFacts& facts, const FaultAudit& audit) {
-    const bool willNeverConnect = facts.now >= audit.exitTime() && !audit.hasConnected();
-    if (willNeverConnect || programFailure(facts, audit)) return true;
+bool canEndRun(const RunState& run, const FaultAudit& audit) {
+    const bool willNeverConnect = run.now >= audit.exitTime() && !audit.hasConnected();
+    if (willNeverConnect || programFailure(run, audit)) return true;
 
-    if (!facts.steps.haveEnded) return false;
-    if (facts.steps.failure || facts.hasUnexpectedViolation) return true;
+    if (!run.steps.haveEnded) return false;
+    if (run.steps.failure || run.hasUnexpectedViolation) return true;
 
-    const bool awaitsExit = !facts.terminatesProgram && isProgramActive(facts, audit);
+    const bool awaitsExit = !run.terminatesProgram && isProgramActive(run, audit);
     const bool awaitsReaction =
-        facts.program.hasProcesses && facts.steps.unawaitedFault.empty() && facts.now < audit.settleTime();
+        run.program.hasProcesses && run.steps.unawaitedFault.empty() && run.now < audit.settleTime();
     return !awaitsExit && !awaitsReaction;
 }
 
-Verdict judgeRun(const RunFacts& facts, const FaultAudit& audit) {
-    const VerdictKind kind = decide(facts, audit);
-    const trace::Verdict explanation = explain(kind, facts, audit);
+Verdict judgeRun(const RunState& run, const FaultAudit& audit) {
+    const VerdictKind kind = decide(run, audit);
+    const trace::Verdict explanation = explain(kind, run, audit);
     return {.kind = kind, .time = explanation.time, .message = explanation.message};
 }
 

@@ -54,7 +54,7 @@ struct StepsState {
 };
 
 /// What a verdict depends on, besides the FaultAudit. Times are in the clock of the trace.
-struct RunFacts {
+struct RunState {
     VirtualTime now = {};
     VirtualTime startTime = {};  ///< When the run began in a cluster that was already running, or 0.
     bool startsProgram = false;
@@ -68,13 +68,13 @@ struct RunFacts {
 };
 
 /// Returns the failure that counts as that of the program, or nullopt if there is none.
-std::optional<ProcessFailure> programFailure(const RunFacts& facts, const FaultAudit& audit);
+std::optional<ProcessFailure> programFailure(const RunState& run, const FaultAudit& audit);
 /// Returns true while the program is running. A background process that does not use the cluster does not count,
 /// because it may never exit. The daemon of a build tool is an example.
-bool isProgramActive(const RunFacts& facts, const FaultAudit& audit);
+bool isProgramActive(const RunState& run, const FaultAudit& audit);
 /// Returns true if the run has failed, or has nothing left to wait for.
-bool canEndRun(const RunFacts& facts, const FaultAudit& audit);
+bool canEndRun(const RunState& run, const FaultAudit& audit);
 
-Verdict judgeRun(const RunFacts& facts, const FaultAudit& audit);
+Verdict judgeRun(const RunState& run, const FaultAudit& audit);
 
 }  // namespace qs::app

@@ -20,8 +20,8 @@ struct Fixture : test::ProgramTrace {
     explicit Fixture(const FaultAudit::Options& options = {.hasProgram = true}) : audit(options) {
         QFETCH_GLOBAL(bool, isReworded);
         if (isReworded) rewordReasons();
-        facts.startsProgram = options.hasProgram;
-        facts.program = {.isRunning = options.hasProgram, .hasProcesses = options.hasProgram};
+        state.startsProgram = options.hasProgram;
+        state.program = {.isRunning = options.hasProgram, .hasProcesses = options.hasProgram};
     }
 
     void read(std::uint32_t session) {
@@ -29,32 +29,32 @@ struct Fixture : test::ProgramTrace {
         respond(session, Opcode::GetData);
     }
     void exitProgram() {
-        facts.program.isRunning = false;
-        facts.program.hasProcesses = false;
-        facts.program.firstProcessEnd = now();
+        state.program.isRunning = false;
+        state.program.hasProcesses = false;
+        state.program.firstProcessEnd = now();
         audit.setExitTime(now());
     }
 
     void follow() {
         recorder.recorder.append(take());
         audit.follow(recorder.recording);
-        facts.now = now();
+        state.now = now();
     }
     VerdictKind verdict() {
         follow();
-        const Verdict out = judgeRun(facts, audit);
+        const Verdict out = judgeRun(state, audit);
         QS_CHECK(out.message.empty() == out.hasPassed());
         return out.kind;
     }
     bool hasMissed(Reason reason) { return verdict() == FaultMissed && audit.missedFault(now())->reason == reason; }
     bool canEnd() {
         follow();
-        return canEndRun(facts, audit);
+        return canEndRun(state, audit);
     }
 
     test::MemoryRecorder recorder{{}, trace::Recorder::DefaultSegmentRecords};
     FaultAudit audit;
-    RunFacts facts{.isOver = true};
+    RunState state{.isOver = true};
 };
 
 class VerdictTest : public QObject {
@@ -83,16 +83,16 @@ private slots:
         QVERIFY(f.verdict() == Passed);
     }
 
-    void mostSeriousFailureIsVerdict() {
+    void worstFailureIsVerdict() {
         Fixture f;
         QVERIFY(f.verdict() == NeverConnected);
-        f.facts.steps.failure = {f.now(), "a step"};
+        f.state.steps.failure = {f.now(), "a step"};
         QVERIFY(f.verdict() == StepFailed);
-        f.facts.program.failure = ExitCodeOne;
+        f.state.program.failure = ExitCodeOne;
         QVERIFY(f.verdict() == ProgramFailed);
-        f.facts.hasUnexpectedViolation = true;
+        f.state.hasUnexpectedViolation = true;
         QVERIFY(f.verdict() == InvariantViolated);
-        f.facts.wasStopped = true;
+        f.state.wasStopped = true;
         QVERIFY(f.verdict() == Stopped);
     }
 
@@ -106,8 +106,8 @@ private slots:
         Fixture f;
         f.open(1);
         f.disconnect(1);
-        f.facts.program.firstProcessEnd = f.now();
-        f.facts.program.lateFailure = ExitCodeOne;
+        f.state.program.firstProcessEnd = f.now();
+        f.state.program.lateFailure = ExitCodeOne;
         f.wait(1000);
         QVERIFY(f.verdict() == Passed);
         f.open(2);
@@ -117,14 +117,14 @@ private slots:
     void terminateRightAfterFaultTestsNothing() {
         Fixture f;
         f.open(1);
-        f.facts.terminatesProgram = true;
-        f.facts.steps.unawaitedFault = "kill leader";
+        f.state.terminatesProgram = true;
+        f.state.steps.unawaitedFault = "kill leader";
         QVERIFY(f.verdict() == FaultNotAwaited);
     }
 
     void serviceMustNotExitAfterFault() {
         Fixture f;
-        f.facts.terminatesProgram = true;
+        f.state.terminatesProgram = true;
         f.open(1);
         f.issue("kill 1");
         f.kill(1);
@@ -134,16 +134,16 @@ private slots:
 
     void serviceMustReconnect() {
         Fixture f;
-        f.facts.terminatesProgram = true;
+        f.state.terminatesProgram = true;
         f.open(1);
         f.issue(command::ResetClient{"program"});
         f.disconnect(1);
         QVERIFY(f.verdict() == ServiceVanished);
 
-        f.facts.isOver = false;
+        f.state.isOver = false;
         QVERIFY(f.verdict() == Passed);
 
-        f.facts.isOver = true;
+        f.state.isOver = true;
         f.resume(1, 2);
         QVERIFY(f.verdict() == Passed);
     }
@@ -277,7 +277,7 @@ private slots:
         Fixture f;
         f.open(1);
         QVERIFY(!f.canEnd());
-        f.facts.steps.haveEnded = true;
+        f.state.steps.haveEnded = true;
         QVERIFY(!f.canEnd());
         f.exitProgram();
         QVERIFY(f.canEnd());
@@ -285,14 +285,14 @@ private slots:
 
     void runEndsAtFailureOfProgram() {
         Fixture f;
-        f.facts.program.failure = ExitCodeOne;
+        f.state.program.failure = ExitCodeOne;
         QVERIFY(f.canEnd());
     }
 
     void serviceGetsTimeToFail() {
         Fixture f;
-        f.facts.terminatesProgram = true;
-        f.facts.steps.haveEnded = true;
+        f.state.terminatesProgram = true;
+        f.state.steps.haveEnded = true;
         f.open(1);
         f.issue(command::ResetClient{"program"});
         f.disconnect(1);
