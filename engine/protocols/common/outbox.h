@@ -22,16 +22,15 @@ public:
     /// Passes `send` to `transmit` if it can be sent now, and queues it otherwise.
     template <class Transmit>
     void send(Send<Message>&& send, const Transmit& transmit) {
-        if (send.afterPersistId == 0 && !QS_MUTANT(ReportsWaitForDisk)) return transmit(send);
+        const bool dependsOnDisk = send.afterPersistId != 0;
+        if (!dependsOnDisk && !QS_MUTANT(ReportsWaitForDisk)) return transmit(send);
 
-        const auto queue = m_waiting.find({send.to, send.connection});
-        if (queue != m_waiting.end()) {
-            queue->second.push_back(std::move(send));
-        } else if (send.afterPersistId <= m_persisted) {
-            transmit(send);
-        } else {
-            m_waiting[{send.to, send.connection}].push_back(std::move(send));
-        }
+        // A message whose own write is durable must still not overtake the messages that are already queued.
+        const Link link{send.to, send.connection};
+        const bool isDurable = send.afterPersistId <= m_persisted;
+        if (isDurable && !m_waiting.contains(link)) return transmit(send);
+
+        m_waiting[link].push_back(std::move(send));
     }
 
     /// Marks all disk writes up to and including `id` as durable, and calls `transmit` for each message that this
@@ -53,9 +52,11 @@ public:
     void onClosed(NodeId to, std::uint32_t connection) { m_waiting.erase({to, connection}); }
 
 private:
-    /// Queued messages by peer and connection. Invariant: no queue is empty, and the first message in each queue is
+    using Link = std::pair<NodeId, std::uint32_t>;  ///< a peer and a connection number
+
+    /// The queued messages. Invariant: no queue is empty, and the first message in each queue is
     /// waiting for a disk write.
-    std::map<std::pair<NodeId, std::uint32_t>, std::deque<Send<Message>>> m_waiting;
+    std::map<Link, std::deque<Send<Message>>> m_waiting;
     std::uint64_t m_persisted = 0;
 };
 

@@ -9,19 +9,38 @@ namespace qs::protocols {
 namespace {
 
 constexpr std::size_t LengthBytes = sizeof(std::uint32_t);
+/// The positions of the two checksums in the header of a write.
+constexpr std::size_t RecordsChecksumOffset = LengthBytes;
+constexpr std::size_t HeaderChecksumOffset = 2 * LengthBytes;
 
+std::uint64_t readUint32At(std::string_view bytes, std::size_t offset) {
+    return readLittleEndian(bytes.substr(offset, sizeof(std::uint32_t)));
+}
+
+/// Calls `apply` with the content of each record. Returns false if a record is incomplete or `apply` returns false.
 bool applyRecords(std::string_view records, const std::function<bool(std::string_view)>& apply) {
     while (records.size() >= LengthBytes) {
-        const std::uint64_t length = readLittleEndian(records.substr(0, LengthBytes));
+        const std::uint64_t length = readUint32At(records, 0);
         records.remove_prefix(LengthBytes);
-        if (length > records.size() || !apply(records.substr(0, length))) return false;
+        if (length > records.size()) return false;
+
+        if (!apply(records.substr(0, length))) return false;
         records.remove_prefix(length);
     }
     return records.empty();
 }
 
-bool matchesChecksum(std::string_view content, std::string_view checksum) {
-    return trace::sectionChecksum(content) == readLittleEndian(checksum.substr(0, LengthBytes));
+/// Returns true if a crash can explain `tail`, the bytes after the last valid write. A write starts only after the
+/// previous one is durable, so only padding can follow a torn write.
+bool isTornWrite(std::string_view tail) {
+    const std::size_t length = decodeBatchHeader(tail);
+    if (length > 0) return tail.find_first_not_of('\0', BatchHeaderBytes + length) == std::string_view::npos;
+
+    // The header is lost too, so the end of the write is unknown. A later valid write is the only sign of corruption.
+    for (std::size_t at = 1; at < tail.size(); ++at) {
+        if (!decodeRecordBatch(tail.substr(at)).empty()) return false;
+    }
+    return true;
 }
 
 }  // namespace
@@ -48,38 +67,39 @@ std::string encodeRecordBatch(std::string_view records) {
 
 std::size_t decodeBatchHeader(std::string_view bytes) {
     if (bytes.size() < BatchHeaderBytes) return 0;
-    const bool isValid = matchesChecksum(bytes.substr(0, 2 * LengthBytes), bytes.substr(2 * LengthBytes));
-    return isValid ? readLittleEndian(bytes.substr(0, LengthBytes)) : 0;
+
+    const std::uint64_t checksum = trace::sectionChecksum(bytes.substr(0, HeaderChecksumOffset));
+    if (checksum != readUint32At(bytes, HeaderChecksumOffset)) return 0;
+    return readUint32At(bytes, 0);
 }
 
 std::string_view decodeRecordBatch(std::string_view bytes) {
     const std::size_t length = decodeBatchHeader(bytes);
-    if (length == 0 || length > bytes.size() - BatchHeaderBytes) return {};
+    const bool isComplete = length > 0 && length <= bytes.size() - BatchHeaderBytes;
+    if (!isComplete) return {};
+
     const std::string_view records = bytes.substr(BatchHeaderBytes, length);
-    return matchesChecksum(records, bytes.substr(LengthBytes)) ? records : std::string_view();
+    if (trace::sectionChecksum(records) != readUint32At(bytes, RecordsChecksumOffset)) return {};
+    return records;
 }
 
 Result<std::size_t> readRecordLog(std::string_view file, std::size_t offset, std::string_view fileName,
                                   const std::function<bool(std::string_view)>& apply) {
-    const auto writeAt = [file](std::size_t at) { return decodeRecordBatch(file.substr(at)); };
+    const auto corruptAt = [fileName](std::size_t at) {
+        return Error{fmt::format("{}, byte {}", fileName, at), "corrupt record (not a torn write)"};
+    };
+
     std::size_t end = offset;
-    bool isCorrupt = false;
-    for (std::string_view records = writeAt(end); !records.empty(); records = writeAt(end)) {
-        isCorrupt = !applyRecords(records, apply);
-        if (isCorrupt) break;
+    while (true) {
+        const std::string_view records = decodeRecordBatch(file.substr(end));
+        if (records.empty()) break;
+        if (!applyRecords(records, apply)) return corruptAt(end);
         end += BatchHeaderBytes + records.size();
     }
-    isCorrupt = isCorrupt || end == offset;
-    // A write starts only after the previous one is durable, so only padding can follow a torn write. If the header is
-    // lost too, the end of that write is unknown, and a later write is the only evidence.
-    if (const std::size_t length = decodeBatchHeader(file.substr(end)); length > 0) {
-        isCorrupt =
-            isCorrupt || file.find_first_not_of('\0', end + BatchHeaderBytes + length) != std::string_view::npos;
-    } else {
-        for (std::size_t at = end + 1; at < file.size() && !isCorrupt; ++at)
-            isCorrupt = !writeAt(at).empty();
-    }
-    if (isCorrupt) return Error{fmt::format("{}, byte {}", fileName, end), "corrupt record (not a torn write)"};
+
+    // The first write replaces the file atomically, so it cannot be torn.
+    const bool hasFirstWrite = end > offset;
+    if (!hasFirstWrite || !isTornWrite(file.substr(end))) return corruptAt(end);
     return end;
 }
 

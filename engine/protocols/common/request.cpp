@@ -6,6 +6,7 @@ namespace qs::protocols {
 
 namespace {
 
+/// ZooDefs.OpCode.createSession. Only servers send it, because a client opens a session with a connect request.
 constexpr std::int32_t CreateSessionType = -10;
 
 }  // namespace
@@ -25,9 +26,8 @@ std::optional<ForwardedOp> forwardedOp(const codec::DecodedRequest& frame) {
                 return write(tree::RejectedRequest{tree::ErrorCode::BadArguments});
             },
             [&](const codec::MalformedRequest&) {
-                return codec::isWriteOpcode(frame.opcode)
-                           ? write(tree::RejectedRequest{tree::ErrorCode::MarshallingError})
-                           : Out();
+                if (!codec::isWriteOpcode(frame.opcode)) return Out();
+                return write(tree::RejectedRequest{tree::ErrorCode::MarshallingError});
             },
             [](const codec::SyncRequest&) { return Out(SyncRequest{}); },
             [](const OneOf<codec::ExistsRequest, codec::GetDataRequest, codec::GetAclRequest, codec::GetChildrenRequest,
@@ -54,18 +54,28 @@ void writeForwardedOp(codec::JuteWriter& w, const ForwardedOp& op) {
         },
         [&](const auto& r) { asClient(r); },
     };
-    const auto* request = std::get_if<tree::WriteRequest>(&op);
-    request ? std::visit(write, *request) : asClient(codec::SyncRequest{"/"});
+
+    if (const auto* request = std::get_if<tree::WriteRequest>(&op)) {
+        std::visit(write, *request);
+    } else {
+        asClient(codec::SyncRequest{"/"});
+    }
 }
 
 Result<ForwardedOp> decodeForwardedOp(std::string_view bytes) {
     codec::JuteReader r(bytes);
     const std::int32_t type = r.readInt32();
-    const tree::CreateSessionRequest create{type == CreateSessionType ? r.readInt32() : 0};
     if (!r.ok()) return r.error("operation");
-    if (type == CreateSessionType) return ForwardedOp{tree::WriteRequest{create}};
-    if (auto op = forwardedOp({0, type, codec::readRequest(r, type)})) return std::move(*op);
-    return Error{{}, "a server must not forward requests of type " + std::to_string(type)};
+
+    if (type == CreateSessionType) {
+        const tree::CreateSessionRequest create{.timeoutMs = r.readInt32()};
+        if (!r.ok()) return r.error("operation");
+        return ForwardedOp{tree::WriteRequest{create}};
+    }
+
+    std::optional<ForwardedOp> op = forwardedOp({.xid = 0, .opcode = type, .request = codec::readRequest(r, type)});
+    if (!op) return Error{{}, "a server must not forward requests of type " + std::to_string(type)};
+    return std::move(*op);
 }
 
 }  // namespace qs::protocols

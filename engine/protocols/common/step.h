@@ -1,6 +1,6 @@
 // Inputs and effects shared by all protocol state machines. A state machine is a value type whose step() consumes one
-// input and appends the resulting effects to a list. The driver (sim/ or host/) executes the effects in order. Each
-// protocol adds its own messages, durable operations, inputs and effects.
+// input and appends the resulting effects to a list. The driver (the simulator or a server process) executes the
+// effects in order. Each protocol adds its own messages, durable operations, inputs and effects.
 #pragma once
 
 #include <cstdint>
@@ -95,8 +95,8 @@ struct Emit {
 struct ClientSend {
     ConnectionId connection;
     std::string bytes;
-    bool isWatchEvent =
-        false;  ///< true for a watch event, which is sent even while the client's requests are held back
+    /// True for a watch event, which is sent even while the client's requests are held back.
+    bool isWatchEvent = false;
 };
 /// Closes a client connection after flushing everything queued on it.
 struct ClientClose {
