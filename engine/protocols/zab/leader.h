@@ -1,6 +1,6 @@
 // The ZAB leader, which establishes its epoch with a quorum, synchronizes learners, and broadcasts and commits
-// proposals.
-// Source: ZooKeeper 3.8.6 Leader, LearnerHandler; zookeeper-protocol.md 3.2 to 3.5; Zab, DSN'11, phases 1 to 3.
+// proposals. It makes the decisions that need a quorum. A LearnerHandler keeps track of each learner.
+// Source: ZooKeeper 3.8.6 Leader; zookeeper-protocol.md 3.2 to 3.5; Zab, DSN'11, phases 1 to 3.
 // Unlike in 3.8.6, synchronization removes a learner's ACKs for proposals that its log has lost or is about to lose
 // (zookeeper-protocol.md 3.3).
 // peer.h gives an overview of the protocol and explains the citations.
@@ -11,7 +11,8 @@
 #include <optional>
 
 #include "engine/protocols/zab/core.h"
-#include "engine/protocols/zab/sync_plan.h"
+#include "engine/protocols/zab/id_agreement.h"
+#include "engine/protocols/zab/learner_handler.h"
 
 namespace qs::zab {
 
@@ -25,6 +26,7 @@ public:
     void onTimer(Core& core, trace::TimerKind timer, VirtualTime now, Effects& out);
     void onPersisted(Core& core, VirtualTime now, Effects& out);
     void propose(Core& core, const tree::TxnPtr& txn, VirtualTime now, Effects& out);
+    /// Sends a packet for the replica. Drops the packet unless the learner is synchronized.
     void send(NodeId to, const QuorumPacket& packet, Effects& out);
     /// Closes all learner connections. Call this when the peer stops leading.
     void stop(Effects& out);
@@ -51,79 +53,80 @@ public:
     NodeSet syncedFollowers() const;
 
     /// Appends the state to `out` for state comparison. Omits times, ensemble IDs and connection numbers, as well as
-    /// m_historyEnds and m_successor, which matter only for reconfiguration. Only the parity of the tick count is
-    /// included, because the leader checks its quorum on every second tick.
+    /// m_historyEnds and m_successor, which matter only for reconfiguration. Only the parity of m_halfTicks is
+    /// included, because the leader checks its quorum once per tick.
     void appendState(const Core& core, StateEncoding& out) const;
 
 private:
+    /// The leader passes through these stages in order. Each of the first three ends when a quorum has responded.
     enum class Stage : std::uint8_t { CollectInfos, CollectAckEpochs, CollectNewLeaderAcks, Broadcast };
-    enum class LearnerStage : std::uint8_t { Connected, InfoSent, EpochSent, EpochAcked, Syncing, Synced };
-    struct LearnerState {
-        std::uint32_t connection = 0;
-        LearnerStage stage = LearnerStage::Connected;
-        bool observer = false;
-        /// ensemble ID reported by the learner, or nullopt if it does not take part in ID agreement.
-        std::optional<EnsembleId> id;
-        Zxid lastZxid;
-        VirtualTime lastContact;
-        VirtualTime lastWorkAt;  ///< when the last ACK or REQUEST arrived
-        Zxid receivedZxid;       ///< the last proposal that the learner's PINGs show it has received
-        Zxid ackedZxid;          ///< the learner has no ACK to send for this proposal or any earlier one
-
-        void recordContact(const QuorumPacket& packet, VirtualTime now);
-    };
+    /// A proposal that is not committed yet.
     struct Outstanding {
         tree::TxnPtr txn;
         NodeSet acks;
-        std::uint64_t persist = 0;  ///< ID of the disk write that appends the proposal to the leader's own log
+        std::uint64_t persistId = 0;  ///< the disk write that appends the proposal to the leader's own log
         VirtualTime proposedAt;
     };
 
-    bool isExpected(const LearnerState& learner, const QuorumPacket& packet) const;
-    void onLearnerInfo(Core& core, NodeId from, const LearnerInfo& m, Effects& out);
-    void decideEpoch(Core& core, Effects& out);
-    void sendLeaderInfo(LearnerState& learner, NodeId to, Effects& out) const;
-    void onAckEpoch(Core& core, NodeId from, const AckEpoch& m, Effects& out);
-    void decideAckEpochs(Core& core, Effects& out);
-    bool mustYieldToProposedVoter(const Core& core);
-    void synchronize(Core& core, NodeId to, LearnerState& learner, Effects& out);
-    void replay(const Core& core, NodeId to, const LearnerState& learner, const SyncPlan& plan, Effects& out) const;
-    void onAck(Core& core, NodeId from, Zxid zxid, VirtualTime now, Effects& out);
-    void onNewLeaderAck(Core& core, NodeId from, VirtualTime now, Effects& out);
-    void proposeId(Core& core, Effects& out);
-    void checkIdAgreement(Core& core, Effects& out);
-    void establish(Core& core, VirtualTime now, Effects& out);
-    void commitReady(Core& core, Effects& out);
-    void applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId next, Effects& out);
-    void tick(Core& core, VirtualTime now, Effects& out);
-    void dropUnresponsiveLearners(Core& core, VirtualTime now, Effects& out);
-    void sendTo(NodeId to, const LearnerState& learner, QuorumPacket packet, Effects& out,
-                std::uint64_t afterPersist = 0) const;
+    /// Disconnects the learner and destroys its handler.
+    void rejectLearner(const LearnerHandler& learner, const QuorumPacket& packet, trace::RejectReason reason,
+                       Effects& out);
+
+    // Discovery
+    void onLearnerInfo(Core& core, LearnerHandler& learner, const LearnerInfo& info, Effects& out);
+    bool mayJoin(const Core& core, const LearnerInfo& info) const;
+    bool mustStepDownFor(const Core& core, NodeId learner, const LearnerInfo& info) const;
+    void tryToChooseEpoch(Core& core, Effects& out);
+    void onAckEpoch(Core& core, LearnerHandler& learner, const AckEpoch& ack, Effects& out);
+    void onLateAckEpoch(Core& core, LearnerHandler& learner, const AckEpoch& ack, Effects& out);
+    void tryToEndDiscovery(Core& core, Effects& out);
+
+    // Synchronization
+    void startSynchronization(Core& core, Effects& out);
+    void synchronize(Core& core, LearnerHandler& learner, Effects& out);
+    void onNewLeaderAck(Core& core, LearnerHandler& learner, VirtualTime now, Effects& out);
+    void tryToEstablishEpoch(Core& core, VirtualTime now, Effects& out);
+    void startServing(Core& core, VirtualTime now, Effects& out);
+
+    // Broadcast
+    void onAck(Core& core, LearnerHandler& learner, Zxid zxid, VirtualTime now, Effects& out);
+    void tryToCommit(Core& core, Effects& out);
+    void commit(Core& core, const Outstanding& proposal, Effects& out);
+    void applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId nextLeader, Effects& out);
+
+    // Heartbeats
+    void onHalfTick(Core& core, VirtualTime now, Effects& out);
+    void dropUnresponsiveLearners(const Config& config, VirtualTime now, Effects& out);
+    bool isWithholdingAck(const Config& config, const LearnerHandler& learner, VirtualTime now) const;
 
     Stage m_stage = Stage::CollectInfos;
-    std::map<NodeId, LearnerState> m_learners;
-    NodeSet m_infos;
-    NodeSet m_epochAcks;
-    /// End of the history of each other server that has acknowledged the epoch.
-    std::map<NodeId, HistoryEnd> m_historyEnds;
-    NodeSet m_newLeaderAcks;
-    Epoch m_maxAcceptedEpoch;
+    std::map<NodeId, LearnerHandler> m_learners;
     Epoch m_epoch;
-    HistoryEnd m_electedEnd;  ///< end of the history that won the election
-    EnsembleId m_id;          ///< the ensemble ID; until a quorum acknowledges the epoch, the best candidate so far
-    NodeSet m_idReporters;    ///< voters that acknowledged the epoch and reported their ensemble ID
-    NodeSet m_idHolders;      ///< voters that have m_id on disk
-    std::uint64_t m_acceptedPersist = 0;
-    std::uint64_t m_currentPersist = 0;
-    Zxid m_initialEnd;  ///< last zxid of the initial history of the epoch
-    Zxid m_committed;   ///< last committed zxid, the target of learner synchronization; initially m_initialEnd
-    std::uint32_t m_counter = 0;
-    std::deque<Outstanding> m_outstanding;
-    int m_ticks = 0;
-    /// Half ticks until this leader must step down, or nullopt if it remains leader.
-    std::optional<int> m_halfTicksLeft;
+    IdAgreement m_idAgreement;
     std::optional<Text> m_failure;  ///< why this server stopped leading, or nullopt while it leads
     std::optional<Vote> m_successor;
+
+    // Discovery
+    HistoryEnd m_electedEnd;   ///< end of the history that won the election
+    NodeSet m_infoSenders;     ///< this server and the voters that have reported their acceptedEpoch
+    Epoch m_maxAcceptedEpoch;  ///< the new epoch must exceed this one
+    NodeSet m_epochAcks;       ///< this server and the voters that have promised m_epoch
+    /// End of the history of each other server that has promised m_epoch.
+    std::map<NodeId, HistoryEnd> m_historyEnds;
+    std::uint64_t m_acceptedEpochPersistId = 0;  ///< the disk write that stores m_epoch as acceptedEpoch
+
+    // Synchronization
+    Zxid m_initialEnd;                          ///< last zxid of the initial history of the epoch
+    std::uint64_t m_currentEpochPersistId = 0;  ///< the disk write that stores m_epoch as currentEpoch
+    NodeSet m_newLeaderAcks;                    ///< the voters that have the initial history and m_epoch on disk
+
+    // Broadcast
+    Zxid m_committed;  ///< last committed zxid, the target of learner synchronization; initially m_initialEnd
+    std::uint32_t m_counter = 0;            ///< the counter of the last proposed zxid
+    std::deque<Outstanding> m_outstanding;  ///< in zxid order
+    int m_halfTicks = 0;                    ///< half ticks since the epoch was established
+    /// Half ticks until this leader must step down, or nullopt if it remains leader.
+    std::optional<int> m_halfTicksLeft;
 };
 
 }  // namespace qs::zab
