@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "engine/base/membership.h"
 #include "engine/base/mutant.h"
@@ -25,8 +26,8 @@ struct Config {
     VirtualTime minNotificationInterval = VirtualTime::ofMs(200);
     VirtualTime maxNotificationInterval = VirtualTime::ofMs(60000);
     std::size_t commitLogCount = 500;  ///< number of committed proposals that a leader keeps in memory for a DIFF
-    std::uint32_t zxidCounterAtEpochStart =
-        0;                           ///< the zxid counter of each epoch's first transaction is this value plus 1
+    /// The zxid counter of each epoch's first transaction is this value plus 1.
+    std::uint32_t zxidCounterAtEpochStart = 0;
     EnsemblePtr ensemble;            ///< initial configuration; if null, /zookeeper/config is left unchanged
     std::int64_t configMtimeMs = 0;  ///< mtime of /zookeeper/config, in ms since 1970
     bool reconfigEnabled = false;    ///< allow dynamic reconfiguration; ignored if `ensemble` is null
@@ -150,7 +151,8 @@ public:
     /// Returns the ID to send in FOLLOWERINFO, or nullopt if this peer does not take part in ID agreement.
     std::optional<EnsembleId> advertisedEnsembleId() const {
         if (config.newEnsembleId == 0) return std::nullopt;
-        return EnsembleId{m_id.value, m_id.proposalEpoch, m_id.agreed && !hasNoData()};
+        const bool isBinding = m_id.agreed && !hasNoData();
+        return EnsembleId{.value = m_id.value, .proposalEpoch = m_id.proposalEpoch, .agreed = isBinding};
     }
     /// Returns the agreed ID of the ensemble that this peer's data belongs to, or 0 if the peer can join any ensemble.
     std::uint64_t ensembleIdIfAgreed() const { return hasNoData() ? 0 : m_id.agreedValue(); }
@@ -160,9 +162,9 @@ public:
     void joinEnsemble(const EnsembleId& id, Effects& out);
 
     /// Applies the history up to and including `zxid` without emitting Delivered effects. A leader calls this before
-    /// synchronizing its learners. A learner calls it just before it starts serving. Pass true for `committed` if a
+    /// synchronizing its learners. A learner calls it just before it starts serving. Pass true for `isCommitted` if a
     /// quorum has the transactions, so that they need not stay in memory for a possible truncation.
-    void fastForward(Zxid zxid, bool committed, Effects& out);
+    void fastForward(Zxid zxid, bool isCommitted, Effects& out);
     /// Applies `txn`, which must be nextToApply(), to the tree and emits Delivered.
     void deliver(const tree::TxnPtr& txn, Effects& out);
     /// Precomputes part of the next deliver() call on a copy of the tree, without any visible effect. Processes at most
@@ -208,6 +210,7 @@ private:
     tree::Tree baseTree() const;
     void replay(const tree::Txn& txn, tree::Tree& tree) const;
     void reloadTree(Effects& out);
+    std::vector<tree::TxnPtr> advanceAppliedTo(Zxid zxid);
     /// Takes an in-memory checkpoint and makes the previous checkpoint the base of the history. This happens every
     /// commitLogCount transactions, so up to about twice that many stay in memory for a DIFF. The log on disk is not
     /// affected.

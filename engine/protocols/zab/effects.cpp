@@ -10,11 +10,19 @@ void recordRejection(NodeId from, const PeerMessage& message, trace::RejectReaso
 }
 
 trace::ConfigurationChanged EnsembleChanged::toEvent() const {
-    const Membership& active = activeEnsemble->membership;
-    const Membership proposed = proposedEnsemble ? proposedEnsemble->membership : Membership();
-    return {
-        active.voters.bits(),   active.observers.bits(),   Zxid{activeEnsemble->version()},
-        proposed.voters.bits(), proposed.observers.bits(), Zxid{proposedEnsemble ? proposedEnsemble->version() : 0}};
+    trace::ConfigurationChanged event{.voters = activeEnsemble->membership.voters.bits(),
+                                      .observers = activeEnsemble->membership.observers.bits(),
+                                      .version = Zxid{activeEnsemble->version()}};
+    if (proposedEnsemble) {
+        event.proposedVoters = proposedEnsemble->membership.voters.bits();
+        event.proposedObservers = proposedEnsemble->membership.observers.bits();
+        event.proposedVersion = Zxid{proposedEnsemble->version()};
+    }
+    return event;
+}
+
+void sendNotification(NodeId to, Notification notification, Effects& out) {
+    out.push_back(Send{.to = to, .message = std::move(notification)});
 }
 
 void emitEvent(Effects& out, trace::Event event, tree::TxnPtr txn, std::optional<Text> text) {

@@ -116,6 +116,8 @@ struct Effect : std::variant<Send, Persist, SetTimer, CancelTimer, Dial, CloseCo
 using Effects = std::vector<Effect>;
 
 void emitEvent(Effects& out, trace::Event event, tree::TxnPtr txn = nullptr, std::optional<Text> text = {});
+/// Sends an election notification, which needs no connection and waits for no disk write.
+void sendNotification(NodeId to, Notification notification, Effects& out);
 
 /// Records in the trace that the peer rejected `message`, and why. Invariant Z-21
 /// (engine/invariants/message_legality.cpp) expects every rejection to be recorded.

@@ -52,27 +52,34 @@ private:
     };
     using Votes = std::map<NodeId, ReceivedVote>;
 
-    static void appendVotes(const Votes& votes, StateEncoding& out);
+    // This server's vote
+    Vote initialVote(const Core& core) const;
+    void adopt(const Vote& vote, const Core& core, Effects& out);
+    void sendVote(const Core& core, NodeId to, Effects& out) const;
+    void broadcast(const Core& core, Effects& out);
+
+    // The votes of other servers
     void onLookingVote(const Core& core, NodeId from, const Notification& n, Effects& out);
     void onSettledVote(const Core& core, NodeId from, const Notification& n, Effects& out);
-    void broadcast(const Core& core, Effects& out);
-    void adopt(const Vote& vote, const Core& core, Effects& out);
+    bool hasElectedLeader(const Core& core, const Votes& votes, const Notification& n) const;
+    bool isLeaderConfirmed(const Core& core, NodeId leader, std::uint32_t round) const;
+    static NodeSet supportersOf(const Votes& votes, const Vote& vote, std::uint32_t round);
+
+    // The result
     void checkQuorum(const Core& core, Effects& out);
-    bool allVotesIn(const Core& core) const;
+    bool areAllVotesIn(const Core& core) const;
     void finish(const Vote& vote, Effects& out);
-    static bool prefers(const Core& core, const Vote& a, const Vote& b);
-    Vote ownVote(const Core& core) const;
-    static NodeSet agreeing(const Votes& votes, const Vote& vote, std::uint32_t round);
-    bool leaderConfirmed(const Core& core, NodeId leader, std::uint32_t round) const;
+
+    static void appendVotes(const Votes& votes, StateEncoding& out);
 
     std::uint32_t m_round = 0;
     std::optional<Vote> m_successor;
-    Vote m_vote;
+    Vote m_vote;       ///< this server's current vote
     Votes m_received;  ///< votes of this round, including this server's if it is a voter
     Votes m_settled;   ///< latest votes of peers that are not LOOKING, from any round
     NodeSet m_unreachable;
-    VirtualTime m_interval;
-    bool m_waiting = false;  ///< the FinalizeWait timer is running
+    VirtualTime m_interval;       ///< time until the vote is resent
+    bool m_isFinalizing = false;  ///< the FinalizeWait timer is running
     std::optional<Vote> m_winner;
 };
 

@@ -15,12 +15,14 @@ Ensemble Ensemble::withVersion(std::uint64_t version) const {
 
 EnsemblePtr parseEnsemble(std::string_view text) {
     auto list = config::parseServerList(text);
-    return list ? std::make_shared<const Ensemble>(std::move(list).value()) : nullptr;
+    if (!list) return nullptr;
+    return std::make_shared<const Ensemble>(std::move(list).value());
 }
 
 EnsemblePtr parseEnsemble(const tree::Txn& txn) {
     const auto* reconfig = std::get_if<tree::ReconfigTxn>(&txn.body);
-    return reconfig && reconfig->configText ? parseEnsemble(*reconfig->configText) : nullptr;
+    if (!reconfig || !reconfig->configText) return nullptr;
+    return parseEnsemble(*reconfig->configText);
 }
 
 }  // namespace qs::zab

@@ -10,7 +10,10 @@ const EnsembleId& preferredId(const EnsembleId& a, const EnsembleId& b) {
 }
 
 bool areDifferentEnsembles(std::uint64_t a, std::uint64_t b) {
-    return a != 0 && b != 0 && a != b && !QS_MUTANT(ForeignPeerVotes);
+    if (QS_MUTANT(ForeignPeerVotes)) return false;
+
+    const bool areBothAgreed = a != 0 && b != 0;
+    return areBothAgreed && a != b;
 }
 
 }  // namespace qs::zab

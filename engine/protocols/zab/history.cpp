@@ -5,12 +5,16 @@ namespace qs::zab {
 History::History() : m_base(std::make_shared<const Snapshot>()) {}
 
 std::size_t History::indexAfter(Zxid zxid) const {
+    // Zxids are consecutive within an epoch, so the distance from the last zxid usually gives the index directly.
+    const std::uint64_t distance = lastZxid().value - zxid.value;
+    if (distance < m_log.size()) {
+        const std::size_t guess = m_log.size() - 1 - distance;
+        if (m_log[guess]->zxid == zxid) return guess + 1;
+    }
+
+    // Otherwise, use binary search.
     std::size_t low = 0;
     std::size_t high = m_log.size();
-    // Zxids are consecutive within an epoch, so the distance from the last zxid gives a good first guess for the log
-    // index.
-    const std::uint64_t behind = lastZxid().value - zxid.value;
-    if (behind < high && m_log[high - 1 - behind]->zxid == zxid) return high - behind;
     while (low < high) {
         const std::size_t middle = low + (high - low) / 2;
         if (m_log[middle]->zxid <= zxid) {

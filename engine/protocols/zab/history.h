@@ -32,6 +32,7 @@ public:
     void truncate(Zxid zxid);
     /// Replaces the base with a later snapshot of the same history, and drops the log entries that the snapshot covers.
     void rebase(SnapshotPtr snapshot);
+    /// Replaces the whole history with `snapshot`.
     void reset(SnapshotPtr snapshot);
 
 private:

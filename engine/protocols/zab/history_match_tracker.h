@@ -16,8 +16,13 @@ public:
     /// none.
     void compareDigests(std::uint64_t leaderDigest, std::uint64_t localDigest) {
         if (leaderDigest == 0) return;
-        m_mismatches = leaderDigest == localDigest ? 0 : m_mismatches + 1;
-        if (leaderDigest == localDigest) m_hasRequested = false;
+
+        if (leaderDigest == localDigest) {
+            m_mismatches = 0;
+            m_hasRequested = false;
+        } else {
+            ++m_mismatches;
+        }
     }
     /// Returns true if this replica's data has diverged from the leader's.
     bool hasDiverged() const { return m_mismatches >= MismatchThreshold; }
@@ -26,7 +31,10 @@ public:
     bool shouldRequestSnapshot() const { return hasDiverged() && !m_hasRequested; }
 
     /// Requests that the next synchronization replace the whole history.
-    void requestSnapshot() { m_snapshotRequested = m_hasRequested = true; }
+    void requestSnapshot() {
+        m_snapshotRequested = true;
+        m_hasRequested = true;
+    }
     void clearSnapshotRequest() { m_snapshotRequested = false; }
     bool isSnapshotRequested() const { return m_snapshotRequested; }
 

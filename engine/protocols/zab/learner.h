@@ -14,6 +14,7 @@ namespace qs::zab {
 
 class Learner {
 public:
+    /// ZooKeeper also tries to connect five times (Learner.connectToLeader; zookeeper-protocol.md 3.2).
     static constexpr int MaxDialAttempts = 5;
     static constexpr VirtualTime RedialDelay = VirtualTime::ofMs(100);
 
@@ -42,40 +43,59 @@ public:
     void appendState(const Core& core, StateEncoding& out) const;
 
 private:
-    enum class Stage : std::uint8_t { Dialing, Discovery, Promised, Synchronization, AwaitUpToDate, Broadcast };
+    /// The learner passes through these stages in order.
+    enum class Stage : std::uint8_t {
+        Dialing,          ///< connecting to the leader
+        Discovery,        ///< waiting for LEADERINFO
+        Promised,         ///< waiting for DIFF, TRUNC or SNAP
+        Synchronization,  ///< receiving the history, until NEWLEADER
+        AwaitUpToDate,    ///< waiting for UPTODATE
+        Broadcast,        ///< serving clients
+    };
 
-    void onLeaderInfo(Core& core, const LeaderInfo& m, Effects& out);
-    void onDiff(Core& core, const Diff& m, Effects& out);
-    void onTrunc(Core& core, const Trunc& m, Effects& out);
-    void onSnap(Core& core, const Snap& m, Effects& out);
-    void onSnapData(Core& core, const SnapData& m, Effects& out);
-    void onNewLeader(Core& core, const NewLeader& m, Effects& out);
-    void onUpToDate(Core& core, const UpToDate& m, Effects& out);
-    bool checkEnsembleId(Core& core, const EnsembleId& id, Effects& out);
-    void checkDivergence(Core& core);
-    void onTxn(Core& core, const tree::TxnPtr& txn, Effects& out);
-    void onInform(Core& core, const Inform& m, Effects& out);
-    void onCommit(Core& core, const Commit& m, Effects& out);
-    void applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId leader, Effects& out);
-    void passToReplica(const QuorumPacket& packet, Effects& out);
-    void deliverCommitted(Core& core, Effects& out);
-    void beginSync(Core& core, Zxid committed, Effects& out);
-    void flushBufferedWrites(Core& core, Effects& out);
-    void sendAfter(std::uint64_t persist, QuorumPacket packet, Effects& out);
+    // Connection
+    void dial(Effects& out);
+    void sendAfter(std::uint64_t persistId, QuorumPacket packet, Effects& out);
     void restartLeaderTimeout(const Core& core, Effects& out) const;
     /// Rejects the current packet and stops following this leader.
     void rejectPacket(Text what, trace::RejectReason reason = trace::RejectReason::OutOfOrder);
+    void onPing(const Ping& ping, Effects& out);
+    void passToReplica(const QuorumPacket& packet, Effects& out);
+
+    // Discovery
+    void onLeaderInfo(Core& core, const LeaderInfo& info, Effects& out);
+    bool checkLeaderEpoch(const Core& core, Epoch epoch);
+
+    // Synchronization
+    bool checkEnsembleId(Core& core, const EnsembleId& id, Effects& out);
+    void beginSync(Core& core, Zxid committed, Effects& out);
+    void onDiff(Core& core, const Diff& diff, Effects& out);
+    void onTrunc(Core& core, const Trunc& trunc, Effects& out);
+    void onSnap(Core& core, const Snap& snap, Effects& out);
+    void onSnapData(Core& core, const SnapData& piece, Effects& out);
+    void onNewLeader(Core& core, const NewLeader& newLeader, Effects& out);
+    void onUpToDate(Core& core, const UpToDate& upToDate, Effects& out);
+    void flushBufferedWrites(Core& core, Effects& out);
+
+    // Broadcast
+    void onProposal(Core& core, const tree::TxnPtr& txn, Effects& out);
+    void acknowledge(const Core& core, Zxid zxid, std::uint64_t persistId, Effects& out);
+    void onCommit(Core& core, const Commit& commit, Effects& out);
+    void onInform(Core& core, const Inform& inform, Effects& out);
+    void deliverCommitted(Core& core, Effects& out);
+    void checkDivergence(Core& core);
+    void applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId nextLeader, Effects& out);
 
     struct Unacked {
         Zxid zxid;
-        std::uint64_t persist = 0;
+        std::uint64_t persistId = 0;  ///< the disk write that appends the proposal to the log
     };
 
     NodeId m_leader;
-    std::uint32_t m_connection = 0;
+    std::uint32_t m_connection = 0;  ///< 0 until the learner has connected
     int m_dials = 0;
     Stage m_stage = Stage::Dialing;
-    Epoch m_epoch;
+    Epoch m_epoch;                ///< the leader's epoch, or 0 until LEADERINFO arrives
     bool m_hidesHistory = false;  ///< this learner reported an empty history to the leader
     EnsembleId m_id;              ///< the leader's ensemble ID, received with DIFF, TRUNC or SNAP
     EnsemblePtr m_announced;      ///< configuration announced by NEWLEADER
@@ -87,8 +107,8 @@ private:
     std::deque<Zxid> m_uncommitted;       ///< zxids proposed on this connection and not committed yet, in zxid order
     std::vector<Unacked> m_unacked;       ///< proposals logged before UPTODATE; acknowledged once UPTODATE arrives
     std::optional<Zxid> m_forgottenUpTo;  ///< set only in ProtocolVariant::CommitBeforeUpToDateFails
-    std::optional<trace::RejectReason> m_refusal;
-    std::optional<Text> m_failure;  ///< why this server stopped following, or nullopt while it follows
+    std::optional<trace::RejectReason> m_refusal;  ///< set if the current packet was rejected
+    std::optional<Text> m_failure;                 ///< why this server stopped following, or nullopt while it follows
     bool m_isForeign = false;
 };
 

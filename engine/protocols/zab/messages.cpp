@@ -12,7 +12,7 @@ trace::EmittedEvent sent(MessageKind kind, Zxid zxid = {}, Epoch epoch = {}) {
     trace::MessageSent event{};
     event.channel = trace::Channel::Quorum;
     event.kind = kind;
-    event.content = trace::SentPacket{zxid, epoch, 0, {}};
+    event.content = trace::SentPacket{.zxid = zxid, .epoch = epoch, .touches = 0, .txn = {}};
     return {event};
 }
 
@@ -25,7 +25,8 @@ trace::EmittedEvent sentTxn(MessageKind kind, const tree::TxnPtr& txn) {
 trace::EmittedEvent describePing(const Ping& ping) {
     trace::EmittedEvent out = sent(MessageKind::Ping, ping.zxid);
     auto& event = std::get<trace::MessageSent>(out.event);
-    event.content = trace::SentPacket{ping.zxid, {}, static_cast<std::uint32_t>(ping.touchedSessions.size()), {}};
+    const auto touches = static_cast<std::uint32_t>(ping.touchedSessions.size());
+    event.content = trace::SentPacket{.zxid = ping.zxid, .epoch = {}, .touches = touches, .txn = {}};
     return out;
 }
 
@@ -33,8 +34,8 @@ trace::EmittedEvent describePacket(const QuorumPacket& packet) {
     return std::visit(
         overload{
             [](const LearnerInfo& m) {
-                return sent(m.isObserver ? MessageKind::ObserverInfo : MessageKind::FollowerInfo,
-                            Zxid::of(m.acceptedEpoch, 0), m.acceptedEpoch);
+                const MessageKind kind = m.isObserver ? MessageKind::ObserverInfo : MessageKind::FollowerInfo;
+                return sent(kind, Zxid::of(m.acceptedEpoch, 0), m.acceptedEpoch);
             },
             [](const LeaderInfo& m) { return sent(MessageKind::LeaderInfo, Zxid::of(m.newEpoch, 0), m.newEpoch); },
             [](const AckEpoch& m) { return sent(MessageKind::AckEpoch, m.lastZxid, m.currentEpoch.value_or(Epoch{})); },
@@ -73,16 +74,19 @@ trace::EmittedEvent describe(const PeerMessage& message) {
 }
 
 bool opensSession(const QuorumPacket& packet, const trace::Interner& known) {
-    const auto isOpening = [](const tree::TxnPtr& txn) {
+    const auto createsSession = [](const tree::TxnPtr& txn) {
         return txn && std::holds_alternative<tree::CreateSessionTxn>(txn->body);
     };
-    const auto named = [&](Zxid zxid) { return isOpening(known.txn(known.find(zxid))); };
-    if (const auto* proposal = std::get_if<Proposal>(&packet)) return isOpening(proposal->txn);
-    if (const auto* inform = std::get_if<Inform>(&packet)) return isOpening(inform->txn);
-    if (const auto* ack = std::get_if<Ack>(&packet)) return named(ack->zxid);
-    if (const auto* commit = std::get_if<Commit>(&packet)) return named(commit->zxid);
+    const auto txnAt = [&](Zxid zxid) { return known.txn(known.find(zxid)); };
+
+    if (const auto* proposal = std::get_if<Proposal>(&packet)) return createsSession(proposal->txn);
+    if (const auto* inform = std::get_if<Inform>(&packet)) return createsSession(inform->txn);
+    if (const auto* ack = std::get_if<Ack>(&packet)) return createsSession(txnAt(ack->zxid));
+    if (const auto* commit = std::get_if<Commit>(&packet)) return createsSession(txnAt(commit->zxid));
+
     const auto* request = std::get_if<Request>(&packet);
-    const auto* write = request ? std::get_if<tree::WriteRequest>(&request->op) : nullptr;
+    if (!request) return false;
+    const auto* write = std::get_if<tree::WriteRequest>(&request->op);
     return write && std::holds_alternative<tree::CreateSessionRequest>(*write);
 }
 

@@ -8,33 +8,35 @@
 namespace qs::zab {
 
 bool MutantState::tryBufferWrite(const DurableOp& op) {
-    if (m_holdingBack) m_heldBack.push_back(op);
-    return m_holdingBack;
+    if (m_isBuffering) m_bufferedWrites.push_back(op);
+    return m_isBuffering;
 }
 
 void MutantState::flushBufferedWrites(Core& core, Effects& out) {
-    m_holdingBack = false;
-    for (DurableOp& op : std::exchange(m_heldBack, {}))
+    m_isBuffering = false;
+    for (DurableOp& op : std::exchange(m_bufferedWrites, {}))
         core.persist(std::move(op), out);
 }
 
 void MutantState::discardBufferedWrites() {
-    m_holdingBack = false;
-    m_heldBack.clear();
+    m_isBuffering = false;
+    m_bufferedWrites.clear();
 }
 
 void MutantState::dropLastTxnFromHistory(Core& core) {
     const Zxid last = core.m_history.lastZxid();
-    if (core.areAllWritesDurable() || core.m_history.log().empty() || last <= core.appliedZxid()) return;
+    const bool hasUnappliedTxn = !core.m_history.log().empty() && last > core.appliedZxid();
+    if (!hasUnappliedTxn || core.areAllWritesDurable()) return;
+
     core.m_history.truncate(Zxid{last.value - 1});
 }
 
 bool MutantState::isInCommitLog(Zxid zxid) const {
-    return std::ranges::find(m_outOfWindow, zxid) == m_outOfWindow.end();
+    return std::ranges::find(m_omittedFromCommitLog, zxid) == m_omittedFromCommitLog.end();
 }
 
 void MutantState::appendState(StateEncoding& out) const {
-    out.add(m_holdingBack, m_heldBack.size(), m_outOfWindow.size(), m_ignoresNotifications);
+    out.add(m_isBuffering, m_bufferedWrites.size(), m_omittedFromCommitLog.size(), m_ignoresNotifications);
 }
 
 }  // namespace qs::zab

@@ -14,8 +14,8 @@ class MutantState {
 public:
     /// Buffers subsequent transactions and snapshots in memory instead of writing them to disk. flushBufferedWrites()
     /// writes them, and discardBufferedWrites() drops them.
-    void startBufferingWrites() { m_holdingBack = true; }
-    bool isBufferingWrites() const { return m_holdingBack; }
+    void startBufferingWrites() { m_isBuffering = true; }
+    bool isBufferingWrites() const { return m_isBuffering; }
     /// If write buffering is active, buffers `op` and returns true. The caller must then not persist `op`.
     bool tryBufferWrite(const DurableOp& op);
     void flushBufferedWrites(Core& core, Effects& out);
@@ -23,7 +23,7 @@ public:
     /// Removes the last transaction from the in-memory history while it is still being written to disk.
     static void dropLastTxnFromHistory(Core& core);
 
-    void omitFromCommitLog(Zxid zxid) { m_outOfWindow.push_back(zxid); }
+    void omitFromCommitLog(Zxid zxid) { m_omittedFromCommitLog.push_back(zxid); }
     bool isInCommitLog(Zxid zxid) const;
 
     void ignoreNotifications() { m_ignoresNotifications = true; }
@@ -32,9 +32,9 @@ public:
     void appendState(StateEncoding& out) const;
 
 private:
-    bool m_holdingBack = false;
-    std::vector<DurableOp> m_heldBack;
-    std::vector<Zxid> m_outOfWindow;
+    bool m_isBuffering = false;
+    std::vector<DurableOp> m_bufferedWrites;
+    std::vector<Zxid> m_omittedFromCommitLog;
     bool m_ignoresNotifications = false;
 };
 

@@ -2,7 +2,8 @@
 //
 // ZAB guarantees that all servers deliver the same transactions in the same order, and that every leader starts with
 // all transactions that were committed before its epoch. Each epoch has at most one leader and runs through these
-// phases. Read the files in this order: election.cpp, then leader.cpp side by side with learner.cpp, then core.cpp.
+// phases. Read the files in this order: election.cpp, then leader.cpp and learner_handler.cpp side by side with
+// learner.cpp, then core.cpp. A first reading can skip reconfiguration.cpp and id_agreement.cpp.
 //
 //   Phase            Step   Sender   Packet                     Name in the paper
 //   election                any      notification               the leader oracle
@@ -21,6 +22,9 @@
 // systems", DSN 2011. The paper's f.p is acceptedEpoch, and its f.a is currentEpoch. "Shraer" cites Shraer, Reed,
 // Malkhi and Junqueira, "Dynamic Reconfiguration of Primary/Backup Clusters", USENIX ATC 2012. A name such as
 // Leader.tryToCommit cites a method of ZooKeeper 3.8.6.
+//
+// A statement that tests QS_MUTANT or QS_VARIANT, or uses MutantState, switches on a deliberate bug
+// (engine/base/mutant.h). To read the correct protocol, take both macros to be false.
 //
 // The assertions state only what this code guarantees by itself. A property that also depends on other servers or on
 // the disk, such as one leader per epoch, is checked on the trace instead (verification.md 2).
@@ -84,31 +88,39 @@ private:
     /// election.
     struct Draining {};
 
-    void restartElection(Text reason, Effects& out);
-    void startBackoff(Effects& out);
-    void startElectionWhenDurable(Effects& out);
-    void onNotification(NodeId from, const Notification& n, Effects& out);
+    // Inputs
     void onConnectionUp(const ConnectionUp& up, VirtualTime now, Effects& out);
     void onConnectionDown(const ConnectionDown& down, Effects& out);
-    void onPacket(const Received& m, const QuorumPacket& packet, VirtualTime now, Effects& out);
+    void onReceived(const Received& received, VirtualTime now, Effects& out);
+    void onPacket(const Received& received, const QuorumPacket& packet, VirtualTime now, Effects& out);
     void onTimer(trace::TimerKind timer, VirtualTime now, Effects& out);
     void onPersisted(std::uint64_t id, VirtualTime now, Effects& out);
+
+    // Notifications
+    void onNotification(NodeId from, const Notification& n, Effects& out);
+    void onNotificationWhileLooking(NodeId from, const Notification& n, Effects& out);
+    void replyWithLeader(NodeId from, const Notification& n, Effects& out) const;
+    void replyToOutdatedPeer(NodeId from, const Notification& n, Effects& out) const;
+    void trackForeignPeer(NodeId from, bool isForeign, Effects& out);
+    bool shouldYieldTo(NodeId from, const Notification& n) const;
+    void adoptNewerEnsemble(const Notification& n, Effects& out);
+
+    // Role changes
     void afterStep(Effects& out);
     void takeRole(const Vote& winner, Effects& out);
-    void adoptNewerEnsemble(const EnsemblePtr& received, Effects& out);
-    bool isOfAnotherEnsemble(NodeId from, const Notification& n, Effects& out);
-    void replyToOutdatedPeer(NodeId from, const Notification& n, Effects& out) const;
-    bool shouldYieldTo(NodeId from, const Notification& n) const;
-    Notification settledVote() const;
+    void restartElection(Text reason, Effects& out);
+    void leaveRole(Text reason, Effects& out);
+    void backOffAfterFailedRounds(Effects& out);
+    void startElectionWhenDurable(Effects& out);
 
     Core m_core;
     std::variant<Draining, Election, Learner, Leader> m_role;
-    std::uint32_t m_round = 0;
+    std::uint32_t m_round = 0;        ///< round of the last election
     std::optional<Vote> m_successor;  ///< initial vote for the next election, if any; see Leader::successorVote()
     Vote m_finalVote;  ///< winner of the last completed election; once serving, peerEpoch is the established epoch
-    bool m_wasServing = false;
-    bool m_wasStable = false;  ///< this peer served for at least one ping interval
-    int m_failedRounds = 0;    ///< consecutive rounds that ended without stable service
+    bool m_wasServing = false;  ///< this peer was serving at the end of the previous step
+    bool m_wasStable = false;   ///< this peer served for at least one ping interval
+    int m_failedRounds = 0;     ///< consecutive rounds that ended without stable service
     /// Total time spent backing off since this peer first saw a leader that seemed to belong to another ensemble.
     VirtualTime m_foreignBackoffTotal;
     NodeSet m_foreignPeers;     ///< servers whose last notification carried a different ensemble ID

@@ -11,23 +11,30 @@ using trace::PersistedKind;
 using trace::TxnRef;
 
 void PersistTracer::recordRecovery(NodeId node, const DurableState& found, bool damaged, trace::Journal& journal) {
-    const tree::TxnPtr& last = found.history.baseSnapshot().lastTxn;
-    const PersistentVector<tree::TxnPtr>& log = found.history.log();
-    trace::RecoveredState seen{{}, {}, found.acceptedEpoch, found.currentEpoch};
-    if (last) {
-        const bool known = static_cast<bool>(journal.tables().find(last->zxid));
-        seen.snapshotTxn = journal.internTxn(
-            last, {}, known ? nullptr : std::make_shared<const tree::Tree>(found.history.baseSnapshot().tree));
+    trace::RecoveredState recovered{{}, {}, found.acceptedEpoch, found.currentEpoch};
+
+    // If the trace has never seen the snapshot's last transaction, readers need the snapshot's tree too.
+    const Snapshot& snapshot = found.history.baseSnapshot();
+    if (snapshot.lastTxn) {
+        const bool isInTrace = static_cast<bool>(journal.tables().find(snapshot.zxid()));
+        auto baseTree = isInTrace ? nullptr : std::make_shared<const tree::Tree>(snapshot.tree);
+        recovered.snapshotTxn = journal.internTxn(snapshot.lastTxn, {}, std::move(baseTree));
     }
-    TxnRef previous = seen.snapshotTxn;
-    for (std::size_t i = 0; i < log.size(); ++i)
-        seen.logTxns.push_back(previous = journal.internTxn(log[i], previous));
-    m_known.reconcile(node, seen, damaged, journal);
+
+    const PersistentVector<tree::TxnPtr>& log = found.history.log();
+    TxnRef last = recovered.snapshotTxn;
+    for (std::size_t i = 0; i < log.size(); ++i) {
+        last = journal.internTxn(log[i], last);
+        recovered.logTxns.push_back(last);
+    }
+
+    m_known.reconcile(node, recovered, damaged, journal);
     m_lastSubmitted = m_known.lastDurableTxn();
 }
 
 void PersistTracer::recordSubmitted(NodeId node, const Persist& persist, trace::Journal& journal) {
     if (std::holds_alternative<SaveEnsembleId>(persist.op)) return;  // a trace covers a single ensemble
+
     trace::Persisted record{};
     std::visit(overload{
                    [&](const AppendTxn& op) {
@@ -55,6 +62,7 @@ void PersistTracer::recordSubmitted(NodeId node, const Persist& persist, trace::
                    [](const SaveEnsembleId&) {},
                },
                persist.op);
+
     record.txn = m_lastSubmitted;
     record.zxid = journal.tables().zxid(m_lastSubmitted);
     m_waiting.push_back({persist.id, record, journal.cause()});
@@ -65,16 +73,20 @@ void PersistTracer::switchJournal(trace::Journal& to, const trace::Tables& from,
     // A leader that has lost its quorum proposes far fewer transactions than this.
     constexpr std::size_t MaxCopiedTxns = 4096;
     constexpr std::size_t MaxCopiedBytes = std::size_t{1} << 20U;
-    std::vector<tree::TxnPtr> end;
+
+    std::vector<tree::TxnPtr> copied;  // newest first
     std::size_t bytes = 0;
-    for (TxnRef at = m_lastSubmitted; at && end.size() < MaxCopiedTxns; at = from.previous(at)) {
-        end.push_back(from.txn(at));
-        bytes += tree::heapSize(end.back()->body);
-        if (bytes > MaxCopiedBytes && end.back()->zxid <= committed) break;
+    for (TxnRef at = m_lastSubmitted; at && copied.size() < MaxCopiedTxns; at = from.previous(at)) {
+        copied.push_back(from.txn(at));
+        bytes += tree::heapSize(copied.back()->body);
+
+        const bool isCommitted = copied.back()->zxid <= committed;
+        if (isCommitted && bytes > MaxCopiedBytes) break;
     }
+
     m_lastSubmitted = {};
-    for (auto it = end.rbegin(); it != end.rend(); ++it)
-        m_lastSubmitted = to.internTxn(*it, m_lastSubmitted);
+    for (auto txn = copied.rbegin(); txn != copied.rend(); ++txn)
+        m_lastSubmitted = to.internTxn(*txn, m_lastSubmitted);
     m_known = {};
 }
 
@@ -92,11 +104,14 @@ void PersistTracer::restartAt(NodeId node, TxnRef base, trace::Journal& to, cons
         to.write(node, trace::Event{trace::TxnLogged{m_lastSubmitted, (*txn)->zxid}});
     }
 
+    // The pending operations must refer to the transactions of the new journal.
     std::erase_if(m_waiting, [baseZxid](const PendingOp& op) { return op.record.zxid < baseZxid; });
     for (PendingOp& op : m_waiting) {
         op.record.txn = op.record.zxid == baseZxid ? base : to.tables().find(op.record.zxid);
         op.cause = 0;
     }
+
+    // If no operation is pending, no later event would show that the log is durable.
     if (m_waiting.empty() && m_lastSubmitted) {
         const trace::Persisted durable{PersistedKind::Txn, {}, m_lastSubmitted, to.tables().zxid(m_lastSubmitted)};
         to.write(node, trace::Event{durable});
@@ -104,11 +119,12 @@ void PersistTracer::restartAt(NodeId node, TxnRef base, trace::Journal& to, cons
 }
 
 void PersistTracer::recordDurable(NodeId node, std::uint64_t id, trace::Journal& journal) {
-    for (; !m_waiting.empty() && m_waiting.front().id <= id; m_waiting.pop_front()) {
-        const PendingOp& w = m_waiting.front();
-        m_known.apply(w.record);
-        journal.setCause(w.cause);
-        journal.write(node, trace::Event{w.record});
+    while (!m_waiting.empty() && m_waiting.front().id <= id) {
+        const PendingOp& op = m_waiting.front();
+        m_known.apply(op.record);
+        journal.setCause(op.cause);
+        journal.write(node, trace::Event{op.record});
+        m_waiting.pop_front();
     }
 }
 

@@ -4,42 +4,51 @@
 
 namespace qs::zab {
 
+using trace::SyncMode;
+
 /// Only one leader assigns the zxids of an epoch, and followers log its proposals in order. Two logs that contain the
 /// same zxid are therefore identical up to that zxid. A DIFF or TRUNC must start from such a common zxid. A SNAP needs
 /// none, so it is the fallback.
 SyncPlan planSync(const History& leader, Zxid committed, Zxid learnerLast, std::size_t window) {
-    using trace::SyncMode;
-    const std::size_t end = leader.indexAfter(committed);
-    const std::size_t start = end - std::min(end, window);
+    // The leader can replay the entries [windowBegin, windowEnd) of its log.
     const auto& log = leader.log();
-    // The last zxid before the commit log window. A learner whose log ends there can still get a DIFF.
-    const Zxid before = start > 0 ? log[start - 1]->zxid : leader.baseSnapshot().zxid();
-    const SyncPlan snap{SyncMode::Snap, committed, end, end};
+    const std::size_t windowEnd = leader.indexAfter(committed);
+    const std::size_t windowBegin = windowEnd - std::min(windowEnd, window);
 
-    if (learnerLast == committed) return {SyncMode::Diff, committed, end, end};
+    const auto diffFrom = [&](std::size_t index) { return SyncPlan{SyncMode::Diff, committed, index, windowEnd}; };
+    const SyncPlan snap{SyncMode::Snap, committed, windowEnd, windowEnd};
+    // A zxid with counter 0 marks the start of an epoch and is not a transaction.
+    const bool isAtEpochStart = learnerLast.counter() == 0;
+
+    // The learner lacks nothing, so the DIFF is empty.
+    if (learnerLast == committed) return diffFrom(windowEnd);
+
     // The end of the learner's log is not committed. The leader sends those entries again if they are still
-    // outstanding.
+    // outstanding. A learner at the start of a later epoch has no known common prefix with the leader.
     if (learnerLast > committed) {
-        // A zxid with counter 0 marks the start of an epoch and is not a transaction. A learner at such a zxid has no
-        // known common prefix with the leader, so it gets a SNAP instead of a TRUNC.
-        return learnerLast.counter() != 0 ? SyncPlan{SyncMode::Trunc, committed, end, end} : snap;
+        if (isAtEpochStart) return snap;
+        return {SyncMode::Trunc, committed, windowEnd, windowEnd};
     }
-    // The transactions that the learner lacks are no longer in the window, so a DIFF would leave a gap.
-    if (learnerLast < before) return snap;
-    // A learner without any transaction (zxid 0) gets a SNAP, as in ZooKeeper.
-    if (learnerLast == before && before != Zxid{}) return {SyncMode::Diff, committed, start, end};
-    if (learnerLast < log[start]->zxid) return snap;
 
-    const std::size_t next = leader.indexAfter(learnerLast);
-    if (next > start && log[next - 1]->zxid == learnerLast) return {SyncMode::Diff, committed, next, end};
-    if (learnerLast.counter() == 0) return {SyncMode::Diff, committed, next, end};
+    // The transactions that the learner lacks are no longer in the window, so a DIFF would leave a gap.
+    const Zxid beforeWindow = windowBegin > 0 ? log[windowBegin - 1]->zxid : leader.baseSnapshot().zxid();
+    if (learnerLast < beforeWindow) return snap;
+
+    // The learner lacks exactly the window. A learner without any transaction gets a SNAP instead, as in ZooKeeper.
+    const bool isEmpty = learnerLast == Zxid{};
+    if (learnerLast == beforeWindow && !isEmpty) return diffFrom(windowBegin);
+    if (learnerLast < log[windowBegin]->zxid) return snap;
+
+    // The learner's last zxid is within the window, between the entries at nextIndex - 1 and nextIndex.
+    const std::size_t nextIndex = leader.indexAfter(learnerLast);
+    const Zxid previous = log[nextIndex - 1]->zxid;
+    if (learnerLast == previous || isAtEpochStart) return diffFrom(nextIndex);
+
     // The learner's last entry is not in the leader's history. A TRUNC to `previous` removes that entry, but is
     // possible only within one epoch. Across epochs, the learner may never have received `previous`
     // (LearnerHandler.queueCommittedProposals).
-    const Zxid previous = next > 0 ? log[next - 1]->zxid : leader.baseSnapshot().zxid();
-    if (next < end && log[next]->zxid.epoch() == learnerLast.epoch() && next > start) {
-        return {SyncMode::Trunc, previous, next, end};
-    }
+    const bool isNextInSameEpoch = nextIndex < windowEnd && log[nextIndex]->zxid.epoch() == learnerLast.epoch();
+    if (isNextInSameEpoch) return {SyncMode::Trunc, previous, nextIndex, windowEnd};
     return snap;
 }
 
