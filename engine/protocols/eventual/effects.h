@@ -42,6 +42,10 @@ using Persist = protocols::Persist<DurableOp>;
 using Effect = std::variant<Send, Persist, SetTimer, CancelTimer, Emit, ClientSend, ClientClose>;
 using Effects = std::vector<Effect>;
 
+/// Sends `message` once the disk write with the ID `afterPersistId` is durable, or at once if that ID is 0.
+void sendMessage(NodeId to, Message message, Effects& out, std::uint64_t afterPersistId = 0);
+void emitEvent(Effects& out, trace::Event event, Text text = {});
+
 // --- Disk ----------------------------------------------------------------------------------------------------------
 
 /// The server state that survives a crash.
@@ -51,9 +55,8 @@ struct Durable {
     /// local version, the znode must have been deleted, so the version is obsolete.
     Timestamp stableUpTo;
     Timestamp newestTimestamp;  ///< latest timestamp ever written to this disk
-    std::uint32_t maxCounter =
-        /// Highest timestamp counter ever written to this disk, which may exceed the counter of the newest timestamp.
-        0;
+    /// Highest timestamp counter ever written to this disk, which may exceed the counter of the newest timestamp.
+    std::uint32_t maxCounter = 0;
 };
 /// Applies an operation to `state` and returns the tombstones that it purged.
 std::vector<tree::TxnPtr> apply(const DurableOp& op, Durable& state);

@@ -12,6 +12,12 @@ namespace {
 
 constexpr std::string_view LogMagic = "QSSTORE1";
 
+/// The first byte of a record's content. log_file.h gives the layouts.
+constexpr char VersionTag = 'V';
+constexpr char SiblingsTag = 'B';
+constexpr char PurgeTag = 'F';
+constexpr char StampsTag = 'S';
+
 /// Reads values from the front of a buffer. Reading past the end sets `ok` to false.
 struct ByteReader {
     std::string_view remaining;
@@ -22,8 +28,9 @@ struct ByteReader {
         return static_cast<T>(readLittleEndian(take(sizeof(T))));
     }
     std::string_view take(std::size_t count) {
-        ok = ok && count <= remaining.size();
+        if (count > remaining.size()) ok = false;
         if (!ok) return {};
+
         const std::string_view out = remaining.substr(0, count);
         remaining.remove_prefix(count);
         return out;
@@ -43,50 +50,71 @@ void appendStamp(std::string& out, const Timestamp& stamp) {
     appendLittleEndian(out, stamp.node.value);
 }
 
+/// Decodes one version. Returns null if it is malformed or is not a write to a single znode.
+tree::TxnPtr decodeVersion(std::string_view bytes) {
+    auto txn = codec::decodeTxn(bytes);
+    if (!txn || tree::pathOf(txn->body).empty()) return nullptr;
+    return std::make_shared<const tree::Txn>(std::move(txn).value());
+}
+
 /// Decodes a set of siblings. Returns nullopt if it is malformed.
 std::optional<VersionSet> readSiblings(ByteReader& in) {
-    VersionSet out;
-    for (auto left = in.number<std::uint16_t>(); left > 0 && in.ok; --left) {
+    VersionSet siblings;
+    const auto serverCount = in.number<std::uint16_t>();
+    for (int i = 0; i < serverCount && in.ok; ++i) {
         const NodeId server{in.number<std::uint16_t>()};
-        out.versionVector[server] = in.number<std::uint32_t>();
+        siblings.versionVector[server] = in.number<std::uint32_t>();
     }
+
     while (in.ok && !in.remaining.empty()) {
-        auto txn = codec::decodeTxn(in.take(in.number<std::uint32_t>()));
-        if (!in.ok || !txn || tree::pathOf(txn->body).empty()) return std::nullopt;
-        const bool isOther = !out.versions.empty() && tree::pathOf(txn->body) != tree::pathOf(out.newest()->body);
-        if (isOther) return std::nullopt;
-        out.versions.push_back(std::make_shared<const tree::Txn>(std::move(txn).value()));
+        const auto length = in.number<std::uint32_t>();
+        tree::TxnPtr version = decodeVersion(in.take(length));
+        if (!version) return std::nullopt;
+
+        const bool isOfOtherZnode =
+            !siblings.versions.empty() && tree::pathOf(version->body) != tree::pathOf(siblings.newest()->body);
+        if (isOfOtherZnode) return std::nullopt;
+        siblings.versions.push_back(std::move(version));
     }
-    return in.ok && !out.versionVector.empty() && !out.versions.empty() ? std::optional(out) : std::nullopt;
+
+    const bool isComplete = in.ok && !siblings.versionVector.empty() && !siblings.versions.empty();
+    if (!isComplete) return std::nullopt;
+    return siblings;
 }
 
 /// Applies one record. Returns false if it is malformed.
 bool applyRecord(std::string_view content, Durable& state) {
     ByteReader in{content};
     switch (in.number<char>()) {
-        case 'V': {
-            auto txn = codec::decodeTxn(in.remaining);
-            if (!txn || tree::pathOf(txn->body).empty()) return false;
-            eventual::apply(SaveVersions{std::make_shared<const tree::Txn>(std::move(txn).value())}, state);
+        case VersionTag: {
+            const tree::TxnPtr version = decodeVersion(in.remaining);
+            if (!version) return false;
+
+            eventual::apply(SaveVersions{version}, state);
             return true;
         }
-        case 'B': {
-            const std::optional<VersionSet> known = readSiblings(in);
-            if (known) eventual::apply(SaveVersions{*known}, state);
-            return known.has_value();
+        case SiblingsTag: {
+            const std::optional<VersionSet> siblings = readSiblings(in);
+            if (!siblings) return false;
+
+            eventual::apply(SaveVersions{*siblings}, state);
+            return true;
         }
-        case 'F': {
-            const Timestamp upTo = in.stamp();
-            const bool everywhere = in.number<std::uint8_t>() != 0;
-            if (in.ok) eventual::apply(PurgeTombstones{upTo, everywhere}, state);
-            return in.ok;
+        case PurgeTag: {
+            const Timestamp cutoff = in.stamp();
+            const bool isFullyReplicated = in.number<std::uint8_t>() != 0;
+            if (!in.ok) return false;
+
+            eventual::apply(PurgeTombstones{cutoff, isFullyReplicated}, state);
+            return true;
         }
-        case 'S': {
-            const Timestamp settled = in.stamp();
+        case StampsTag: {
+            const Timestamp stableUpTo = in.stamp();
             const Timestamp newest = in.stamp();
             const auto counter = in.number<std::uint32_t>();
             if (!in.ok) return false;
-            state.stableUpTo = settled;
+
+            state.stableUpTo = stableUpTo;
             state.newestTimestamp = std::max(state.newestTimestamp, newest);
             state.maxCounter = std::max(state.maxCounter, counter);
             return true;
@@ -96,45 +124,59 @@ bool applyRecord(std::string_view content, Durable& state) {
     }
 }
 
+std::string encodeVersions(const VersionSet& versionSet) {
+    const bool isLastWriterWins = versionSet.versionVector.empty();
+    if (isLastWriterWins) return VersionTag + codec::encodeTxn(*versionSet.newest());
+
+    std::string content{SiblingsTag};
+    appendLittleEndian(content, static_cast<std::uint16_t>(versionSet.versionVector.size()));
+    for (const auto& [server, counter] : versionSet.versionVector) {
+        appendLittleEndian(content, server.value);
+        appendLittleEndian(content, counter);
+    }
+
+    for (const tree::TxnPtr& version : versionSet.versions)
+        protocols::appendRecord(content, codec::encodeTxn(*version));
+    return content;
+}
+
+std::string encodePurge(const PurgeTombstones& purge) {
+    std::string content{PurgeTag};
+    appendStamp(content, purge.cutoff);
+    appendLittleEndian(content, static_cast<std::uint8_t>(purge.isFullyReplicated));
+    return content;
+}
+
+std::string encodeStamps(const Durable& state) {
+    std::string content{StampsTag};
+    appendStamp(content, state.stableUpTo);
+    appendStamp(content, state.newestTimestamp);
+    appendLittleEndian(content, state.maxCounter);
+    return content;
+}
+
 }  // namespace
 
 std::string encodeRecord(const DurableOp& op) {
-    if (const auto* saved = std::get_if<SaveVersions>(&op)) {
-        const VersionSet& known = saved->versionSet;
-        if (known.versionVector.empty()) return protocols::encodeRecord('V' + codec::encodeTxn(*known.newest()));
-        std::string content = "B";
-        appendLittleEndian(content, static_cast<std::uint16_t>(known.versionVector.size()));
-        for (const auto& [server, counter] : known.versionVector) {
-            appendLittleEndian(content, server.value);
-            appendLittleEndian(content, counter);
-        }
-        for (const tree::TxnPtr& version : known.versions)
-            content += protocols::encodeRecord(codec::encodeTxn(*version));
-        return protocols::encodeRecord(content);
-    }
-    const auto& forget = std::get<PurgeTombstones>(op);
-    std::string content = "F";
-    appendStamp(content, forget.cutoff);
-    appendLittleEndian(content, static_cast<std::uint8_t>(forget.isFullyReplicated ? 1 : 0));
-    return protocols::encodeRecord(content);
+    if (const auto* saved = std::get_if<SaveVersions>(&op))
+        return protocols::encodeRecord(encodeVersions(saved->versionSet));
+    return protocols::encodeRecord(encodePurge(std::get<PurgeTombstones>(op)));
 }
 
 std::string encodeState(const Durable& state) {
-    std::string stamps = "S";
-    appendStamp(stamps, state.stableUpTo);
-    appendStamp(stamps, state.newestTimestamp);
-    appendLittleEndian(stamps, state.maxCounter);
-    std::string records = protocols::encodeRecord(stamps);
-    state.versions.forEach([&](const VersionSet& known) { records += encodeRecord(SaveVersions{known}); });
+    std::string records = protocols::encodeRecord(encodeStamps(state));
+    state.versions.forEach([&](const VersionSet& known) { protocols::appendRecord(records, encodeVersions(known)); });
     return std::string(LogMagic) + protocols::encodeRecordBatch(records);
 }
 
 Result<DecodedLog> decodeLog(std::string_view bytes) {
     if (!bytes.starts_with(LogMagic)) return Error{StoreFileName, "not an AP store log file"};
+
     DecodedLog out;
     const auto apply = [&out](std::string_view content) { return applyRecord(content, out.state); };
     const auto validBytes = protocols::readRecordLog(bytes, LogMagic.size(), StoreFileName, apply);
     if (!validBytes) return validBytes.error();
+
     out.validBytes = *validBytes;
     return out;
 }

@@ -25,8 +25,10 @@ struct Timestamp {
 
 /// Returns the timestamp of a version. The version's zxid holds the server ID in place of the epoch.
 inline Timestamp timestampOf(const tree::Txn& version) {
-    return {version.timeMs, version.zxid.counter(), NodeId{static_cast<std::uint16_t>(version.zxid.epoch().value)}};
+    const NodeId server{static_cast<std::uint16_t>(version.zxid.epoch().value)};
+    return {.timeMs = version.timeMs, .counter = version.zxid.counter(), .node = server};
 }
+/// Returns the zxid of the version with this timestamp, or 0 if the timestamp belongs to no write.
 inline Zxid zxidOf(const Timestamp& stamp) {
     return stamp.node ? Zxid::of(Epoch{stamp.node.value}, stamp.counter) : Zxid{};
 }
@@ -40,8 +42,12 @@ public:
     }
     /// Returns the timestamp for the next write by `self`, whose wall clock reads `wallMs`.
     Timestamp next(std::int64_t wallMs, NodeId self) {
-        m_timeMs = QS_MUTANT(ClockIgnoresOthers) ? wallMs : std::max(m_timeMs, wallMs);
-        return {m_timeMs, ++m_counter, self};
+        // The time never goes back, or a write could lose to the version that it overwrites.
+        m_timeMs = std::max(m_timeMs, wallMs);
+        if (QS_MUTANT(ClockIgnoresOthers)) m_timeMs = wallMs;
+
+        ++m_counter;
+        return {.timeMs = m_timeMs, .counter = m_counter, .node = self};
     }
 
 private:

@@ -1,5 +1,7 @@
 #include "engine/protocols/eventual/versions.h"
 
+#include <optional>
+
 namespace qs::eventual {
 
 namespace {
@@ -24,59 +26,82 @@ Revision Versions::revisionAt(std::string_view path) const {
 bool Versions::merge(const VersionSet& versions) {
     const std::string path(tree::pathOf(versions.newest()->body));
     const VersionSet* before = find(path);
-    const auto after = std::make_shared<const VersionSet>(
-        before && !QS_MUTANT(LastArrivalWins) ? mergeVersionSets(*before, versions) : versions);
-    if (before && revisionOf(*before) == revisionOf(*after)) return false;
-    updateSums(path, digestOf(after->versions) - (before ? digestOf(before->versions) : 0), before ? 0 : 1);
+
+    // The result must not depend on the order of arrival, or servers that received the same writes could differ.
+    const bool mustMerge = before && !QS_MUTANT(LastArrivalWins);
+    const auto after = std::make_shared<const VersionSet>(mustMerge ? mergeVersionSets(*before, versions) : versions);
+    const bool isUnchanged = before && revisionOf(*before) == revisionOf(*after);
+    if (isUnchanged) return false;
+
+    const std::uint64_t digestBefore = before ? digestOf(before->versions) : 0;
+    const int addedZnodes = before ? 0 : 1;
+    updateSums(path, digestOf(after->versions) - digestBefore, addedZnodes);
     m_znodes.insertOrAssign(path, after);
     indexTombstones(path, *after);
     updateTree(*after, path);
     return true;
 }
 
+/// Records in m_deleted whether `known`, the versions of `path`, include a tombstone.
 void Versions::indexTombstones(const std::string& path, const VersionSet& known) {
-    m_deleted.erase(path);
-    if (!tombstonesIn(known, Timestamp::farFuture()).empty()) m_deleted.insertOrAssign(path, true);
+    const bool hasTombstone = !tombstonesIn(known, Timestamp::farFuture()).empty();
+    if (hasTombstone) {
+        m_deleted.insertOrAssign(path, true);
+    } else {
+        m_deleted.erase(path);
+    }
 }
 
 std::vector<tree::TxnPtr> Versions::purgeTombstones(const Timestamp& upTo) {
-    std::vector<tree::TxnPtr> out;
+    // The loop below changes m_deleted, so it iterates over a copy of the paths.
     std::vector<std::string> paths;
     m_deleted.forEach([&](std::string_view path, bool) { paths.emplace_back(path); });
+
+    std::vector<tree::TxnPtr> purged;
     for (const std::string& path : paths) {
-        auto left = std::make_shared<VersionSet>(*find(path));
-        const std::vector<tree::TxnPtr> gone = tombstonesIn(*left, upTo);
-        if (gone.empty()) continue;
-        out.insert(out.end(), gone.begin(), gone.end());
-        std::erase_if(left->versions, [&](const tree::TxnPtr& version) { return contains(gone, *version); });
-        const bool isEmpty = left->versions.empty();
-        updateSums(path, 0 - digestOf(gone), isEmpty ? -1 : 0);
-        m_deleted.erase(path);
-        if (isEmpty) {
-            m_znodes.erase(path);
-        } else {
-            indexTombstones(path, *left);
-            m_znodes.insertOrAssign(path, left);
-        }
+        const std::vector<tree::TxnPtr> tombstones = tombstonesIn(*find(path), upTo);
+        if (tombstones.empty()) continue;
+
+        removeTombstones(path, tombstones);
+        purged.insert(purged.end(), tombstones.begin(), tombstones.end());
     }
-    return out;
+    return purged;
+}
+
+/// Removes `tombstones` from the versions of `path`, and forgets the znode if no version remains.
+void Versions::removeTombstones(const std::string& path, const std::vector<tree::TxnPtr>& tombstones) {
+    auto remaining = std::make_shared<VersionSet>(*find(path));
+    std::erase_if(remaining->versions, [&](const tree::TxnPtr& version) { return contains(tombstones, *version); });
+    indexTombstones(path, *remaining);
+
+    const std::uint64_t digestDelta = 0 - digestOf(tombstones);
+    if (remaining->versions.empty()) {
+        updateSums(path, digestDelta, -1);
+        m_znodes.erase(path);
+    } else {
+        updateSums(path, digestDelta, 0);
+        m_znodes.insertOrAssign(path, remaining);
+    }
 }
 
 // --- Digests -------------------------------------------------------------------------------------------------------
 
-/// Updates the subtree digests and version counts of `path` and all its ancestors.
-void Versions::updateSums(std::string_view path, std::uint64_t digest, int countDelta) {
-    for (;; path = tree::parentPath(path)) {
+/// Updates the subtree digests and znode counts of `path` and all its ancestors. Digests are sums modulo 2^64, so
+/// `digestDelta` can also subtract.
+void Versions::updateSums(std::string_view path, std::uint64_t digestDelta, int countDelta) {
+    while (true) {
         const Sum* known = m_sums.find(path);
         Sum sum = known ? *known : Sum{};
-        sum.digest += digest;
+        sum.digest += digestDelta;
         sum.count = static_cast<std::uint32_t>(static_cast<int>(sum.count) + countDelta);
         if (sum.count == 0) {
             m_sums.erase(path);
         } else {
             m_sums.insertOrAssign(path, sum);
         }
+
         if (path == "/") return;
+        path = tree::parentPath(path);
     }
 }
 
@@ -93,8 +118,10 @@ std::uint64_t Versions::digestWithoutTombstones(const Timestamp& upTo) const {
 
 std::vector<Versions::ChildDigest> Versions::childDigests(std::string_view path) const {
     std::vector<ChildDigest> out;
-    const std::string first = path == "/" ? "/" : std::string(path) + "/";
-    m_sums.forEachFrom(first, [&](std::string_view key, const Sum& sum) {
+    const std::string prefix = path == "/" ? "/" : std::string(path) + "/";
+
+    // The children of a znode are adjacent in m_sums. Returning false ends the iteration.
+    m_sums.forEachFrom(prefix, [&](std::string_view key, const Sum& sum) {
         if (key == "/") return true;  // the root sorts before its own children
         if (tree::parentPath(key) != path) return false;
         out.push_back({std::string(tree::baseName(key)), sum.digest});
@@ -104,52 +131,66 @@ std::vector<Versions::ChildDigest> Versions::childDigests(std::string_view path)
 }
 
 Timestamp Versions::oldestTombstoneTimestamp() const {
-    Timestamp out;
+    std::optional<Timestamp> oldest;
     m_deleted.forEach([&](std::string_view path, bool) {
-        const Timestamp oldest = timestampOf(*tombstonesIn(*find(path), Timestamp::farFuture()).front());
-        if (!out.node || oldest < out) out = oldest;
+        const std::vector<tree::TxnPtr> tombstones = tombstonesIn(*find(path), Timestamp::farFuture());
+        const Timestamp stamp = timestampOf(*tombstones.front());
+        if (!oldest || stamp < *oldest) oldest = stamp;
     });
-    return out;
+    return oldest.value_or(Timestamp{});
 }
 
 // --- The tree ------------------------------------------------------------------------------------------------------
 
 tree::Stat Versions::statOf(std::string_view path) const {
     const tree::Znode& znode = *m_tree.find(path);
-    tree::Stat out;
-    out.numChildren = znode.childCount;
+    tree::Stat stat;
+    stat.numChildren = znode.childCount;
+
     const VersionSet* known = find(path);
     const tree::TxnPtr version = known ? known->newestLiveVersion() : nullptr;
-    if (!version) return out;
-    out.czxid = out.mzxid = out.pzxid = version->zxid;
-    out.ctimeMs = out.mtimeMs = version->timeMs;
-    out.dataLength = static_cast<std::int32_t>(znode.data.length());
-    return out;
+    if (!version) return stat;
+
+    // Servers may have seen different earlier versions, so every zxid and time comes from the newest one.
+    stat.czxid = stat.mzxid = stat.pzxid = version->zxid;
+    stat.ctimeMs = stat.mtimeMs = version->timeMs;
+    stat.dataLength = static_cast<std::int32_t>(znode.data.length());
+    return stat;
 }
 
+/// Makes the tree show `known`, the new versions of `path`.
 void Versions::updateTree(const VersionSet& known, const std::string& path) {
     const tree::Txn& version = *known.newest();
-    if (!known.newestLiveVersion()) {
-        if (!m_tree.find(path)) return;
-        m_tree.apply(derivedTxn(version, tree::SetDataTxn{path, {}, 0}));
-        return removeUnused(version, path);
-    }
-    if (m_tree.find(path)) {
+    const bool exists = known.newestLiveVersion() != nullptr;
+    const bool isInTree = m_tree.find(path) != nullptr;
+
+    if (exists && isInTree) {
         m_tree.apply(derivedTxn(version, tree::SetDataTxn{path, dataOf(known), 0}));
-        return;
+    } else if (exists) {
+        createWithAncestors(version, path, dataOf(known));
+    } else if (isInTree) {
+        // A deleted znode remains as an empty placeholder for as long as it has children.
+        m_tree.apply(derivedTxn(version, tree::SetDataTxn{path, {}, 0}));
+        removeUnused(version, path);
     }
-    std::vector<std::string> missing;
-    for (std::string_view ancestor = tree::parentPath(path); !m_tree.find(ancestor);
-         ancestor = tree::parentPath(ancestor))
-        missing.emplace_back(ancestor);
-    const auto create = [&](const std::string& at, tree::Data data) {
+}
+
+/// Creates the znode, and an empty placeholder for each missing ancestor. Versions arrive in any order, so a child can
+/// arrive before its parent.
+void Versions::createWithAncestors(const tree::Txn& version, const std::string& path, tree::Data data) {
+    const auto create = [&](std::string_view at, tree::Data content) {
         m_tree.apply(
-            derivedTxn(version, tree::CreateTxn{at, std::move(data), tree::openAcl(), tree::ZnodeKind::Persistent,
-                                                tree::CreateTxn::IncrementCversion}));
+            derivedTxn(version, tree::CreateTxn{std::string(at), std::move(content), tree::openAcl(),
+                                                tree::ZnodeKind::Persistent, tree::CreateTxn::IncrementCversion}));
     };
-    for (; !missing.empty(); missing.pop_back())
-        create(missing.back(), {});
-    create(path, dataOf(known));
+
+    std::vector<std::string_view> missing;  // deepest first
+    for (std::string_view at = tree::parentPath(path); !m_tree.find(at); at = tree::parentPath(at))
+        missing.push_back(at);
+
+    for (auto ancestor = missing.rbegin(); ancestor != missing.rend(); ++ancestor)
+        create(*ancestor, {});
+    create(path, std::move(data));
 }
 
 /// Removes the znode and then its ancestors, stopping at the first one that has a live version or children.

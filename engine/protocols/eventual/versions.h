@@ -57,12 +57,14 @@ public:
 private:
     struct Sum {
         std::uint64_t digest = 0;
-        std::uint32_t count = 0;  ///< number of versions in the subtree; always positive
+        std::uint32_t count = 0;  ///< number of znodes with versions in the subtree; always positive
     };
 
-    void updateSums(std::string_view path, std::uint64_t digest, int countDelta);
+    void updateSums(std::string_view path, std::uint64_t digestDelta, int countDelta);
     void indexTombstones(const std::string& path, const VersionSet& known);
+    void removeTombstones(const std::string& path, const std::vector<tree::TxnPtr>& tombstones);
     void updateTree(const VersionSet& known, const std::string& path);
+    void createWithAncestors(const tree::Txn& version, const std::string& path, tree::Data data);
     void removeUnused(const tree::Txn& version, std::string path);
 
     PersistentMap<std::string, VersionSetPtr, tree::PathLess> m_znodes;
