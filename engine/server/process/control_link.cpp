@@ -33,11 +33,12 @@ Result<int> duplicateDescriptor(const char* variable) {
 
 }  // namespace
 
-Result<std::unique_ptr<ControlLink>> ControlLink::open(asio::io_context& loop, std::function<void()> onEnd) {
+Result<std::unique_ptr<ControlLink>> ControlLink::open(asio::io_context& loop, std::function<void()> onEnd,
+                                                       std::uint64_t commandCount) {
     if (!std::getenv(control::DescriptorEnvVar)) return std::unique_ptr<ControlLink>();
     const auto descriptor = duplicateDescriptor(control::DescriptorEnvVar);
     if (!descriptor) return descriptor.error();
-    return std::unique_ptr<ControlLink>(new ControlLink(loop, *descriptor, std::move(onEnd)));
+    return std::unique_ptr<ControlLink>(new ControlLink(loop, *descriptor, std::move(onEnd), commandCount));
 }
 
 Result<std::unique_ptr<control::TraceQueue>> ControlLink::openTraceQueue() {
@@ -46,8 +47,9 @@ Result<std::unique_ptr<control::TraceQueue>> ControlLink::openTraceQueue() {
     return std::make_unique<control::TraceQueue>(*descriptor);
 }
 
-ControlLink::ControlLink(asio::io_context& loop, int descriptor, std::function<void()> onEnd)
-    : m_descriptor(loop, descriptor), m_onEnd(std::move(onEnd)) {
+ControlLink::ControlLink(asio::io_context& loop, int descriptor, std::function<void()> onEnd,
+                         std::uint64_t commandCount)
+    : m_descriptor(loop, descriptor), m_onEnd(std::move(onEnd)), m_commandCount(commandCount) {
     m_descriptor.non_blocking(true);
     listen();
 }

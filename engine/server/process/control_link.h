@@ -24,8 +24,11 @@ class ControlLink {
 public:
     /// Opens the channel on the descriptor given by the environment variable control::DescriptorEnvVar. Returns null
     /// if the variable is unset, or an error if it is not an open descriptor. `onEnd` is called when the supervisor
-    /// closes the channel.
-    static Result<std::unique_ptr<ControlLink>> open(asio::io_context& loop, std::function<void()> onEnd);
+    /// closes the channel. `commandCount` is the commandCount() of this process's previous link, if it had one.
+    static Result<std::unique_ptr<ControlLink>> open(asio::io_context& loop, std::function<void()> onEnd,
+                                                     std::uint64_t commandCount = 0);
+    /// Returns the number of commands that the process has received, including malformed ones.
+    std::uint64_t commandCount() const { return m_commandCount; }
     /// Sets the handler for control commands. A command is complete when `onCommand` returns.
     void setCommandHandler(std::function<void(const control::ControlCommand&)> onCommand) {
         m_onCommand = std::move(onCommand);
@@ -51,7 +54,7 @@ public:
     void pause(const std::function<bool()>& isPaused);
 
 private:
-    ControlLink(asio::io_context& loop, int descriptor, std::function<void()> onEnd);
+    ControlLink(asio::io_context& loop, int descriptor, std::function<void()> onEnd, std::uint64_t commandCount);
     void listen();
     /// Executes the commands that have arrived. Returns false if the channel has closed.
     bool read();
@@ -66,8 +69,8 @@ private:
     std::function<void()> m_onEnd;
     std::function<void(const control::ControlCommand&)> m_onCommand;
     std::string m_line;
-    std::uint64_t m_commandCount = 0;  ///< commands received, including malformed ones
-    bool m_donePending = false;        ///< the new m_commandCount has not been reported yet
+    std::uint64_t m_commandCount;
+    bool m_donePending = false;  ///< the new m_commandCount has not been reported yet
     std::string m_out;
     std::size_t m_written = 0;  ///< bytes of m_out already written
     bool m_waiting = false;     ///< the channel is full, so writing is paused until it becomes writable

@@ -45,16 +45,19 @@ void useBatchScheduling() {
 }
 
 /// Runs the server. Returns its exit code, or nullopt if it must restart with the full transaction log.
-std::optional<int> serve(const config::ZooConfig& config, NodeId self, Server::HistoryScope history) {
+/// `controlCommandCount` lasts across such restarts, because the supervisor counts from the start of the process.
+std::optional<int> serve(const config::ZooConfig& config, NodeId self, Server::HistoryScope history,
+                         std::uint64_t& controlCommandCount) {
     asio::io_context loop(1);
     asio::signal_set signals(loop, SIGTERM, SIGINT);
     signals.async_wait([&loop](const asio::error_code& error, int) {
         if (!error) loop.stop();
     });
-    const auto control = ControlLink::open(loop, [&loop] {
+    const auto onParentExited = [&loop] {
         logLine(LogLevel::Warn, "the parent process has exited; shutting down");
         loop.stop();
-    });
+    };
+    const auto control = ControlLink::open(loop, onParentExited, controlCommandCount);
     if (!control) return failStartup(control.error());
     Server::SupervisorHooks supervisor;
     if (ControlLink* link = control->get()) {
@@ -85,6 +88,7 @@ std::optional<int> serve(const config::ZooConfig& config, NodeId self, Server::H
         logLine(LogLevel::Error, broken.what());
         return ExitFailed;
     }
+    if (*control) controlCommandCount = (*control)->commandCount();
     if ((*server)->requestsRestart()) return std::nullopt;
     const std::string& failure = (*server)->failureReason();
     if (failure.empty()) return 0;
@@ -95,6 +99,7 @@ std::optional<int> serve(const config::ZooConfig& config, NodeId self, Server::H
 /// Reads the configuration file and runs the server, restarting it on request. Returns the exit code.
 int serve(const std::string& file) {
     auto history = Server::HistoryScope::Recent;
+    std::uint64_t controlCommandCount = 0;
     while (true) {
         const auto text = readText(file);  // reread each time, because a reconfiguration changes the file
         if (!text) return failStartup(text.error());
@@ -104,7 +109,7 @@ int serve(const std::string& file) {
             logLine(LogLevel::Warn, warning.message());
         const auto self = readServerId(*config);
         if (!self) return failStartup(self.error());
-        if (const std::optional<int> code = serve(*config, *self, history)) return *code;
+        if (const std::optional<int> code = serve(*config, *self, history, controlCommandCount)) return *code;
         logLine(LogLevel::Warn,
                 "the leader requested a truncation to a zxid older than the in-memory history; restarting with "
                 "the full transaction log");
