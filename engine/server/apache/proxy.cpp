@@ -94,6 +94,7 @@ void Proxy::execute(const control::ControlCommand& command) {
             m_recorder.setTrigger(c);
             if (c.events.empty()) m_isPaused = false;
         },
+        [](const control::Barrier&) {},
         [&](const control::Resume&) { m_isPaused = false; },
         [&](const control::Reconfigure& c) {
             if (!m_isPaused) m_peers.reconfigure(c);

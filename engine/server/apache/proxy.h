@@ -18,6 +18,8 @@ public:
     /// Opens the ports. The event loop throws std::runtime_error if a port is unavailable.
     void start() { poll(); }
     void execute(const control::ControlCommand& command);
+    /// Passes the records so far to the supervisor.
+    void flushTrace() { m_traceSender.flush(); }
 
 private:
     void poll();

@@ -48,7 +48,7 @@ int runProxy(const config::ZooConfig& config, NodeId self, Result<storage::Recov
     Proxy proxy(loop, **link, **traceQueue, config, self, takeState());
     for (const control::ControlCommand& command : *commands)
         proxy.execute(command);
-    (*link)->setCommandHandler(std::bind_front(&Proxy::execute, &proxy));
+    (*link)->setCommandHandler(std::bind_front(&Proxy::execute, &proxy), [&proxy] { proxy.flushTrace(); });
     proxy.start();
     loop.run();
     return 0;

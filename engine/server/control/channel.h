@@ -1,7 +1,8 @@
 // The control channel carries output from a replica to its supervisor, the process that started it.
 //   channel = (status '\n' | "DONE" SPACE count '\n' | "PAUSED\n" | "CLIENT" SPACE connection '\n' | "UNTRACED\n")*
 // Status lines are described in status.h. The count is the number of control commands (control_command.h) handled since
-// startup, including malformed ones.
+// startup, including malformed ones. DONE follows the records of those commands, and of the input that was ready when
+// they arrived.
 //
 // The trace travels beside the channel, in a TraceQueue. Its frames are trace stream sections
 // (engine/trace/stream/stream_writer.h), and a stream header starts a new stream. The records differ from those in an

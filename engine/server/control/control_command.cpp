@@ -92,6 +92,7 @@ ControlCommand read(CommandReader& reader) {
     if (verb == "trigger")
         return SetTrigger{reader.optionalWord(), reader.optionalWord(), reader.hexBytes(),
                           reader.either("before", "after") == "after"};
+    if (verb == "barrier") return Barrier{};
     if (verb == "resume") return Resume{};
     if (verb == "require-admission") return RequireAdmission{};
     if (verb == "hold") return HoldRequests{{reader.optionalWord(), reader.hexBytes()}};
@@ -150,6 +151,7 @@ std::string toLine(const ControlCommand& command) {
                           [](const AdmitClient& o) {
                               return fmt::format("admit {} {}", o.connection.value, static_cast<int>(o.lost));
                           },
+                          [](const Barrier&) { return std::string("barrier"); },
                           [](const Resume&) { return std::string("resume"); },
                           [](const Reconfigure& o) { return fmt::format("reconfig {} {}", o.fromVersion, o.members); },
                       },

@@ -5,7 +5,7 @@
 //         | "disk" ("ok" | "full" | "nofiles" | "failing" | "slow" FACTOR) | "trace" ("protocol" | "full")
 //         | "trigger" (EVENTS | "-") (KIND | "-") (HEX_PATH | "-") ("before" | "after") | "resume"
 //         | "reconfig" VERSION MEMBERS | "drop-response" SESSION | "require-admission" | "admit" CONNECTION LOST
-//         | "hold" (OPERATION | "-") (HEX_PATH | "-")
+//         | "hold" (OPERATION | "-") (HEX_PATH | "-") | "barrier"
 // "in" is the direction from peer SID to the replica. To cut one direction, send the command to both ends.
 #pragma once
 
@@ -107,9 +107,13 @@ struct AdmitClient {
     LostMessage lost = LostMessage::None;
     bool operator==(const AdmitClient&) const = default;
 };
+/// Does nothing. Its acknowledgment shows that the replica's trace is up to date. See channel.h.
+struct Barrier {
+    bool operator==(const Barrier&) const = default;
+};
 struct ControlCommand : std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, SetClientFault,
                                      SetDiskFault, SetReadTracing, SetTrigger, Resume, Reconfigure, DropResponse,
-                                     RequireAdmission, HoldRequests, AdmitClient> {
+                                     RequireAdmission, HoldRequests, AdmitClient, Barrier> {
     using variant::variant;
     QS_DECLARE_SPECIAL_MEMBERS(ControlCommand);
 };

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <asio/buffer.hpp>
+#include <asio/post.hpp>
 #include <cerrno>
 #include <cstdlib>
 #include <sstream>
@@ -56,7 +57,11 @@ ControlLink::ControlLink(asio::io_context& loop, int descriptor, std::function<v
 
 void ControlLink::listen() {
     m_descriptor.async_wait(asio::posix::stream_descriptor::wait_read, [this](const asio::error_code& error) {
-        if (error != asio::error::operation_aborted && read()) listen();
+        if (error == asio::error::operation_aborted || !read()) return;
+
+        // The acknowledgment waits for the other input that is ready now, such as the close of a killed peer.
+        asio::post(m_descriptor.get_executor(), [this] { acknowledge(); });
+        listen();
     });
 }
 
@@ -70,13 +75,24 @@ bool ControlLink::read() {
     return false;
 }
 
+void ControlLink::acknowledge() {
+    if (m_acknowledgedCount == m_commandCount) return;
+
+    if (m_flushTrace) m_flushTrace();
+    m_acknowledgedCount = m_commandCount;
+    m_donePending = true;
+    if (!m_waiting) write();
+}
+
 void ControlLink::pause(const std::function<bool()>& isPaused) {
     m_out += fmt::format("{}\n", control::PausedLine);
     do {
+        acknowledge();
         writeBlocking();
         pollfd channel{m_descriptor.native_handle(), POLLIN, 0};
         ::poll(&channel, 1, -1);
     } while (read() && isPaused());
+    acknowledge();
 }
 
 void ControlLink::onBytes(std::string_view bytes) {
@@ -87,9 +103,7 @@ void ControlLink::onBytes(std::string_view bytes) {
         if (!command) logLine(LogLevel::Warn, "control channel: " + command.error().message());
         if (command && m_onCommand) m_onCommand(*command);
         ++m_commandCount;
-        m_donePending = true;
     }
-    if (m_donePending && !m_waiting) write();
     if (m_line.size() > MaxLineBytes) m_line.clear();
 }
 
@@ -132,7 +146,7 @@ void ControlLink::writeBlocking() {
 }
 
 void ControlLink::appendUpdates() {
-    if (std::exchange(m_donePending, false)) m_out += control::formatDoneLine(m_commandCount) + '\n';
+    if (std::exchange(m_donePending, false)) m_out += control::formatDoneLine(m_acknowledgedCount) + '\n';
     if (m_pendingStatus) m_out += control::toLine(*std::exchange(m_pendingStatus, std::nullopt)) + '\n';
 }
 

@@ -29,9 +29,11 @@ public:
                                                      std::uint64_t commandCount = 0);
     /// Returns the number of commands that the process has received, including malformed ones.
     std::uint64_t commandCount() const { return m_commandCount; }
-    /// Sets the handler for control commands. A command is complete when `onCommand` returns.
-    void setCommandHandler(std::function<void(const control::ControlCommand&)> onCommand) {
+    /// Sets the handler for control commands. The link calls `flushTrace` before it acknowledges commands.
+    void setCommandHandler(std::function<void(const control::ControlCommand&)> onCommand,
+                           std::function<void()> flushTrace) {
         m_onCommand = std::move(onCommand);
+        m_flushTrace = std::move(flushTrace);
     }
 
     /// Returns the trace level from the environment variable control::TraceLevelEnvVar, or Off if it is unset. Returns
@@ -58,6 +60,8 @@ private:
     void listen();
     /// Executes the commands that have arrived. Returns false if the channel has closed.
     bool read();
+    /// Sends the records and then the DONE line, if there have been commands since the last one.
+    void acknowledge();
     void sendLine(std::string_view line);
     void writeBlocking();
     void onBytes(std::string_view bytes);
@@ -68,9 +72,11 @@ private:
     asio::posix::stream_descriptor m_descriptor;
     std::function<void()> m_onEnd;
     std::function<void(const control::ControlCommand&)> m_onCommand;
+    std::function<void()> m_flushTrace;
     std::string m_line;
     std::uint64_t m_commandCount;
-    bool m_donePending = false;  ///< the new m_commandCount has not been reported yet
+    std::uint64_t m_acknowledgedCount = 0;  ///< the commands whose records are in the trace queue
+    bool m_donePending = false;             ///< the new m_acknowledgedCount has not been reported yet
     std::string m_out;
     std::size_t m_written = 0;  ///< bytes of m_out already written
     bool m_waiting = false;     ///< the channel is full, so writing is paused until it becomes writable

@@ -81,7 +81,8 @@ std::optional<int> serve(const config::ZooConfig& config, NodeId self, Server::H
     if (!server) return failStartup(server.error());
     if (*control)
         (*control)->setCommandHandler(
-            [&](const control::ControlCommand& command) { (*server)->executeCommand(command); });
+            [&](const control::ControlCommand& command) { (*server)->executeCommand(command); },
+            [&] { (*server)->flushTrace(); });
     try {
         loop.run();
     } catch (const CheckFailed& broken) {

@@ -162,6 +162,7 @@ void Server::executeCommand(const control::ControlCommand& command) {
                        if (m_recorder) m_recorder->setTrigger(o);
                        if (o.events.empty()) m_isPaused = false;
                    },
+                   [](const control::Barrier&) {},
                    [&](const control::Resume&) { m_isPaused = false; },
                    [&](const control::Reconfigure& o) {
                        if (!m_isPaused) feed(replica::Reconfigure{o.members, o.fromVersion});

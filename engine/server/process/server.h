@@ -54,6 +54,8 @@ public:
 
     /// Executes a control command from the supervisor.
     void executeCommand(const control::ControlCommand& command);
+    /// Passes the records so far to the supervisor.
+    void flushTrace();
 
     /// Returns the error that stopped the event loop, or an empty string if the server has not failed.
     const std::string& failureReason() const { return m_failure; }
@@ -84,7 +86,6 @@ protected:
     /// Steps the replica and executes its effects. The caller records a protocol's input in the trace first.
     void feed(const replica::Input& input);
     void flushSoon();
-    void flushTrace();
     void fail(const std::string& reason);
     VirtualTime now() const;
 

@@ -29,6 +29,7 @@ private slots:
             {SetDiskFault{FaultKind::Disk}, "disk ok"},
             {SetReadTracing{true}, "trace full"},
             {SetReadTracing{false}, "trace protocol"},
+            {Barrier{}, "barrier"},
         };
         for (const auto& [command, line] : commands) {
             QCOMPARE(toLine(command), line);
