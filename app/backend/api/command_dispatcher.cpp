@@ -22,6 +22,11 @@ void CommandDispatcher::reportStatus(ResponseCallback callback) {
     m_backend.call(&Backend::reportStatus);
 }
 
+void CommandDispatcher::awaitServers(ResponseCallback callback) {
+    m_pending.append(std::move(callback));
+    m_backend.call(&RunControl::awaitServers);
+}
+
 void CommandDispatcher::dispatchResponse(bool ok, const Text& text) {
     if (!m_pending.isEmpty()) m_pending.dequeue()(ok, text);
 }

@@ -126,6 +126,10 @@ public:
     virtual ~RunControl() = default;
 
     virtual void beginRun(const RunScope& scope) = 0;
+    /// The barrier between two steps. It is complete when every running server has executed the earlier commands and
+    /// has sent its records. The trace up to the time of the response then contains them all. Frozen and dead servers
+    /// do nothing, so they are not awaited.
+    virtual void awaitServers() = 0;
     /// Removes the run's faults, and expires its program's sessions. This continues even if the call is not repeated.
     virtual void endRun(qint64 run) = 0;
 };

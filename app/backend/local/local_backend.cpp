@@ -185,6 +185,15 @@ void LocalBackend::executeInRun(const ScopedCommand& scoped) {
     respond(command::formatRedacted(scoped.command), m_runs ? m_runs->execute(scoped) : notRunningError());
 }
 
+void LocalBackend::awaitServers() {
+    if (!m_runs) return respond({}, notRunningError());
+
+    m_servers.sendBarrier();
+    const auto onComplete = [this] { emit commandFinished({}, true, {}); };
+    const auto onTimeout = [this](NodeId late) { emit commandFinished({}, true, Text("server " + toString(late))); };
+    m_responses.enqueue(onComplete, onTimeout);
+}
+
 void LocalBackend::endRun(qint64 run) {
     respond({}, m_runs ? m_runs->end(run) : notRunningError());
     updateReadTracing();

@@ -47,6 +47,7 @@ public:
     void beginRun(const RunScope& scope) override;
     /// Like execute(), but the command belongs to a run, whose end undoes it.
     void executeInRun(const ScopedCommand& scoped);
+    void awaitServers() override;
     void endRun(qint64 run) override;
     void reportServers() override;
     void setTrigger(const control::SetTrigger& trigger) override;

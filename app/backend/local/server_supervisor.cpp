@@ -341,6 +341,11 @@ void ServerSupervisor::applySetting(const control::ControlCommand& setting) {
         send(server, setting);
 }
 
+void ServerSupervisor::sendBarrier() {
+    for (const auto& [server, s] : m_servers)
+        if (!s.process->isFrozen()) send(server, control::Barrier{});
+}
+
 void ServerSupervisor::setTrigger(const control::SetTrigger& trigger) {
     m_trigger = trigger;
     for (auto& [server, s] : m_servers) {

@@ -66,6 +66,8 @@ public:
     void send(NodeId server, const control::ControlCommand& controlCommand);
     /// Sends the command to all servers, including those that start later. It replaces the last one of its type.
     void applySetting(const control::ControlCommand& setting);
+    /// Makes the next response wait until each running server has acknowledged a control::Barrier.
+    void sendBarrier();
     /// Also applies to servers that start later.
     void setTrigger(const control::SetTrigger& trigger);
     void resume(NodeId server);

@@ -44,6 +44,7 @@ public:
     void stop() override;
     void setTrigger(const control::SetTrigger& trigger) override { sendRequest({trigger, QString()}); }
     void beginRun(const RunScope& scope) override { sendRequest({scope, QString()}); }
+    void awaitServers() override { sendRequest({daemon_protocol::AwaitServers{}, QString()}); }
     void endRun(qint64) override { sendRequest({daemon_protocol::EndRun{}, QString()}); }
     void resumeServer(NodeId server) override;
     void setReadTracing(bool on) override;

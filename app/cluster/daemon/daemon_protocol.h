@@ -13,7 +13,7 @@
 
 namespace qs::app::daemon_protocol {
 
-inline constexpr quint32 Version = 13;
+inline constexpr quint32 Version = 14;
 
 // --- Daemon to client
 
@@ -27,7 +27,8 @@ struct TraceBlock {
     QByteArray bytes;
     bool operator==(const TraceBlock&) const = default;
 };
-/// The response to a Request, control::SetTrigger, RunScope or EndRun. Responses are sent in request order.
+/// The response to a Request, control::SetTrigger, RunScope, AwaitServers or EndRun. Responses are sent in
+/// request order.
 struct Response {
     bool ok = false;
     Text text;
@@ -112,6 +113,10 @@ struct ResumeServer {
     NodeId server;
     bool operator==(const ResumeServer&) const = default;
 };
+/// See RunControl::awaitServers().
+struct AwaitServers {
+    bool operator==(const AwaitServers&) const = default;
+};
 /// Ends the run that the client has begun by sending a RunScope. The end of the connection has the same effect.
 struct EndRun {
     bool operator==(const EndRun&) const = default;
@@ -120,7 +125,7 @@ struct EndRun {
 using Message =
     std::variant<Hello, TraceBlock, Response, EndpointsUpdate, LeaderUpdate, RecordRate, UsageReport, LogLine,
                  ClusterFailed, Request, Subscribe, TraceStart, ReadTracing, ClientResponse, ServerPaused,
-                 ReportRequest, ServersReport, control::SetTrigger, ResumeServer, RunScope, EndRun>;
+                 ReportRequest, ServersReport, control::SetTrigger, ResumeServer, RunScope, EndRun, AwaitServers>;
 
 QByteArray encode(Message message);
 

@@ -156,6 +156,7 @@ void DaemonServer::handleRequestMessage(QLocalSocket* socket, const daemon_proto
                        m_clients.at(socket).run = m.program.run;
                        m_dispatcher.call(&RunControl::beginRun, m, respond);
                    },
+                   [&](const AwaitServers&) { m_dispatcher.awaitServers(respond); },
                    [&](const EndRun&) { m_dispatcher.call(&RunControl::endRun, m_clients.at(socket).run, respond); },
                    [&](const ReportRequest&) {
                        m_reportRequesters.enqueue(socket);

@@ -53,6 +53,7 @@ const std::vector<daemon_protocol::Message>& examples() {
         daemon_protocol::ResumeServer{NodeId{1}},
         RunScope{{7, 8, true, true}, true, true},
         daemon_protocol::EndRun{},
+        daemon_protocol::AwaitServers{},
     };
     return all;
 }
