@@ -12,8 +12,8 @@ namespace qs::app {
 
 namespace {
 
-/// Time within which servers report a command's immediate effects, such as a crash.
-constexpr VirtualTime MaxEffectDelay = VirtualTime::ofMs(30);
+/// A server that has just started acknowledges nothing until it has read its data.
+constexpr std::chrono::seconds BarrierTimeout{60};
 /// A trigger is armed this long before a preceding delay ends. An armed trigger can slow the servers down.
 constexpr VirtualTime TriggerLead = VirtualTime::ofMs(500);
 constexpr VirtualTime PauseTimeout = VirtualTime::ofMs(2000);
@@ -40,6 +40,12 @@ bool isCommand(const scenario::StepList& steps, std::size_t index) {
 bool mayHitFirstRequest(const scenario::StepList& steps, std::size_t index) {
     return isOneOf<scenario::WaitForClient>(steps[index].action) &&
            (isCommand<command::DropResponse>(steps, index + 1) || isCommand<command::Inject>(steps, index + 1));
+}
+
+/// Returns true for `expect injected`. The trace shows that the fault has fired before the servers have carried it out.
+bool awaitsInjection(const scenario::StepAction& action) {
+    const auto* expected = std::get_if<scenario::ExpectProgram>(&action);
+    return expected && expected->condition == scenario::ExpectProgram::Condition::Injected;
 }
 
 /// Returns the types of the records that can complete the step (see scenario::StepEvaluator). A server cannot pause
@@ -234,8 +240,27 @@ void LocalScenarioRunner::play(scenario::Scenario steps, std::function<void()> o
     m_timesDone = 0;
     m_started = false;
     m_isPlaying = true;
-    m_effectsUpTo = present() + MaxEffectDelay;
-    proceed();
+    awaitEffects();
+}
+
+void LocalScenarioRunner::awaitEffects() {
+    ++m_pendingBarriers;
+    requestBarrier(QDeadlineTimer(BarrierTimeout));
+}
+
+void LocalScenarioRunner::requestBarrier(QDeadlineTimer deadline) {
+    m_dispatcher.awaitServers([this, deadline](bool ok, const Text& response) {
+        const bool isServerLate = ok && !response.empty();
+        if (isServerLate && m_isPlaying && !deadline.hasExpired()) return requestBarrier(deadline);
+
+        --m_pendingBarriers;
+        if (!ok) return fail(response.english);
+        if (isServerLate)
+            return fail(fmt::format("{} has not responded for {} s", response.english, BarrierTimeout.count()));
+
+        m_effectsUpTo = present();
+        proceed();
+    });
 }
 
 void LocalScenarioRunner::onServerPaused(NodeId server, VirtualTime time) {
@@ -289,7 +314,8 @@ void LocalScenarioRunner::observe(const client::ResponseWithClientName& response
 
 /// Returns true once the trace contains the last command and its effects, so that the next step can run.
 bool LocalScenarioRunner::isReady() const {
-    return m_isPlaying && !m_awaitingResponse && !m_executed && m_now >= m_effectsUpTo;
+    const bool hasEffects = !m_executed && m_pendingBarriers == 0 && m_now >= m_effectsUpTo;
+    return m_isPlaying && !m_awaitingResponse && hasEffects;
 }
 
 void LocalScenarioRunner::ignoreEarlierHistory(VirtualTime start, bool hasProgram) {
@@ -337,7 +363,6 @@ void LocalScenarioRunner::checkCommandIssued(const trace::Record& record) {
     const auto* issued = trace::as<trace::CommandIssued>(record);
     if (!issued || !m_executed || m_model->tables.text(issued->text) != *m_executed) return;
     m_executed.reset();
-    m_effectsUpTo = record.at + MaxEffectDelay;
     observeUnseen(m_unseen.size());
 }
 
@@ -432,6 +457,7 @@ void LocalScenarioRunner::runSteps() {
         if (attempt(action) == Progress::Waiting) return;
         ++m_next;
         m_started = false;
+        if (awaitsInjection(action)) return awaitEffects();
     }
     finish(std::nullopt);
 }
@@ -472,13 +498,18 @@ LocalScenarioRunner::Progress LocalScenarioRunner::execute(const scenario::RunCo
         ++m_timesDone;
         if (const auto* request = std::get_if<command::ClientRequest>(&given))
             m_evaluator.onRequestSent(request->client);
-        proceed();
+        awaitEffects();
     });
     return Progress::Waiting;
 }
 
 void LocalScenarioRunner::fail(const std::string& reason) {
-    if (m_isPlaying) finish(Error{m_scenario.file + ":" + std::to_string(m_scenario.steps[m_next].line), reason});
+    if (!m_isPlaying) return;
+
+    // A barrier can fail after the last step.
+    std::string location = m_scenario.file;
+    if (m_next < m_scenario.steps.size()) location += ":" + std::to_string(m_scenario.steps[m_next].line);
+    finish(Error{location, reason});
 }
 
 void LocalScenarioRunner::cancel() {

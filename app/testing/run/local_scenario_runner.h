@@ -3,8 +3,12 @@
 // The trace arrives some milliseconds late. Commands that follow an `on` step are nevertheless exact: the servers get a
 // trigger in advance, pause at each record that may be the event, and stay paused until the runner has caught up and
 // executed those commands.
+//
+// After each command, the steps wait at a barrier (RunControl::awaitServers()). The next step therefore sees the
+// command's immediate effects, however slow the machine is.
 #pragma once
 
+#include <QDeadlineTimer>
 #include <deque>
 #include <functional>
 #include <map>
@@ -74,6 +78,9 @@ private:
     /// Returns the current time in the trace's clock.
     VirtualTime present() const;
     bool isReady() const;
+    /// Holds the steps until the trace contains everything that the servers have done so far.
+    void awaitEffects();
+    void requestBarrier(QDeadlineTimer deadline);
     VirtualTime dueTime(const scenario::DelayStep& delay, VirtualTime start) const;
     Progress awaitPause();
     control::SetTrigger nextTrigger() const;
@@ -114,7 +121,8 @@ private:
     trace::CommandSource m_source = trace::CommandSource::Scenario;
     bool m_awaitingResponse = false;
     std::optional<std::string> m_executed;  ///< a command that was sent but has not appeared in the trace yet
-    VirtualTime m_effectsUpTo;              ///< time by which the servers will have reported the last command's effects
+    int m_pendingBarriers = 0;              ///< a canceled play() can leave one behind
+    VirtualTime m_effectsUpTo;              ///< when the last barrier was complete
     VirtualTime m_runStart;                 ///< the time from which `at` steps are measured
     bool m_forgetsHistory = false;          ///< writes before m_runStart have yet to be forgotten
     std::set<SessionId> m_earlierSessions;  ///< the sessions that were open at m_runStart
