@@ -292,8 +292,7 @@ void FaultAudit::onReaction(const std::string& client, VirtualTime time) {
 // --- Results
 
 bool FaultAudit::hasInjected(VirtualTime time) const {
-    constexpr VirtualTime MaxEffectDelay = VirtualTime::ofMs(30);
-    if (m_faults.empty() || time < m_faults.back().time + MaxEffectDelay) return false;
+    if (m_faults.empty() || time < m_faults.back().time) return false;
     return !isPending(Need::Trigger) && !isPending(Need::EndedSession);
 }
 
