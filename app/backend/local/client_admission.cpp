@@ -19,7 +19,7 @@ void ClientAdmission::update(const trace::Batch& batch) {
 /// The name depends on the sessions that are open, so the trace must have reached the client's request.
 bool ClientAdmission::tryToAdmit(WaitingClient& client) {
     const ConnectionId connection = m_trace.collector().mergedConnection(client.server, client.connection);
-    if (!client.lost) client.lost = m_injector.onGateReached(client.server, client.connection);
+    if (!client.lost) client.lost = askInjector(client, connection);
     if (!connection) return false;
     if (m_names.isOpening(connection) && !client.isNamed) {
         if (!client.program) client.program = findProgram(connection);
@@ -29,6 +29,15 @@ bool ClientAdmission::tryToAdmit(WaitingClient& client) {
         client.isNamed = true;
     }
     return m_servers.admit(client.server, {client.connection, *client.lost});
+}
+
+LostMessage ClientAdmission::askInjector(const WaitingClient& client, ConnectionId traced) {
+    executor::GatedConnection gated{client.server, client.connection};
+    if (m_names.isConnected(traced)) {
+        gated.client = m_names.nameOf(traced);
+        gated.sessionTimeout = m_names.sessionTimeoutOf(gated.client);
+    }
+    return m_target.injector().onGateReached(m_target, gated);
 }
 
 PeerProgram ClientAdmission::findProgram(ConnectionId connection) {

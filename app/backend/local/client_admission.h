@@ -4,10 +4,10 @@
 #pragma once
 
 #include "app/backend/local/external_client_names.h"
-#include "app/backend/local/fault_injector.h"
 #include "app/backend/local/server_supervisor.h"
 #include "app/common/monotonic_clock.h"
 #include "app/net/peer_program.h"
+#include "engine/simulation/executor/fault_injector.h"
 
 namespace qs::app {
 
@@ -15,12 +15,8 @@ class ClientAdmission {
 public:
     /// The referenced objects must outlive this one.
     ClientAdmission(ServerSupervisor& servers, LocalTraceSource& traceSource, ExternalClientNames& names,
-                    FaultInjector& injector, ProgramNames::NameStatusLookup statusOf)
-        : m_servers(servers),
-          m_trace(traceSource),
-          m_names(names),
-          m_injector(injector),
-          m_statusOf(std::move(statusOf)) {}
+                    executor::FaultTarget& target, ProgramNames::NameStatusLookup statusOf)
+        : m_servers(servers), m_trace(traceSource), m_names(names), m_target(target), m_statusOf(std::move(statusOf)) {}
 
     /// Adds a waiting client. `connection` is the server's own ID for it.
     void add(NodeId server, ConnectionId connection) {
@@ -28,7 +24,6 @@ public:
     }
     /// Processes the next trace records, and admits the clients that no longer have to wait.
     void update(const trace::Batch& batch);
-    FaultInjector& injector() { return m_injector; }
 
 private:
     struct WaitingClient {
@@ -43,13 +38,15 @@ private:
     };
 
     bool tryToAdmit(WaitingClient& client);
+    /// `traced` is the ID of the client's connection in the trace.
+    LostMessage askInjector(const WaitingClient& client, ConnectionId traced);
     PeerProgram findProgram(ConnectionId connection);
     void assignName(ConnectionId connection, const std::string& name);
 
     ServerSupervisor& m_servers;
     LocalTraceSource& m_trace;
     ExternalClientNames& m_names;
-    FaultInjector& m_injector;
+    executor::FaultTarget& m_target;
     const ProgramNames::NameStatusLookup m_statusOf;
     qint64 m_lastProcess = 0;
     std::vector<WaitingClient> m_waiting;  ///< Oldest first.

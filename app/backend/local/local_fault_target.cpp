@@ -34,12 +34,15 @@ LocalFaultTarget::LocalFaultTarget(ServerSupervisor& servers, LocalTraceSource& 
     : m_servers(servers),
       m_trace(traceSource),
       m_clients(clients),
-      m_injector(servers, traceSource, m_external, std::bind_front(&LocalFaultTarget::execute, this)),
-      m_admission(servers, traceSource, m_external, m_injector, [this](const std::string& name) {
+      m_admission(servers, traceSource, m_external, *this, [this](const std::string& name) {
           const executor::ClientInfo info = client(name);
           return command::ClientNameStatus{info.startCommand != nullptr, info.isExternal || m_external.isPending(name),
                                            info.fault};
-      }) {}
+      }) {
+    m_injectorTimer.setSingleShot(true);
+    m_injectorTimer.setTimerType(Qt::PreciseTimer);
+    m_injectorTimer.callOnTimeout([this] { m_injector.onTimerFired(*this); });
+}
 
 Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::CommandSource source) {
     if (const Text reason = localUnsupportedReason(command, m_servers.serverSet().coverage()); !reason.empty())
@@ -56,7 +59,7 @@ Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::C
     needsSessions ? m_servers.catchUp() : m_servers.readReports();
     m_servers.detectStopSignals();
     const auto* inject = std::get_if<command::Inject>(&command);
-    if (inject && !client(inject->client).startCommand) return m_injector.start(*inject, source);
+    if (inject && client(inject->client).startCommand) return Error{{}, makeText<Phrase::InjectNeedsExternalClient>()};
     Result<Text> response = executor::CommandExecutor(*this, command, source).execute();
     m_trace.setCause(0);
     return response;
@@ -175,7 +178,7 @@ Result<void> LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) 
 // --- Links ---------------------------------------------------------------------------------------------------------
 
 bool LocalFaultTarget::healOtherFaults() {
-    bool any = m_injector.cancel() || !m_clientFaults.empty();
+    bool any = !m_clientFaults.empty();
     for (const Fault& fault : std::vector(m_faults.all())) {
         if (fault.to) setFault({fault.kind, false, fault.from, fault.to});
         any = any || fault.to;
@@ -191,6 +194,7 @@ executor::ClientInfo LocalFaultTarget::client(const std::string& name) const {
     executor::ClientInfo info = m_clients.clientInfo(name);
     info.isExternal = m_external.contains(name);
     if (info.isExternal) info.connected = static_cast<bool>(m_external.nodeOf(name));
+    if (info.isExternal && info.connected) info.sessionTimeout = m_external.sessionTimeoutOf(name);
     if (!info.startCommand) info.session = m_external.sessionOf(name);
     if (const auto it = m_clientFaults.find(name); it != m_clientFaults.end()) info.fault = it->second;
     return info;

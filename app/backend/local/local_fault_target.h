@@ -2,10 +2,12 @@
 // new client sessions.
 #pragma once
 
+#include <QTimer>
+
 #include "app/backend/local/client_admission.h"
 #include "app/backend/local/local_clients.h"
 #include "app/backend/local/server_supervisor.h"
-#include "engine/simulation/executor/fault_target.h"
+#include "engine/simulation/executor/fault_injector.h"
 
 namespace qs::app {
 
@@ -13,7 +15,9 @@ class LocalFaultTarget final : executor::FaultTarget {
 public:
     LocalFaultTarget(ServerSupervisor& servers, LocalTraceSource& traceSource, LocalClients& clients);
 
-    Result<Text> execute(const command::Command& command, trace::CommandSource source);
+    Result<Text> execute(const command::Command& command, trace::CommandSource source) override;
+    /// See executor::FaultInjector::cancel().
+    bool cancelInjection() { return m_injector.cancel(*this); }
     /// Returns the faults of links, disks and clients, each as the command that injects it.
     QStringList activeFaults() const;
     /// Returns the commands that would clear all faults and start all servers, in the order in which they must run.
@@ -78,12 +82,19 @@ private:
     void setClientFault(const std::string& name, const ClientFault& fault) override;
     void nameClient(ConnectionId connection, const std::string& name) override;
     void expire(SessionId session) override;
+    executor::FaultInjector& injector() override { return m_injector; }
+    void holdRequests(const RequestPattern& pattern) override {
+        m_servers.applySetting(control::HoldRequests{pattern});
+    }
+    void disarmGate(NodeId server, ConnectionId connection) override { m_servers.admit(server, {connection}); }
+    void setInjectorTimer(VirtualTime delay) override { m_injectorTimer.start(std::chrono::milliseconds(delay.ms())); }
 
     ServerSupervisor& m_servers;
     LocalTraceSource& m_trace;
     LocalClients& m_clients;
     ExternalClientNames m_external;
-    FaultInjector m_injector;
+    executor::FaultInjector m_injector;
+    QTimer m_injectorTimer;
     ClientAdmission m_admission;
     trace::ActiveFaults m_faults;  ///< The faults of nodes and links.
     std::map<std::string, SessionFault> m_clientFaults;

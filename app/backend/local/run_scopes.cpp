@@ -93,7 +93,7 @@ void RunScopes::advance() {
 
 /// The run's ephemeral znodes must disappear, or they would satisfy the expectations of the next run.
 bool RunScopes::cleanUp(Run& run) {
-    if (run.hasInjected && m_target.admission().injector().cancel()) return false;
+    if (run.hasInjected && m_target.cancelInjection()) return false;
     ExternalClientNames& names = m_target.externalNames();
     const bool hasProgram = run.scope.program.root != 0;
     std::set<SessionId>& sessions = run.sessionsToExpire;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/phrases.h"
+#include "engine/simulation/executor/fault_injector.h"
 
 namespace qs::executor {
 
@@ -231,7 +232,9 @@ Response CommandExecutor::run(const command::HealAll&) {
     const std::set<Link> cuts = m_target.faults(FaultScope::Link).cutLinks();
     for (const auto& [from, to] : cuts)
         m_target.setFault({FaultKind::Cut, false, from, to});
-    if (m_target.healOtherFaults() && cuts.empty()) return makeText<Phrase::LinkHealed>();
+    const bool wasInjecting = m_target.injector().cancel(m_target);
+    const bool hadOtherFaults = m_target.healOtherFaults();
+    if ((wasInjecting || hadOtherFaults) && cuts.empty()) return makeText<Phrase::LinkHealed>();
     return cuts.size() == 1 ? makeText<Phrase::HealedOne>() : makeText<Phrase::HealedMany>(cuts.size());
 }
 
@@ -322,8 +325,15 @@ Response CommandExecutor::run(const command::DropResponse& c) {
     return makeText<Phrase::WillDropResponse>(c.client);
 }
 
-Response CommandExecutor::run(const command::Inject&) {
-    return reject(makeText<Phrase::InjectNeedsExternalClient>());
+Response CommandExecutor::run(const command::Inject& c) {
+    if (m_target.injector().isBusy()) return reject(makeText<Phrase::AlreadyInjecting>());
+    const bool isImmediate = c.request.operation.empty();
+    const bool isConnected = m_target.client(c.client).sessionTimeout != VirtualTime();
+    if (isImmediate && !isConnected) return reject(makeText<Phrase::ClientNotConnected>(c.client));
+
+    recordCommand();
+    m_target.injector().start(m_target, c, m_source);
+    return isImmediate ? makeText<Phrase::Injected>() : makeText<Phrase::WillInject>(c.client);
 }
 
 Response CommandExecutor::run(const command::NameClient& c) {

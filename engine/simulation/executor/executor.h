@@ -38,8 +38,7 @@ protected:
     Response run(const command::ClientAction& c);
     Response run(const command::ResetClient& c);
     Response run(const command::DropResponse& c);
-    /// A local cluster executes this command itself.
-    static Response run(const command::Inject& c);
+    Response run(const command::Inject& c);
     Response run(const command::NameClient& c);
     Response run(const command::ExpireSession& c);
 

@@ -13,6 +13,8 @@
 
 namespace qs::executor {
 
+class FaultInjector;
+
 /// A directed link: (sender, receiver).
 using Link = std::pair<NodeId, NodeId>;
 
@@ -31,6 +33,8 @@ struct ClientInfo {
     bool isExternal = false;
     bool connected = false;
     SessionId session;
+    /// Zero unless the client is connected and has a session. A local cluster knows it only for external clients.
+    VirtualTime sessionTimeout;
     /// The network fault for this client name. It can remain active after the client has exited.
     ClientFault fault;
 
@@ -43,6 +47,8 @@ class FaultTarget {
 public:
     virtual ~FaultTarget() = default;
 
+    /// Validates and executes a command, and returns the response for the user.
+    virtual Result<Text> execute(const command::Command& command, trace::CommandSource source) = 0;
     /// Writes a command to the trace and returns a value for setCause().
     virtual std::uint64_t record(const std::string& command, trace::CommandSource source) = 0;
     /// Sets the record that subsequent trace records name as their cause. `cause` is a value returned by record().
@@ -103,6 +109,14 @@ public:
     virtual void setClientFault(const std::string& name, const ClientFault& fault) = 0;
     virtual void nameClient(ConnectionId connection, const std::string& name) = 0;
     virtual void expire(SessionId session) = 0;
+
+    virtual FaultInjector& injector() = 0;
+    /// Makes all servers, including those that start later, hold each matching request and report it to injector().
+    virtual void holdRequests(const RequestPattern& pattern) = 0;
+    /// Tells the server that the connection is to lose no message after all.
+    virtual void disarmGate(NodeId server, ConnectionId connection) = 0;
+    /// Calls FaultInjector::onTimerFired() after the delay, and never inside a command. Replaces an earlier timer.
+    virtual void setInjectorTimer(VirtualTime delay) = 0;
 };
 
 }  // namespace qs::executor

@@ -62,6 +62,10 @@ public:
     std::vector<std::string> clientNames() const override { return m_simulator.clientNames(); }
     const PaxosRules& paxosRules() const override { return m_simulator.config().paxosSettings.rules; }
     std::string status() const override { return m_simulator.status(); }
+    Result<bool> holds(const ExpectProgram& step) const override {
+        if (step.condition == ExpectProgram::Condition::Injected) return m_simulator.hasInjected();
+        return EnsembleProbe::holds(step);
+    }
 
 private:
     const simulator::Simulator& m_simulator;

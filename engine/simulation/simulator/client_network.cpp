@@ -281,8 +281,10 @@ void ClientNetwork::trackSessions(const trace::EmittedEvent& emitted) {
         return retire(emitted.txn->session);
     const auto* opened = std::get_if<trace::SessionOpened>(&emitted.event);
     const auto it = opened ? m_links.find(opened->connection) : m_links.end();
-    if (it == m_links.end() || !it->second.isExternal) return;
+    if (it == m_links.end()) return;
     ClientLink& link = it->second;
+    link.sessionTimeout = VirtualTime::ofMs(opened->timeoutMs);
+    if (!link.isExternal) return;
     link.session = opened->session;
     if (const auto known = m_names.find(link.session); known != m_names.end()) {
         link.clientName = known->second;

@@ -28,7 +28,8 @@ struct ClientLink {
     bool closedSilently = false;                        ///< The node lost power without closing the connection.
     std::optional<std::uint32_t> bytesUntilReset = {};  ///< If set, the connection breaks after this many bytes.
     bool isBroken = false;
-    SessionId session = {};  ///< The session of an external client, once the handshake is complete.
+    SessionId session = {};           ///< The session of an external client, once the handshake is complete.
+    VirtualTime sessionTimeout = {};  ///< Zero until the handshake is complete.
     std::vector<ScheduledEvent> deferredEvents =
         {};  ///< Events deferred while the client was partitioned from the node, in arrival order.
     VirtualTime lastArrivalAtNode = {};          ///< The latest scheduled arrival at the node.

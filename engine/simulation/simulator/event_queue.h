@@ -80,8 +80,19 @@ struct SliceDue {
     std::uint64_t causeSeq = 0;  ///< The seq of the record that caused the work.
 };
 
-using ScheduledEvent = std::variant<MessageArrival, DialArrival, TimerDue, DiskSyncCompleted, ClientToNodeDelivery,
-                                    NodeToClientDelivery, ClientTimerDue, LockWriteDue, NodeReady, SliceDue>;
+/// The FaultInjector learns that a replica has held a request or has shut a connection's gate, and responds.
+struct GateReached {
+    NodeId node;
+    std::uint32_t incarnation = 0;
+    ConnectionId connection;
+    std::uint64_t causeSeq = 0;  ///< The seq of the record that caused the replica's step.
+};
+/// See executor::FaultTarget::setInjectorTimer().
+struct InjectorTimerDue {};
+
+using ScheduledEvent =
+    std::variant<MessageArrival, DialArrival, TimerDue, DiskSyncCompleted, ClientToNodeDelivery, NodeToClientDelivery,
+                 ClientTimerDue, LockWriteDue, NodeReady, SliceDue, GateReached, InjectorTimerDue>;
 
 /// A priority queue of scheduled events. The binary heap holds small entries that point to the events, so reordering
 /// does not move the events.

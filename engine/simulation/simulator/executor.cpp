@@ -32,6 +32,9 @@ class SimTarget final : public executor::FaultTarget {
 public:
     explicit SimTarget(Simulation& simulation) : m_sim(simulation) {}
 
+    Result<Text> execute(const command::Command& command, trace::CommandSource source) override {
+        return executeCommand(m_sim, command, source);
+    }
     std::uint64_t record(const std::string& command, trace::CommandSource source) override {
         return m_sim.journal.write({}, trace::CommandIssued{source, m_sim.journal.internText(command)});
     }
@@ -110,6 +113,8 @@ public:
         info.isExternal = m_sim.clientNetwork.isExternal(name);
         info.connected = static_cast<bool>(connectionOf(name));
         info.session = m_sim.clientNetwork.sessionOf(name);
+        if (const ClientLink* link = m_sim.clientNetwork.find(connectionOf(name)))
+            info.sessionTimeout = link->sessionTimeout;
         info.fault = m_sim.clientNetwork.faultOf(name);
         return info;
     }
@@ -147,6 +152,16 @@ public:
     }
     void nameClient(ConnectionId id, const std::string& name) override { m_sim.clientNetwork.setName(id, name); }
     void expire(SessionId session) override { m_sim.nodes.feed(m_sim.nodes.leader(), ExpireSession{session}); }
+
+    executor::FaultInjector& injector() override { return m_sim.injector; }
+    void holdRequests(const RequestPattern& pattern) override { m_sim.nodes.holdRequests(pattern); }
+    void disarmGate(NodeId server, ConnectionId connection) override {
+        m_sim.nodes.feed(server, AdmitRequest{connection});
+    }
+    void setInjectorTimer(VirtualTime delay) override {
+        m_sim.scheduler.cancel([](const ScheduledEvent& event) { return isOneOf<InjectorTimerDue>(event); });
+        m_sim.scheduler.scheduleAt(m_sim.journal.now() + delay, InjectorTimerDue{});
+    }
 
 private:
     ConnectionId connectionOf(const std::string& name) const {
@@ -320,6 +335,28 @@ Result<Text> executeCommand(Simulation& simulation, const command::Command& comm
     SimTarget target(simulation);
     SimExecutor simExecutor(target, simulation, command, source);
     return std::visit([&](const auto& c) { return simExecutor.run(c); }, command);
+}
+
+void askInjector(Simulation& simulation, const GateReached& reached) {
+    const SimNode& node = simulation.nodes[reached.node];
+    if (!node.process || node.incarnation != reached.incarnation) return;
+
+    executor::GatedConnection gated{reached.node, reached.connection};
+    const ClientLink* link = simulation.clientNetwork.find(reached.connection);
+    if (link && link->isOpenAtNode) {
+        gated.client = link->clientName;
+        gated.sessionTimeout = link->sessionTimeout;
+    }
+
+    SimTarget target(simulation);
+    const LostMessage lost = simulation.injector.onGateReached(target, gated);
+    simulation.journal.setCause(reached.causeSeq);
+    simulation.nodes.feed(reached.node, AdmitRequest{reached.connection, lost});
+}
+
+void fireInjectorTimer(Simulation& simulation) {
+    SimTarget target(simulation);
+    simulation.injector.onTimerFired(target);
 }
 
 }  // namespace qs::simulator

@@ -8,5 +8,8 @@ namespace qs::simulator {
 
 /// See Simulator::execute().
 Result<Text> executeCommand(Simulation& simulation, const command::Command& command, trace::CommandSource source);
+/// The following two functions handle the events of the `inject` command.
+void askInjector(Simulation& simulation, const GateReached& reached);
+void fireInjectorTimer(Simulation& simulation);
 
 }  // namespace qs::simulator

@@ -74,6 +74,7 @@ void NodeManager::start(NodeId id) {
     if (!durable) return onDiskFailure(id);
     node.process.emplace(m_config, id, node.wallClockOffset, *durable, node.configuration,
                          node.monotonicTime(m_journal->now()));
+    node.process->holdRequests(m_heldRequests);
     if (m_hasMembershipChanged) m_journal->write(id, node.process->configuration().toEvent());
     if (node.incarnation > 1) m_peers->onNodeRestarted(id);
     EffectList effects;
@@ -185,6 +186,19 @@ void NodeManager::handle(const SliceDue& due) {
     if (!due.connection) node.isDeferredWorkScheduled = false;
     m_journal->setCause(due.causeSeq);
     feed(due.node, ClientSlice{due.connection});
+}
+
+void NodeManager::holdRequests(const RequestPattern& pattern) {
+    m_heldRequests = pattern;
+    for (auto& [id, node] : m_nodes)
+        if (node.process) node.process->holdRequests(pattern);
+}
+
+void NodeManager::reportGate(NodeId id, ConnectionId connection) {
+    // A server process also continues with other inputs until its supervisor has responded.
+    constexpr VirtualTime SupervisorRoundTrip = VirtualTime::ofMs(1);
+    m_scheduler->scheduleAt(m_journal->now() + SupervisorRoundTrip,
+                            GateReached{id, (*this)[id].incarnation, connection, m_journal->cause()});
 }
 
 void NodeManager::apply(NodeId id, SimNode& node, EffectList& effects) {

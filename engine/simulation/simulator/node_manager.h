@@ -88,6 +88,8 @@ public:
     const trace::ActiveFaults& faults() const { return m_faults; }
     /// Injects or clears a fault of a node, and writes it to the trace.
     void setFault(const Fault& fault);
+    /// See executor::FaultTarget::holdRequests().
+    void holdRequests(const RequestPattern& pattern);
     /// Fires the timer, which must be armed.
     void fireTimer(NodeId id, trace::TimerKind timer);
 
@@ -117,6 +119,8 @@ public:
         EffectList& effects = isNested ? nestedEffects : m_effects;
         node.process->step(std::forward<Input>(input), node.monotonicTime(m_journal->now()), effects);
         scheduleSlices(id, node);
+        for (const ConnectionId connection : node.process->gatedConnections())
+            reportGate(id, connection);
         apply(id, node, effects);
         effects.clear();
         m_isStepping = isNested;
@@ -133,6 +137,7 @@ private:
     SimNode& mutableNode(NodeId id) { return const_cast<SimNode&>((*this)[id]); }
     void apply(NodeId id, SimNode& node, EffectList& effects);
     void scheduleSlices(NodeId id, SimNode& node);
+    void reportGate(NodeId id, ConnectionId connection);
     void onPersisted(NodeId id, std::uint64_t persist);
     void armTimer(NodeId id, const protocols::SetTimer& timer);
     void advanceDisk(NodeId id, SimNode& node);
@@ -142,6 +147,7 @@ private:
     void scheduleReady(NodeId id);
 
     trace::ActiveFaults m_faults;
+    RequestPattern m_heldRequests;
     Journal* m_journal = nullptr;
     Scheduler* m_scheduler = nullptr;
     Network* m_network = nullptr;

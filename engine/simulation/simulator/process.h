@@ -34,6 +34,7 @@ struct Message {
 };
 using Send = protocols::Send<Message>;
 using paxos::Propose;
+using replica::AdmitRequest;
 using replica::ClientSlice;
 using replica::DropResponse;
 using replica::EnvironmentRequest;
@@ -141,6 +142,14 @@ public:
     /// Returns the connections that the last step has paused, and that each need a ClientSlice.
     std::span<const ConnectionId> yieldedConnections() const {
         return replica() ? replica()->yieldedConnections() : std::span<const ConnectionId>();
+    }
+    /// See replica::Replica::gatedConnections().
+    std::span<const ConnectionId> gatedConnections() const {
+        return replica() ? replica()->gatedConnections() : std::span<const ConnectionId>();
+    }
+    /// See replica::Replica::holdRequests(). Does nothing unless the protocol has a leader.
+    void holdRequests(const RequestPattern& pattern) {
+        if (auto* server = std::get_if<replica::Replica>(&m_machine)) server->holdRequests(pattern);
     }
     /// Whether the process needs a ClientSlice that names no connection.
     bool hasDeferredWork() const { return replica() && replica()->hasDeferredWork(); }

@@ -1,25 +1,17 @@
 #include "engine/simulation/simulator/scheduler.h"
 
 #include "engine/base/overload.h"
-#include "engine/simulation/simulator/client_network.h"
-#include "engine/simulation/simulator/node_manager.h"
-#include "engine/simulation/simulator/peer_connections.h"
-#include "engine/simulation/simulator/sim_clients.h"
+#include "engine/simulation/simulator/executor.h"
+#include "engine/simulation/simulator/simulation.h"
 
 namespace qs::simulator {
 
-void Scheduler::attach(Journal& journal, const Network& network, PeerConnections& peers, NodeManager& nodes,
-                       ClientNetwork& clientNetwork, SimClients& clients) {
-    std::tie(m_journal, m_network, m_peers, m_nodes, m_clientNetwork, m_clients) =
-        std::tuple(&journal, &network, &peers, &nodes, &clientNetwork, &clients);
-}
-
 bool Scheduler::step() {
     if (m_queue.empty()) return false;
-    m_journal->setTime(std::max(m_journal->now(), m_queue.nextEventTime()));
+    m_sim->journal.setTime(std::max(m_sim->journal.now(), m_queue.nextEventTime()));
     ++m_handled;
     deliver(m_queue.pop());
-    m_nodes->advanceMembership();
+    m_sim->nodes.advanceMembership();
     return true;
 }
 
@@ -30,30 +22,32 @@ bool Scheduler::settle() {
         const auto next = m_queue.takeFirstMatching([this](const ScheduledEvent& event) { return needsNoTime(event); });
         if (!next) break;
         deliver(*next);
-        m_nodes->advanceMembership();
+        m_sim->nodes.advanceMembership();
     }
     return done > 0;
 }
 
 void Scheduler::deliver(const ScheduledEvent& event) {
-    m_journal->setCause(0);
-    if (m_clientNetwork->deferIfPartitioned(event)) return;
-    if (const NodeId receiver = receiverOf(event)) return m_nodes->receive(receiver, event);
+    m_sim->journal.setCause(0);
+    if (m_sim->clientNetwork.deferIfPartitioned(event)) return;
+    if (const NodeId receiver = receiverOf(event)) return m_sim->nodes.receive(receiver, event);
     dispatch(event);
 }
 
 void Scheduler::dispatch(const ScheduledEvent& event) {
     std::visit(overload{
-                   [&](const MessageArrival& e) { m_peers->handle(e); },
-                   [&](const DialArrival& e) { m_peers->handle(e); },
-                   [&](const TimerDue& e) { m_nodes->handle(e); },
-                   [&](const DiskSyncCompleted& e) { m_nodes->handle(e); },
-                   [&](const NodeReady& e) { m_nodes->handle(e); },
-                   [&](const SliceDue& e) { m_nodes->handle(e); },
-                   [&](const ClientToNodeDelivery& e) { m_clientNetwork->handle(e); },
-                   [&](const NodeToClientDelivery& e) { m_clientNetwork->handle(e); },
-                   [&](const ClientTimerDue& e) { m_clients->handle(e); },
-                   [&](const LockWriteDue& e) { m_clients->handle(e); },
+                   [&](const MessageArrival& e) { m_sim->peerConnections.handle(e); },
+                   [&](const DialArrival& e) { m_sim->peerConnections.handle(e); },
+                   [&](const TimerDue& e) { m_sim->nodes.handle(e); },
+                   [&](const DiskSyncCompleted& e) { m_sim->nodes.handle(e); },
+                   [&](const NodeReady& e) { m_sim->nodes.handle(e); },
+                   [&](const SliceDue& e) { m_sim->nodes.handle(e); },
+                   [&](const ClientToNodeDelivery& e) { m_sim->clientNetwork.handle(e); },
+                   [&](const NodeToClientDelivery& e) { m_sim->clientNetwork.handle(e); },
+                   [&](const ClientTimerDue& e) { m_sim->clients.handle(e); },
+                   [&](const LockWriteDue& e) { m_sim->clients.handle(e); },
+                   [&](const GateReached& e) { askInjector(*m_sim, e); },
+                   [&](const InjectorTimerDue&) { fireInjectorTimer(*m_sim); },
                },
                event);
 }
@@ -62,27 +56,29 @@ void Scheduler::dispatch(const ScheduledEvent& event) {
 /// added to a node's backlog.
 NodeId Scheduler::receiverOf(const ScheduledEvent& event) const {
     return std::visit(overload{
-                          [&](const MessageArrival& e) { return m_network->receiver(e); },
-                          [&](const DialArrival& e) { return m_peers->receiver(e); },
+                          [&](const MessageArrival& e) { return m_sim->network.receiver(e); },
+                          [&](const DialArrival& e) { return m_sim->peerConnections.receiver(e); },
                           [](const TimerDue& e) { return e.node; },
                           [](const DiskSyncCompleted& e) { return e.node; },
                           [](const SliceDue& e) { return e.node; },
+                          [](const GateReached& e) { return e.node; },
                           [&](const ClientToNodeDelivery& e) {
-                              const ClientLink* link = m_clientNetwork->find(e.connection);
+                              const ClientLink* link = m_sim->clientNetwork.find(e.connection);
                               return link ? link->node : NodeId{};
                           },
                           [](const NodeToClientDelivery&) { return NodeId{}; },
                           [](const ClientTimerDue&) { return NodeId{}; },
                           [](const LockWriteDue&) { return NodeId{}; },
                           [](const NodeReady&) { return NodeId{}; },
+                          [](const InjectorTimerDue&) { return NodeId{}; },
                       },
                       event);
 }
 
 bool Scheduler::needsNoTime(const ScheduledEvent& event) const {
     if (const auto* flight = std::get_if<MessageArrival>(&event))
-        return m_network->isDeliverableBackgroundTraffic(*flight, m_journal->now());
-    return !isOneOf<TimerDue, ClientTimerDue, LockWriteDue>(event);
+        return m_sim->network.isDeliverableBackgroundTraffic(*flight, m_sim->journal.now());
+    return !isOneOf<TimerDue, ClientTimerDue, LockWriteDue, InjectorTimerDue>(event);
 }
 
 }  // namespace qs::simulator

@@ -14,11 +14,11 @@ class Network;
 class NodeManager;
 class PeerConnections;
 class SimClients;
+struct Simulation;
 
 class Scheduler {
 public:
-    void attach(Journal& journal, const Network& network, PeerConnections& peers, NodeManager& nodes,
-                ClientNetwork& clientNetwork, SimClients& clients);
+    void attach(Simulation& simulation) { m_sim = &simulation; }
 
     void scheduleAt(VirtualTime when, ScheduledEvent&& event) { m_queue.scheduleAt(when, std::move(event)); }
     /// Removes and returns the events that match, in order.
@@ -47,12 +47,7 @@ private:
     NodeId receiverOf(const ScheduledEvent& event) const;
     bool needsNoTime(const ScheduledEvent& event) const;
 
-    Journal* m_journal = nullptr;
-    const Network* m_network = nullptr;
-    PeerConnections* m_peers = nullptr;
-    NodeManager* m_nodes = nullptr;
-    ClientNetwork* m_clientNetwork = nullptr;
-    SimClients* m_clients = nullptr;
+    Simulation* m_sim = nullptr;
     EventQueue m_queue;
     std::uint64_t m_handled = 0;
 };

@@ -2,6 +2,7 @@
 // simulated networks, disks and clocks, and write the trace.
 #pragma once
 
+#include "engine/simulation/executor/fault_injector.h"
 #include "engine/simulation/simulator/client_network.h"
 #include "engine/simulation/simulator/node_manager.h"
 #include "engine/simulation/simulator/peer_connections.h"
@@ -24,7 +25,8 @@ struct Simulation {
           peerConnections(other.peerConnections),
           nodes(other.nodes),
           clientNetwork(other.clientNetwork),
-          clients(other.clients) {
+          clients(other.clients),
+          injector(other.injector) {
         attachParts();
     }
     Simulation& operator=(const Simulation&) = delete;
@@ -36,10 +38,11 @@ struct Simulation {
     NodeManager nodes;
     ClientNetwork clientNetwork;
     SimClients clients;
+    executor::FaultInjector injector;
 
 private:
     void attachParts() {
-        scheduler.attach(journal, network, peerConnections, nodes, clientNetwork, clients);
+        scheduler.attach(*this);
         network.attach(journal, scheduler);
         peerConnections.attach(journal, scheduler, network, nodes);
         nodes.attach(journal, scheduler, network, peerConnections, clientNetwork);

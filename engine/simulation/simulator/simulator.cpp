@@ -144,6 +144,9 @@ std::vector<Fault> Simulator::faults() const {
         out.insert(out.end(), each->all().begin(), each->all().end());
     return out;
 }
+bool Simulator::hasInjected() const {
+    return m_simulation->injector.hasFired();
+}
 bool Simulator::isClientPartitioned(ConnectionId connection) const {
     return m_simulation->clientNetwork.isCutOff(connection);
 }

@@ -173,6 +173,8 @@ public:
     bool isLinkCut(NodeId from, NodeId to) const;
     /// Returns the active faults of nodes and links. Crashes are not among them.
     std::vector<Fault> faults() const;
+    /// Returns true if the last `inject` command has injected its fault.
+    bool hasInjected() const;
     /// Returns true if the external client on this connection is partitioned from its node.
     bool isClientPartitioned(ConnectionId connection) const;
     /// Returns true if a simulated or external client with this name is connected and has a session.
