@@ -22,6 +22,9 @@ qs_add_test(fuzz_raft_recipes sim ${sim} fuzz --protocol raft --recipes --seeds 
 qs_add_test(fuzz_eventual sim ${sim} fuzz --protocol eventual --seeds 1..300)
 qs_add_test(fuzz_eventual_5 sim ${sim} fuzz --protocol eventual --seeds 1..100 --replicas 5)
 qs_add_test(fuzz_recipes sim ${sim} fuzz --recipes --seeds 1..200)
+qs_add_test(fuzz_inject sim ${sim} fuzz --inject --seeds 1..30)
+qs_add_test(fuzz_multipaxos_inject sim ${sim} fuzz --protocol multipaxos --inject --seeds 1..30)
+qs_add_test(fuzz_raft_inject sim ${sim} fuzz --protocol raft --inject --seeds 1..30)
 qs_add_test(fuzz_ops sim operator_fuzz --seeds 1..300 --coverage)
 qs_add_test(same_binary_same_bytes sim ${python} ${here}/determinism.py ${root} ${sim} ${sim})
 qs_add_test(recorded_traces_read_back sim ${python} ${here}/recorded.py ${root} ${sim})
@@ -47,6 +50,7 @@ qs_add_test(fuzz_raft_long "sim;slow" ${sim} fuzz --protocol raft --production -
 qs_add_test(fuzz_raft_5_long "sim;slow" ${sim} fuzz --protocol raft --seeds 1..3000 --replicas 5)
 qs_add_test(fuzz_eventual_long "sim;slow" ${sim} fuzz --protocol eventual --seeds 1..5000)
 qs_add_test(fuzz_recipes_long "sim;slow" ${sim} fuzz --recipes --seeds 1..5000 --replicas 5)
+qs_add_test(fuzz_inject_long "sim;slow" ${sim} fuzz --inject --seeds 1..3000)
 qs_add_test(fuzz_ops_long "sim;slow" operator_fuzz --seeds 1..10000)
 # Checks the known count of 2.8 million states. Hash collisions or a full table would change the count.
 qs_add_test(paxos_four_ballots "engine;slow" test_engine_simulation tst_paxos_model

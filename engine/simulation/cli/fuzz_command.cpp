@@ -44,11 +44,13 @@ Result<fuzz::FuzzOptions> campaignOf(const FuzzCommandOptions& options) {
     out.protocol = parseProtocol(options.protocol).value();
     // The campaign stops at the first violation of the invariant that must detect the mutant.
     if (const Mutant* mutant = activeMutant()) out.targetCheckId = mutant->killingCheckerId;
+    if (out.injectsAtRequests && out.useRecipes) return Error{{}, "--inject cannot be combined with --recipes"};
     if (traitsOf(out.protocol).hasLeader) return out;
 
     const std::string requirement = " requires --protocol " + protocolKeywords(&ProtocolTraits::hasLeader);
     if (out.useRecipes) return Error{{}, "--recipes" + requirement};
     if (out.isProductionOnly) return Error{{}, "--production" + requirement};
+    if (out.injectsAtRequests) return Error{{}, "--inject" + requirement};
     return out;
 }
 
@@ -59,6 +61,7 @@ std::string replayCommandOf(const fuzz::FuzzOptions& campaign) {
     out += " fuzz --replicas " + std::to_string(campaign.replicaCount);
     if (campaign.protocol != DefaultProtocol) out += " --protocol " + std::string(toString(campaign.protocol));
     if (campaign.isProductionOnly) out += " --production";
+    if (campaign.injectsAtRequests) out += " --inject";
     if (campaign.useRecipes) out += " --recipes";
     if (mutant) out += " --mutant " + std::string(mutant->name);
     return out;
@@ -124,6 +127,7 @@ Subcommand addFuzzCommand(Command program) {
     command.addFlag("--recipes", "Run recipe clients and check for stale fencing tokens and duplicate names",
                     campaign.useRecipes);
     command.addFlag("--production", "Use only the settings and limits of a server process", campaign.isProductionOnly);
+    command.addFlag("--inject", "Also inject faults at selected client requests", campaign.injectsAtRequests);
     command.addOption("--out", "DIR", "Save failing seeds as scenarios in this directory and minimize the first three",
                       fileName(options->outputDirectory));
     command.addFlag("--hash", "Print a hash of each seed's trace", campaign.hashAllTraces);

@@ -160,6 +160,27 @@ std::string drawMachineFault(const Membership& membership, Rng& rng) {
     return roll < 9 ? "drift all 1000" : "restart all";
 }
 
+std::string drawRequestFault(const std::string& client, Rng& rng) {
+    using enum RequestFault;
+    // An outage stops the load for longer than a session timeout, so it is the rarest fault.
+    static constexpr RequestFault Faults[] = {RequestLost,  RequestLost, RequestLost, ResponseLost,   ResponseLost,
+                                              ResponseLost, Disconnect,  Disconnect,  SessionExpired, SessionExpired,
+                                              LeaderCrash,  LeaderCrash, Outage};
+    // The reads come first, because only they can set the watch that a disconnect needs.
+    static constexpr const char* Operations[] = {"getData", "exists",  "getChildren", "addWatch", "create",
+                                                 "create",  "setData", "setData",     "multi",    "delete"};
+    constexpr std::size_t ReadCount = 4;
+
+    command::Inject out{Faults[rng.uniformBelow(std::size(Faults))], client};
+    const bool isImmediate = !needsRequest(out.fault) && rng.withProbability(1, 8);
+    if (isImmediate) return command::format(out);
+
+    const std::size_t choices = out.fault == Disconnect ? ReadCount : std::size(Operations);
+    out.request = {Operations[rng.uniformBelow(choices)], "/*"};
+    out.occurrence = rng.withProbability(1, 4) ? 2 : 1;
+    return command::format(out);
+}
+
 std::string drawLeaderChange(Rng& rng) {
     static constexpr const char* Commands[] = {"kill leader", "disk all ok", "heal all",    "thaw all",
                                                "restart all", "restart all", "slow all ok", "kill leader"};

@@ -32,6 +32,8 @@ std::string drawRequestLogMessageFault(const Membership& membership, std::span<c
                                        const char* proposal, Zxid lastExecuted, Rng& rng);
 /// Returns a random machine fault: power loss, slow processing, or clock skew or drift.
 std::string drawMachineFault(const Membership& membership, Rng& rng);
+/// Returns an `inject` command for a request that a ClientProgram sends often, or for no request.
+std::string drawRequestFault(const std::string& client, Rng& rng);
 /// Returns a command that kills the leader or clears faults, to encourage a leader change.
 std::string drawLeaderChange(Rng& rng);
 

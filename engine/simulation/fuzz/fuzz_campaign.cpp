@@ -71,13 +71,14 @@ FuzzResult runFuzzCampaign(const FuzzOptions& options) {
     };
     for (std::uint64_t seed = options.firstSeed; seed <= options.lastSeed; ++seed) {
         const bool twice = (seed - options.firstSeed) % DeterminismCheckInterval == 0 && wanted("M-01");
-        const SeedOptions one{seed,
-                              options.replicaCount,
-                              options.protocol,
-                              options.targetCheckId,
-                              options.hashAllTraces || twice,
-                              options.useRecipes,
-                              options.isProductionOnly};
+        const SeedOptions one{.seed = seed,
+                              .replicaCount = options.replicaCount,
+                              .protocol = options.protocol,
+                              .onlyCheckId = options.targetCheckId,
+                              .computeTraceHash = options.hashAllTraces || twice,
+                              .useRecipes = options.useRecipes,
+                              .isProductionOnly = options.isProductionOnly,
+                              .injectsAtRequests = options.injectsAtRequests};
         SeedResult r = fuzzWithSeed(one);
         ++out.seedCount;
         out.totals.add(r.totals);

@@ -29,6 +29,8 @@ struct SeedOptions {
     bool isProductionOnly = false;
     /// If false, a run of a protocol with a leader has only the crashes that force its leader to change.
     bool injectsRandomFaults = true;
+    /// Also draw `inject` commands. Requires a leader, and no recipes. Without them, a seed has its usual outcome.
+    bool injectsAtRequests = false;
 };
 
 /// Totals for one seed or a whole campaign. The field comments describe ZAB runs. Some fields differ in other
@@ -100,8 +102,9 @@ struct FuzzOptions {
     std::string targetCheckId = {};
     /// If true, hashes every run's trace. Otherwise only the runs of the determinism check are hashed.
     bool hashAllTraces = false;
-    bool useRecipes = false;        ///< See SeedOptions::useRecipes.
-    bool isProductionOnly = false;  ///< See SeedOptions::isProductionOnly.
+    bool useRecipes = false;         ///< See SeedOptions::useRecipes.
+    bool isProductionOnly = false;   ///< See SeedOptions::isProductionOnly.
+    bool injectsAtRequests = false;  ///< See SeedOptions::injectsAtRequests.
 };
 
 struct FuzzResult {

@@ -20,6 +20,8 @@ namespace {
 constexpr VirtualTime StepDuration = VirtualTime::ofMs(50);
 constexpr VirtualTime FaultPhase = VirtualTime::ofMs(25000);
 constexpr VirtualTime MaxFaultPhase = VirtualTime::ofMs(120000);
+/// A client sends about ten requests in this time.
+constexpr VirtualTime MaxInjectWait = VirtualTime::ofMs(2500);
 constexpr int Clients = 4;
 constexpr int MaxPending = 4;
 constexpr int MaxPendingWhenMisbehaving = 12;
@@ -121,7 +123,8 @@ public:
     explicit SeedRun(const SeedOptions& options)
         : FuzzRun(options, 1, drawConfig),
           m_misbehavingClients(Rng(options.seed * 0x9e3779b97f4a7c15ULL + 2).withProbability(1, 2)),
-          m_injectsRandomFaults(options.injectsRandomFaults) {}
+          m_injectsRandomFaults(options.injectsRandomFaults),
+          m_injectsAtRequests(options.injectsAtRequests) {}
 
     SeedResult run() {
         SeedResult out = runChecked([this] {
@@ -389,6 +392,30 @@ private:
         injectFault();
     }
 
+    /// The simulator rejects the command while an earlier one is active.
+    void injectAtRequest() {
+        const bool isOvertime = m_simulator.now() >= FaultPhase;
+        if (isOvertime || !m_rng.withProbability(1, 5)) return;
+
+        // The awaited request or event may never come.
+        const bool isStale = !m_simulator.hasInjected() && m_simulator.now() >= m_injectDeadline;
+        if (isStale) execute("heal all");
+
+        const std::string& client = m_clients[m_rng.uniformBelow(m_clients.size())].name();
+        if (!execute(drawRequestFault(client, m_rng))) return;
+        ++m_result.totals.faultCommandCount;
+        m_injectDeadline = m_simulator.now() + MaxInjectWait;
+    }
+
+    /// Makes sure that no `inject` command crashes or restarts a server later. The first `heal all` cannot stop a fault
+    /// that is just firing.
+    void endInjection() {
+        for (int round = 0; round < 2; ++round) {
+            execute("heal all");
+            advance(StepDuration);
+        }
+    }
+
     void runFaultPhase() {
         if (hasFailed()) return;
         startClients();
@@ -399,12 +426,14 @@ private:
             if (m_allowCorruption && m_rng.withProbability(1, m_outOfModelFaults.isIgnoringFsync() ? 20 : 60))
                 damageDisk();
             if (m_hostileClients && m_rng.withProbability(1, 40)) sendMalformedRequests();
+            if (m_injectsAtRequests) injectAtRequest();
             if (m_injectsRandomFaults && m_simulator.now() >= nextFault) {
                 injectNextFault();
                 nextFault = m_simulator.now() + VirtualTime::ofMs(m_rng.uniformBetween(100, 2500));
             }
             advance(StepDuration);
         }
+        if (m_injectsAtRequests && !hasFailed()) endInjection();
         for (int i = 0; i < MaxForcedLeaderChanges && !hasFailed() && !leadersChanged(); ++i)
             forceLeaderChange();
     }
@@ -591,6 +620,7 @@ private:
     const bool m_interruptsLeaders = m_config.protocol == Protocol::Raft && m_rng.withProbability(1, 2);
     const bool m_misbehavingClients;
     const bool m_injectsRandomFaults;
+    const bool m_injectsAtRequests;
     const bool m_hasLargeWrites = m_config.bandwidth != 0 || m_config.sliceBudget < replica::WorkBudget::DefaultSlice;
     bool m_isInBurst = false;
     int m_pendingBulkRequests = 0;
@@ -600,6 +630,7 @@ private:
     NodeId m_elected;                ///< The latest Raft leader, which may not be established.
     NodeSet m_core;                  ///< The nodes that take part in the recovery phase.
     std::vector<NodeSet> m_servers;  ///< The servers that each client knows.
+    VirtualTime m_injectDeadline = VirtualTime::never();
     VirtualTime m_pauseFrom;
     VirtualTime m_pauseUntil;
 };

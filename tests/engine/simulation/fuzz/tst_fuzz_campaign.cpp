@@ -2,6 +2,7 @@
 // reports identify the violations.
 #include <QTest>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "engine/simulation/cli/report.h"
 #include "engine/simulation/cli/trace_json.h"
@@ -89,6 +90,29 @@ private slots:
         FuzzerSelfChecks meta;
         QVERIFY(!meta.checkShrinking(broken, broken, "internal"));
         QCOMPARE(meta.statuses()[1].exercisedCount, std::uint64_t{0});
+    }
+
+    /// The scenario of a seed has only the `inject` commands, so its replay must repeat their steps.
+    void everyInjectedFaultFiresAndReplays() {
+        std::set<RequestFault> fired;
+        for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+            const SeedResult result = fuzzWithSeed({.seed = seed, .injectsAtRequests = true});
+            QCOMPARE(result.violationText, std::string());
+
+            scenario::ScenarioRunner runner(scenario::parse(result.reproducingScenario, "seed").value());
+            runner.runUntil(result.totals.simulatedTime);
+            const trace::Batch batch = runner.takeBatch();
+            QCOMPARE(batch.records.size(), result.totals.traceRecordCount);
+
+            trace::Tables tables;
+            tables.append(batch.texts, batch.txns);
+            for (const trace::Record& record : batch.records) {
+                const auto* issued = trace::as<trace::CommandIssued>(record);
+                if (!issued || issued->source != trace::CommandSource::ExternalClient) continue;
+                fired.insert(std::get<command::Inject>(command::parse(tables.text(issued->text)).value()).fault);
+            }
+        }
+        QCOMPARE(fired.size(), AllRequestFaults.size());
     }
 
     void scenarioReproducesSeed_data() {
