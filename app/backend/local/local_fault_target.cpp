@@ -8,15 +8,6 @@ namespace qs::app {
 
 namespace {
 
-void sendFault(ServerSupervisor& servers, SessionId session, const ClientFault& fault) {
-    for (const NodeId id : servers.membership().allMembers().nodes())
-        servers.send(id, control::SetClientFault{session, fault.unreachableNodes.contains(id), fault.delay});
-}
-
-void recordFault(LocalTraceSource& source, const std::string& name, const ClientFault& fault) {
-    source.write({}, trace::toEvent(Fault::ofClient(name, fault)));
-}
-
 /// Returns the control commands that put a fault of a link or disk into effect, each with its server.
 std::vector<std::pair<NodeId, control::ControlCommand>> controlCommandsFor(const Fault& fault) {
     // While a direction is cut, neither server connects to the other, and the receiver does not read from the sender.
@@ -34,41 +25,51 @@ LocalFaultTarget::LocalFaultTarget(ServerSupervisor& servers, LocalTraceSource& 
     : m_servers(servers),
       m_trace(traceSource),
       m_clients(clients),
-      m_admission(servers, traceSource, m_external, *this, [this](const std::string& name) {
-          const executor::ClientInfo info = client(name);
-          return command::ClientNameStatus{info.startCommand != nullptr, info.isExternal || m_external.isPending(name),
-                                           info.fault};
-      }) {
+      m_admission(servers, traceSource, m_external, *this, std::bind_front(&LocalFaultTarget::nameStatus, this)),
+      m_clientFaults(servers, traceSource, [this](const std::string& name) { return client(name).session; }) {
     m_injectorTimer.setSingleShot(true);
     m_injectorTimer.setTimerType(Qt::PreciseTimer);
     m_injectorTimer.callOnTimeout([this] { m_injector.onTimerFired(*this); });
 }
 
 Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::CommandSource source) {
-    if (const Text reason = localUnsupportedReason(command, m_servers.serverSet().coverage()); !reason.empty())
-        return Error{{}, reason};
-    const auto* disk = std::get_if<command::DiskFault>(&command);
-    if (disk && disk->kind == command::DiskFault::Kind::Wipe && !m_servers.serverSet().ownsData)
-        return Error{{}, makeText<Phrase::CannotWipeExternalData>()};
-    const auto* request = std::get_if<command::ClientRequest>(&command);
-    if (request && request->isPasswordHashed && client(request->client).startCommand &&
-        !recipes().contains(request->client))
-        return Error{{}, makeText<Phrase::PasswordIsHashed>(request->data.substr(0, request->data.find(':')))};
+    if (const Text reason = refusalOf(command); !reason.empty()) return Error{{}, reason};
+
     // A client knows of its session before the published trace does.
     const bool needsSessions = isOneOf<command::ExpireSession>(command) || !command::faultedClientOf(command).empty();
-    needsSessions ? m_servers.catchUp() : m_servers.readReports();
+    if (needsSessions) {
+        m_servers.catchUp();
+    } else {
+        m_servers.readReports();
+    }
     m_servers.detectStopSignals();
-    const auto* inject = std::get_if<command::Inject>(&command);
-    if (inject && client(inject->client).startCommand) return Error{{}, makeText<Phrase::InjectNeedsExternalClient>()};
+
     Result<Text> response = executor::CommandExecutor(*this, command, source).execute();
     m_trace.setCause(0);
     return response;
 }
 
+Text LocalFaultTarget::refusalOf(const command::Command& command) const {
+    if (Text reason = localUnsupportedReason(command, m_servers.serverSet().coverage()); !reason.empty()) return reason;
+
+    const auto* disk = std::get_if<command::DiskFault>(&command);
+    const bool isWipe = disk && disk->kind == command::DiskFault::Kind::Wipe;
+    if (isWipe && !m_servers.serverSet().ownsData) return makeText<Phrase::CannotWipeExternalData>();
+
+    const auto* request = std::get_if<command::ClientRequest>(&command);
+    const bool hasHashedPassword = request && request->isPasswordHashed;
+    if (hasHashedPassword && client(request->client).startCommand && !recipes().contains(request->client))
+        return makeText<Phrase::PasswordIsHashed>(request->data.substr(0, request->data.find(':')));
+
+    const auto* inject = std::get_if<command::Inject>(&command);
+    if (inject && client(inject->client).startCommand) return makeText<Phrase::InjectNeedsExternalClient>();
+    return {};
+}
+
 trace::ActiveFaults LocalFaultTarget::allFaults() const {
     trace::ActiveFaults out = m_faults;
-    for (const auto& [name, fault] : m_clientFaults)
-        out.apply(Fault::ofClient(name, fault));
+    for (const Fault& fault : m_clientFaults.all())
+        out.apply(fault);
     return out;
 }
 
@@ -82,7 +83,7 @@ std::vector<std::string> LocalFaultTarget::recoveryCommands() {
         const executor::ClientInfo info = client(name);
         if (info.startCommand && info.process.state == trace::ClientProcessState::Frozen)
             out.push_back(command::format(command::ClientAction{command::ClientAction::Kind::Thaw, name}));
-        if (m_droppingResponse.contains(info.session)) out.push_back(command::format(command::ResetClient{name}));
+        if (m_clientFaults.dropsResponse(info.session)) out.push_back(command::format(command::ResetClient{name}));
     }
     // A server with a faulty disk can exit at any time.
     for (const NodeId id : m_servers.membership().allMembers().nodes())
@@ -93,7 +94,7 @@ std::vector<std::string> LocalFaultTarget::recoveryCommands() {
 
 void LocalFaultTarget::forgetExitedPrograms() {
     for (const std::string& name : m_external.programs().releaseExitedPrograms()) {
-        if (m_clientFaults.contains(name)) setClientFault(name, {});
+        if (m_clientFaults.faultOf(name).isActive()) m_clientFaults.set(name, {});
         m_external.releaseName(name);
     }
 }
@@ -162,9 +163,8 @@ Result<void> LocalFaultTarget::start(NodeId id) {
     for (const Fault& fault : m_faults.all())
         for (const auto& [server, command] : controlCommandsFor(fault))
             if (server == id) faults.push_back(command);
-    for (const auto& [name, fault] : m_clientFaults)
-        for (const SessionId session : fault.sessions)
-            faults.emplace_back(control::SetClientFault{session, fault.unreachableNodes.contains(id), fault.delay});
+    for (const control::ControlCommand& command : m_clientFaults.startupCommands(id))
+        faults.push_back(command);
     return m_servers.start(id, faults);
 }
 
@@ -178,14 +178,15 @@ Result<void> LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) 
 // --- Links ---------------------------------------------------------------------------------------------------------
 
 bool LocalFaultTarget::healOtherFaults() {
-    bool any = !m_clientFaults.empty();
+    bool hadLinkFaults = false;
     for (const Fault& fault : std::vector(m_faults.all())) {
-        if (fault.to) setFault({fault.kind, false, fault.from, fault.to});
-        any = any || fault.to;
+        if (!fault.to) continue;
+        setFault({fault.kind, false, fault.from, fault.to});
+        hadLinkFaults = true;
     }
-    for (const auto& [name, fault] : std::map(m_clientFaults))
-        setClientFault(name, {});
-    return any;
+
+    const bool hadClientFaults = m_clientFaults.healAll();
+    return hadLinkFaults || hadClientFaults;
 }
 
 // --- Clients -------------------------------------------------------------------------------------------------------
@@ -196,8 +197,15 @@ executor::ClientInfo LocalFaultTarget::client(const std::string& name) const {
     if (info.isExternal) info.connected = static_cast<bool>(m_external.nodeOf(name));
     if (info.isExternal && info.connected) info.sessionTimeout = m_external.sessionTimeoutOf(name);
     if (!info.startCommand) info.session = m_external.sessionOf(name);
-    if (const auto it = m_clientFaults.find(name); it != m_clientFaults.end()) info.fault = it->second;
+    info.fault = m_clientFaults.faultOf(name);
     return info;
+}
+
+command::ClientNameStatus LocalFaultTarget::nameStatus(const std::string& name) const {
+    const executor::ClientInfo info = client(name);
+    const bool isBuiltIn = info.startCommand != nullptr;
+    const bool isExternal = info.isExternal || m_external.isPending(name);
+    return {isBuiltIn, isExternal, info.fault};
 }
 
 std::set<std::string> LocalFaultTarget::clientNames() const {
@@ -226,12 +234,6 @@ void LocalFaultTarget::resetClient(const command::ResetClient& reset) {
     m_servers.send(m_external.nodeOf(reset.client), control::DropClient{m_external.sessionOf(reset.client)});
 }
 
-void LocalFaultTarget::dropResponse(SessionId session) {
-    m_droppingResponse.insert(session);
-    for (const NodeId id : m_servers.membership().allMembers().nodes())
-        m_servers.send(id, control::DropResponse{session});
-}
-
 void LocalFaultTarget::expire(SessionId session) {
     m_trace.collector().expectSessionExpiry(session, m_trace.cause());
     m_servers.send(m_servers.leader(), control::ExpireSession{session});
@@ -239,36 +241,12 @@ void LocalFaultTarget::expire(SessionId session) {
 
 void LocalFaultTarget::trackClients(const trace::Batch& batch) {
     m_admission.update(batch);
-    for (const trace::Record& each : batch.records)
-        if (const auto* gone = trace::as<trace::ClientDisconnected>(each)) m_droppingResponse.erase(gone->session);
-    for (auto& [name, fault] : m_clientFaults) {
-        const SessionId session = client(name).session;
-        if (session && fault.sessions.insert(session).second) sendFault(m_servers, session, fault);
-    }
+    m_clientFaults.update(batch);
 }
 
 void LocalFaultTarget::nameClient(ConnectionId connection, const std::string& name) {
     const std::string before = m_external.rename(connection, name);
-    const auto fault = m_clientFaults.extract(before);
-    if (!fault) return;
-    // Record the fault under the new name before clearing it under the old name. The views recognize a rename by this
-    // order, which the simulator also uses.
-    recordFault(m_trace, name, fault.mapped());
-    recordFault(m_trace, before, {});
-    // These sessions belong to a former client that had the same name.
-    for (const SessionId stale : m_clientFaults[name].sessions)
-        sendFault(m_servers, stale, {});
-    m_clientFaults[name] = fault.mapped();
-}
-
-void LocalFaultTarget::setClientFault(const std::string& name, const ClientFault& fault) {
-    recordFault(m_trace, name, fault);
-    SessionFault& active = m_clientFaults[name];
-    active = {fault, active.sessions};
-    if (const SessionId session = client(name).session) active.sessions.insert(session);
-    for (const SessionId session : active.sessions)
-        sendFault(m_servers, session, fault);
-    if (!fault.isActive()) m_clientFaults.erase(name);
+    m_clientFaults.rename(before, name);
 }
 
 }  // namespace qs::app

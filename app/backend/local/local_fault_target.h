@@ -1,10 +1,10 @@
-// Applies commands to a local cluster. Stores the active faults so that they can be reapplied to restarted servers and
-// new client sessions.
+// Applies commands to a local cluster. Stores the active faults so that they can be reapplied to restarted servers.
 #pragma once
 
 #include <QTimer>
 
 #include "app/backend/local/client_admission.h"
+#include "app/backend/local/local_client_faults.h"
 #include "app/backend/local/local_clients.h"
 #include "app/backend/local/server_supervisor.h"
 #include "engine/simulation/executor/fault_injector.h"
@@ -35,13 +35,12 @@ public:
 
 private:
     using Link = executor::Link;
-    struct SessionFault : ClientFault {
-        /// All sessions that the client has had since the fault was injected. Ended sessions are kept, because the
-        /// client may try to resume one.
-        std::set<SessionId> sessions = {};
-    };
 
+    /// Returns why this cluster refuses a command that the executor would accept, or an empty text.
+    Text refusalOf(const command::Command& command) const;
     trace::ActiveFaults allFaults() const;
+    command::ClientNameStatus nameStatus(const std::string& name) const;
+
     std::uint64_t record(const std::string& command, trace::CommandSource source) override {
         return m_trace.write({}, {trace::CommandIssued{source, {}}, nullptr, command});
     }
@@ -78,8 +77,8 @@ private:
         m_clients.applyAction(name, act);
     }
     void resetClient(const command::ResetClient& reset) override;
-    void dropResponse(SessionId session) override;
-    void setClientFault(const std::string& name, const ClientFault& fault) override;
+    void dropResponse(SessionId session) override { m_clientFaults.dropResponse(session); }
+    void setClientFault(const std::string& name, const ClientFault& fault) override { m_clientFaults.set(name, fault); }
     void nameClient(ConnectionId connection, const std::string& name) override;
     void expire(SessionId session) override;
     executor::FaultInjector& injector() override { return m_injector; }
@@ -97,8 +96,7 @@ private:
     QTimer m_injectorTimer;
     ClientAdmission m_admission;
     trace::ActiveFaults m_faults;  ///< The faults of nodes and links.
-    std::map<std::string, SessionFault> m_clientFaults;
-    std::set<SessionId> m_droppingResponse;  ///< The sessions whose next response to a write will be dropped.
+    LocalClientFaults m_clientFaults;
 };
 
 }  // namespace qs::app
