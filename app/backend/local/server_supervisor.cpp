@@ -1,17 +1,12 @@
 #include "app/backend/local/server_supervisor.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <utility>
 
 #include "app/common/monotonic_clock.h"
-#include "app/common/plain_error.h"
-#include "app/common/save_file.h"
 #include "app/net/listen_address.h"
 #include "engine/analysis/leadership.h"
-#include "engine/base/io/trusted_path.h"
 #include "engine/base/phrases.h"
-#include "engine/zookeeper/config/properties.h"
 
 namespace qs::app {
 
@@ -24,8 +19,8 @@ constexpr int GracePeriodMs = 3'000;  ///< time allowed for a graceful shutdown
 ServerSupervisor::ServerSupervisor(ServerSet servers, LocalTraceSource& traceSource, ResponseQueue& responses,
                                    QObject* parent)
     : QObject(parent),
-      m_set(std::move(servers)),
-      m_membership(m_set.membership, Zxid{m_set.newestList.version}),
+      m_files(std::move(servers)),
+      m_membership(serverSet().membership, Zxid{serverSet().newestList.version}),
       m_trace(traceSource),
       m_responses(responses) {
     connect(&m_usageTimer, &QTimer::timeout, this, &ServerSupervisor::measureUsage);
@@ -34,14 +29,14 @@ ServerSupervisor::ServerSupervisor(ServerSet servers, LocalTraceSource& traceSou
 
 void ServerSupervisor::createServers(const QString& program) {
     m_program = program;
-    m_trace.collector().setKnownServers(m_set.membership.allMembers());
+    m_trace.collector().setKnownServers(serverSet().membership.allMembers());
     // Without this version, the trace would treat the outdated configuration of some server as a change.
-    if (const Membership& members = m_set.membership; m_set.newestList.version != 0)
+    if (const Membership& members = serverSet().membership; serverSet().newestList.version != 0)
         m_trace.write({}, {trace::ConfigurationChanged{members.voters.bits(), members.observers.bits(),
-                                                       Zxid{m_set.newestList.version}}});
-    for (const auto& [server, entry] : m_set.servers) {
+                                                       Zxid{serverSet().newestList.version}}});
+    for (const auto& [server, entry] : serverSet().servers) {
         createServer(server);
-        if (m_set.membership.allMembers().contains(server)) continue;
+        if (serverSet().membership.allMembers().contains(server)) continue;
         m_membership.addNonMember(server);
         recordAdded(server, false);
     }
@@ -50,10 +45,10 @@ void ServerSupervisor::createServers(const QString& program) {
 }
 
 void ServerSupervisor::createServer(NodeId server) {
-    const ServerEntry& entry = m_set.servers.at(server);
-    const QStringList arguments = (m_set.isApache() ? QStringList{m_set.apacheHome} : QStringList())
+    const ServerEntry& entry = m_files.entryOf(server);
+    const QStringList arguments = (serverSet().isApache() ? QStringList{serverSet().apacheHome} : QStringList())
                                   << entry.configPath;
-    auto* child = new ServerProcess(m_program, arguments, m_set.directory, entry.logPath);
+    auto* child = new ServerProcess(m_program, arguments, serverSet().directory, entry.logPath);
     m_servers[server].process.reset(child);
     connect(child, &ServerProcess::traceReceived, this,
             [this, server](std::string_view sections) { m_trace.feed(server, sections); });
@@ -81,19 +76,8 @@ void ServerSupervisor::recordAdded(NodeId server, bool isObserver) {
     m_trace.write(server, {trace::ServerAdded{isObserver}});
 }
 
-Result<config::ServerList> ServerSupervisor::serverListOf(const Membership& members) {
-    if (!m_set.checkServers(members.allMembers()).ok()) (void)rereadFiles();
-    for (const NodeId server : members.allMembers().nodes())
-        if (const ServerEntry& entry = m_set.servers.at(server); entry.problem && entry.line.id != server)
-            return *entry.problem;
-    return m_set.serverListOf(members);
-}
-
 Result<void> ServerSupervisor::add(NodeId server, bool isObserver) {
-    const auto members = serverListOf(m_membership.tracker().committed());
-    const auto entry = members ? m_set.provisioner.create(server, *members) : members.error();
-    QS_TRY(entry);
-    m_set.servers[server] = *entry;
+    QS_TRY(m_files.create(server, m_membership.tracker().committed()));
     createServer(server);
     m_membership.add(server, isObserver);
     recordAdded(server, isObserver);
@@ -106,9 +90,8 @@ std::vector<NodeId> ServerSupervisor::advanceMembership() {
     for (const NodeId server : removed) {
         if (process(server).isAlive()) stop(server);
         m_servers.erase(server);
-        m_set.servers.erase(server);
         m_trace.write(server, {trace::ServerRemoved{}});
-        if (const auto error = m_set.provisioner.remove(server).failure())
+        if (const auto error = m_files.remove(server).failure())
             emit messageLogged(makeText<Phrase::ServerFilesNotDeleted>(server, error->message()));
         announceEndpoints();
     }
@@ -117,7 +100,7 @@ std::vector<NodeId> ServerSupervisor::advanceMembership() {
         if (s.process->isAlive() && !s.process->isFrozen() && !s.pausedFor.isValid()) running.insert(server);
     const auto next = m_membership.nextConfiguration(running);
     if (!next || !leader() || !running.contains(leader())) return removed;
-    const auto list = serverListOf(*next);
+    const auto list = m_files.serverListOf(*next);
     if (!list) return removed;
     std::string members = list->text();
     std::ranges::replace(members, '\n', ',');
@@ -127,8 +110,8 @@ std::vector<NodeId> ServerSupervisor::advanceMembership() {
 }
 
 quint16 ServerSupervisor::clientPort(NodeId server) const {
-    const auto found = m_set.servers.find(server);
-    return found == m_set.servers.end() ? quint16{0} : found->second.ports.clientPort;
+    const auto found = serverSet().servers.find(server);
+    return found == serverSet().servers.end() ? quint16{0} : found->second.ports.clientPort;
 }
 
 void ServerSupervisor::shutDown() {
@@ -172,15 +155,15 @@ std::string ServerSupervisor::statusText() const {
         const control::Status& now = s.process->status();
         const trace::NodeProgress progress{now.role, now.epoch.value, now.leader, m_trace.lastZxid(server)};
         out += (out.empty() ? "" : "; ") +
-               trace::formatNodeStatus(m_set.protocol, server, progress, now.serving, s.process->isFrozen());
+               trace::formatNodeStatus(serverSet().protocol, server, progress, now.serving, s.process->isFrozen());
     }
     return out;
 }
 
 ServersReport ServerSupervisor::report() const {
     constexpr qint64 MaxNormalPauseMs = 1'000;  // A longer pause means that the trigger's owner has been suspended.
-    ServersReport out{m_set.protocol, advertisedHost(m_set.listenAddress), {}};
-    const auto edited = inspectServerSet(m_set.directory, m_set.configPaths(), m_set.apacheHome);
+    ServersReport out{serverSet().protocol, advertisedHost(serverSet().listenAddress), {}};
+    const auto edited = m_files.inspect();
     NodeSet healthy;
     for (const auto& [server, s] : m_servers) {
         ServerStatus& status = out.servers.emplaceBack(ServerStatus{server, clientPort(server)});
@@ -193,7 +176,7 @@ ServersReport ServerSupervisor::report() const {
         status.role = s.process->status().role;
         status.isServing = s.process->status().serving;
         status.isFrozen = s.process->isFrozen() || (s.pausedFor.isValid() && s.pausedFor.hasExpired(MaxNormalPauseMs));
-        status.needsRestart = readConfig(server) != s.config;
+        status.needsRestart = m_files.readSettings(server) != s.config;
         status.lastZxid = m_trace.lastZxid(server).value;
         status.connectionCount = m_trace.connectionCount(server);
         status.residentBytes = ProcessMonitor().sample(status.pid).value_or(ProcessUsage{}).residentBytes;
@@ -203,30 +186,8 @@ ServersReport ServerSupervisor::report() const {
     out.leader = leader();
     // A leader notices the loss of its followers only after syncLimit.
     out.hasQuorum = out.leader && healthy.contains(out.leader) && m_membership.tracker().committed().isQuorum(healthy);
-    out.needsClusterRestart = edited && !areCompatible(m_set, *edited);
+    out.needsClusterRestart = edited && !areCompatible(serverSet(), *edited);
     return out;
-}
-
-std::map<std::string, std::string> ServerSupervisor::readConfig(NodeId server) const {
-    const auto text = readConfigFile(m_set.servers.at(server).configPath);
-    std::map<std::string, std::string> out;
-    for (const config::Property& each : config::readProperties(config::withoutServerList(text ? *text : "", true)))
-        if (each.key != "peerType") out[each.key] = each.value;
-    return out;
-}
-
-Result<ServerSet> ServerSupervisor::rereadFiles() {
-    auto edited = inspectServerSet(m_set.directory, m_set.configPaths(), m_set.apacheHome);
-    if (!edited) return edited;
-    if (!areCompatible(m_set, *edited))
-        return plainError(tr("the ports, members or timeouts have changed, so the whole cluster must be restarted"));
-    for (auto& [server, entry] : m_set.servers) {
-        if (!entry.problem || !edited->servers.contains(server)) continue;
-        const QString logPath = entry.logPath;
-        entry = edited->servers.at(server);
-        entry.logPath = logPath;
-    }
-    return edited;
 }
 
 Result<void> ServerSupervisor::start(NodeId server, std::vector<control::ControlCommand> faults) {
@@ -237,22 +198,21 @@ Result<void> ServerSupervisor::start(NodeId server, std::vector<control::Control
 
 Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::ControlCommand> faults) {
     Server& s = m_servers.at(server);
-    if (s.uptime.isValid() || m_set.servers.at(server).problem) {
-        const auto edited = rereadFiles();
-        QS_TRY(edited ? edited->checkServers(NodeSet::of(server)) : edited.error());
-    }
+    const bool isRestart = s.uptime.isValid();
+    if (isRestart || m_files.entryOf(server).problem) QS_TRY(m_files.recheck(server));
+
     // The server will connect to the ports of all its peers, so none of them may belong to another cluster.
-    for (const auto& [id, entry] : m_set.servers)
+    for (const auto& [id, entry] : serverSet().servers)
         for (const quint16 port : entry.usedPorts())
             if (!entry.problem && !m_servers.at(id).claims.claim(port, PortReservation::Claim::Running))
                 return Error{{}, makeText<Phrase::ServerPortInUse>(entry.configPath.toStdString(), port, id)};
-    if (m_set.ownsData) QS_TRY(m_set.provisioner.prepare(server));
-    if (s.dataFiles.onStarting({m_set.servers.at(server).dataDir, m_set.servers.at(server).dataLogDir})) {
+    if (serverSet().ownsData) QS_TRY(serverSet().provisioner.prepare(server));
+    if (s.dataFiles.onStarting({m_files.entryOf(server).dataDir, m_files.entryOf(server).dataLogDir})) {
         m_trace.collector().onFilesChanged(server);
         emit messageLogged(
             tr("the data files of server %1 were changed outside Quorumscope").arg(server.value).toStdString());
     }
-    s.config = readConfig(server);
+    s.config = m_files.readSettings(server);
     s.uptime.start();
     s.pausedFor.invalidate();
     s.isStoppedExternally = false;
@@ -291,12 +251,7 @@ void ServerSupervisor::stop(NodeId server) {
 }
 
 Result<void> ServerSupervisor::wipe(NodeId server) {
-    const std::filesystem::path data = nativePath(m_set.servers.at(server).dataDir);
-    std::error_code error;
-    // A symbolic link may have been added since the cluster started.
-    QS_TRY(io::checkDirectoryTreeOwnership(data));
-    std::filesystem::remove_all(data / "version-2", error);
-    if (error) return Error{(data / "version-2").string(), error.message()};
+    QS_TRY(m_files.wipe(server));
     m_servers.at(server).dataFiles.acceptChanges();  // The caller records this change.
     return {};
 }
@@ -415,7 +370,7 @@ void ServerSupervisor::onStatus(NodeId server) {
 void ServerSupervisor::onExited(NodeId server) {
     m_trace.onServerEnded(server, m_killedAt.value_or(monotonicNow()), m_exitKind);
     m_servers.at(server).dataFiles.onExited();
-    const ServerPorts& ports = m_set.servers.at(server).ports;
+    const ServerPorts& ports = m_files.entryOf(server).ports;
     m_servers.at(server).ports.blockPorts({ports.clientPort, ports.quorumPort, ports.electionPort});
 }
 

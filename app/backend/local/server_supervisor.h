@@ -8,11 +8,11 @@
 #include <optional>
 
 #include "app/backend/local/data_file_monitor.h"
+#include "app/backend/local/ensemble_files.h"
 #include "app/backend/local/local_trace_source.h"
 #include "app/backend/local/process_monitor.h"
 #include "app/backend/local/response_queue.h"
 #include "app/backend/local/server_process.h"
-#include "app/backend/local/server_set.h"
 #include "app/common/clients.h"
 #include "app/common/server_status.h"
 #include "app/net/port_reservation.h"
@@ -35,7 +35,7 @@ public:
     /// Returns the servers that exist. See trace::MembershipTracker::servers().
     const Membership& membership() const { return m_membership.tracker().servers(); }
     executor::MembershipManager& membershipManager() { return m_membership; }
-    const ServerSet& serverSet() const { return m_set; }
+    const ServerSet& serverSet() const { return m_files.set(); }
     const ServerProcess& process(NodeId server) const { return *m_servers.at(server).process; }
     /// Returns 0 if the server has been removed.
     quint16 clientPort(NodeId server) const;
@@ -98,11 +98,11 @@ private:
     struct Server {
         std::unique_ptr<ServerProcess> process;
         ProcessMonitor monitor;
-        PortReservation ports;        ///< Reserves the server's ports while it is down.
-        PortReservation claims;       ///< Keeps other clusters off the ports for as long as the server exists.
-        bool announcedAlive = false;  ///< Whether the last endpointsChanged signal reported the server as running.
-        std::map<std::string, std::string> config;  ///< The result of readConfig() when the server started.
-        QElapsedTimer pausedFor;                    ///< valid while a trigger has paused the server
+        PortReservation ports;           ///< Reserves the server's ports while it is down.
+        PortReservation claims;          ///< Keeps other clusters off the ports for as long as the server exists.
+        bool announcedAlive = false;     ///< Whether the last endpointsChanged signal reported the server as running.
+        EnsembleFiles::Settings config;  ///< The settings with which the server started.
+        QElapsedTimer pausedFor;         ///< valid while a trigger has paused the server
         QElapsedTimer uptime;
         bool isStoppedExternally = false;
         DataFileMonitor dataFiles;
@@ -111,18 +111,11 @@ private:
     void createServer(NodeId server);
     void recordAdded(NodeId server, bool isObserver);
     void recordFrozen(NodeId server, bool isFrozen);
-    /// Fails if the addresses of a member are unknown.
-    Result<config::ServerList> serverListOf(const Membership& members);
-    /// Returns the settings in the server's configuration file, without the addresses, which the server rewrites.
-    std::map<std::string, std::string> readConfig(NodeId server) const;
-    /// Returns the servers as the files now describe them, and updates the entries that had a problem. Fails if the
-    /// files no longer allow a server to join the others.
-    Result<ServerSet> rereadFiles();
     void onStatus(NodeId server);
     void onExited(NodeId server);
     void measureUsage();
 
-    ServerSet m_set;
+    EnsembleFiles m_files;
     executor::MembershipManager m_membership;
     QString m_program;
     LocalTraceSource& m_trace;
