@@ -22,24 +22,28 @@ constexpr std::size_t MaxModelBytes = std::size_t{32} << 20U;
 /// Returns true if a command follows the `on` step at `index` before any time passes.
 bool precedesCommand(const scenario::StepList& steps, std::size_t index) {
     using namespace scenario;
-    const auto next =
-        std::find_if(steps.begin() + static_cast<std::ptrdiff_t>(index) + 1, steps.end(),
-                     [](const auto& s) { return isOneOf<RunCommand, DelayStep, WaitForEvent>(s.action); });
-    return next != steps.end() && isOneOf<RunCommand>(next->action);
+    for (std::size_t i = index + 1; i < steps.size(); ++i) {
+        if (isOneOf<RunCommand>(steps[i].action)) return true;
+        if (isOneOf<DelayStep, WaitForEvent>(steps[i].action)) return false;
+    }
+    return false;
 }
 
 template <class Command>
 bool isCommand(const scenario::StepList& steps, std::size_t index) {
-    const auto* step = index < steps.size() ? std::get_if<scenario::RunCommand>(&steps[index].action) : nullptr;
-    const auto command = step ? command::parse(step->text) : Error{};
+    if (index >= steps.size()) return false;
+    const auto* step = std::get_if<scenario::RunCommand>(&steps[index].action);
+    if (!step) return false;
+
+    const auto command = command::parse(step->text);
     return command && isOneOf<Command>(*command);
 }
 
 /// Returns true if the step at `index` waits for a client, and the next one arms a fault. The client's first request
 /// would otherwise be over before the command takes effect.
 bool mayHitFirstRequest(const scenario::StepList& steps, std::size_t index) {
-    return isOneOf<scenario::WaitForClient>(steps[index].action) &&
-           (isCommand<command::DropResponse>(steps, index + 1) || isCommand<command::Inject>(steps, index + 1));
+    if (!isOneOf<scenario::WaitForClient>(steps[index].action)) return false;
+    return isCommand<command::DropResponse>(steps, index + 1) || isCommand<command::Inject>(steps, index + 1);
 }
 
 /// Returns true for `expect injected`. The trace shows that the fault has fired before the servers have carried it out.
@@ -91,11 +95,27 @@ const char* recordTypesOf(const scenario::WaitForEvent& on) {
     return "";
 }
 
+/// Returns true if the step at `index` is an `on` step at whose event the servers must pause for a command.
+bool needsPause(const scenario::StepList& steps, std::size_t index) {
+    const auto* on = std::get_if<scenario::WaitForEvent>(&steps[index].action);
+    if (!on) return false;
+
+    const bool canPause = *recordTypesOf(*on) != '\0';
+    return canPause && precedesCommand(steps, index);
+}
+
 control::SetTrigger triggerFor(const scenario::WaitForEvent& on) {
     using enum scenario::WaitForEvent::EventKind;
+    control::SetTrigger out;
+    out.events = recordTypesOf(on);
+    out.sendsToPeersFirst = on.eventKind == Sent;
+
     const auto kind = on.eventKind == Acked ? MessageKind::Ack : on.messageKind;
-    return {recordTypesOf(on), kind ? fmt::format("{}", *kind) : std::string(),
-            on.path.size() <= control::SetTrigger::MaxPathBytes ? on.path : std::string(), on.eventKind == Sent};
+    if (kind) out.messageKind = fmt::format("{}", *kind);
+
+    // Without the path, the servers only pause more often.
+    if (on.path.size() <= control::SetTrigger::MaxPathBytes) out.path = on.path;
+    return out;
 }
 
 /// Returns the name of a setting of the `ensemble` line that the servers lack, or null if the line uses none.
@@ -109,7 +129,32 @@ const char* unsupportedSetting(const simulator::SimulatorConfig& config, bool is
     if (config.sliceBudget != defaults.sliceBudget) return "slice";
     if (config.isReconfigEnabled != defaults.isReconfigEnabled) return "reconfigEnabled";
     if (isApache && config.isReadOnlyModeEnabled) return "readonly";
-    return isApache && config.finalizeWait != defaults.finalizeWait ? "finalizeWait" : nullptr;
+    if (isApache && config.finalizeWait != defaults.finalizeWait) return "finalizeWait";
+    return nullptr;
+}
+
+/// Returns why a local cluster cannot play the step at `index`, or an empty text if it can.
+Text unsupportedStepReason(const scenario::StepList& steps, std::size_t index, const command::NodeBindings& names,
+                           const trace::Coverage& coverage) {
+    using namespace scenario;
+    const StepAction& action = steps[index].action;
+    if (const auto* step = std::get_if<RunCommand>(&action)) {
+        const auto command = command::parse(step->text, names);
+        return command ? localUnsupportedReason(*command, coverage) : Text();
+    }
+
+    const auto* on = std::get_if<WaitForEvent>(&action);
+    const bool awaitsSnapshot = on && on->eventKind == WaitForEvent::EventKind::Snapshot;
+    if (awaitsSnapshot && precedesCommand(steps, index))
+        return "this trigger requires the simulator, because a server cannot pause its snapshot";
+    if (awaitsSnapshot && coverage.disk != trace::Evidence::Recorded)
+        return "the snapshots of Apache ZooKeeper are not observable";
+
+    if (isOneOf<HandleEvents>(action))
+        return "this step requires the simulator, because a local cluster runs in real time";
+    if (isOneOf<AskQuestion, AssignTask, ShowExplanation>(action))
+        return "lessons require the simulator, because a local cluster runs in real time";
+    return {};
 }
 
 }  // namespace
@@ -147,7 +192,8 @@ public:
         std::optional<trace::TxnRef> history;
         for (const auto& [id, node] : m_model.state.nodes()) {
             if (!node.isAlive) continue;
-            if (!serving(id) || (history && *history != node.lastAppliedTxn)) return false;
+            const bool differs = history && *history != node.lastAppliedTxn;
+            if (!serving(id) || differs) return false;
             history = node.lastAppliedTxn;
         }
         return leader() && history;
@@ -157,12 +203,8 @@ public:
         std::vector<std::string> out;
         for (const auto& [connection, client] : m_model.state.clients()) {
             if (!client.session) continue;
-            const std::string& external = m_model.requests.externalName(client.session);
-            const std::string& name =
-                external.empty() ? m_model.requests.builtInClientNameOf(client.session) : external;
-            const bool isForeign = m_runner.m_earlierSessions.contains(client.session) ||
-                                   (m_runner.m_seesOnlyProgram && !command::isProgramName(name));
-            if (!name.empty()) out.push_back(!external.empty() && isForeign ? name + " (not part of this run)" : name);
+            std::string name = nameOf(client.session);
+            if (!name.empty()) out.push_back(std::move(name));
         }
         return out;
     }
@@ -184,6 +226,17 @@ public:
     }
 
 private:
+    /// Returns an empty string if the session has no name. A client of somebody else gets a name that no step can use.
+    std::string nameOf(SessionId session) const {
+        const std::string& external = m_model.requests.externalName(session);
+        if (external.empty()) return m_model.requests.builtInClientNameOf(session);
+
+        const bool isEarlier = m_runner.m_earlierSessions.contains(session);
+        const bool isOtherProgram = m_runner.m_seesOnlyProgram && !command::isProgramName(external);
+        if (isEarlier || isOtherProgram) return external + " (not part of this run)";
+        return external;
+    }
+
     const Model& m_model;
     const LocalScenarioRunner& m_runner;
 };
@@ -205,26 +258,15 @@ Result<void> LocalScenarioRunner::validate(const scenario::Scenario& scenario, c
     if (const char* setting = unsupportedSetting(scenario.config, !coverage.isComplete()))
         return Error{scenario.file,
                      fmt::format("this cluster does not support {}= in the ensemble line; use the simulator", setting)};
+
     command::NodeBindings names;  // Validation needs only the bound names, so the node IDs are arbitrary.
     for (std::size_t i = 0; i < scenario.steps.size(); ++i) {
-        const StepAction& action = scenario.steps[i].action;
-        const std::string location = scenario.file + ":" + std::to_string(scenario.steps[i].line);
-        if (const auto* leader = std::get_if<ExpectLeader>(&action))
+        const ScenarioStep& step = scenario.steps[i];
+        if (const auto* leader = std::get_if<ExpectLeader>(&step.action))
             names.emplace(leader->leaderBindingName, NodeId{1});
-        if (const auto* doStep = std::get_if<RunCommand>(&action)) {
-            const auto command = command::parse(doStep->text, names);
-            if (const Text reason = command ? localUnsupportedReason(*command, coverage) : Text(); !reason.empty())
-                return Error{location, reason};
-        }
-        const auto* on = std::get_if<WaitForEvent>(&action);
-        if (on && on->eventKind == WaitForEvent::EventKind::Snapshot && precedesCommand(scenario.steps, i))
-            return Error{location, "this trigger requires the simulator, because a server cannot pause its snapshot"};
-        if (on && on->eventKind == WaitForEvent::EventKind::Snapshot && coverage.disk != trace::Evidence::Recorded)
-            return Error{location, "the snapshots of Apache ZooKeeper are not observable"};
-        if (isOneOf<HandleEvents>(action))
-            return Error{location, "this step requires the simulator, because a local cluster runs in real time"};
-        if (isOneOf<AskQuestion, AssignTask, ShowExplanation>(action))
-            return Error{location, "lessons require the simulator, because a local cluster runs in real time"};
+
+        const Text reason = unsupportedStepReason(scenario.steps, i, names, coverage);
+        if (!reason.empty()) return Error{scenario.file + ":" + std::to_string(step.line), reason};
     }
     return {};
 }
@@ -272,14 +314,23 @@ void LocalScenarioRunner::onServerPaused(NodeId server, VirtualTime time) {
 void LocalScenarioRunner::follow(trace::Recording& recording, const std::vector<trace::CheckerStatus>& checks) {
     m_checks = checks;
     if (!m_model) m_model.emplace(m_settings, recording, recording.firstSegment());
-    for (std::size_t segment = m_model->window.currentSegment();; ++segment) {
-        readUpTo(segment);
-        if (segment == recording.lastSegment()) return;
+
+    std::size_t segment = m_model->window.currentSegment();
+    readUpTo(segment);
+    while (segment != recording.lastSegment()) {
+        ++segment;
         const bool hasGap = m_model->window.isOvertaken() || m_model->window.error();
-        if (hasGap) segment = std::max(segment + 1, recording.firstSegment()) - 1;
-        if (hasGap) m_queued.clear(), m_unseen.clear();
-        if (hasGap || (m_model->window.estimatedBytes() > MaxModelBytes && m_queued.empty() && m_unseen.empty()))
-            m_model.emplace(m_settings, recording, segment + 1);
+        if (hasGap) {
+            segment = std::max(segment, recording.firstSegment());
+            m_queued.clear();
+            m_unseen.clear();
+        }
+
+        // Waiting records refer to the tables of the model.
+        const bool hasWaitingRecords = !m_queued.empty() || !m_unseen.empty();
+        const bool shouldShrink = !hasWaitingRecords && m_model->window.estimatedBytes() > MaxModelBytes;
+        if (hasGap || shouldShrink) m_model.emplace(m_settings, recording, segment);
+        readUpTo(segment);
     }
 }
 
@@ -288,10 +339,12 @@ void LocalScenarioRunner::readUpTo(std::size_t segment) {
     const trace::Batch& batch = part.batch;
     m_model->tables.append(batch.texts, batch.txns);
     if (part.checkpoint) restore(*part.checkpoint);
+
     for (const trace::Record& record : batch.records) {
         m_model->clients.apply(record);
         m_model->requests.apply(record);
     }
+
     m_queued.insert(m_queued.end(), batch.records.begin(), batch.records.end());
     m_receivedUpTo = std::max(m_receivedUpTo, batch.endTime);
     proceed();
@@ -334,34 +387,49 @@ void LocalScenarioRunner::forgetHistory() {
 /// Feeds the records to the steps one at a time.
 void LocalScenarioRunner::proceed() {
     while (m_model) {
-        if (!m_unseen.empty() && (!m_isPlaying || m_onStarted)) {
-            observeUnseen(m_unseen.size());
-        } else if (!m_unseen.empty() && isReady()) {
-            observeUnseen(1);
-        }
+        showUnseenRecords();
         if (m_forgetsHistory && m_now >= m_runStart) forgetHistory();
         if (isReady()) runSteps();
         if (isReady() && !m_unseen.empty()) continue;
-        if (m_queued.empty()) {
-            if (m_now >= m_receivedUpTo) return resumeServers();
+
+        if (!m_queued.empty()) {
+            applyNextRecord();
+        } else if (m_now < m_receivedUpTo) {
             m_now = m_receivedUpTo;
-            continue;
+        } else {
+            return resumeServers();
         }
-        const trace::Record record = m_queued.front();
-        m_queued.pop_front();
-        if (m_unseen.empty()) m_evaluator.resolveNodesBeforeEvent(nextOn(), ClusterProbe(*this));
-        m_model->state.apply(record);
-        m_unseen.push_back(record);
-        m_now = std::max(m_now, record.at);
-        checkCommandIssued(record);
     }
+}
+
+/// A step that is ready gets one record, so that an `on` step stops at its event. If no step has started, the records
+/// are history.
+void LocalScenarioRunner::showUnseenRecords() {
+    if (m_unseen.empty()) return;
+
+    const bool hasStarted = m_isPlaying && !m_onStarted;
+    if (!hasStarted) return observeUnseen(m_unseen.size());
+    if (isReady()) observeUnseen(1);
+}
+
+void LocalScenarioRunner::applyNextRecord() {
+    const trace::Record record = m_queued.front();
+    m_queued.pop_front();
+
+    if (m_unseen.empty()) m_evaluator.resolveNodesBeforeEvent(nextOn(), ClusterProbe(*this));
+    m_model->state.apply(record);
+    m_unseen.push_back(record);
+    m_now = std::max(m_now, record.at);
+    checkCommandIssued(record);
 }
 
 /// Checks whether the record shows that the pending command was issued. All earlier records describe the state before
 /// the command.
 void LocalScenarioRunner::checkCommandIssued(const trace::Record& record) {
     const auto* issued = trace::as<trace::CommandIssued>(record);
-    if (!issued || !m_executed || m_model->tables.text(issued->text) != *m_executed) return;
+    if (!issued || !m_executed) return;
+    if (m_model->tables.text(issued->text) != *m_executed) return;
+
     m_executed.reset();
     observeUnseen(m_unseen.size());
 }
@@ -389,22 +457,28 @@ VirtualTime LocalScenarioRunner::dueTime(const scenario::DelayStep& delay, Virtu
 control::SetTrigger LocalScenarioRunner::nextTrigger() const {
     for (std::size_t i = m_next; i < m_scenario.steps.size(); ++i) {
         const scenario::StepAction& action = m_scenario.steps[i].action;
-        const auto* delay = std::get_if<scenario::DelayStep>(&action);
-        if (delay && dueTime(*delay, i == m_next && m_started ? m_stepStart : m_now) > m_now + TriggerLead) break;
-        const auto* on = std::get_if<scenario::WaitForEvent>(&action);
-        if (on && *recordTypesOf(*on) != '\0' && precedesCommand(m_scenario.steps, i)) return triggerFor(*on);
-        if (mayHitFirstRequest(m_scenario.steps, i)) return {"SessionOpened", {}, {}};
+        if (const auto* delay = std::get_if<scenario::DelayStep>(&action)) {
+            const bool isRunning = i == m_next && m_started;
+            const VirtualTime due = dueTime(*delay, isRunning ? m_stepStart : m_now);
+            if (due > m_now + TriggerLead) break;
+        }
+
+        if (needsPause(m_scenario.steps, i)) return triggerFor(std::get<scenario::WaitForEvent>(action));
+        if (mayHitFirstRequest(m_scenario.steps, i)) return {.events = "SessionOpened", .messageKind = {}, .path = {}};
     }
     return {};
 }
 
 bool LocalScenarioRunner::updateTrigger(const control::SetTrigger& trigger) {
-    if (std::exchange(m_trigger, trigger) == trigger) return false;
+    if (m_trigger == trigger) return false;
+    m_trigger = trigger;
+
     if (trigger.events.empty()) {
         m_paused.clear();
         m_dispatcher.call(&TriggerControl::setTrigger, trigger, [](bool, const Text&) {});
         return false;
     }
+
     m_awaitingResponse = true;
     m_dispatcher.call(&TriggerControl::setTrigger, trigger, [this](bool ok, const Text& response) {
         m_awaitingResponse = false;
@@ -414,46 +488,68 @@ bool LocalScenarioRunner::updateTrigger(const control::SetTrigger& trigger) {
     return true;
 }
 
+/// Never disarms, because that would resume a paused server. That is left to resumeServers().
+bool LocalScenarioRunner::armNextTrigger() {
+    const control::SetTrigger trigger = nextTrigger();
+    if (trigger.events.empty()) return false;
+    return updateTrigger(trigger);
+}
+
 /// Resumes the servers whose pause the steps have passed without running a command.
 void LocalScenarioRunner::resumeServers() {
-    if (!isReady() || m_onStarted || m_matchedAt || updateTrigger(nextTrigger())) return;
-    std::erase_if(m_paused, [this](const auto& paused) {
-        if (paused.second <= m_now) m_backend.call(&TriggerControl::resumeServer, paused.first);
-        return paused.second <= m_now;
-    });
+    const bool mayNeedPause = !isReady() || m_onStarted || m_matchedAt;
+    if (mayNeedPause) return;
+    const bool isArming = updateTrigger(nextTrigger());
+    if (isArming) return;
+
+    for (const auto& [server, pausedAt] : std::map(m_paused)) {
+        if (pausedAt > m_now) continue;
+        m_backend.call(&TriggerControl::resumeServer, server);
+        m_paused.erase(server);
+    }
 }
 
 LocalScenarioRunner::Progress LocalScenarioRunner::awaitPause() {
-    if (!m_paused.empty()) return m_matchedAt.reset(), Progress::Done;
+    if (!m_paused.empty()) {
+        m_matchedAt.reset();
+        return Progress::Done;
+    }
+
     if (m_now >= *m_matchedAt + PauseTimeout) fail("the event occurred before its trigger was armed");
     return Progress::Waiting;
 }
 
 // --- Steps
 
+/// Arms what must be in place before a program starts, and then calls m_onStarted.
+LocalScenarioRunner::Progress LocalScenarioRunner::start() {
+    if (armNextTrigger()) return Progress::Waiting;
+
+    const bool beginsWithInject = m_next == 0 && isCommand<command::Inject>(m_scenario.steps, 0);
+    if (beginsWithInject) {
+        if (attempt(m_scenario.steps[0].action) == Progress::Waiting) return Progress::Waiting;
+        ++m_next;
+    }
+
+    m_evaluator.observe({}, m_model->tables);  // An earlier event must not complete an `on` step.
+    const std::function<void()> onStarted = std::exchange(m_onStarted, {});
+    onStarted();
+    return Progress::Done;
+}
+
 /// Runs steps until one has to wait.
 void LocalScenarioRunner::runSteps() {
-    // Disarming would resume a paused server, so that is left to resumeServers().
-    const auto isArming = [this] {
-        const control::SetTrigger trigger = nextTrigger();
-        return !trigger.events.empty() && updateTrigger(trigger);
-    };
-    if (m_onStarted) {
-        if (isArming()) return;
-        if (m_next == 0 && isCommand<command::Inject>(m_scenario.steps, 0)) {
-            if (attempt(m_scenario.steps[0].action) == Progress::Waiting) return;
-            ++m_next;
-        }
-        m_evaluator.observe({}, m_model->tables);  // An earlier event must not complete an `on` step.
-        std::exchange(m_onStarted, {})();
-    }
+    if (m_onStarted && start() == Progress::Waiting) return;
+
     while (m_next < m_scenario.steps.size()) {
         const scenario::StepAction& action = m_scenario.steps[m_next].action;
-        if (isOneOf<scenario::RunCommand>(action) && isArming()) return;
-        if (!std::exchange(m_started, true)) {
+        if (isOneOf<scenario::RunCommand>(action) && armNextTrigger()) return;
+        if (!m_started) {
+            m_started = true;
             m_stepStart = m_now;
             m_timesDone = 0;
         }
+
         if (attempt(action) == Progress::Waiting) return;
         ++m_next;
         m_started = false;
@@ -469,16 +565,21 @@ LocalScenarioRunner::Progress LocalScenarioRunner::attempt(const scenario::StepA
         return m_now >= dueTime(*delay, m_stepStart) ? Progress::Done : Progress::Waiting;
     if (const auto* doStep = std::get_if<RunCommand>(&action)) return execute(*doStep);
     if (const auto* by = std::get_if<SetCommandSource>(&action)) m_source = by->source;
-    if (!StepEvaluator::canEvaluate(action)) return Progress::Done;
-    const auto done = m_evaluator.isDone(action, ClusterProbe(*this), m_checks);
-    if (!done) {
-        fail(done.error().text.english);
-    } else if (!*done && hasTimedOut(timeoutOf(action))) {
-        fail(m_evaluator.timeoutMessage(action, ClusterProbe(*this)));
+    return StepEvaluator::canEvaluate(action) ? evaluate(action) : Progress::Done;
+}
+
+LocalScenarioRunner::Progress LocalScenarioRunner::evaluate(const scenario::StepAction& action) {
+    const Result<bool> isDone = m_evaluator.isDone(action, ClusterProbe(*this), m_checks);
+    if (!isDone.ok()) {
+        fail(isDone.error().text.english);
+        return Progress::Waiting;
     }
-    if (!done || !*done) return Progress::Waiting;
-    const auto* on = std::get_if<WaitForEvent>(&action);
-    if (!on || *recordTypesOf(*on) == '\0' || !precedesCommand(m_scenario.steps, m_next)) return Progress::Done;
+    if (!isDone.value()) {
+        if (hasTimedOut(scenario::timeoutOf(action))) fail(m_evaluator.timeoutMessage(action, ClusterProbe(*this)));
+        return Progress::Waiting;
+    }
+
+    if (!needsPause(m_scenario.steps, m_next)) return Progress::Done;
     m_matchedAt = m_now;
     return awaitPause();
 }
@@ -490,11 +591,13 @@ LocalScenarioRunner::Progress LocalScenarioRunner::execute(const scenario::RunCo
         fail(step.text + ": " + command.error().message());
         return Progress::Waiting;
     }
+
     m_awaitingResponse = true;
     m_executed = command::formatRedacted(*command);
     m_dispatcher.execute(*command, m_source, [this, given = *command, text = step.text](bool ok, const Text& response) {
         m_awaitingResponse = false;
         if (!ok) return fail(scenario::withoutPassword(text) + ": " + response.english);
+
         ++m_timesDone;
         if (const auto* request = std::get_if<command::ClientRequest>(&given))
             m_evaluator.onRequestSent(request->client);
@@ -522,8 +625,12 @@ void LocalScenarioRunner::cancel() {
 
 void LocalScenarioRunner::finish(std::optional<Error> failure) {
     cancel();
-    m_onFinished({m_next, std::move(failure), m_checks, m_evaluator.unexpectedViolationCount(m_checks),
-                  m_now - m_runStart, true});
+    m_onFinished({.completedStepCount = m_next,
+                  .failure = std::move(failure),
+                  .checkerStatuses = m_checks,
+                  .unexpectedViolationCount = m_evaluator.unexpectedViolationCount(m_checks),
+                  .endTime = m_now - m_runStart,
+                  .isRealTime = true});
 }
 
 }  // namespace qs::app

@@ -84,15 +84,20 @@ private:
     VirtualTime dueTime(const scenario::DelayStep& delay, VirtualTime start) const;
     Progress awaitPause();
     control::SetTrigger nextTrigger() const;
-    /// Returns true if the trigger is being changed.
+    /// The following two functions return true if the steps must wait until the servers have armed a new trigger.
     bool updateTrigger(const control::SetTrigger& trigger);
+    bool armNextTrigger();
     void resumeServers();
     void forgetHistory();
     void proceed();
+    void showUnseenRecords();
+    void applyNextRecord();
     /// Passes the oldest `count` records of m_unseen to the evaluator.
     void observeUnseen(std::size_t count);
+    Progress start();
     void runSteps();
     Progress attempt(const scenario::StepAction& action);
+    Progress evaluate(const scenario::StepAction& action);
     Progress execute(const scenario::RunCommand& step);
     void checkCommandIssued(const trace::Record& record);
     bool hasTimedOut(VirtualTime timeout) const { return m_now >= m_stepStart + timeout; }
