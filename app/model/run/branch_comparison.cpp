@@ -216,8 +216,11 @@ void BranchComparison::findUnrepeatableCommand() {
         const auto* issued = trace::as<trace::CommandIssued>(*record);
         if (issued && issued->source == trace::CommandSource::ExternalClient)
             stopComparing(record->at, tr("An external client uses only one of them."));
-        if (!issued || issued->source != trace::CommandSource::User) continue;
+        if (!issued || issued->source == trace::CommandSource::ExternalClient) continue;
         const auto command = command::parse(records.tables().text(issued->text));
+        if (command && isOneOf<command::Inject>(*command))
+            stopComparing(record->at, tr("The inject command applies to only one of them."));
+        if (issued->source != trace::CommandSource::User) continue;
         if (command && isOneOf<command::Deliver, command::Drop, command::Duplicate, command::FireTimer>(*command))
             stopComparing(record->at, tr("Manual delivery applies to only one of them."));
     }
