@@ -69,6 +69,15 @@ print([(other.create(path), seen.get()) for path in ("/a", "/b")])
     def test_request_that_never_comes(self):
         self.assertIn("never fired", self.play(1, "inject request-lost client program#2 on setData /a-# occurrence=2", WRITER))
 
+    def test_next_step_sees_effect_although_servers_are_frozen_or_dead(self):
+        self.write("test.scenario", "ensemble %s\nexpect converged within 100s\nfreeze 1\nkill 2,3\nrestart 3\n"
+                                    "expect role 3 looking within 0ms\n" % PROTOCOL)
+        self.expect(0, "quorumscope", "run", "test.scenario", *(self.options or ["--backend", "local"]))
+
+
+class SimulatedInject(Inject):
+    options = ["--backend", "sim"]
+
 
 if __name__ == "__main__":
     main()

@@ -73,6 +73,9 @@ class TestEveryCommand : public QObject {
         {"", "reset client a"},
         {"", "reset client a after 5"},
         {"", "expire client a"},
+        {"", "inject response-lost client a on create /a"},
+        {"", "inject leader-crash client a"},
+        {"inject request-lost client a on create /a", "heal all"},
         {"", "cut client a"},
         {"", "cut client a at 2"},
         {"cut client a", "heal client a"},
@@ -213,12 +216,10 @@ private slots:
         QVERIFY(eventsOf(simulator, end) != eventsOf(without, end));
     }
 
-    /// Naming a client has no effect beyond the command record. Proposing is tested separately, and `inject` requires a
-    /// local cluster.
+    /// Naming a client has no effect beyond the command record. Proposing is tested separately.
     void coversEveryCommand() {
         std::set<std::size_t> kinds{command::Command(command::NameClient{}).index(),
-                                    command::Command(command::Propose{}).index(),
-                                    command::Command(command::Inject{}).index()};
+                                    command::Command(command::Propose{}).index()};
         for (const auto& [before, words] : Commands)
             kinds.insert(command::parse(words).value().index());
         QCOMPARE(kinds.size(), std::variant_size_v<command::CommandVariant>);
