@@ -81,6 +81,7 @@ void SimulatorBackend::createRun(const std::optional<Cursor>& end, const Simulat
     }
     const QString file = m_options.scenario ? QString::fromStdString(m_options.scenario->file) : QString();
     m_parts.reporter.emplace(*this, *m_parts.run, file, [this](trace::BatchPtr batch) { emitBatch(std::move(batch)); });
+    m_parts.reporter->setLogsFailedStep(m_options.logsFailedStep);
 }
 
 void SimulatorBackend::replaceRun(const std::optional<scenario::Scenario>& next, const std::optional<Cursor>& end) {

@@ -38,6 +38,7 @@ struct SimulatorBackendOptions {
     /// Starts with createExampleTree(), unless there is a scenario. A run that starts paused begins at time 0 instead,
     /// so that the user can step through the first election.
     bool hasExampleTree = false;
+    bool logsFailedStep = true;  ///< False if the caller prints the scenario's report, which has the same message.
 };
 
 const simulator::SimulatorConfig& configOf(const SimulatorBackendOptions& options);

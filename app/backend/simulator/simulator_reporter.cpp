@@ -27,7 +27,7 @@ void SimulatorReporter::reportEarlyEnd() {
     std::erase_if(m_pending.narrations, [&](const trace::Narration& saying) { return saying.message.text == message; });
     if (m_run.isInterrupted()) return emit m_backend.scenarioSignals.scenarioInterrupted();
     const LessonPosition::Stage stage = m_run.lessonPosition().stage;
-    if (stage == LessonPosition::Stage::Finished) return;
+    if (stage == LessonPosition::Stage::Finished || !m_logsFailedStep) return;
     const bool builtIn = QFileInfo(m_scenarioFile).path() == builtInScenarioDirectory();
     if (stage != LessonPosition::Stage::Failed || !builtIn) emit m_backend.messageLogged(message);
 }

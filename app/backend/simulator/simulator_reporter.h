@@ -20,6 +20,9 @@ public:
     SimulatorReporter(Backend& backend, SimulatorRun& run, QString scenarioFile, BatchSink send)
         : m_backend(backend), m_run(run), m_scenarioFile(std::move(scenarioFile)), m_send(std::move(send)) {}
 
+    /// See SimulatorBackendOptions::logsFailedStep.
+    void setLogsFailedStep(bool logs) { m_logsFailedStep = logs; }
+
     /// The part of pendingBatch() that one call to collect() added. Valid until the next collect() or publish().
     struct CollectedTrace {
         std::span<const trace::Record> records;
@@ -47,6 +50,7 @@ private:
     Backend& m_backend;
     SimulatorRun& m_run;
     const QString m_scenarioFile;
+    bool m_logsFailedStep = true;
     const BatchSink m_send;
     trace::Batch m_pending;
     std::optional<VirtualTime> m_publishedUpTo;

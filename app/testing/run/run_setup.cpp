@@ -196,6 +196,7 @@ Result<AnyBackendOptions> prepareBackend(const RunOptions& options, const std::o
     simulator.scenario = play;
     simulator.program = programUnderTest(options);
     simulator.acceptsSteps = !play;
+    simulator.logsFailedStep = !play;
     return AnyBackendOptions(simulator);
 }
 

@@ -108,11 +108,9 @@ void TestRun::connectEnsemble() {
 
     Backend* backend = &m_ensemble.backend().backend();
     connect(&backend->scenarioSignals, &ScenarioSignals::scenarioEnded, this, &TestRun::onStepsEnded);
-    connect(backend, &Backend::messageLogged, this, [this](const Text& line) {
+    connect(backend, &Backend::messageLogged, this, [](const Text& line) {
         if (QuitSignals::lastSignalNumber() != 0) return;  // Ctrl+C also stops the servers.
-        // The simulator logs a failed step, which the outcome reports as well.
-        if (!m_scenario || !line.english.starts_with(m_scenario->file + ':'))
-            printDiagnostic(QString::fromStdString(line.english));
+        printDiagnostic(QString::fromStdString(line.english));
     });
     connect(backend, &Backend::startFailed, this, [this](const Text& text) { abort(failWith(text.english)); });
     connect(backend, &Backend::failed, this, [this](const Text& text) {
