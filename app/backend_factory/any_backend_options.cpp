@@ -2,22 +2,26 @@
 
 #include "engine/base/overload.h"
 
-namespace qs::app {
+namespace qs::backend_factory {
 
-std::unique_ptr<Backend> makeBackend(const AnyBackendOptions& kind) {
-    using BackendPtr = std::unique_ptr<Backend>;
+std::unique_ptr<backend::Backend> makeBackend(const AnyBackendOptions& kind) {
+    using BackendPtr = std::unique_ptr<backend::Backend>;
     return std::visit(
         overload {
-            [](const SimulatorBackendOptions& simulator) -> BackendPtr {
-                return std::make_unique<SimulatorBackend>(simulator);
+            [](const backend::SimulatorBackendOptions& simulator) -> BackendPtr {
+                return std::make_unique<backend::SimulatorBackend>(simulator);
             },
 #if QS_LOCAL_CLUSTERS
-                [](const LocalBackendOptions& local) -> BackendPtr { return std::make_unique<LocalBackend>(local); },
-                [](const DaemonBackendOptions& daemon) -> BackendPtr {
-                    return std::make_unique<DaemonBackend>(daemon);
+                [](const backend::LocalBackendOptions& local) -> BackendPtr {
+                    return std::make_unique<backend::LocalBackend>(local);
+                },
+                [](const cluster::DaemonBackendOptions& daemon) -> BackendPtr {
+                    return std::make_unique<cluster::DaemonBackend>(daemon);
                 },
 #endif
-                [](const FileBackendOptions& file) -> BackendPtr { return std::make_unique<FileBackend>(file); },
+                [](const backend::FileBackendOptions& file) -> BackendPtr {
+                    return std::make_unique<backend::FileBackend>(file);
+                },
         },
         kind);
 }
@@ -31,12 +35,13 @@ trace::EnsembleSettings settingsOf(const AnyBackendOptions& kind) {
 }
 
 QString listenAddressOf(const AnyBackendOptions& kind) {
-    return std::visit(overload{
-                          [](const FileBackendOptions&) { return SimulatorBackendOptions().listenAddress; },
-                          [](const SimulatorBackendOptions& options) { return options.listenAddress; },
-                          [](const auto& options) { return options.servers.listenAddress.toString(); },
-                      },
-                      kind);
+    return std::visit(
+        overload{
+            [](const backend::FileBackendOptions&) { return backend::SimulatorBackendOptions().listenAddress; },
+            [](const backend::SimulatorBackendOptions& options) { return options.listenAddress; },
+            [](const auto& options) { return options.servers.listenAddress.toString(); },
+        },
+        kind);
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend_factory

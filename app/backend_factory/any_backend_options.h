@@ -13,20 +13,20 @@
 #include "app/cluster/daemon/daemon_backend.h"
 #endif
 
-namespace qs::app {
+namespace qs::backend_factory {
 
 #if QS_LOCAL_CLUSTERS
-using AnyBackendOptions =
-    std::variant<SimulatorBackendOptions, LocalBackendOptions, DaemonBackendOptions, FileBackendOptions>;
+using AnyBackendOptions = std::variant<backend::SimulatorBackendOptions, backend::LocalBackendOptions,
+                                       cluster::DaemonBackendOptions, backend::FileBackendOptions>;
 #else
-using AnyBackendOptions = std::variant<SimulatorBackendOptions, FileBackendOptions>;
+using AnyBackendOptions = std::variant<backend::SimulatorBackendOptions, backend::FileBackendOptions>;
 #endif
 
-std::unique_ptr<Backend> makeBackend(const AnyBackendOptions& kind);
+std::unique_ptr<backend::Backend> makeBackend(const AnyBackendOptions& kind);
 Capabilities capabilitiesOf(const AnyBackendOptions& kind);
 /// Returns the membership and timeouts that checkers and views need to interpret the backend's trace.
 trace::EnsembleSettings settingsOf(const AnyBackendOptions& kind);
 /// Returns the listen address for clients.
 QString listenAddressOf(const AnyBackendOptions& kind);
 
-}  // namespace qs::app
+}  // namespace qs::backend_factory

@@ -4,7 +4,7 @@
 #include "app/cli/usage.h"
 #include "app/common/plain_text.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -163,7 +163,7 @@ std::string ArgumentParser::complete(const QStringList& words) const {
         for (const std::string& option : command.visibleOptions())
             out << QString::fromStdString(option);
     } else if ((isFirstArgument && takesCluster) || previous == u"--cluster") {
-        out = Cluster::names();
+        out = cluster::Cluster::names();
     } else if (isFirstArgument && command == m_root.findCommand("list")) {
         out = {u"scenarios"_s, u"checks"_s};
     } else if (!previous.startsWith(u'-')) {
@@ -182,4 +182,4 @@ ParsedArguments parseArguments(const QStringList& arguments) {
     return ArgumentParser().parse(arguments.mid(1));
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

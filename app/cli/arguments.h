@@ -15,13 +15,13 @@
 #include "app/cli/window_command.h"
 #include "app/cli/znode_command.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 /// A valid command line.
 struct Invocation {
     /// A cli::Action is a subcommand that needs only the engine, together with its options.
-    std::variant<WindowOptions, ClusterOptions, ZnodeOptions, RunOptions, cli::FastRunOptions, FaultTestOptions,
-                 ExportOptions, ConnectOptions, CompareOptions, cli::Action>
+    std::variant<WindowOptions, ClusterOptions, ZnodeOptions, testing::RunOptions, cli::FastRunOptions,
+                 testing::FaultTestOptions, ExportOptions, ConnectOptions, CompareOptions, cli::Action>
         options;
     DisplayOptions display;
     QString junitReportPath;  ///< The value of --junit, or empty.
@@ -41,4 +41,4 @@ using ParsedArguments = std::variant<Invocation, TextRequested, BadArguments>;
 /// completions of the last argument, one per line.
 ParsedArguments parseArguments(const QStringList& arguments);
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -16,14 +16,14 @@
 #include "app/testing/run/statement_reader.h"
 #include "engine/base/io/read_file.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
 int report(const Error& error, int exitCode) {
-    return failWith(translated(error).toStdString(), exitCode);
+    return process::failWith(model::translated(error).toStdString(), exitCode);
 }
 
 /// Replaces "-" with the lines of standard input, without comments.
@@ -42,7 +42,7 @@ Result<QStringList> withStandardInput(QStringList settings) {
 class ClusterCommand {
     Q_DECLARE_TR_FUNCTIONS(ClusterCommand)
 public:
-    ClusterCommand(Cluster cluster, const ClusterOptions& options)
+    ClusterCommand(cluster::Cluster cluster, const ClusterOptions& options)
         : m_cluster(std::move(cluster)),
           m_options(options),
           m_server(options.server == 0 ? NodeId() : NodeId{static_cast<quint16>(options.server)}) {}
@@ -64,14 +64,14 @@ public:
         if (action == Create && !m_options.startsCluster)
             return succeed(tr("Created cluster '%1'.").arg(m_cluster.name()));
 
-        const auto lock = FileLock::acquire(m_cluster.commandLockPath());
-        if (!lock) return report(lock.error(), ExitRefused);
+        const auto lock = cluster::FileLock::acquire(m_cluster.commandLockPath());
+        if (!lock) return report(lock.error(), process::ExitRefused);
         if (!*lock) return refuse(tr("cluster '%1' is busy with another command; try again").arg(m_cluster.name()));
         m_cluster.finishInterruptedChange();
-        ClusterLifecycle lifecycle(m_cluster, **lock);
+        cluster::ClusterLifecycle lifecycle(m_cluster, **lock);
         if (m_options.selectsLeader) {
             const auto leader = lifecycle.findLeader();
-            if (!leader) return report(leader.error(), ExitRefused);
+            if (!leader) return report(leader.error(), process::ExitRefused);
             m_server = *leader;
             if (!m_server) return refuse(tr("cluster '%1' has no leader").arg(m_cluster.name()));
         }
@@ -88,16 +88,17 @@ private:
         return 0;
     }
 
-    static int refuse(const QString& message) { return failWith(message.toStdString(), ExitRefused); }
+    static int refuse(const QString& message) { return process::failWith(message.toStdString(), process::ExitRefused); }
 
     int checkServer() const {
         if (m_options.server == 0) return 0;
         const auto set = m_cluster.servers();
         if (!set || set->servers.contains(m_server)) return 0;
-        return failWith(tr("cluster '%1' has no server %2").arg(m_cluster.name()).arg(m_options.server).toStdString());
+        return process::failWith(
+            tr("cluster '%1' has no server %2").arg(m_cluster.name()).arg(m_options.server).toStdString());
     }
 
-    Result<void> startOrRestart(ClusterLifecycle& lifecycle) const {
+    Result<void> startOrRestart(cluster::ClusterLifecycle& lifecycle) const {
         if (m_options.action != ClusterAction::Restart)
             return m_server ? lifecycle.startServer(m_server) : lifecycle.start(m_options.ownerPid);
         if (m_options.isRolling) return lifecycle.restartRolling();
@@ -105,96 +106,100 @@ private:
     }
 
     /// Handles `create --start`, `start` and `restart`, and prints the connect string.
-    int start(ClusterLifecycle& lifecycle) const {
+    int start(cluster::ClusterLifecycle& lifecycle) const {
         if (lifecycle.ignoresInheritedJvmFlags()) {
-            printDiagnostic(
+            process::printDiagnostic(
                 tr("SERVER_JVMFLAGS applies only when a cluster is created. To change the Java options, run "
                    "'quorumscope cluster config %1 jvmFlags=OPTIONS'.")
                     .arg(m_cluster.name()));
         }
 
         if (const auto error = startOrRestart(lifecycle).failure()) {
-            logToCluster(m_cluster, LogEntry::Level::Warn, translated(*error));
-            return report(*error, ExitRefused);
+            cluster::logToCluster(m_cluster, cluster::LogEntry::Level::Warn, model::translated(*error));
+            return report(*error, process::ExitRefused);
         }
-        if (const auto set = m_cluster.servers(); set && !exposureWarning(set->listenAddress).isEmpty()) {
-            printDiagnostic(exposureWarning(set->listenAddress));
-            printDiagnostic(tr("To accept only local connections, set the client address to 127.0.0.1 "
-                               "(clientPortAddress and the server lines) in %1.")
-                                .arg(set->configPaths().join(u", ")));
+        if (const auto set = m_cluster.servers(); set && !net::exposureWarning(set->listenAddress).isEmpty()) {
+            process::printDiagnostic(net::exposureWarning(set->listenAddress));
+            process::printDiagnostic(tr("To accept only local connections, set the client address to 127.0.0.1 "
+                                        "(clientPortAddress and the server lines) in %1.")
+                                         .arg(set->configPaths().join(u", ")));
         }
         return printClusterAddress(m_cluster, false);
     }
 
-    int stop(ClusterLifecycle& lifecycle) const {
-        if (!m_server && m_cluster.state() == Cluster::State::Stopped)
+    int stop(cluster::ClusterLifecycle& lifecycle) const {
+        if (!m_server && m_cluster.state() == cluster::Cluster::State::Stopped)
             return succeed(tr("Cluster '%1' is already stopped.").arg(m_cluster.name()));
         if (const auto error = (m_server ? lifecycle.stopServer(m_server) : lifecycle.stop()).failure())
-            return report(*error, ExitRefused);
+            return report(*error, process::ExitRefused);
         return succeed(m_server ? tr("Stopped server %1.").arg(m_server.value)
                                 : tr("Stopped cluster '%1'.").arg(m_cluster.name()));
     }
 
-    int resize(ClusterLifecycle& lifecycle) const {
+    int resize(cluster::ClusterLifecycle& lifecycle) const {
         if (m_options.action == ClusterAction::AddServer) {
             const auto added = lifecycle.addServer(m_options.addsObserver);
-            if (!added) return report(added.error(), ExitRefused);
+            if (!added) return report(added.error(), process::ExitRefused);
             printLine(tr("Added server %1.").arg(added->value));
         } else {
-            if (const auto error = lifecycle.removeServer(m_server).failure()) return report(*error, ExitRefused);
+            if (const auto error = lifecycle.removeServer(m_server).failure())
+                return report(*error, process::ExitRefused);
             printLine(tr("Removed server %1.").arg(m_server.value));
         }
         return printClusterAddress(m_cluster, false);
     }
 
-    int remove(ClusterLifecycle& lifecycle) const {
+    int remove(cluster::ClusterLifecycle& lifecycle) const {
         const auto kept = lifecycle.remove();
-        if (!kept) return report(kept.error(), ExitRefused);
+        if (!kept) return report(kept.error(), process::ExitRefused);
         if (kept->isEmpty()) return succeed(tr("Removed cluster '%1'.").arg(m_cluster.name()));
         return succeed(
             tr("Removed cluster '%1'. Your own files were kept: %2").arg(m_cluster.name(), kept->join(u", ")));
     }
 
-    int configure(ClusterLifecycle& lifecycle) const {
-        if (m_options.printsJson) return failWith("--json cannot be used with a change");
+    int configure(cluster::ClusterLifecycle& lifecycle) const {
+        if (m_options.printsJson) return process::failWith("--json cannot be used with a change");
         const auto set = m_cluster.servers();
         const auto changed = set ? lifecycle.configure({m_options.settings, m_options.removedKeys}) : set.error();
-        if (!changed) return report(changed.error(), ExitBadInput);
+        if (!changed) return report(changed.error(), process::ExitBadInput);
         if (!*changed) return succeed(tr("The configuration is unchanged."));
         if (!set->ownsData) printLine(tr("Changed %1.").arg(set->configPaths().join(u", ")));
 
-        const ClusterStatus status = readClusterStatus(m_cluster, DaemonConnection::DefaultTimeoutMs);
-        if (status.state != Cluster::State::Running) return succeed(tr("Saved. The change applies at the next start."));
-        const bool canRoll = allowsRollingRestart(status.report, set->membership);
+        const cluster::ClusterStatus status =
+            cluster::readClusterStatus(m_cluster, cluster::DaemonConnection::DefaultTimeoutMs);
+        if (status.state != cluster::Cluster::State::Running)
+            return succeed(tr("Saved. The change applies at the next start."));
+        const bool canRoll = backend::allowsRollingRestart(status.report, set->membership);
         return succeed(tr("Saved. To apply the change, run 'quorumscope cluster restart %1'.")
                            .arg(m_cluster.name() + (canRoll ? u" --rolling"_s : QString())));
     }
 
     int execute() const {
-        if (m_options.command == u"help") return succeed(commandHelp());
+        if (m_options.command == u"help") return succeed(testing::commandHelp());
         const bool isStatus = m_options.command == u"status";
         const auto command = command::parse(m_options.command.toStdString());
-        if (!command && !isStatus) return report(command.error(), ExitBadInput);
-        const auto daemon = DaemonConnection::open(m_cluster);
-        const auto result = daemon
-                                ? (*daemon)->execute(daemon_protocol::Request{isStatus ? QString() : m_options.command})
-                                : daemon.error();
-        if (!result) return report(result.error(), ExitRefused);
-        if (!command || !std::holds_alternative<command::ClientRequest>(*command)) return succeed(translated(*result));
-        const auto response = (*daemon)->receive<daemon_protocol::ClientResponse>();
+        if (!command && !isStatus) return report(command.error(), process::ExitBadInput);
+        const auto daemon = cluster::DaemonConnection::open(m_cluster);
+        const auto result =
+            daemon ? (*daemon)->execute(cluster::daemon_protocol::Request{isStatus ? QString() : m_options.command})
+                   : daemon.error();
+        if (!result) return report(result.error(), process::ExitRefused);
+        if (!command || !std::holds_alternative<command::ClientRequest>(*command))
+            return succeed(model::translated(*result));
+        const auto response = (*daemon)->receive<cluster::daemon_protocol::ClientResponse>();
         if (!response) return refuse(tr("the request was submitted, but has no response yet"));
         const bool isOk = response->error == tree::ErrorCode::Ok && !response->connectionLoss && !response->withdrawn;
-        return isOk ? succeed(translated(response->summary)) : refuse(translated(response->summary));
+        return isOk ? succeed(model::translated(response->summary)) : refuse(model::translated(response->summary));
     }
 
     int record() const {
-        const auto recording = readLatestRun(m_cluster);
-        if (!recording) return report(recording.error(), ExitRefused);
+        const auto recording = cluster::readLatestRun(m_cluster);
+        if (!recording) return report(recording.error(), process::ExitRefused);
         const auto contents = (*recording)->contents();
-        const auto error = contents
-                               ? saveRecording(*contents, m_options.recordingPath, [](int) { return true; }).failure()
-                               : contents.error();
-        if (error) return report(*error, ExitBadInput);
+        const auto error =
+            contents ? recording::saveRecording(*contents, m_options.recordingPath, [](int) { return true; }).failure()
+                     : contents.error();
+        if (error) return report(*error, process::ExitBadInput);
         trace::Recording& saved = **recording;
         const auto wallTime = [&saved](VirtualTime time) {
             return QDateTime::fromMSecsSinceEpoch(saved.header().startUnixMs + time.ms())
@@ -205,29 +210,29 @@ private:
                                 wallTime(saved.summary(saved.lastSegment()).endTime)));
     }
 
-    const Cluster m_cluster;
+    const cluster::Cluster m_cluster;
     const ClusterOptions& m_options;
     NodeId m_server;  ///< Null if the command applies to the whole cluster.
 };
 
 /// Creates the cluster, with the data of a backup if the options name one.
-Result<Cluster> createCluster(const ClusterOptions& options) {
-    if (options.restorePaths.isEmpty()) return Cluster::create(options.name, options.plan);
+Result<cluster::Cluster> createCluster(const ClusterOptions& options) {
+    if (options.restorePaths.isEmpty()) return cluster::Cluster::create(options.name, options.plan);
 
-    const auto backup = readBackup(options.restorePaths, options.restoreZxid);
+    const auto backup = cluster::readBackup(options.restorePaths, options.restoreZxid);
     if (!backup) return backup.error();
-    ClusterPlan plan = options.plan;
+    cluster::ClusterPlan plan = options.plan;
     plan.restoredTree = backup->tree;
-    auto out = Cluster::create(options.name, plan);
+    auto out = cluster::Cluster::create(options.name, plan);
     if (!out) return out;
 
     for (const Error& warning : backup->warnings)
-        printDiagnostic(translated(warning));
+        process::printDiagnostic(model::translated(warning));
     const QString summary =
         ClusterCommand::tr("Restored %n znode(s) as of zxid %1.", nullptr, static_cast<int>(backup->tree.size()))
-            .arg(longZxidText(backup->tree.lastZxid()));
-    printDiagnostic(summary);
-    logToCluster(*out, LogEntry::Level::Info, summary);
+            .arg(model::longZxidText(backup->tree.lastZxid()));
+    process::printDiagnostic(summary);
+    cluster::logToCluster(*out, cluster::LogEntry::Level::Info, summary);
     return out;
 }
 
@@ -238,13 +243,14 @@ int runClusterCommand(ClusterOptions options) {
 
     QStringList& settings = options.action == ClusterAction::Create ? options.plan.settings : options.settings;
     const auto expanded = withStandardInput(settings);
-    if (!expanded) return report(expanded.error(), ExitBadInput);
+    if (!expanded) return report(expanded.error(), process::ExitBadInput);
     settings = *expanded;
 
-    const bool isValidName = Cluster::nameError(options.name).isEmpty();
-    if (options.ignoresMissing && isValidName && !Cluster::names().contains(options.name)) return 0;
-    const auto cluster = options.action == ClusterAction::Create ? createCluster(options) : Cluster::open(options.name);
-    return cluster ? ClusterCommand(*cluster, options).run() : report(cluster.error(), ExitBadInput);
+    const bool isValidName = cluster::Cluster::nameError(options.name).isEmpty();
+    if (options.ignoresMissing && isValidName && !cluster::Cluster::names().contains(options.name)) return 0;
+    const auto cluster =
+        options.action == ClusterAction::Create ? createCluster(options) : cluster::Cluster::open(options.name);
+    return cluster ? ClusterCommand(*cluster, options).run() : report(cluster.error(), process::ExitBadInput);
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -3,9 +3,9 @@
 
 #include "app/cli/cluster_command.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 /// Returns the exit code. Requires a QCoreApplication whose event loop is not running.
 int runClusterCommand(ClusterOptions options);
 
-}  // namespace qs::app
+}  // namespace qs::cli

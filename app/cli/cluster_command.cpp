@@ -6,7 +6,7 @@
 #include "app/cli/usage.h"
 #include "engine/trace/command/tokens.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -221,7 +221,7 @@ void ClusterParser::takeScenarioCommand(QStringList& arguments) {
     arguments.resize(start);
 }
 
-ClusterPlan ClusterParser::finishPlan(cli::Command create) const {
+cluster::ClusterPlan ClusterParser::finishPlan(cli::Command create) const {
     requireThat(m_options.startsCluster || !isGiven(create, "--owner"), u"--owner requires --start"_s);
     if (isGiven(create, "--from-configs")) {
         forbid(create,
@@ -233,7 +233,7 @@ ClusterPlan ClusterParser::finishPlan(cli::Command create) const {
                 u"--restore requires --protocol zab"_s);
     checkEnsembleOptions(create, m_ensemble);
 
-    ClusterPlan out = clusterPlanOf(m_ensemble);
+    cluster::ClusterPlan out = clusterPlanOf(m_ensemble);
     out.checksPorts = !m_skipsPortCheck;
     out.existingConfigs = m_existingConfigs;
     out.historyMiB = m_historyMiB;
@@ -254,4 +254,4 @@ ClusterOptions ClusterParser::finish() const {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -6,7 +6,7 @@
 #include "app/cli/display_options.h"
 #include "app/cli/ensemble_arguments.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 enum class ClusterAction {
     Create,
@@ -36,7 +36,7 @@ struct ClusterOptions {
     bool printsJson = false;
 
     // For `create`.
-    ClusterPlan plan;                 ///< The setting "-" stands for the lines of standard input.
+    cluster::ClusterPlan plan;        ///< The setting "-" stands for the lines of standard input.
     QStringList restorePaths;         ///< A snapshot, or the data directories of one server.
     std::optional<Zxid> restoreZxid;  ///< The last transaction to restore, or nullopt for the newest.
     bool startsCluster = false;
@@ -75,7 +75,7 @@ private:
     void addOtherActions();
     cli::OptionValue serverId();
     cli::OptionValue serverIdOrLeader();
-    ClusterPlan finishPlan(cli::Command create) const;
+    cluster::ClusterPlan finishPlan(cli::Command create) const;
 
     DisplayOptions& m_display;
     const cli::Command m_command;
@@ -87,4 +87,4 @@ private:
     bool m_skipsPortCheck = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::cli

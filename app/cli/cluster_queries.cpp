@@ -16,7 +16,7 @@
 #include "engine/base/printable.h"
 #include "engine/server/control/apache_installation.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -41,23 +41,24 @@ void printTable(const QList<QStringList>& rows) {
     }
 }
 
-QString stateName(Cluster::State state) {
-    return state == Cluster::State::Running   ? u"running"_s
-           : state == Cluster::State::Stopped ? u"stopped"_s
-                                              : u"crashed"_s;
+QString stateName(cluster::Cluster::State state) {
+    return state == cluster::Cluster::State::Running   ? u"running"_s
+           : state == cluster::Cluster::State::Stopped ? u"stopped"_s
+                                                       : u"crashed"_s;
 }
 
-QString stateText(const ClusterStatus& status) {
+QString stateText(const cluster::ClusterStatus& status) {
     return status.lacksQuorum() ? u"no quorum"_s : stateName(status.state);
 }
 
-QString stateName(const ServerStatus& server, Cluster::State cluster) {
-    if (server.pid == 0) return server.hasCrashed || cluster == Cluster::State::Crashed ? u"crashed"_s : u"stopped"_s;
+QString stateName(const ServerStatus& server, cluster::Cluster::State cluster) {
+    if (server.pid == 0)
+        return server.hasCrashed || cluster == cluster::Cluster::State::Crashed ? u"crashed"_s : u"stopped"_s;
     return server.isFrozen ? u"frozen"_s : server.isServing ? u"serving"_s : u"waiting"_s;
 }
 
 QString roleName(const ServerStatus& server) {
-    return toQString(server.role).toLower();
+    return model::toQString(server.role).toLower();
 }
 
 QString zxidText(const ServerStatus& server, Protocol protocol) {
@@ -70,19 +71,20 @@ QString uptimeText(qint64 ms) {
     return minutes < 60 ? u"%1m"_s.arg(minutes) : u"%1h%2m"_s.arg(minutes / 60).arg(minutes % 60);
 }
 
-QJsonObject summaryJson(const ClusterStatus& status) {
+QJsonObject summaryJson(const cluster::ClusterStatus& status) {
     QJsonObject out{{u"name"_s, status.name}, {u"state"_s, stateName(status.state)}};
     if (status.error) out.insert(u"error"_s, QString::fromStdString(status.error->message()));
     if (status.report.servers.isEmpty()) return out;
-    out.insert(u"protocol"_s, toQString(status.report.protocol));
+    out.insert(u"protocol"_s, model::toQString(status.report.protocol));
     out.insert(u"implementation"_s, status.isApache ? u"apache"_s : u"quorumscope"_s);
     out.insert(u"serverCount"_s, status.report.servers.size());
     out.insert(u"address"_s, status.report.address());
-    if (status.state == Cluster::State::Running && !status.error) out.insert(u"hasQuorum"_s, !status.lacksQuorum());
+    if (status.state == cluster::Cluster::State::Running && !status.error)
+        out.insert(u"hasQuorum"_s, !status.lacksQuorum());
     return out;
 }
 
-QJsonObject serverJson(const ServerStatus& server, Cluster::State cluster) {
+QJsonObject serverJson(const ServerStatus& server, cluster::Cluster::State cluster) {
     QJsonObject out{
         {u"id"_s, server.id.value}, {u"state"_s, stateName(server, cluster)}, {u"clientPort"_s, server.clientPort}};
     out.insert(u"member"_s, server.isMember);
@@ -103,11 +105,11 @@ QString invariantsText(const ServersReport& report) {
     return report.uncheckedReason.isEmpty() ? u"checked"_s : report.uncheckedReason;
 }
 
-void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
+void printStatusText(const cluster::Cluster& cluster, const cluster::ClusterStatus& status) {
     const ServersReport& report = status.report;
     QList<QStringList> summary{{u"Cluster:"_s, status.name},
                                {u"State:"_s, stateText(status)},
-                               {u"Protocol:"_s, toQString(report.protocol)},
+                               {u"Protocol:"_s, model::toQString(report.protocol)},
                                {u"Address:"_s, report.address()},
                                {u"Directory:"_s, cluster.directory()}};
     const auto add = [&summary](const QString& label, const QStringList& values) {
@@ -122,10 +124,10 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
                        : QString::fromStdString(found.error().message())});
         }
         add(u"Config:"_s, set->ownsData ? QStringList{cluster.directory() + u"/*/zoo.cfg"_s} : set->configPaths());
-        add(u"Admin:"_s, set->urls(&ServerEntry::adminUrl));
-        add(u"Metrics:"_s, set->urls(&ServerEntry::metricsUrl));
+        add(u"Admin:"_s, set->urls(&backend::ServerEntry::adminUrl));
+        add(u"Metrics:"_s, set->urls(&backend::ServerEntry::metricsUrl));
     }
-    if (status.state == Cluster::State::Running) add(u"Invariants:"_s, {invariantsText(report)});
+    if (status.state == cluster::Cluster::State::Running) add(u"Invariants:"_s, {invariantsText(report)});
     if (!report.historyProblem.isEmpty()) {
         add(u"History:"_s, {u"not stored: "_s + report.historyProblem});
     } else if (QFileInfo::exists(cluster.historyDirectory())) {
@@ -161,7 +163,7 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
     }
     if (!report.needsClusterRestart && std::ranges::none_of(report.servers, &ServerStatus::needsRestart)) return;
     printLine({});
-    const bool canRoll = set && allowsRollingRestart(report, set->membership);
+    const bool canRoll = set && backend::allowsRollingRestart(report, set->membership);
     printLine(u"The configuration has changed. To apply it, run 'quorumscope cluster restart %1%2'."_s.arg(
         status.name, canRoll ? u" --rolling"_s : QString()));
 }
@@ -175,13 +177,13 @@ void printLine(const QString& line) {
 int printClusterList(bool asJson) {
     QJsonArray json;
     QList<QStringList> rows{u"NAME STATE PROTOCOL SERVERS ADDRESS"_s.split(u' ')};
-    for (const ClusterStatus& status : readAllClusters()) {
+    for (const cluster::ClusterStatus& status : cluster::readAllClusters()) {
         json << summaryJson(status);
         rows << QStringList{status.name, stateText(status)};
         if (status.error) {
             rows.last() << u"-"_s << u"-"_s << QString::fromStdString(status.error->message());
         } else {
-            rows.last() << toQString(status.report.protocol) << QString::number(status.report.servers.size())
+            rows.last() << model::toQString(status.report.protocol) << QString::number(status.report.servers.size())
                         << status.report.address();
         }
     }
@@ -189,9 +191,10 @@ int printClusterList(bool asJson) {
     return 0;
 }
 
-int printClusterStatus(const Cluster& cluster, bool asJson) {
-    const ClusterStatus status = readClusterStatus(cluster, DaemonConnection::DefaultTimeoutMs);
-    if (status.error) return failWith(status.error->message(), ExitRefused);
+int printClusterStatus(const cluster::Cluster& cluster, bool asJson) {
+    const cluster::ClusterStatus status =
+        cluster::readClusterStatus(cluster, cluster::DaemonConnection::DefaultTimeoutMs);
+    if (status.error) return process::failWith(status.error->message(), process::ExitRefused);
     if (asJson) {
         QJsonObject json = summaryJson(status);
         QJsonArray servers;
@@ -203,37 +206,41 @@ int printClusterStatus(const Cluster& cluster, bool asJson) {
         json.insert(u"faults"_s, QJsonArray::fromStringList(status.report.faults));
         json.insert(u"violations"_s, static_cast<qint64>(status.report.violationCount));
         json.insert(u"invariantsChecked"_s,
-                    status.state == Cluster::State::Running && status.report.uncheckedReason.isEmpty());
+                    status.state == cluster::Cluster::State::Running && status.report.uncheckedReason.isEmpty());
         if (!status.report.historyProblem.isEmpty()) json.insert(u"historyProblem"_s, status.report.historyProblem);
         printJson(QJsonDocument(json));
     } else {
         printStatusText(cluster, status);
     }
-    if (status.state != Cluster::State::Running)
-        return failWith(DaemonConnection::checkRunning(cluster).failure().value_or(Error{}).message(), ExitRefused);
+    if (status.state != cluster::Cluster::State::Running)
+        return process::failWith(cluster::DaemonConnection::checkRunning(cluster).failure().value_or(Error{}).message(),
+                                 process::ExitRefused);
     if (status.report.violationCount != 0)
-        return failWith("an invariant was violated; see 'quorumscope cluster logs " + status.name.toStdString() + "'",
-                        ExitViolation);
-    return status.lacksQuorum() ? failWith("the cluster has no quorum, or is electing a leader", ExitRefused) : 0;
+        return process::failWith(
+            "an invariant was violated; see 'quorumscope cluster logs " + status.name.toStdString() + "'",
+            process::ExitViolation);
+    return status.lacksQuorum()
+               ? process::failWith("the cluster has no quorum, or is electing a leader", process::ExitRefused)
+               : 0;
 }
 
-int printClusterAddress(const Cluster& cluster, bool asJson) {
-    const auto daemon = DaemonConnection::open(cluster);
+int printClusterAddress(const cluster::Cluster& cluster, bool asJson) {
+    const auto daemon = cluster::DaemonConnection::open(cluster);
     const auto report = daemon ? (*daemon)->report() : daemon.error();
-    if (!report) return failWith(report.error().message(), ExitRefused);
+    if (!report) return process::failWith(report.error().message(), process::ExitRefused);
     asJson ? printJson(QJsonDocument(QJsonObject{{u"address"_s, report->address()}})) : printLine(report->address());
     return 0;
 }
 
-int printClusterConfig(const Cluster& cluster, const QStringList& keys, bool asJson) {
+int printClusterConfig(const cluster::Cluster& cluster, const QStringList& keys, bool asJson) {
     const auto set = cluster.servers();
-    const auto all = set ? readConfigEntries(*set) : set.error();
-    if (!all) return failWith(all.error().message());
+    const auto all = set ? cluster::readConfigEntries(*set) : set.error();
+    if (!all) return process::failWith(all.error().message());
     for (const QString& key : keys)
-        if (std::ranges::count(*all, key, &ConfigEntry::key) == 0)
-            return failWith(key.toStdString() + " is not set", ExitRefused);
+        if (std::ranges::count(*all, key, &cluster::ConfigEntry::key) == 0)
+            return process::failWith(key.toStdString() + " is not set", process::ExitRefused);
     QJsonArray json;
-    for (const ConfigEntry& entry : *all) {
+    for (const cluster::ConfigEntry& entry : *all) {
         if (!keys.isEmpty() && !keys.contains(entry.key)) continue;
         QJsonObject object{{u"key"_s, entry.key}, {u"value"_s, entry.value}};
         if (entry.server) object.insert(u"server"_s, entry.server.value);
@@ -246,10 +253,10 @@ int printClusterConfig(const Cluster& cluster, const QStringList& keys, bool asJ
     return 0;
 }
 
-int printClusterLogs(const Cluster& cluster, const ClusterOptions& options) {
+int printClusterLogs(const cluster::Cluster& cluster, const ClusterOptions& options) {
     constexpr int FollowIntervalMs = 100;
-    for (ClusterLogReader reader(cluster);; QThread::msleep(FollowIntervalMs)) {
-        for (const LogEntry& entry : reader.read()) {
+    for (cluster::ClusterLogReader reader(cluster);; QThread::msleep(FollowIntervalMs)) {
+        for (const cluster::LogEntry& entry : reader.read()) {
             if (options.server != 0 && entry.server != NodeId{static_cast<quint16>(options.server)}) continue;
             const QString source = entry.server ? u"server %1"_s.arg(entry.server.value) : u"cluster"_s;
             if (!options.printsJson) {
@@ -265,4 +272,4 @@ int printClusterLogs(const Cluster& cluster, const ClusterOptions& options) {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

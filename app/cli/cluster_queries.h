@@ -4,16 +4,16 @@
 #include "app/cli/cluster_command.h"
 #include "app/cluster/files/cluster.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 /// Writes a line to standard output, with control characters escaped.
 void printLine(const QString& line);
 
 int printClusterList(bool asJson);
-int printClusterStatus(const Cluster& cluster, bool asJson);
-int printClusterAddress(const Cluster& cluster, bool asJson);
+int printClusterStatus(const cluster::Cluster& cluster, bool asJson);
+int printClusterAddress(const cluster::Cluster& cluster, bool asJson);
 /// Prints the settings with these keys, or all settings if there are no keys.
-int printClusterConfig(const Cluster& cluster, const QStringList& keys, bool asJson);
-int printClusterLogs(const Cluster& cluster, const ClusterOptions& options);
+int printClusterConfig(const cluster::Cluster& cluster, const QStringList& keys, bool asJson);
+int printClusterLogs(const cluster::Cluster& cluster, const ClusterOptions& options);
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -3,7 +3,7 @@
 #include "app/cli/option_values.h"
 #include "app/cli/usage.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -20,4 +20,4 @@ CompareOptions CompareParser::finish() const {
     return {.comparisonPath = comparisonPath, .reportPath = m_reportPath, .printResult = m_text.action};
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

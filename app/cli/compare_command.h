@@ -4,7 +4,7 @@
 #include "app/cli/display_options.h"
 #include "engine/simulation/cli/subcommand.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 struct CompareOptions {
     QString comparisonPath;
@@ -26,4 +26,4 @@ private:
     QString m_reportPath;
 };
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -4,7 +4,7 @@
 #include "app/cli/usage.h"
 #include "engine/client/session/connect_string.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -25,4 +25,4 @@ ConnectOptions ConnectParser::finish() const {
     throw UsageError{u"'%1': %2"_s.arg(m_options.connectString, QString::fromStdString(address.error().message()))};
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -3,7 +3,7 @@
 
 #include "app/cli/display_options.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 struct ConnectOptions {
     QString connectString;
@@ -23,4 +23,4 @@ private:
     ConnectOptions m_options;
 };
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -2,7 +2,7 @@
 
 #include "app/cli/option_values.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -14,4 +14,4 @@ cli::Option addLanguageOption(cli::Command command, DisplayOptions& out) {
     return command.addOption("--language", "LANGUAGE", "en or zh_CN", oneOf(out.language, {u"en"_s, u"zh_CN"_s}));
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

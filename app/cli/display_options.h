@@ -5,7 +5,7 @@
 
 #include "engine/base/cli/command_line.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 /// An empty value selects the saved setting (except in files that are rendered), and then the system's.
 struct DisplayOptions {
@@ -16,4 +16,4 @@ struct DisplayOptions {
 cli::Option addThemeOption(cli::Command command, DisplayOptions& out);
 cli::Option addLanguageOption(cli::Command command, DisplayOptions& out);
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -5,7 +5,7 @@
 #include "app/net/port_block.h"
 #include "engine/server/control/apache_installation.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -110,8 +110,8 @@ QString scenarioDefinesEnsemble() {
     return u"a scenario; use its first line instead, such as \"ensemble zab replicas=5\""_s;
 }
 
-ClusterPlan clusterPlanOf(const EnsembleArguments& options) {
-    const QStringList timeouts = options.usesProductionTimeouts ? productionTimeouts() : QStringList();
+cluster::ClusterPlan clusterPlanOf(const EnsembleArguments& options) {
+    const QStringList timeouts = options.usesProductionTimeouts ? cluster::productionTimeouts() : QStringList();
     return {.voters = options.voterCount,
             .observers = options.observerCount,
             .protocol = options.protocol,
@@ -121,8 +121,8 @@ ClusterPlan clusterPlanOf(const EnsembleArguments& options) {
             .apacheHome = options.apacheHome};
 }
 
-SimulatorBackendOptions simulatorOptionsOf(const EnsembleArguments& options, quint16 defaultPort) {
-    SimulatorBackendOptions out;
+backend::SimulatorBackendOptions simulatorOptionsOf(const EnsembleArguments& options, quint16 defaultPort) {
+    backend::SimulatorBackendOptions out;
     out.config.protocol = options.protocol;
     out.config.voterCount = options.voterCount;
     out.config.observerCount = options.observerCount;
@@ -133,4 +133,4 @@ SimulatorBackendOptions simulatorOptionsOf(const EnsembleArguments& options, qui
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -9,7 +9,7 @@
 #include "app/cluster/files/cluster.h"
 #include "engine/base/cli/command_line.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 struct EnsembleArguments {
     Protocol protocol = DefaultProtocol;
@@ -42,8 +42,8 @@ void checkEnsembleOptions(cli::Command command, const EnsembleArguments& options
 /// Completes "--servers cannot be used with ..." if a scenario file defines the ensemble.
 QString scenarioDefinesEnsemble();
 
-ClusterPlan clusterPlanOf(const EnsembleArguments& options);
+cluster::ClusterPlan clusterPlanOf(const EnsembleArguments& options);
 /// The result has no scenario. `defaultPort` applies without --port.
-SimulatorBackendOptions simulatorOptionsOf(const EnsembleArguments& options, quint16 defaultPort);
+backend::SimulatorBackendOptions simulatorOptionsOf(const EnsembleArguments& options, quint16 defaultPort);
 
-}  // namespace qs::app
+}  // namespace qs::cli

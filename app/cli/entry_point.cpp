@@ -18,7 +18,7 @@
 #include "app/testing/run/headless.h"
 #include "engine/base/io/standard_streams.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -38,7 +38,8 @@ void maskSecret(char* argument) {
     constexpr std::string_view Prefix = "--set=";
     char* setting = std::string_view(argument).starts_with(Prefix) ? argument + Prefix.size() : argument;
     char* equals = std::strchr(setting, '=');
-    if (equals && isSecretSetting(QString::fromLatin1(setting))) std::memset(equals + 1, 'x', std::strlen(equals + 1));
+    if (equals && cluster::isSecretSetting(QString::fromLatin1(setting)))
+        std::memset(equals + 1, 'x', std::strlen(equals + 1));
 }
 
 /// A parent may have blocked or ignored signals. That would keep this process and its children from stopping, or hide
@@ -55,7 +56,7 @@ void resetSignals() {
 Result<void> checkInputFile(const Invocation& invocation) {
     QString path;
     bool requiresScenario = true;
-    if (const auto* run = std::get_if<RunOptions>(&invocation.options)) {
+    if (const auto* run = std::get_if<testing::RunOptions>(&invocation.options)) {
         path = run->scenarioPath;
     } else if (const auto* fastRun = std::get_if<cli::FastRunOptions>(&invocation.options)) {
         path = QString::fromStdString(fastRun->scenarioFile);
@@ -68,12 +69,12 @@ Result<void> checkInputFile(const Invocation& invocation) {
     }
 
     QS_TRY(checkScenarioName(path));
-    if (!requiresScenario || !isRecordedTrace(path)) return {};
+    if (!requiresScenario || !recording::isRecordedTrace(path)) return {};
     return Error{path.toStdString(), "expected a scenario; a recording can be opened in the window or exported"};
 }
 
 Result<int> playFast(const cli::FastRunOptions& options) {
-    const auto branches = readBranches(QString::fromStdString(options.scenarioFile), options.selection);
+    const auto branches = backend::readBranches(QString::fromStdString(options.scenarioFile), options.selection);
     if (!branches) return branches.error();
     return cli::playAtFullSpeed(options, *branches);
 }
@@ -83,7 +84,7 @@ struct CommandRunner {
     int argc;
     char** argv;
     const Invocation& invocation;
-    JunitFile& junit;
+    testing::JunitFile& junit;
     DrawingCommand draw;
 
     int operator()(const WindowOptions&) { return runInGui(); }
@@ -99,14 +100,14 @@ struct CommandRunner {
         return options.reportPath.isEmpty() ? cli::runAction(ProgramName, options.printResult) : runInGui();
     }
 
-    int operator()(const RunOptions& options) {
+    int operator()(const testing::RunOptions& options) {
         resetSignals();
         const QCoreApplication application(argc, argv);
-        return runHeadless(options, junit);
+        return testing::runHeadless(options, junit);
     }
 
-    int operator()(const FaultTestOptions& options) {
-        return runTranslated([&] { return runFaultTest(options, junit); });
+    int operator()(const testing::FaultTestOptions& options) {
+        return runTranslated([&] { return testing::runFaultTest(options, junit); });
     }
 
     int operator()(const ZnodeOptions& options) {
@@ -118,8 +119,8 @@ struct CommandRunner {
         if (options.action != ClusterAction::Daemon) return runTranslated([&] { return runClusterCommand(options); });
 
         resetSignals();
-        const auto cluster = Cluster::open(options.name);
-        return cluster ? runDaemon(*cluster, argc, argv) : failWith(cluster.error().message());
+        const auto cluster = cluster::Cluster::open(options.name);
+        return cluster ? cluster::runDaemon(*cluster, argc, argv) : process::failWith(cluster.error().message());
     }
 
     int runInGui() {
@@ -144,21 +145,21 @@ int dispatch(int argc, char** argv, const ParsedArguments& parsed, DrawingComman
     }
 
     const auto* bad = std::get_if<BadArguments>(&parsed);
-    JunitFile junit(bad ? bad->junitReportPath : std::get<Invocation>(parsed).junitReportPath);
-    if (const int exitCode = exitCodeOf(junit.renameEarlierReport())) return exitCode;
-    if (bad) return failWith(bad->message.toStdString());
+    testing::JunitFile junit(bad ? bad->junitReportPath : std::get<Invocation>(parsed).junitReportPath);
+    if (const int exitCode = process::exitCodeOf(junit.renameEarlierReport())) return exitCode;
+    if (bad) return process::failWith(bad->message.toStdString());
 
     const auto& invocation = std::get<Invocation>(parsed);
-    if (const int exitCode = exitCodeOf(checkInputFile(invocation))) return exitCode;
+    if (const int exitCode = process::exitCodeOf(checkInputFile(invocation))) return exitCode;
     return std::visit(CommandRunner{argc, argv, invocation, junit, draw}, invocation.options);
 }
 
 }  // namespace
 
 int runCommandLine(int argc, char** argv, DrawingCommand draw) {
-    if (argc > 3 && argv[1] == ReaperOption) return runReaper(QByteArray(argv[2]).toInt(), argv + 3);
+    if (argc > 3 && argv[1] == process::ReaperOption) return process::runReaper(QByteArray(argv[2]).toInt(), argv + 3);
     io::prepareStandardStreams();
-    escapeQtMessages();
+    process::escapeQtMessages();
     setApplicationInfo();
     QStringList arguments;
     for (int i = 0; i < argc; ++i) {
@@ -168,4 +169,4 @@ int runCommandLine(int argc, char** argv, DrawingCommand draw) {
     return io::finishStandardOutput(ProgramName, dispatch(argc, argv, parseArguments(arguments), draw));
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

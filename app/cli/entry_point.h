@@ -3,7 +3,7 @@
 
 #include "app/cli/arguments.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 /// Runs a command that needs the GUI libraries, and returns its exit code.
 using DrawingCommand = int (*)(int argc, char** argv, const Invocation& invocation);
@@ -11,4 +11,4 @@ using DrawingCommand = int (*)(int argc, char** argv, const Invocation& invocati
 /// Parses the command line, runs the command, and returns the exit code. Requires: no QCoreApplication exists.
 int runCommandLine(int argc, char** argv, DrawingCommand draw);
 
-}  // namespace qs::app
+}  // namespace qs::cli

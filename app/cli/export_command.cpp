@@ -4,7 +4,7 @@
 #include "app/cli/scenario_argument.h"
 #include "app/cli/usage.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -48,4 +48,4 @@ ExportOptions ExportParser::finish() const {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

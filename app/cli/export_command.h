@@ -6,7 +6,7 @@
 #include "app/cli/display_options.h"
 #include "engine/base/virtual_time.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 struct ExportOptions {
     QString inputPath;
@@ -33,4 +33,4 @@ private:
     ExportOptions m_options;
 };
 
-}  // namespace qs::app
+}  // namespace qs::cli

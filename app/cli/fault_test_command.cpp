@@ -6,7 +6,7 @@
 #include "engine/base/enum_names.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -37,7 +37,7 @@ cli::OptionValue znodePatterns(std::vector<std::string>& out) {
 FaultTestParser::FaultTestParser(cli::Command program, DisplayOptions& display, QString& junitReportPath)
     : m_command(program.addCommand(
           "fault-test", "Try every fault at every request of a program, and report what breaks it", FaultTestHelp)) {
-    FaultTestOptions& out = m_options;
+    testing::FaultTestOptions& out = m_options;
     addFailureOptions();
     addLimits();
     m_command.addOption(
@@ -65,7 +65,7 @@ FaultTestParser::FaultTestParser(cli::Command program, DisplayOptions& display, 
 
 void FaultTestParser::addFailureOptions() {
     constexpr const char* Group = "What counts as a failure";
-    FaultTestOptions& out = m_options;
+    testing::FaultTestOptions& out = m_options;
     const auto judging = [this](const auto&... arguments) { return m_command.addOption(arguments...).group(Group); };
     judging("--check", "COMMAND",
             "A shell command that must succeed after the program has exited, or after a service has had the fault",
@@ -88,7 +88,7 @@ void FaultTestParser::addFailureOptions() {
 }
 
 void FaultTestParser::addLimits() {
-    FaultTestOptions& out = m_options;
+    testing::FaultTestOptions& out = m_options;
     const auto faults = [&out](const QString& text) {
         return std::ranges::all_of(text.split(u','), [&out](const QString& name) {
             const auto fault = parseEnum<RequestFault>(name.toStdString());
@@ -128,12 +128,12 @@ void FaultTestParser::addLimits() {
         .group("Limits");
 }
 
-FaultTestOptions FaultTestParser::finish(const QStringList& program) const {
+testing::FaultTestOptions FaultTestParser::finish(const QStringList& program) const {
     requireThat(!program.isEmpty(),
                 u"expected a program after --, as in 'quorumscope fault-test -- python3 worker.py'"_s);
-    FaultTestOptions out = m_options;
+    testing::FaultTestOptions out = m_options;
     out.program = program;
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -4,7 +4,7 @@
 #include "app/cli/display_options.h"
 #include "app/testing/campaign/fault_test_options.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 class FaultTestParser {
 public:
@@ -13,14 +13,14 @@ public:
 
     cli::Command command() const { return m_command; }
     /// Returns the parsed options, or throws a UsageError. `program` is what follows "--".
-    FaultTestOptions finish(const QStringList& program) const;
+    testing::FaultTestOptions finish(const QStringList& program) const;
 
 private:
     void addFailureOptions();
     void addLimits();
 
     const cli::Command m_command;
-    FaultTestOptions m_options;
+    testing::FaultTestOptions m_options;
 };
 
-}  // namespace qs::app
+}  // namespace qs::cli

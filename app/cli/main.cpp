@@ -13,7 +13,9 @@
 
 namespace {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::cli;
+using namespace qs::process;
 
 /// Returns the GUI of this installation, or an empty string if there is none. The Python package has no GUI, so it uses
 /// that of any installation whose quorumscope is on the PATH.
@@ -35,7 +37,7 @@ QString findGui() {
 int startGui(int, char** argv, const Invocation&) {
     const QString path = findGui();
     if (path.isEmpty())
-        return failWith(
+        return process::failWith(
             "this command needs the desktop application, but no installation on the PATH has it; install the bundle or "
             "the Debian package");
 
@@ -43,7 +45,7 @@ int startGui(int, char** argv, const Invocation&) {
     argv[0] = program.data();  // Recent versions of Qt find their plugins relative to this path.
     ::execv(argv[0], argv);
     const QString reason = qt_error_string(errno);
-    return failWith(QStringLiteral("cannot start %1: %2").arg(path, reason).toStdString());
+    return process::failWith(QStringLiteral("cannot start %1: %2").arg(path, reason).toStdString());
 }
 
 }  // namespace

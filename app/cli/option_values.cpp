@@ -2,7 +2,7 @@
 
 #include <QRegularExpression>
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -57,4 +57,4 @@ std::optional<VirtualTime> parseDuration(const QString& text) {
     return VirtualTime{whole * unitUs + fraction * unitUs / 1000};
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

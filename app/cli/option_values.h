@@ -9,7 +9,7 @@
 #include "engine/base/virtual_time.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 /// `store` returns false if the value is invalid.
 cli::OptionValue storedBy(std::function<bool(const QString&)> store, const QString& expected = {});
@@ -31,4 +31,4 @@ cli::OptionValue integer(Out& out, simulator::Bounds<Number> bounds) {
 /// invalid.
 std::optional<VirtualTime> parseDuration(const QString& text);
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -4,7 +4,7 @@
 #include "app/cli/scenario_argument.h"
 #include "app/cli/usage.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -83,14 +83,14 @@ const char* RunParser::fastOption() const {
     return nullptr;
 }
 
-decltype(RunOptions::ensemble) RunParser::chooseEnsemble(bool hasProgram) const {
+decltype(testing::RunOptions::ensemble) RunParser::chooseEnsemble(bool hasProgram) const {
     if (isGiven(m_command, "--cluster")) {
         requireThat(!m_clusterName.isEmpty(), u"--cluster expects a name"_s);
         forbid(m_command,
                {"--backend", "--servers", "--observers", "--protocol", "--port", "--listen", "--seed", "--speed",
                 "--set", "--production-times", "--apache"},
                u"--cluster, because that cluster is already running"_s);
-        return NamedCluster{m_clusterName};
+        return testing::NamedCluster{m_clusterName};
     }
 
     const bool prefersServers = hasProgram || isGiven(m_command, "--apache");
@@ -103,14 +103,15 @@ decltype(RunOptions::ensemble) RunParser::chooseEnsemble(bool hasProgram) const 
     }
 
     forbid(m_command, {"--set", "--production-times", "--apache"}, u"the simulator; add --backend local"_s);
-    SimulatorBackendOptions simulator = simulatorOptionsOf(m_ensemble, SimulatorBackendOptions{}.clientPort);
+    backend::SimulatorBackendOptions simulator =
+        simulatorOptionsOf(m_ensemble, backend::SimulatorBackendOptions{}.clientPort);
     simulator.busyPortPolicy = BusyPortPolicy::Fail;
     simulator.prefersFreePorts = !m_ensemble.clientPort;
     return simulator;
 }
 
-RunOptions RunParser::finish(const QStringList& program) const {
-    RunOptions out = m_options;
+testing::RunOptions RunParser::finish(const QStringList& program) const {
+    testing::RunOptions out = m_options;
     out.scenarioPath = resolveScenario(out.scenarioPath);
     out.selection = m_fastOptions.selection;
     out.program = program;
@@ -148,4 +149,4 @@ cli::FastRunOptions RunParser::finishFast(const QStringList& program) const {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -6,7 +6,7 @@
 #include "app/testing/run/run_options.h"
 #include "engine/simulation/cli/fast_run.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 class RunParser {
 public:
@@ -19,17 +19,17 @@ public:
     // These return the parsed options, or throw a UsageError. `program` is what follows "--".
 
     /// Requires: !isFast().
-    RunOptions finish(const QStringList& program) const;
+    testing::RunOptions finish(const QStringList& program) const;
     /// Requires: isFast().
     cli::FastRunOptions finishFast(const QStringList& program) const;
 
 private:
     /// Returns the given option that makes the run fast, or null if there is none.
     const char* fastOption() const;
-    decltype(RunOptions::ensemble) chooseEnsemble(bool hasProgram) const;
+    decltype(testing::RunOptions::ensemble) chooseEnsemble(bool hasProgram) const;
 
     const cli::Command m_command;
-    RunOptions m_options;
+    testing::RunOptions m_options;
     cli::FastRunOptions m_fastOptions;
     EnsembleArguments m_ensemble;
     QString m_backend;
@@ -37,4 +37,4 @@ private:
     bool m_isFast = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::cli

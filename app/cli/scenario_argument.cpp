@@ -6,7 +6,7 @@
 
 #include "app/common/built_in_scenarios.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -48,4 +48,4 @@ Result<void> checkScenarioName(const QString& path) {
     return Error{path.toStdString(), "no such file or built-in scenario; " + hint.toStdString()};
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -5,7 +5,7 @@
 
 #include "engine/base/result.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 /// Returns the resource path of the built-in scenario `typed`, unless there is none or a file has that name.
 QString resolveScenario(const QString& typed);
@@ -14,4 +14,4 @@ bool isUnknownWord(const QString& path);
 /// Fails if a resolved path is an unknown word. Other paths get their errors when they are read.
 Result<void> checkScenarioName(const QString& path);
 
-}  // namespace qs::app
+}  // namespace qs::cli

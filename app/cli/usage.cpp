@@ -4,7 +4,7 @@
 
 #include "app/common/save_file.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -33,4 +33,4 @@ void forbidOverwriting(cli::Command command, std::initializer_list<const char*> 
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -6,7 +6,7 @@
 
 #include "engine/base/cli/command_line.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 /// Thrown by the parsers of the commands, and caught by parseArguments().
 struct UsageError {
@@ -31,4 +31,4 @@ void forbid(cli::Command command, std::initializer_list<const char*> options, co
 /// Rejects each of the options if it names the file `input`.
 void forbidOverwriting(cli::Command command, std::initializer_list<const char*> options, const QString& input);
 
-}  // namespace qs::app
+}  // namespace qs::cli

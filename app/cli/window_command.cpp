@@ -6,7 +6,7 @@
 #include "app/cli/scenario_argument.h"
 #include "app/cli/usage.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -78,4 +78,4 @@ WindowOptions WindowParser::finish() const {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -6,7 +6,7 @@
 #include "app/cli/display_options.h"
 #include "app/cli/ensemble_arguments.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 struct WindowOptions {
     QString path;  ///< The file or data directory to open, or empty.
@@ -36,4 +36,4 @@ private:
     WindowOptions m_options;
 };
 
-}  // namespace qs::app
+}  // namespace qs::cli

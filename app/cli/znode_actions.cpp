@@ -21,7 +21,7 @@
 #include "engine/base/io/read_file.h"
 #include "engine/client/session/command_adapter.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -45,13 +45,13 @@ Result<void> makeRedirectedOutputPrivate() {
     return Error{"standard output", "cannot restrict the file to its owner; name another file"};
 }
 
-QJsonArray differencesJson(const ImportPlan& plan) {
+QJsonArray differencesJson(const model::ImportPlan& plan) {
     QJsonArray out;
     for (const auto& [key, difference] : plan.differences) {
         out.append(QJsonObject{{u"path"_s, QString::fromStdString(difference.path)},
-                               {u"aspect"_s, QLatin1StringView(aspectKey(difference.aspect))},
-                               {u"isCertain"_s, isCertain(difference)},
-                               {u"reason"_s, causeText(difference)}});
+                               {u"aspect"_s, QLatin1StringView(model::aspectKey(difference.aspect))},
+                               {u"isCertain"_s, model::isCertain(difference)},
+                               {u"reason"_s, model::causeText(difference)}});
     }
     return out;
 }
@@ -90,7 +90,7 @@ QJsonObject statJson(const tree::Stat& stat) {
 struct ZnodeInput {
     std::string data;
     std::vector<std::string> credentials = {};
-    std::shared_ptr<const SubtreeFile> subtree = {};  ///< Only for an import.
+    std::shared_ptr<const model::SubtreeFile> subtree = {};  ///< Only for an import.
 };
 
 Result<ZnodeInput> readZnodeInput(const ZnodeOptions& options) {
@@ -101,18 +101,18 @@ Result<ZnodeInput> readZnodeInput(const ZnodeOptions& options) {
         if (!text) return text.error();
         out.credentials.push_back(text->substr(0, text->find_first_of("\r\n")));
         if (out.credentials.back().find(':') == std::string::npos)
-            return fileError(options.authFile, u"expected USER:PASSWORD"_s);
+            return backend::fileError(options.authFile, u"expected USER:PASSWORD"_s);
     }
     if (options.file.isEmpty() || options.action == ZnodeAction::Export) return out;
     const bool isImport = options.action == ZnodeAction::Import;
-    const auto bytes = readInput(options.file, isImport ? MaxSubtreeFileBytes : MaxDataBytes);
+    const auto bytes = readInput(options.file, isImport ? model::MaxSubtreeFileBytes : MaxDataBytes);
     if (!bytes) return bytes.error();
     if (!isImport) return out.data = *bytes, out;
-    auto subtree = parseSubtree(QByteArray::fromStdString(*bytes));
-    if (!subtree) return fileError(options.file, QString::fromStdString(subtree.error().message()));
-    out.subtree = std::make_shared<SubtreeFile>(std::move(subtree).value());
+    auto subtree = model::parseSubtree(QByteArray::fromStdString(*bytes));
+    if (!subtree) return backend::fileError(options.file, QString::fromStdString(subtree.error().message()));
+    out.subtree = std::make_shared<model::SubtreeFile>(std::move(subtree).value());
 
-    const auto isRestricted = [](const SubtreeZnode& znode) { return znode.acl != tree::openAcl(); };
+    const auto isRestricted = [](const model::SubtreeZnode& znode) { return znode.acl != tree::openAcl(); };
     if (options.overwrites || std::ranges::any_of(out.subtree->znodes, isRestricted))
         out.credentials.push_back(importCredentialsOf(*bytes));
     return out;
@@ -120,9 +120,9 @@ Result<ZnodeInput> readZnodeInput(const ZnodeOptions& options) {
 
 /// Returns true if `ensemble` is the name of a running cluster that has no quorum.
 bool isClusterWithoutQuorum(const QString& ensemble) {
-    if (!Cluster::nameError(ensemble).isEmpty()) return false;
-    const auto cluster = Cluster::open(ensemble);
-    return cluster && readClusterStatus(*cluster, DaemonConnection::DefaultTimeoutMs).lacksQuorum();
+    if (!cluster::Cluster::nameError(ensemble).isEmpty()) return false;
+    const auto cluster = cluster::Cluster::open(ensemble);
+    return cluster && cluster::readClusterStatus(*cluster, cluster::DaemonConnection::DefaultTimeoutMs).lacksQuorum();
 }
 
 /// Sends one request at a time. Each action returns why it has failed, or nullopt on success.
@@ -146,7 +146,7 @@ public:
     }
 
 private:
-    static int refuse(const Error& error) { return failWith(error.message(), ExitRefused); }
+    static int refuse(const Error& error) { return process::failWith(error.message(), process::ExitRefused); }
 
     Result<void> act() {
         switch (m_options.action) {
@@ -178,7 +178,7 @@ private:
         return out;
     }
 
-    EnsembleAccess ensembleAccess() const { return {.isTraced = false, .hasChroot = m_client.hasChroot()}; }
+    model::EnsembleAccess ensembleAccess() const { return {.isTraced = false, .hasChroot = m_client.hasChroot()}; }
 
     client::Response exchange(const client::Request& request) {
         QEventLoop loop;
@@ -195,7 +195,7 @@ private:
     Result<client::Response> send(const command::ClientRequest& request,
                                   std::initializer_list<tree::ErrorCode> tolerated = {}) {
         client::Response out = exchange(client::requestOf(request));
-        QString problem = failureReason(out, request);
+        QString problem = client::failureReason(out, request);
         if (problem.isEmpty() || std::ranges::count(tolerated, out.error) > 0) return out;
         if (m_client.isRefused()) {
             problem += u"; only the window supports SASL, so use 'quorumscope connect ADDRESS'"_s;
@@ -211,10 +211,10 @@ private:
         return Error{request.path.empty() ? m_path : request.path, problem.toStdString()};
     }
 
-    Result<tree::Tree> readTree(const TreeQuery& query) {
+    Result<tree::Tree> readTree(const model::TreeQuery& query) {
         QEventLoop loop;
         Result<tree::Tree> out = Error{};
-        remoteTreeReader(m_client)(query, &loop, [&](const Result<tree::Tree>& tree) {
+        client::remoteTreeReader(m_client)(query, &loop, [&](const Result<tree::Tree>& tree) {
             out = tree;
             loop.quit();
         });
@@ -223,14 +223,14 @@ private:
     }
 
     /// Reads the subtree at the command's path, which must exist.
-    Result<tree::Tree> readExistingTree(TreeDetail detail) {
+    Result<tree::Tree> readExistingTree(model::TreeDetail detail) {
         QS_TRY(send(requestFor(command::ClientVerb::Exists)));
         auto out = readTree({m_path, {}, detail});
         if (out && !out->find(m_path)) return Error{m_path, "another client has deleted the znode"};
         return out;
     }
 
-    Result<void> execute(const WritePlan& plan) {
+    Result<void> execute(const model::WritePlan& plan) {
         for (const command::ClientRequest& request : plan.requests) {
             const auto response = send(request);
             if (response) continue;
@@ -250,7 +250,7 @@ private:
         if (!response) return response.error();
         QJsonObject json{{u"path"_s, QString::fromStdString(m_path)}, {u"stat"_s, statJson(response->stat)}};
         if (verb == command::ClientVerb::Get)
-            json.insert(u"data"_s, dataJson(response->isDataNull ? tree::Data() : tree::Data(response->data)));
+            json.insert(u"data"_s, model::dataJson(response->isDataNull ? tree::Data() : tree::Data(response->data)));
         printJson(QJsonDocument(json));
         if (m_options.printsJson) return {};
         if (verb == command::ClientVerb::Get) printBytes(response->data);
@@ -263,7 +263,7 @@ private:
     Result<void> list() {
         QStringList names;
         if (m_options.isRecursive) {
-            const auto tree = readExistingTree(TreeDetail::Stats);
+            const auto tree = readExistingTree(model::TreeDetail::Stats);
             if (!tree) return tree.error();
             for (std::vector<std::string> pending{m_path}; !pending.empty();) {
                 const std::string path = std::move(pending.back());
@@ -271,7 +271,7 @@ private:
                 names << QString::fromStdString(path);
                 const std::vector<std::string> children = tree->children(path);
                 for (auto child = children.rbegin(); child != children.rend(); ++child)
-                    pending.push_back(childPath(path, *child));
+                    pending.push_back(model::childPath(path, *child));
             }
         } else {
             const auto response = send(requestFor(command::ClientVerb::List));
@@ -314,12 +314,12 @@ private:
     }
 
     Result<void> remove() {
-        WritePlan plan{{requestFor(command::ClientVerb::Delete)}, 1};
+        model::WritePlan plan{{requestFor(command::ClientVerb::Delete)}, 1};
         if (m_options.isRecursive) {
-            if (m_path == "/" || isReservedPath(m_path)) return Error{m_path, "this znode cannot be deleted"};
-            const auto tree = readExistingTree(TreeDetail::Stats);
+            if (m_path == "/" || model::isReservedPath(m_path)) return Error{m_path, "this znode cannot be deleted"};
+            const auto tree = readExistingTree(model::TreeDetail::Stats);
             if (!tree) return tree.error();
-            plan = planDeletion(*tree, {m_path});
+            plan = model::planDeletion(*tree, {m_path});
         }
         QS_TRY(execute(plan));
         printJson(QJsonDocument(QJsonObject{{u"deleted"_s, plan.deleteCount}}));
@@ -327,28 +327,30 @@ private:
     }
 
     int exportZnodes() {
-        const auto tree = readExistingTree(TreeDetail::Everything);
+        const auto tree = readExistingTree(model::TreeDetail::Everything);
         if (!tree) return refuse(tree.error());
-        const auto subtree = exportSubtree(*tree, m_path, ensembleAccess());
+        const auto subtree = model::exportSubtree(*tree, m_path, ensembleAccess());
         if (!subtree) return refuse(subtree.error());
 
         // By default, an incomplete export must not replace a complete one.
         const bool isComplete = subtree->unreadablePaths.empty();
-        std::ranges::for_each(unreadableLines(*subtree), printDiagnostic);
+        std::ranges::for_each(model::unreadableLines(*subtree), process::printDiagnostic);
         if (!isComplete && !m_options.skipsUnreadable)
-            return failWith("nothing was exported; add --auth, or --skip-unreadable to export the rest", ExitRefused);
+            return process::failWith("nothing was exported; add --auth, or --skip-unreadable to export the rest",
+                                     process::ExitRefused);
 
-        const auto bytes = serializeSubtree(*subtree);
+        const auto bytes = model::serializeSubtree(*subtree);
         if (!bytes) return refuse(bytes.error());
-        if (const auto error = writeExport(*bytes).failure()) return failWith(error->message());
+        if (const auto error = writeExport(*bytes).failure()) return process::failWith(error->message());
 
-        std::ranges::for_each(uncheckedLines(*subtree), printDiagnostic);
+        std::ranges::for_each(model::uncheckedLines(*subtree), process::printDiagnostic);
         if (isComplete) return 0;
-        return failWith("the export omits the znodes listed above, and their descendants", ExitRefused);
+        return process::failWith("the export omits the znodes listed above, and their descendants",
+                                 process::ExitRefused);
     }
 
     Result<void> writeExport(const QByteArray& bytes) const {
-        if (!m_options.file.isEmpty() && m_options.file != u"-") return saveExport(m_options.file, bytes);
+        if (!m_options.file.isEmpty() && m_options.file != u"-") return model::saveExport(m_options.file, bytes);
         QS_TRY(makeRedirectedOutputPrivate());
         printBytes(bytes);
         return {};
@@ -359,14 +361,16 @@ private:
         QS_TRY(createParents());
 
         std::set<std::string_view> paths;
-        for (const SubtreeZnode& znode : m_input.subtree->znodes)
+        for (const model::SubtreeZnode& znode : m_input.subtree->znodes)
             paths.insert(znode.path);
-        const auto isInFile = [&](const std::string& path) { return paths.contains(relativePath(m_path, path)); };
+        const auto isInFile = [&](const std::string& path) {
+            return paths.contains(model::relativePath(m_path, path));
+        };
         const auto tree = readTree({m_path, isInFile});
         if (!tree) return tree.error();
 
-        SubtreeImport copy(m_input.subtree, *tree,
-                           {.target = m_path, .access = ensembleAccess(), .overwrites = m_options.overwrites});
+        model::SubtreeImport copy(m_input.subtree, *tree,
+                                  {.target = m_path, .access = ensembleAccess(), .overwrites = m_options.overwrites});
         runImport(copy);
         printImportResult(copy);
         if (copy.plan().differences.empty()) return {};
@@ -374,19 +378,19 @@ private:
     }
 
     /// SIGINT and SIGTERM stop the import after the current request, so that the result is still reported.
-    void runImport(SubtreeImport& copy) {
-        const QuitSignals quitSignals;
+    void runImport(model::SubtreeImport& copy) {
+        const process::QuitSignals quitSignals;
         while (const std::optional<client::Request> request = copy.nextRequest()) {
             copy.handleResult(exchange(*request).error);
-            if (QuitSignals::lastSignalNumber() != 0) copy.stop();
+            if (process::QuitSignals::lastSignalNumber() != 0) copy.stop();
         }
     }
 
-    void printImportResult(const SubtreeImport& copy) const {
+    void printImportResult(const model::SubtreeImport& copy) const {
         const int created = copy.createdCount();
         const int updated = copy.updatedCount();
         const int skipped = static_cast<int>(copy.file().znodes.size()) - created - updated;
-        const QStringList unchecked = uncheckedLines(copy.file());
+        const QStringList unchecked = model::uncheckedLines(copy.file());
         if (m_options.printsJson) {
             return printJson(QJsonDocument(QJsonObject{{u"created"_s, created},
                                                        {u"updated"_s, updated},
@@ -396,12 +400,12 @@ private:
         }
 
         printLine(u"%1 created, %2 updated, %3 skipped"_s.arg(created).arg(updated).arg(skipped));
-        std::ranges::for_each(unchecked, printDiagnostic);
+        std::ranges::for_each(unchecked, process::printDiagnostic);
         for (const auto& [key, difference] : copy.plan().differences)
-            printDiagnostic(differenceText(difference));
+            process::printDiagnostic(model::differenceText(difference));
     }
 
-    RemoteClient m_client;
+    client::RemoteClient m_client;
     const ZnodeOptions& m_options;
     const ZnodeInput& m_input;
     const std::string m_path;
@@ -411,23 +415,24 @@ private:
 
 int runZnodeCommand(const ZnodeOptions& options) {
     QString address = options.ensemble;
-    if (Cluster::nameError(address).isEmpty()) {  // A connect string has a port, which no name can contain.
-        const auto cluster = Cluster::open(address);
-        if (!cluster) return failWith(cluster.error().message() + "; for a host, add its port");
-        const auto daemon = DaemonConnection::open(*cluster);
+    if (cluster::Cluster::nameError(address).isEmpty()) {  // A connect string has a port, which no name can contain.
+        const auto cluster = cluster::Cluster::open(address);
+        if (!cluster) return process::failWith(cluster.error().message() + "; for a host, add its port");
+        const auto daemon = cluster::DaemonConnection::open(*cluster);
         const auto report = daemon ? (*daemon)->report() : daemon.error();
-        if (!report) return failWith(report.error().message(), ExitRefused);
+        if (!report) return process::failWith(report.error().message(), process::ExitRefused);
         // The client waits for a frozen server before it tries the next one.
         ServersReport serving = *report;
         serving.servers.removeIf([](const ServerStatus& server) { return !server.isHealthy(); });
         address = (serving.address().isEmpty() ? *report : serving).address();
     }
     const auto ensemble = client::parseConnectString(address.toStdString());
-    if (!ensemble) return failWith("'" + address.toStdString() + "': " + ensemble.error().message());
-    if (ensemble->servers.size() > NodeId::MaxTraceableId) return failWith("the connect string has too many servers");
+    if (!ensemble) return process::failWith("'" + address.toStdString() + "': " + ensemble.error().message());
+    if (ensemble->servers.size() > NodeId::MaxTraceableId)
+        return process::failWith("the connect string has too many servers");
     const auto input = readZnodeInput(options);
-    if (!input) return failWith(input.error().message());
+    if (!input) return process::failWith(input.error().message());
     return ZnodeCommand(*ensemble, options, *input).run();
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

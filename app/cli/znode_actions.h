@@ -3,9 +3,9 @@
 
 #include "app/cli/znode_command.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 /// Returns the exit code. Requires a QCoreApplication whose event loop is not running.
 int runZnodeCommand(const ZnodeOptions& options);
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -5,7 +5,7 @@
 #include "engine/zookeeper/tree/acl_text.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
@@ -134,4 +134,4 @@ ZnodeOptions ZnodeParser::finish() const {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -7,7 +7,7 @@
 
 #include "engine/base/cli/command_line.h"
 
-namespace qs::app {
+namespace qs::cli {
 
 enum class ZnodeAction { List, Get, Set, Create, Delete, Stat, Export, Import };
 
@@ -53,4 +53,4 @@ private:
     std::map<cli::Command, ZnodeAction> m_actions;
 };
 
-}  // namespace qs::app
+}  // namespace qs::cli

@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <QTimer>
 
-namespace qs::app {
+namespace qs::client {
 
 namespace {
 
@@ -15,10 +15,10 @@ QString responseTooLargeMessage(qint64 maxBytes) {
     return QCoreApplication::translate("ServerWord", "the response exceeds the limit of %1 KiB").arg(maxBytes >> 10);
 }
 
-void sendFourLetterWord(const ServerEndpoint& endpoint, const std::optional<TlsOptions>& tls, const QByteArray& word,
-                        qint64 maxBytes, QObject* context,
+void sendFourLetterWord(const net::ServerEndpoint& endpoint, const std::optional<net::TlsOptions>& tls,
+                        const QByteArray& word, qint64 maxBytes, QObject* context,
                         const std::function<void(const QByteArray& response, const QString& error)>& done) {
-    QTcpSocket* socket = makeSocket(tls, context);
+    QTcpSocket* socket = net::makeSocket(tls, context);
     socket->setReadBufferSize(maxBytes + 1);
     auto* timeout = new QTimer(socket);
     // The response is complete when the server closes the connection.
@@ -40,7 +40,7 @@ void sendFourLetterWord(const ServerEndpoint& endpoint, const std::optional<TlsO
         finish(QCoreApplication::translate("ServerWord", "no response within %1 s").arg(TimeoutMs / 1000));
     });
     timeout->start(TimeoutMs);
-    connectSocket(*socket, endpoint, [socket, word] { socket->write(word); });
+    net::connectSocket(*socket, endpoint, [socket, word] { socket->write(word); });
 }
 
-}  // namespace qs::app
+}  // namespace qs::client

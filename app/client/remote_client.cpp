@@ -9,7 +9,7 @@
 #include "app/model/znodes/client_text.h"
 #include "engine/base/overload.h"
 
-namespace qs::app {
+namespace qs::client {
 
 QString failureReason(const client::Response& response, const command::ClientRequest& request) {
     if (response.withdrawn) return RemoteClient::tr("the request was not sent because no server is reachable");
@@ -17,7 +17,7 @@ QString failureReason(const client::Response& response, const command::ClientReq
     constexpr std::size_t MaxDataMiB = 16;
     if (response.data.size() > MaxDataMiB << 20U)
         return RemoteClient::tr("the data exceeds the limit of %1 MiB").arg(MaxDataMiB);
-    return response.error == tree::ErrorCode::Ok ? QString() : rejectionReason(request, response.error);
+    return response.error == tree::ErrorCode::Ok ? QString() : model::rejectionReason(request, response.error);
 }
 
 QString failureReason(const client::Response& response) {
@@ -26,7 +26,8 @@ QString failureReason(const client::Response& response) {
     return failureReason(response, reading);
 }
 
-RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::optional<TlsOptions>& tls, QObject* parent)
+RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::optional<net::TlsOptions>& tls,
+                           QObject* parent)
     : QObject(parent), m_ensemble(ensemble), m_tls(tls), m_connection(new RemoteSession(ensemble, tls)) {
     connect(m_connection, &RemoteSession::stepCompleted, this,
             [this](int generation, const std::shared_ptr<RemoteSession::StepResult>& step) {
@@ -87,7 +88,7 @@ void RemoteClient::signIn(const QString& user, const QString& password, QObject*
                     // A connection loss is not an error here, because the client resends its credentials on every
                     // reconnect.
                     const QString problem = response.connectionLoss ? QString() : failureReason(response);
-                    if (problem.isEmpty()) addIdentity(m_identities, credentials);
+                    if (problem.isEmpty()) model::addIdentity(m_identities, credentials);
                     emit stateChanged();
                     done(problem);
                 });
@@ -159,6 +160,6 @@ QString RemoteClient::statusText() const {
     return m_lastError.isEmpty() ? tr("Connecting...") : tr("Not connected, retrying. %1").arg(m_lastError);
 }
 
-}  // namespace qs::app
+}  // namespace qs::client
 
 #include "moc_remote_client.cpp"

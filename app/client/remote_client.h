@@ -11,7 +11,7 @@
 #include "engine/client/session/connect_string.h"
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::client {
 
 class RemoteSession;
 
@@ -27,7 +27,7 @@ public:
     using Callback = std::function<void(client::Response&)>;
 
     /// Starts connecting immediately. The ensemble must have at most NodeId::MaxTraceableId servers.
-    explicit RemoteClient(const client::ConnectString& ensemble, const std::optional<TlsOptions>& tls = {},
+    explicit RemoteClient(const client::ConnectString& ensemble, const std::optional<net::TlsOptions>& tls = {},
                           QObject* parent = nullptr);
     /// Closes the session asynchronously.
     ~RemoteClient() override;
@@ -79,7 +79,7 @@ private:
     QString serverName(NodeId server) const;
 
     const client::ConnectString m_ensemble;
-    const std::optional<TlsOptions> m_tls;
+    const std::optional<net::TlsOptions> m_tls;
     RemoteSession* const m_connection;
     int m_generation = 0;  ///< Connection generation, incremented by each call to open().
     SessionId m_session;
@@ -97,4 +97,4 @@ private:
     bool m_hasFailedRequest = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::client

@@ -7,7 +7,7 @@
 
 #include "app/common/handoff.h"
 
-namespace qs::app {
+namespace qs::client {
 
 using namespace Qt::StringLiterals;
 
@@ -48,7 +48,7 @@ void waitForClosingSessions() {
 
 }  // namespace
 
-RemoteSession::RemoteSession(const client::ConnectString& ensemble, const std::optional<TlsOptions>& tls)
+RemoteSession::RemoteSession(const client::ConnectString& ensemble, const std::optional<net::TlsOptions>& tls)
     : m_ensemble(ensemble), m_tls(tls) {
     auto* worker = new QThread;
     moveToThread(worker);
@@ -95,7 +95,7 @@ void RemoteSession::closeAndDelete() {
         // has abandoned.
         if (!m_socket->isConnected()) return thread()->quit();
         closeSession();
-        connect(m_socket, &ClientSocket::inputProcessed, this, [this] {
+        connect(m_socket, &net::ClientSocket::inputProcessed, this, [this] {
             if (!m_socket->isConnected()) thread()->quit();
         });
         QTimer::singleShot(ShutdownTimeoutMs, this, [this] { thread()->quit(); });
@@ -133,20 +133,20 @@ void RemoteSession::openSocket(int generation, const std::optional<SaslCredentia
     }
     const auto addressOf = [this](NodeId server) {
         const client::ServerAddress& address = m_ensemble.servers[server.value - 1U];
-        return ServerEndpoint{QString::fromStdString(address.host), address.port};
+        return net::ServerEndpoint{QString::fromStdString(address.host), address.port};
     };
-    m_socket = new ClientSocket(configFor(m_ensemble, sasl), addressOf, {}, this);
+    m_socket = new net::ClientSocket(configFor(m_ensemble, sasl), addressOf, {}, this);
     m_socket->setTls(m_tls);
     m_submitted = 0;
     m_watchRequests.clear();
-    connect(m_socket, &ClientSocket::inputProcessed, this, [this, generation](const client::Effects& effects) {
+    connect(m_socket, &net::ClientSocket::inputProcessed, this, [this, generation](const client::Effects& effects) {
         const client::Client& machine = m_socket->stateMachine();
         const auto step = std::make_shared<StepResult>(
             StepResult{sanitized(effects), machine.session(), machine.isEstablished(), machine.refusal()});
         handoff::releaseFence();
         emit stepCompleted(generation, step);
     });
-    connect(m_socket, &ClientSocket::connectionLost, this,
+    connect(m_socket, &net::ClientSocket::connectionLost, this,
             [this, generation](NodeId server, QAbstractSocket::SocketError error, const QString& reason) {
                 handoff::releaseFence();
                 emit connectionLost(generation, server, error, reason);
@@ -154,6 +154,6 @@ void RemoteSession::openSocket(int generation, const std::optional<SaslCredentia
     m_socket->start();
 }
 
-}  // namespace qs::app
+}  // namespace qs::client
 
 #include "moc_remote_session.cpp"

@@ -12,7 +12,7 @@
 #include "app/net/client_socket.h"
 #include "engine/client/session/connect_string.h"
 
-namespace qs::app {
+namespace qs::client {
 
 /// The public functions are called from the GUI thread and do not block.
 class RemoteSession : public QObject {
@@ -27,7 +27,7 @@ public:
     };
 
     /// The object deletes itself after closeAndDelete().
-    RemoteSession(const client::ConnectString& ensemble, const std::optional<TlsOptions>& tls);
+    RemoteSession(const client::ConnectString& ensemble, const std::optional<net::TlsOptions>& tls);
 
     /// Closes the previous session and opens a new one. Signals identify the new session by `generation`.
     void open(int generation, const std::optional<SaslCredentials>& sasl);
@@ -37,7 +37,7 @@ public:
     void closeAndDelete();
 
 signals:
-    void stepCompleted(int generation, const std::shared_ptr<qs::app::RemoteSession::StepResult>& step);
+    void stepCompleted(int generation, const std::shared_ptr<qs::client::RemoteSession::StepResult>& step);
     /// See ClientSocket::connectionLost().
     void connectionLost(int generation, qs::NodeId server, QAbstractSocket::SocketError error, const QString& reason);
 
@@ -50,13 +50,13 @@ private:
     client::Effects sanitized(const client::Effects& effects);
 
     const client::ConnectString m_ensemble;
-    const std::optional<TlsOptions> m_tls;
+    const std::optional<net::TlsOptions> m_tls;
     std::mutex m_mutex;
     std::vector<std::function<void()>> m_posted;  ///< Guarded by m_mutex.
-    ClientSocket* m_socket = nullptr;
+    net::ClientSocket* m_socket = nullptr;
     std::uint64_t m_submitted = 0;            ///< The sequence number of the last request on m_socket.
     std::set<std::uint64_t> m_watchRequests;  ///< The sequence numbers of pending requests that set a watch.
     std::uint64_t m_watches = 0;              ///< An upper bound for the number of watches that can still fire.
 };
 
-}  // namespace qs::app
+}  // namespace qs::client

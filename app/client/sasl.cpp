@@ -9,7 +9,7 @@
 
 #include "engine/base/platform/installation.h"
 
-namespace qs::app {
+namespace qs::client {
 
 namespace {
 
@@ -111,4 +111,4 @@ client::SaslMechanism digestMd5Mechanism(const SaslCredentials& credentials) {
     return std::bind_front(&DigestMd5::step, std::make_shared<DigestMd5>(credentials));
 }
 
-}  // namespace qs::app
+}  // namespace qs::client

@@ -6,7 +6,7 @@
 
 #include "engine/client/session/client.h"
 
-namespace qs::app {
+namespace qs::client {
 
 struct SaslCredentials {
     std::string user;
@@ -19,4 +19,4 @@ bool isDigestMd5Available();
 /// The mechanism also verifies that the server knows the password. Use it on one thread.
 client::SaslMechanism digestMd5Mechanism(const SaslCredentials& credentials);
 
-}  // namespace qs::app
+}  // namespace qs::client

@@ -3,7 +3,7 @@
 #include <QSettings>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::client {
 
 using namespace Qt::StringLiterals;
 
@@ -85,4 +85,4 @@ SavedConnection connectionFor(const QString& address) {
     return found == saved.end() ? SavedConnection{address} : *found;
 }
 
-}  // namespace qs::app
+}  // namespace qs::client

@@ -9,7 +9,7 @@
 #include "app/client/tls_files.h"
 #include "engine/client/session/connect_string.h"
 
-namespace qs::app {
+namespace qs::client {
 
 struct SavedConnection {
     enum class Color { None, Red, Orange, Green, Blue, Violet };
@@ -36,4 +36,4 @@ void forgetConnection(const QString& address);
 /// Returns the saved connection with this address, or a new one with only the address set.
 SavedConnection connectionFor(const QString& address);
 
-}  // namespace qs::app
+}  // namespace qs::client

@@ -3,7 +3,7 @@
 #include <QHash>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::client {
 
 std::optional<ServerReport> parseServerReport(const QByteArray& response) {
     QHash<QByteArray, QByteArray> lines;
@@ -48,4 +48,4 @@ std::optional<double> meanLatencyMsBetween(const ServerReport& before, const Ser
     return std::max(0.0, spent / requests);
 }
 
-}  // namespace qs::app
+}  // namespace qs::client

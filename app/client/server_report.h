@@ -8,7 +8,7 @@
 
 #include "engine/base/ids.h"
 
-namespace qs::app {
+namespace qs::client {
 
 struct ServerReport {
     QString version;           ///< "3.8.0"
@@ -35,4 +35,4 @@ std::optional<qint64> lagBehind(const ServerReport& leader, const ServerReport& 
 /// too few requests for an accurate result.
 std::optional<double> meanLatencyMsBetween(const ServerReport& before, const ServerReport& now);
 
-}  // namespace qs::app
+}  // namespace qs::client

@@ -6,7 +6,7 @@
 #include <QJsonObject>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::client {
 
 using namespace Qt::StringLiterals;
 
@@ -127,4 +127,4 @@ std::optional<EphemeralsBySession> parseAdminEphemerals(const QByteArray& json) 
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::client

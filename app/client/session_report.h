@@ -12,7 +12,7 @@
 
 #include "engine/base/ids.h"
 
-namespace qs::app {
+namespace qs::client {
 
 struct ConnectedClient {
     QString address;  ///< "127.0.0.1:39326"
@@ -40,4 +40,4 @@ QList<ListedWatch> parseWatches(const QByteArray& response);
 std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& json);
 std::optional<EphemeralsBySession> parseAdminEphemerals(const QByteArray& json);
 
-}  // namespace qs::app
+}  // namespace qs::client

@@ -10,7 +10,7 @@
 #include "engine/zookeeper/tree/acl.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
-namespace qs::app {
+namespace qs::client {
 
 namespace {
 
@@ -20,7 +20,7 @@ class TreeCollector : public QObject {
 public:
     using Done = std::function<void(const Result<tree::Tree>&)>;
 
-    TreeCollector(RemoteClient& client, TreeQuery query, QObject* context, Done done)
+    TreeCollector(RemoteClient& client, model::TreeQuery query, QObject* context, Done done)
         : QObject(context), m_client(client), m_query(std::move(query)), m_done(std::move(done)) {
         constexpr int TypingDelayMs = 250;  // A filtered query follows the user's typing.
         QTimer::singleShot(m_query.isWanted ? TypingDelayMs : 0, this, &TreeCollector::start);
@@ -29,7 +29,7 @@ public:
 private:
     static constexpr std::size_t MaxDataBytes = std::size_t{256} << 20U;
 
-    bool readsEverything() const { return m_query.detail == TreeDetail::Everything; }
+    bool readsEverything() const { return m_query.detail == model::TreeDetail::Everything; }
 
     void start() {
         // A follower could otherwise miss acknowledged writes. It responds to the following reads after the sync. If
@@ -53,14 +53,14 @@ private:
         };
         const SubtreeWalk::WalkOptions options{.fetchesData = readsEverything(),
                                                .skipsProtectedZnodes = readsEverything(),
-                                               .fetchesAcl = m_query.detail != TreeDetail::Stats,
+                                               .fetchesAcl = m_query.detail != model::TreeDetail::Stats,
                                                .isWanted = isWanted};
         addAncestors(m_query.root);
         walk(m_query.root, options, &TreeCollector::walkQuotas);
     }
 
     void walkQuotas() {
-        if (!readsEverything() || m_client.hasChroot() || isReservedPath(m_query.root)) return build();
+        if (!readsEverything() || m_client.hasChroot() || model::isReservedPath(m_query.root)) return build();
 
         const std::string root = std::string(tree::QuotaRoot) + (m_query.root == "/" ? "" : m_query.root);
         addAncestors(root, "/");
@@ -77,8 +77,8 @@ private:
 
     void walk(const std::string& root, SubtreeWalk::WalkOptions options, void (TreeCollector::*next)()) {
         m_walk = new SubtreeWalk(m_client, root, std::move(options), this);
-        connect(m_walk, &ZnodeWalk::znodeVisited, this, &TreeCollector::add);
-        connect(m_walk, &ZnodeWalk::finished, this, [this, next](const QString& problem) {
+        connect(m_walk, &model::ZnodeWalk::znodeVisited, this, &TreeCollector::add);
+        connect(m_walk, &model::ZnodeWalk::finished, this, [this, next](const QString& problem) {
             if (!problem.isEmpty()) return finish(plainError(problem));
             (this->*next)();
         });
@@ -101,7 +101,7 @@ private:
     }
 
     RemoteClient& m_client;
-    const TreeQuery m_query;
+    const model::TreeQuery m_query;
     const Done m_done;
     SubtreeWalk* m_walk = nullptr;
     tree::Tree::Builder m_znodes;
@@ -111,8 +111,8 @@ private:
 
 }  // namespace
 
-TreeReader remoteTreeReader(RemoteClient& client) {
-    return [&client](const TreeQuery& query, QObject* context, TreeCollector::Done done) {
+model::TreeReader remoteTreeReader(RemoteClient& client) {
+    return [&client](const model::TreeQuery& query, QObject* context, TreeCollector::Done done) {
         new TreeCollector(client, query, context, std::move(done));
     };
 }
@@ -145,10 +145,10 @@ tree::Znode znodeOf(const tree::Stat& stat) {
 }
 
 SubtreeWalk::SubtreeWalk(RemoteClient& client, const std::string& path, WalkOptions options, QObject* parent)
-    : ZnodeWalk(parent), m_client(client), m_options(std::move(options)) {
+    : model::ZnodeWalk(parent), m_client(client), m_options(std::move(options)) {
     constexpr int ProgressMs = 100;
     auto* timer = new QTimer(this);
-    connect(timer, &QTimer::timeout, this, &ZnodeWalk::progressChanged);
+    connect(timer, &QTimer::timeout, this, &model::ZnodeWalk::progressChanged);
     timer->start(ProgressMs);
     readZnode(path);
 }
@@ -218,7 +218,7 @@ void SubtreeWalk::listChildren(const std::string& path) {
     issueRequest(client::Verb::List, path, [this, path](client::Response& response) {
         if (m_options.isWanted)
             std::erase_if(response.children,
-                          [&](const std::string& name) { return !m_options.isWanted(childPath(path, name)); });
+                          [&](const std::string& name) { return !m_options.isWanted(model::childPath(path, name)); });
         constexpr std::size_t OverheadPerPath = 64;
         for (const std::string& name : response.children)
             m_pathBytes += path.size() + name.size() + OverheadPerPath;
@@ -228,10 +228,10 @@ void SubtreeWalk::listChildren(const std::string& path) {
                 tr("The subtree is too large. The total size of its paths exceeds the limit of %1 MiB.")
                     .arg(MaxPathBytes >> 20U));
         }
-        if (!response.children.empty()) m_todo.push_back({childPath(path, {}), std::move(response.children)});
+        if (!response.children.empty()) m_todo.push_back({model::childPath(path, {}), std::move(response.children)});
     });
 }
 
-}  // namespace qs::app
+}  // namespace qs::client
 
 #include "moc_subtree_walk.cpp"

@@ -11,7 +11,7 @@
 #include "app/model/znodes/tree_reader.h"
 #include "app/model/znodes/znode_walk.h"
 
-namespace qs::app {
+namespace qs::client {
 
 /// Returns a znode with this stat, the open ACL and no data.
 tree::Znode znodeOf(const tree::Stat& stat);
@@ -19,9 +19,9 @@ tree::Znode znodeOf(const tree::Stat& stat);
 /// Returns the stat and ACL from a getACL response, or nullopt if the request failed.
 std::optional<tree::Znode> znodeWithAcl(const client::Response& response);
 /// Returns a reader that walks the ensemble's znodes. `client` must outlive it.
-TreeReader remoteTreeReader(RemoteClient& client);
+model::TreeReader remoteTreeReader(RemoteClient& client);
 
-class SubtreeWalk : public ZnodeWalk {
+class SubtreeWalk : public model::ZnodeWalk {
     Q_OBJECT
 public:
     /// Maximum number of requests in flight. Halved when fetching data.
@@ -62,4 +62,4 @@ private:
     std::size_t m_pathBytes = 0;  ///< The estimated memory for all paths found so far.
 };
 
-}  // namespace qs::app
+}  // namespace qs::client

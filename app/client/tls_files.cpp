@@ -7,7 +7,7 @@
 
 #include "engine/base/io/read_file.h"
 
-namespace qs::app {
+namespace qs::client {
 
 using namespace Qt::StringLiterals;
 
@@ -92,4 +92,4 @@ TlsLoadResult loadTls(const TlsFiles& files, const QString& passphrase) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::client

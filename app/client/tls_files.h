@@ -5,7 +5,7 @@
 
 #include "app/net/server_socket.h"
 
-namespace qs::app {
+namespace qs::client {
 
 struct TlsFiles {
     bool enabled = false;        ///< the address refers to the servers' secureClientPort
@@ -17,11 +17,11 @@ struct TlsFiles {
 };
 
 struct TlsLoadResult {
-    TlsOptions tls;
+    net::TlsOptions tls;
     /// An error message that starts with the file name, or empty if all files were loaded.
     QString error;
 };
 /// Loads the files. `passphrase` is empty if the key is not encrypted. Requires `files.enabled`.
 TlsLoadResult loadTls(const TlsFiles& files, const QString& passphrase);
 
-}  // namespace qs::app
+}  // namespace qs::client

@@ -9,7 +9,7 @@
 
 #include "app/common/handoff.h"
 
-namespace qs::app {
+namespace qs {
 
 /// Runs `task` on the global thread pool.
 template <class Task>
@@ -40,4 +40,4 @@ void destroyAsync(Value value) {
     startTask([owned = std::make_shared<Value>(std::move(value))] {});
 }
 
-}  // namespace qs::app
+}  // namespace qs

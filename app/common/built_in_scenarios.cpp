@@ -3,7 +3,7 @@
 #include <QDir>
 #include <QFile>
 
-namespace qs::app {
+namespace qs {
 
 QString builtInScenarioDirectory() {
     return QStringLiteral(":/scenarios");
@@ -25,4 +25,4 @@ QHash<QString, QString> searchKeywords() {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs

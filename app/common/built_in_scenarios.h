@@ -4,7 +4,7 @@
 #include <QHash>
 #include <QString>
 
-namespace qs::app {
+namespace qs {
 
 /// Returns the resource directory that contains the files of resources/scenarios.
 QString builtInScenarioDirectory();
@@ -15,4 +15,4 @@ QString builtInScenarioFile(const QString& name);
 /// same directory.
 QHash<QString, QString> searchKeywords();
 
-}  // namespace qs::app
+}  // namespace qs

@@ -1,7 +1,7 @@
 // The features that a backend supports. The UI checks capabilities and never the backend's type.
 #pragma once
 
-namespace qs::app {
+namespace qs {
 
 struct Capabilities {
     /// Time is virtual, so the user can pause it, step through it and change its speed (TimeControl).
@@ -27,4 +27,4 @@ struct Capabilities {
 inline constexpr Capabilities SimulatorCapabilities{
     .hasTimeControl = true, .canSaveRuns = true, .canPlayScenarios = true, .tracesAllReads = true, .isInMemory = true};
 
-}  // namespace qs::app
+}  // namespace qs

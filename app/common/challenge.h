@@ -8,9 +8,11 @@
 #include "engine/base/ids.h"
 #include "engine/base/protocol.h"
 
-namespace qs::app {
-
+namespace qs::shell {
 struct ChallengeReplay;
+}
+
+namespace qs {
 
 struct Challenge {
     enum class Kind : std::uint8_t {
@@ -34,7 +36,7 @@ struct Challenge {
     DefeatReason previousDefeat = {};                 ///< how the previous attempt ended
     bool showsSolution = false;  ///< Quorumscope plays the shortest solution while the user watches
     /// The previous attempt with all its moves, or null if there was none or it had no moves.
-    std::shared_ptr<const ChallengeReplay> previousAttempt = {};
+    std::shared_ptr<const shell::ChallengeReplay> previousAttempt = {};
 
     /// Returns the number of acceptors for a variant. The HalfQuorum variant needs an even number.
     int acceptorCountFor(ProtocolVariant rules) const {
@@ -42,6 +44,6 @@ struct Challenge {
     }
 };
 
-}  // namespace qs::app
+}  // namespace qs
 
-Q_DECLARE_METATYPE(qs::app::Challenge)
+Q_DECLARE_METATYPE(qs::Challenge)

@@ -3,7 +3,7 @@
 #include <QStringList>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs {
 
 QList<ReplicaEndpoint> withLastKnownPorts(QList<ReplicaEndpoint> endpoints, const QList<ReplicaEndpoint>& before) {
     for (ReplicaEndpoint& each : endpoints) {
@@ -21,4 +21,4 @@ QString connectString(QList<ReplicaEndpoint> endpoints, const QString& host) {
     return hosts.join(u',');
 }
 
-}  // namespace qs::app
+}  // namespace qs

@@ -6,7 +6,7 @@
 
 #include "engine/base/ids.h"
 
-namespace qs::app {
+namespace qs {
 
 inline constexpr int MaxPort = 65535;
 
@@ -49,4 +49,4 @@ struct ProgramUnderTest {
     bool operator==(const ProgramUnderTest&) const = default;
 };
 
-}  // namespace qs::app
+}  // namespace qs

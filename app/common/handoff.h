@@ -7,7 +7,7 @@
 
 #include <atomic>
 
-namespace qs::app::handoff {
+namespace qs::handoff {
 
 inline std::atomic<unsigned> syncCounter = 0;
 
@@ -21,4 +21,4 @@ inline void acquireFence() {
     syncCounter.load(std::memory_order_acquire);
 }
 
-}  // namespace qs::app::handoff
+}  // namespace qs::handoff

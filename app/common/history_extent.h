@@ -7,7 +7,7 @@
 
 #include "engine/trace/recording/trace_window.h"
 
-namespace qs::app {
+namespace qs {
 
 /// A position in history, either just after a record or at a time between two records.
 struct Cursor {
@@ -48,4 +48,4 @@ struct HistoryUpdate : trace::WindowPart {
 };
 using HistoryUpdatePtr = std::shared_ptr<const HistoryUpdate>;
 
-}  // namespace qs::app
+}  // namespace qs

@@ -5,18 +5,15 @@
 #include <QLocale>
 #include <string_view>
 
-namespace qs::app {
+namespace qs {
 
 using namespace Qt::StringLiterals;
 
 QString AppTranslator::translate(const char* context, const char* text, const char* comment, int count) const {
-    constexpr std::string_view Namespace = "qs::app::";
-    const std::string_view name(context);
-    QString out = QTranslator::translate(context, text, comment, count);
-    if (out.isNull() && name.starts_with(Namespace)) {
-        out = QTranslator::translate(context + Namespace.size(), text, comment, count);
-    }
-    return out.isNull() ? QTranslator::translate("qs::app", text, comment, count) : out;
+    const QString out = QTranslator::translate(context, text, comment, count);
+    const std::size_t separator = std::string_view(context).find("::");
+    if (!out.isNull() || separator == std::string_view::npos) return out;
+    return translate(context + separator + 2, text, comment, count);
 }
 
 LanguageManager::LanguageManager(const QString& name, QObject* parent)
@@ -57,6 +54,6 @@ QStringList languageArguments() {
     return {u"--language"_s, QLocale().language() == QLocale::Chinese ? u"zh_CN"_s : u"en"_s};
 }
 
-}  // namespace qs::app
+}  // namespace qs
 
 #include "moc_language_manager.cpp"

@@ -5,10 +5,10 @@
 #include <QObject>
 #include <QTranslator>
 
-namespace qs::app {
+namespace qs {
 
-/// A translator that works around a context name mismatch between tr() and lupdate 6.4. For a class in this namespace,
-/// tr() looks up the context `qs::app::NAME`. However, lupdate writes `NAME`, or `qs::app` if it finds no class.
+/// A translator that works around a context name mismatch between tr() and lupdate 6.4. tr() looks up a context such as
+/// `qs::views::NAME`, but lupdate writes `NAME` or `views::NAME`.
 class AppTranslator : public QTranslator {
     Q_OBJECT
 public:
@@ -42,4 +42,4 @@ private:
 /// Returns the option that makes a command use the UI language.
 QStringList languageArguments();
 
-}  // namespace qs::app
+}  // namespace qs

@@ -1,6 +1,6 @@
 #include "app/common/lesson_state.h"
 
-namespace qs::app {
+namespace qs {
 
 using Stage = LessonPosition::Stage;
 
@@ -38,6 +38,6 @@ void LessonState::advance() {
     if (m_position.stage == Stage::Question || m_position.stage == Stage::Explanation) requestContinue();
 }
 
-}  // namespace qs::app
+}  // namespace qs
 
 #include "moc_lesson_state.cpp"

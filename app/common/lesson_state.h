@@ -10,7 +10,7 @@
 
 #include "engine/base/lesson.h"
 
-namespace qs::app {
+namespace qs {
 
 struct Lesson {
     QString file;
@@ -53,4 +53,4 @@ private:
     bool m_continuePending = false;  ///< continueRequested() was emitted, but the position has not changed yet
 };
 
-}  // namespace qs::app
+}  // namespace qs

@@ -6,7 +6,7 @@
 
 #include "engine/base/virtual_time.h"
 
-namespace qs::app {
+namespace qs {
 
 inline VirtualTime monotonicNow() {
     const auto since = std::chrono::steady_clock::now().time_since_epoch();
@@ -18,4 +18,4 @@ inline std::int64_t unixMsAt(VirtualTime monotonicTime) {
     return QDateTime::currentMSecsSinceEpoch() - (monotonicNow() - monotonicTime).ms();
 }
 
-}  // namespace qs::app
+}  // namespace qs

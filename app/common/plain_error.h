@@ -5,11 +5,11 @@
 
 #include "engine/base/result.h"
 
-namespace qs::app {
+namespace qs {
 
 /// Returns an error without a location.
 inline Error plainError(const QString& message) {
     return {{}, message.toStdString()};
 }
 
-}  // namespace qs::app
+}  // namespace qs

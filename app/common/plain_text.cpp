@@ -4,7 +4,7 @@
 #include <QTextBoundaryFinder>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs {
 
 namespace {
 
@@ -71,4 +71,4 @@ QString shellCommand(QStringList words) {
     return words.join(u' ');
 }
 
-}  // namespace qs::app
+}  // namespace qs

@@ -4,7 +4,7 @@
 
 #include <QStringList>
 
-namespace qs::app {
+namespace qs {
 
 /// Marks the end of a segment of a long line in LongLineEdit. The code point is unassigned and has no glyph.
 inline constexpr QChar LineSegmentMarker{0xfff8};
@@ -32,4 +32,4 @@ QString joinSentences(const QStringList& sentences);
 /// Joins the words of a command, and quotes those that a POSIX shell would interpret.
 QString shellCommand(QStringList words);
 
-}  // namespace qs::app
+}  // namespace qs

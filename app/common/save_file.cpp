@@ -7,7 +7,7 @@
 
 #include "engine/base/io/output_file.h"
 
-namespace qs::app {
+namespace qs {
 
 std::filesystem::path nativePath(const QString& file) {
     return QFile::encodeName(file).toStdString();
@@ -26,4 +26,4 @@ Result<void> saveFile(const QString& file, const std::function<void(QIODevice&)>
     return saveFile(file, buffer.data());
 }
 
-}  // namespace qs::app
+}  // namespace qs

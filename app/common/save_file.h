@@ -10,7 +10,7 @@
 
 class QIODevice;
 
-namespace qs::app {
+namespace qs {
 
 /// Converts a file name to the encoding of the file system.
 std::filesystem::path nativePath(const QString& file);
@@ -20,4 +20,4 @@ Result<void> saveFile(const QString& file, QByteArrayView bytes);
 /// Saves the output of `write`, such as an image or a PDF document.
 Result<void> saveFile(const QString& file, const std::function<void(QIODevice&)>& write);
 
-}  // namespace qs::app
+}  // namespace qs

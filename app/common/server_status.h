@@ -7,7 +7,7 @@
 #include "engine/base/protocol.h"
 #include "engine/trace/record/record.h"
 
-namespace qs::app {
+namespace qs {
 
 struct ServerStatus {
     NodeId id;
@@ -53,4 +53,4 @@ struct ServersReport {
     bool operator==(const ServersReport&) const = default;
 };
 
-}  // namespace qs::app
+}  // namespace qs

@@ -2,7 +2,7 @@
 
 #include <bit>
 
-namespace qs::app {
+namespace qs {
 
 bool slow_motion::isHeartbeatOrTimerRecord(const trace::Record& record) {
     if (const auto* sent = trace::as<trace::MessageSent>(record)) return trace::isHeartbeat(sent->kind);
@@ -20,4 +20,4 @@ bool slow_motion::isValueAdopted(const trace::Record& record) {
     return proposed && proposed->reporter;
 }
 
-}  // namespace qs::app
+}  // namespace qs

@@ -6,7 +6,7 @@
 
 #include "engine/trace/record/record.h"
 
-namespace qs::app::slow_motion {
+namespace qs::slow_motion {
 
 /// How long a write message or an election message is in flight on screen.
 inline constexpr double WriteMessageDurationUs = 800'000;
@@ -25,4 +25,4 @@ bool isEarlyCommit(const trace::Record& record, int voters);
 /// Returns true if a Paxos proposer proposes a value that was reported in a promise.
 bool isValueAdopted(const trace::Record& record);
 
-}  // namespace qs::app::slow_motion
+}  // namespace qs::slow_motion

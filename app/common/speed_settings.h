@@ -3,7 +3,7 @@
 
 #include <QMetaType>
 
-namespace qs::app {
+namespace qs {
 
 /// Local clusters always run in real time. For them, these settings affect only the playback of their history.
 struct SpeedSettings {
@@ -20,6 +20,6 @@ struct SpeedSettings {
     bool operator==(const SpeedSettings&) const = default;
 };
 
-}  // namespace qs::app
+}  // namespace qs
 
-Q_DECLARE_METATYPE(qs::app::SpeedSettings)
+Q_DECLARE_METATYPE(qs::SpeedSettings)

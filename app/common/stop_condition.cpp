@@ -2,7 +2,7 @@
 
 #include "engine/base/overload.h"
 
-namespace qs::app {
+namespace qs {
 
 namespace {
 
@@ -65,4 +65,4 @@ bool StopCondition::isMetBy(const trace::Record& record) const {
     return false;
 }
 
-}  // namespace qs::app
+}  // namespace qs

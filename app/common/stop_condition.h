@@ -6,7 +6,7 @@
 
 #include "engine/trace/record/record.h"
 
-namespace qs::app {
+namespace qs {
 
 struct StopCondition {
     enum class Kind {
@@ -41,6 +41,6 @@ StopCondition stopAtNextEvent(NodeId node = {}) {
     return goal;
 }
 
-}  // namespace qs::app
+}  // namespace qs
 
-Q_DECLARE_METATYPE(qs::app::StopCondition)
+Q_DECLARE_METATYPE(qs::StopCondition)

@@ -5,7 +5,7 @@
 #include "app/common/save_file.h"
 #include "engine/base/io/trusted_path.h"
 
-namespace qs::app {
+namespace qs {
 
 using namespace Qt::StringLiterals;
 
@@ -37,4 +37,4 @@ Result<QString> findTrustedTemporaryRoot(const QString& preferred) {
                  "that only you can write to, or that has the sticky bit"};
 }
 
-}  // namespace qs::app
+}  // namespace qs

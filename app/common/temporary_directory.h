@@ -6,7 +6,7 @@
 
 #include "engine/base/result.h"
 
-namespace qs::app {
+namespace qs {
 
 /// Returns the first writable candidate, or $TMPDIR if there is none. Other users may be able to rename its entries, so
 /// it suits only files that are never opened again by name.
@@ -14,4 +14,4 @@ QString findScratchDirectory(const QString& preferred = {});
 /// Returns the first writable candidate in which no other user can replace a subdirectory.
 Result<QString> findTrustedTemporaryRoot(const QString& preferred = {});
 
-}  // namespace qs::app
+}  // namespace qs

@@ -5,7 +5,7 @@
 
 #include "engine/base/ids.h"
 
-namespace qs::app {
+namespace qs {
 
 struct ProcessUsage {
     double cpuCores = 0;       ///< CPU seconds per second; 0.5 is half a core
@@ -20,4 +20,4 @@ struct ReplicaUsage {
     bool operator==(const ReplicaUsage&) const = default;
 };
 
-}  // namespace qs::app
+}  // namespace qs

@@ -1,6 +1,6 @@
 #include "app/common/web_site.h"
 
-namespace qs::app {
+namespace qs {
 
 QString webSiteUrl() {
     return qEnvironmentVariable(WebUrlEnvVar, QStringLiteral(QS_WEB_URL));
@@ -10,4 +10,4 @@ QUrl aboutPageUrl() {
     return QUrl(webSiteUrl()).resolved(QUrl(QStringLiteral("about.html")));
 }
 
-}  // namespace qs::app
+}  // namespace qs

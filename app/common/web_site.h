@@ -4,7 +4,7 @@
 #include <QString>
 #include <QUrl>
 
-namespace qs::app {
+namespace qs {
 
 inline constexpr const char* WebUrlEnvVar = "QUORUMSCOPE_WEB_URL";
 
@@ -14,4 +14,4 @@ QString webSiteUrl();
 /// Returns the site's page that links to the source code and the licenses.
 QUrl aboutPageUrl();
 
-}  // namespace qs::app
+}  // namespace qs

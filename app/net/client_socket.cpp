@@ -6,7 +6,7 @@
 #include "app/common/monotonic_clock.h"
 #include "engine/base/overload.h"
 
-namespace qs::app {
+namespace qs::net {
 
 ClientSocket::ClientSocket(client::ClientConfig config, AddressLookup addressOf, const QHostAddress& from,
                            QObject* parent)
@@ -127,6 +127,6 @@ void ClientSocket::armTimer(VirtualTime due) {
     m_timer.start(std::chrono::ceil<std::chrono::milliseconds>(std::chrono::microseconds(us)));
 }
 
-}  // namespace qs::app
+}  // namespace qs::net
 
 #include "moc_client_socket.cpp"

@@ -14,7 +14,7 @@
 #include "engine/client/session/client.h"
 #include "engine/trace/record/record.h"
 
-namespace qs::app {
+namespace qs::net {
 
 class ClientSocket : public QObject {
     Q_OBJECT
@@ -75,4 +75,4 @@ private:
     std::deque<std::pair<int, client::Input>> m_backlog;
 };
 
-}  // namespace qs::app
+}  // namespace qs::net

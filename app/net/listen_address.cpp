@@ -4,7 +4,7 @@
 #include <QNetworkInterface>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::net {
 
 QString advertisedHost(const QHostAddress& listen) {
     if (listen != QHostAddress(QHostAddress::AnyIPv4)) return listen.toString();
@@ -27,4 +27,4 @@ QString exposureWarning(const QHostAddress& listen) {
         .arg(advertisedHost(listen));
 }
 
-}  // namespace qs::app
+}  // namespace qs::net

@@ -5,7 +5,7 @@
 #include <QHostAddress>
 #include <QString>
 
-namespace qs::app {
+namespace qs::net {
 
 /// Returns the address that remote clients use to reach a server listening on `listen`. For 0.0.0.0, this is the
 /// machine's first network address, if it has one.
@@ -15,4 +15,4 @@ QHostAddress localConnectAddress(const QHostAddress& listen);
 /// Returns a translated warning if other computers can connect, or an empty string otherwise.
 QString exposureWarning(const QHostAddress& listen);
 
-}  // namespace qs::app
+}  // namespace qs::net

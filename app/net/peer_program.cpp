@@ -9,7 +9,7 @@
 #include "engine/base/platform/platform.h"
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::net {
 
 using namespace Qt::StringLiterals;
 
@@ -161,4 +161,4 @@ std::vector<qint64> processesOf(const ProgramUnderTest& program) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::net

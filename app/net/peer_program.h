@@ -7,7 +7,7 @@
 
 #include "app/common/clients.h"
 
-namespace qs::app {
+namespace qs::net {
 
 /// findPeerProgram() is expensive, so it is skipped when the number of external connections exceeds this limit.
 /// See ProgramNames::needsLookup().
@@ -45,4 +45,4 @@ int pidOf(qint64 processKey);
 /// Returns true if the process identified by PeerProgram::processKey is still running.
 bool isProcessRunning(qint64 process);
 
-}  // namespace qs::app
+}  // namespace qs::net

@@ -6,7 +6,7 @@
 #include "app/net/port_reservation.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::net {
 
 quint16 findFreePortBlock(int from, int count, const std::set<quint16>& closing) {
     int start = from;
@@ -39,4 +39,4 @@ Text portInUseText(const PortBlockResult& block, int count) {
                                                  block.nextFreePort);
 }
 
-}  // namespace qs::app
+}  // namespace qs::net

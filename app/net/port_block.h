@@ -7,7 +7,7 @@
 #include "app/common/clients.h"
 #include "engine/base/text.h"
 
-namespace qs::app {
+namespace qs::net {
 
 /// The result of opening or probing the ports of all replicas.
 struct PortBlockResult {
@@ -27,4 +27,4 @@ Text portRangeError(int first, int count);
 /// Returns a message that names the busy port and the next free block. block.busyPort must not be 0.
 Text portInUseText(const PortBlockResult& block, int count);
 
-}  // namespace qs::app
+}  // namespace qs::net

@@ -8,7 +8,7 @@
 #include <cerrno>
 #include <cstdio>
 
-namespace qs::app {
+namespace qs::net {
 
 namespace {
 
@@ -89,4 +89,4 @@ void PortReservation::release() {
     m_claims.clear();
 }
 
-}  // namespace qs::app
+}  // namespace qs::net

@@ -7,7 +7,7 @@
 #include <set>
 #include <vector>
 
-namespace qs::app {
+namespace qs::net {
 
 class PortReservation {
 public:
@@ -38,4 +38,4 @@ private:
     std::set<std::pair<quint16, Claim>> m_claims;
 };
 
-}  // namespace qs::app
+}  // namespace qs::net

@@ -4,7 +4,7 @@
 
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::net {
 
 std::string ProgramNames::chooseName(const PeerProgram& program, const NameStatusLookup& statusOf) {
     if (m_tested.root != 0 && belongsTo(program.processKey, m_tested) && !isCheckCommand(program.processKey))
@@ -94,4 +94,4 @@ bool ProgramNames::isReserved(const std::string& name) const {
     return std::ranges::count(m_holders, name, &Holder::name) != 0;
 }
 
-}  // namespace qs::app
+}  // namespace qs::net

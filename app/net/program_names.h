@@ -12,7 +12,7 @@
 #include "app/net/peer_program.h"
 #include "engine/trace/command/client_name_status.h"
 
-namespace qs::app {
+namespace qs::net {
 
 class ProgramNames {
 public:
@@ -63,4 +63,4 @@ private:
     std::uint64_t m_assignments = 0;                  ///< number of names assigned so far
 };
 
-}  // namespace qs::app
+}  // namespace qs::net

@@ -6,7 +6,7 @@
 #include <QSslSocket>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::net {
 
 namespace {
 
@@ -43,4 +43,4 @@ void connectSocket(QTcpSocket& socket, const ServerEndpoint& endpoint, const std
     socket.setSocketOption(QAbstractSocket::LowDelayOption, 1);
 }
 
-}  // namespace qs::app
+}  // namespace qs::net

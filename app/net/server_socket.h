@@ -6,7 +6,7 @@
 #include <functional>
 #include <optional>
 
-namespace qs::app {
+namespace qs::net {
 
 /// A server's client address.
 struct ServerEndpoint {
@@ -25,4 +25,4 @@ QTcpSocket* makeSocket(const std::optional<TlsOptions>& tls, QObject* parent);
 /// is used. On failure, the socket disconnects and errorString() describes the error.
 void connectSocket(QTcpSocket& socket, const ServerEndpoint& endpoint, const std::function<void()>& ready);
 
-}  // namespace qs::app
+}  // namespace qs::net

@@ -4,7 +4,7 @@
 
 #include <cerrno>
 
-namespace qs::app {
+namespace qs::process {
 
 AsyncLineReader::AsyncLineReader(int descriptor, QObject* parent)
     : QObject(parent), m_notifier(descriptor, QSocketNotifier::Read) {
@@ -61,6 +61,6 @@ void AsyncLineReader::finish() {
     emit inputEnded();
 }
 
-}  // namespace qs::app
+}  // namespace qs::process
 
 #include "moc_async_line_reader.cpp"

@@ -5,7 +5,7 @@
 #include <QObject>
 #include <QSocketNotifier>
 
-namespace qs::app {
+namespace qs::process {
 
 class AsyncLineReader : public QObject {
     Q_OBJECT
@@ -39,4 +39,4 @@ private:
     bool m_ended = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::process

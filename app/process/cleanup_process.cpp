@@ -11,7 +11,7 @@
 #include "app/net/peer_program.h"
 #include "app/process/program_process.h"
 
-namespace qs::app {
+namespace qs::process {
 
 void detachFromSession(int first, int kept) {
     ::setsid();
@@ -23,7 +23,7 @@ void detachFromSession(int first, int kept) {
 CleanupProcess::CleanupProcess(const QString& directory) {
     constexpr int MaxAttempts = 100;
     constexpr int RetryDelayMs = 20;
-    const ProgramUnderTest program{.run = processKeyOf(::getpid())};
+    const ProgramUnderTest program{.run = net::processKeyOf(::getpid())};
     int ends[2] = {-1, -1};
     if (::pipe(ends) != 0) return;
     m_pipe = ends[1];
@@ -48,4 +48,4 @@ CleanupProcess::~CleanupProcess() {
     if (m_pid > 0) ::waitpid(m_pid, nullptr, 0);
 }
 
-}  // namespace qs::app
+}  // namespace qs::process

@@ -3,7 +3,7 @@
 
 #include <QString>
 
-namespace qs::app {
+namespace qs::process {
 
 /// Makes the calling process the leader of a new session, and closes all its descriptors from `first` on, except
 /// `kept`. They would keep the pipes of the caller's parent open.
@@ -24,4 +24,4 @@ private:
     int m_pipe = -1;  ///< The child waits for this to be closed.
 };
 
-}  // namespace qs::app
+}  // namespace qs::process

@@ -3,7 +3,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
-namespace qs::app {
+namespace qs::process {
 
 using namespace Qt::StringLiterals;
 
@@ -32,4 +32,4 @@ QString readStructuredError(QProcess& command) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::process

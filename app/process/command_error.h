@@ -6,7 +6,7 @@
 #include <QProcess>
 #include <optional>
 
-namespace qs::app {
+namespace qs::process {
 
 /// Call this before the process starts.
 void requestStructuredError(QProcess& command);
@@ -16,4 +16,4 @@ std::optional<QByteArray> encodeStructuredError(const QString& message);
 /// error, which may be empty.
 QString readStructuredError(QProcess& command);
 
-}  // namespace qs::app
+}  // namespace qs::process

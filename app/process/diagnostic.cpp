@@ -6,7 +6,7 @@
 #include "app/process/output_stream.h"
 #include "engine/base/printable.h"
 
-namespace qs::app {
+namespace qs::process {
 
 void printDiagnostic(const QString& line) {
     standardError().writeLine(QByteArray::fromStdString(toPrintable(line.toStdString())));
@@ -31,4 +31,4 @@ void escapeQtMessages() {
     });
 }
 
-}  // namespace qs::app
+}  // namespace qs::process

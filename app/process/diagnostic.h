@@ -6,7 +6,7 @@
 
 #include "engine/base/result.h"
 
-namespace qs::app {
+namespace qs::process {
 
 // The exit codes other than 0.
 inline constexpr int ExitRefused = 1;   ///< The command was refused, or an expectation failed.
@@ -27,4 +27,4 @@ inline int exitCodeOf(const Result<void>& result, int exitCode = ExitBadInput) {
 /// servers.
 void escapeQtMessages();
 
-}  // namespace qs::app
+}  // namespace qs::process

@@ -14,7 +14,7 @@
 
 #include "app/process/quit_signals.h"
 
-namespace qs::app {
+namespace qs::process {
 
 namespace {
 
@@ -163,4 +163,4 @@ OutputStream& standardError() {
     return referToSameFile(STDOUT_FILENO, STDERR_FILENO) ? standardOutput() : stream;
 }
 
-}  // namespace qs::app
+}  // namespace qs::process

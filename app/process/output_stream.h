@@ -5,7 +5,7 @@
 #include <QByteArray>
 #include <memory>
 
-namespace qs::app {
+namespace qs::process {
 
 /// While a program is running, only the main thread may write.
 class OutputStream {
@@ -51,4 +51,4 @@ OutputStream& standardOutput();
 /// Returns standardOutput() if both descriptors refer to the same file, as with 2>&1.
 OutputStream& standardError();
 
-}  // namespace qs::app
+}  // namespace qs::process

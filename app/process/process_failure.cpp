@@ -2,7 +2,7 @@
 
 #include "engine/base/format.h"
 
-namespace qs::app {
+namespace qs::process {
 
 std::string ProcessFailure::describe() const {
     const char* subject = isBackground ? "a background process of the program" : "the program";
@@ -10,4 +10,4 @@ std::string ProcessFailure::describe() const {
     return fmt::format("{} {} {} {}{}", subject, program, verb, code, followsSigterm ? " after SIGTERM" : "");
 }
 
-}  // namespace qs::app
+}  // namespace qs::process

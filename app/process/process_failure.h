@@ -3,7 +3,7 @@
 
 #include <string>
 
-namespace qs::app {
+namespace qs::process {
 
 struct ProcessFailure {
     std::string program;  ///< The name by which the program was started.
@@ -16,4 +16,4 @@ struct ProcessFailure {
     std::string describe() const;
 };
 
-}  // namespace qs::app
+}  // namespace qs::process

@@ -15,7 +15,7 @@
 #include "app/process/output_stream.h"
 #include "app/process/reaper.h"
 
-namespace qs::app {
+namespace qs::process {
 
 namespace {
 
@@ -28,7 +28,7 @@ bool sendSignal(std::vector<qint64> processes, int number) {
     std::ranges::sort(processes);
     bool any = false;
     for (const qint64 process : processes)
-        if (isProcessRunning(process) && ::kill(pidOf(process), number) == 0) any = true;
+        if (net::isProcessRunning(process) && ::kill(net::pidOf(process), number) == 0) any = true;
     return any;
 }
 
@@ -52,7 +52,7 @@ OutputDescriptors beginRelays(ProgramProcess::Output mode) {
 
 void killProcesses(const ProgramUnderTest& program) {
     const QDeadlineTimer deadline(ProgramExitTimeoutMs);
-    while (sendSignal(processesOf(program), SIGKILL) && !deadline.hasExpired())
+    while (sendSignal(net::processesOf(program), SIGKILL) && !deadline.hasExpired())
         QThread::msleep(ExitPollMs);
 }
 
@@ -89,7 +89,7 @@ Result<void> ProgramProcess::start(const Options& options) {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     for (const auto& [name, value] : options.variables)
         environment.insert(QString::fromStdString(name), value);
-    environment.insert(QLatin1String(RunEnvVar), QString::number(processKeyOf(::getpid())));
+    environment.insert(QLatin1String(net::RunEnvVar), QString::number(net::processKeyOf(::getpid())));
     m_reaper.setProcessEnvironment(environment);
     m_isRelayed = options.output != Output::Captured;
     if (m_isRelayed) m_reaper.setProcessChannelMode(QProcess::ForwardedChannels);
@@ -103,7 +103,7 @@ Result<void> ProgramProcess::start(const Options& options) {
     m_reaper.start(QCoreApplication::applicationFilePath(),
                    QStringList{QString::fromUtf8(ReaperOption), QString::number(ends[1])} + options.arguments);
     ::close(ends[1]);
-    m_tree.run = m_tree.root = processKeyOf(m_reaper.processId());
+    m_tree.run = m_tree.root = net::processKeyOf(m_reaper.processId());
     m_reaper.closeWriteChannel();
     if (!m_reaper.waitForStarted()) return failure(m_reaper.errorString().toStdString());
     ReaperReport started{0, ECHILD};
@@ -185,7 +185,7 @@ void ProgramProcess::terminate() {
 }
 
 std::vector<qint64> ProgramProcess::descendants() const {
-    std::vector<qint64> out = m_tree.root == 0 ? std::vector<qint64>() : processesOf(m_tree);
+    std::vector<qint64> out = m_tree.root == 0 ? std::vector<qint64>() : net::processesOf(m_tree);
     std::erase(out, m_tree.root);
     return out;
 }
@@ -205,6 +205,6 @@ void ProgramProcess::kill() {
     endRelays();
 }
 
-}  // namespace qs::app
+}  // namespace qs::process
 
 #include "moc_program_process.cpp"

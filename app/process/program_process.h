@@ -10,7 +10,7 @@
 #include "app/process/process_failure.h"
 #include "engine/base/result.h"
 
-namespace qs::app {
+namespace qs::process {
 
 /// Sends SIGKILL to all of the program's processes, including those that they start meanwhile.
 void killProcesses(const ProgramUnderTest& program);
@@ -79,4 +79,4 @@ private:
     QProcess m_reaper;
 };
 
-}  // namespace qs::app
+}  // namespace qs::process

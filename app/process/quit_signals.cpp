@@ -7,7 +7,7 @@
 
 #include "engine/base/check.h"
 
-namespace qs::app {
+namespace qs::process {
 
 namespace {
 
@@ -56,6 +56,6 @@ int QuitSignals::lastSignalNumber() {
     return receivedSignal;
 }
 
-}  // namespace qs::app
+}  // namespace qs::process
 
 #include "moc_quit_signals.cpp"

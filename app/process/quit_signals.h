@@ -4,7 +4,7 @@
 #include <QObject>
 #include <QSocketNotifier>
 
-namespace qs::app {
+namespace qs::process {
 
 /// While an instance exists, SIGINT and SIGTERM do not terminate the process. Only one instance may exist at a time.
 class QuitSignals : public QObject {
@@ -24,4 +24,4 @@ private:
     QSocketNotifier* m_notifier = nullptr;
 };
 
-}  // namespace qs::app
+}  // namespace qs::process

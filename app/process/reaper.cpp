@@ -9,7 +9,7 @@
 
 #include "engine/base/platform/platform.h"
 
-namespace qs::app {
+namespace qs::process {
 
 namespace {
 
@@ -55,4 +55,4 @@ int runReaper(int descriptor, char** program) {
     return 0;
 }
 
-}  // namespace qs::app
+}  // namespace qs::process

@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-namespace qs::app {
+namespace qs::process {
 
 /// The command line of the reaper is: quorumscope --reap DESCRIPTOR PROGRAM [ARGUMENT...]
 inline constexpr std::string_view ReaperOption = "--reap";
@@ -19,4 +19,4 @@ struct ReaperReport {
 /// `program` ends with a null pointer.
 int runReaper(int descriptor, char** program);
 
-}  // namespace qs::app
+}  // namespace qs::process

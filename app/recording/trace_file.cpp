@@ -8,7 +8,7 @@
 #include "app/common/save_file.h"
 #include "app/recording/recording_files.h"
 
-namespace qs::app {
+namespace qs::recording {
 
 TraceFile::TraceFile(const QString& name, std::uint64_t maxBytes) : m_name(name), m_maxBytes(maxBytes) {
     check(open());
@@ -87,4 +87,4 @@ Result<QString> saveFailedRun(const trace::Recording& recording, QString path, c
     return path;
 }
 
-}  // namespace qs::app
+}  // namespace qs::recording

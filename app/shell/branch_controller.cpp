@@ -9,11 +9,11 @@
 #include "app/model/store/text.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
-std::vector<BranchHeader> namedHeadersOf(const BranchTree& tree) {
+std::vector<BranchHeader> namedHeadersOf(const backend::BranchTree& tree) {
     std::vector<BranchHeader> out = tree.headers();
     for (BranchHeader& each : out)
         if (each.name.text.empty()) each.name = {BranchController::tr("original").toStdString()};
@@ -32,44 +32,47 @@ public:
     }
 
     /// Runs another protocol just behind the current branch, with equivalent commands at the same virtual times.
-    ComparedRun(BranchController& owner, RivalProtocol rival, const SimulatorBackendOptions& options)
+    ComparedRun(BranchController& owner, RivalProtocol rival, const backend::SimulatorBackendOptions& options)
         : m_owner(owner),
           m_handle(pausedSimulator(options)),
           m_comparison(owner.m_run, owner.m_live, rival, settingsOf(options)) {
-        connect(&m_handle.backend().timeSignals, &TimeSignals::goalReached, &m_comparison, [this] {
+        connect(&m_handle.backend().timeSignals, &backend::TimeSignals::goalReached, &m_comparison, [this] {
             m_isRunning = false;
             mirrorCommands();
         });
-        connect(&m_handle.backend(), &Backend::commandFinished, &m_comparison, [this](const QString& command, bool ok) {
-            if (!ok) m_comparison.noteRefusal(m_commandTime, command);
-        });
+        connect(&m_handle.backend(), &backend::Backend::commandFinished, &m_comparison,
+                [this](const QString& command, bool ok) {
+                    if (!ok) m_comparison.noteRefusal(m_commandTime, command);
+                });
         start(&ComparedRun::mirrorCommands);
     }
 
-    BranchComparison& comparison() { return m_comparison; }
+    model::BranchComparison& comparison() { return m_comparison; }
 
 private:
-    static std::unique_ptr<Backend> pausedSimulator(SimulatorBackendOptions options) {
+    static std::unique_ptr<backend::Backend> pausedSimulator(backend::SimulatorBackendOptions options) {
         options.clientPort = 0;
         options.speed.paused = true;
         options.speed.autoSlowMotion = false;
-        return std::make_unique<SimulatorBackend>(options);
+        return std::make_unique<backend::SimulatorBackend>(options);
     }
 
     void start(void (ComparedRun::*follow)()) {
-        Run& run = m_comparison.context().run;
-        HistoryPagerOptions options = m_owner.m_pagerOptions;
+        model::Run& run = m_comparison.context().run;
+        backend::HistoryPagerOptions options = m_owner.m_pagerOptions;
         options.header.settings = run.index.settings();
-        m_pager = std::make_unique<HistoryPager>(m_handle.backend(), options);
-        connect(m_pager.get(), &HistoryPager::updateReady, &m_comparison, [this, &run](const HistoryUpdatePtr& update) {
-            m_handle.backend().post([pager = m_pager.get()] { pager->acknowledge(); });
-            run.apply(*update);
-        });
-        connect(&run.viewState, &ViewState::cursorChanged, &m_comparison, [this, &run] {
+        m_pager = std::make_unique<backend::HistoryPager>(m_handle.backend(), options);
+        connect(m_pager.get(), &backend::HistoryPager::updateReady, &m_comparison,
+                [this, &run](const HistoryUpdatePtr& update) {
+                    m_handle.backend().post([pager = m_pager.get()] { pager->acknowledge(); });
+                    run.apply(*update);
+                });
+        connect(&run.viewState, &model::ViewState::cursorChanged, &m_comparison, [this, &run] {
             m_handle.backend().post(
                 [pager = m_pager.get(), cursor = run.viewState.cursor()] { pager->setCursor(cursor); });
         });
-        connect(&m_owner.m_run.index, &TraceIndex::updated, &m_comparison, [this, follow] { (this->*follow)(); });
+        connect(&m_owner.m_run.index, &model::TraceIndex::updated, &m_comparison,
+                [this, follow] { (this->*follow)(); });
         m_handle.start();
         (this->*follow)();
     }
@@ -79,12 +82,12 @@ private:
         const VirtualTime end = m_owner.m_run.index.extent().endTime;
         if (m_goal.time >= end + Lead) return;
         m_goal.time = end + Lead + Lead;
-        m_handle.call(&TimeControl::runUntil, m_goal);
+        m_handle.call(&backend::TimeControl::runUntil, m_goal);
     }
 
     /// Executes the commands that are due, and then runs to the next one.
     void mirrorCommands() {
-        const TraceIndex& index = m_owner.m_run.index;
+        const model::TraceIndex& index = m_owner.m_run.index;
         if (m_isRunning || m_owner.m_change) return;
         m_isRunning = m_nextSeq < index.records().firstSeq();
         if (m_isRunning) {
@@ -109,31 +112,32 @@ private:
             const std::string& text = index.tables().text(issued->text);
             const auto command = command::parse(text);
             if (command) {
-                m_handle.call(&SimulatorBackend::repeat, *command, issued->source, m_pattern);
+                m_handle.call(&backend::SimulatorBackend::repeat, *command, issued->source, m_pattern);
             } else {
-                m_comparison.noteRefusal(reached, toQString(text));
+                m_comparison.noteRefusal(reached, model::toQString(text));
             }
             m_commandTime = reached;
             hasExecuted = true;
         }
         m_isRunning = hasExecuted || until > reached;
         m_goal.time = std::max(until, reached);
-        if (m_isRunning) m_handle.call(&TimeControl::runUntil, m_goal);
+        if (m_isRunning) m_handle.call(&backend::TimeControl::runUntil, m_goal);
     }
 
     BranchController& m_owner;
-    std::unique_ptr<HistoryPager> m_pager;  ///< Declared before m_handle, whose destructor stops the pager's thread.
-    BackendHandle m_handle;
-    BranchComparison m_comparison;
+    std::unique_ptr<backend::HistoryPager>
+        m_pager;  ///< Declared before m_handle, whose destructor stops the pager's thread.
+    backend::BackendHandle m_handle;
+    model::BranchComparison m_comparison;
     StopCondition m_goal;
-    FaultPattern m_pattern;       ///< The state of the current branch at m_nextSeq.
-    VirtualTime m_commandTime;    ///< The time of the commands that mirrorCommands() has executed last.
-    std::uint64_t m_nextSeq = 1;  ///< The first record of the current branch that mirrorCommands() has not handled.
-    bool m_isRunning = false;     ///< Whether mirrorCommands() waits for the simulator to reach m_goal.
+    backend::FaultPattern m_pattern;  ///< The state of the current branch at m_nextSeq.
+    VirtualTime m_commandTime;        ///< The time of the commands that mirrorCommands() has executed last.
+    std::uint64_t m_nextSeq = 1;      ///< The first record of the current branch that mirrorCommands() has not handled.
+    bool m_isRunning = false;         ///< Whether mirrorCommands() waits for the simulator to reach m_goal.
 };
 
-BranchController::BranchController(BackendHandle& handle, Run& run, LiveStatus& live, QWidget& window, BranchTree tree,
-                                   HistoryPagerOptions pagerOptions)
+BranchController::BranchController(backend::BackendHandle& handle, model::Run& run, model::LiveStatus& live,
+                                   QWidget& window, backend::BranchTree tree, backend::HistoryPagerOptions pagerOptions)
     : m_handle(handle),
       m_run(run),
       m_live(live),
@@ -142,27 +146,27 @@ BranchController::BranchController(BackendHandle& handle, Run& run, LiveStatus& 
       m_tree(std::move(tree)),
       m_pagerOptions(std::move(pagerOptions)) {
     m_tree.rename(0, namedHeadersOf(m_tree).front().name);
-    connect(&m_state, &BranchState::forkRequested, this, &BranchController::fork);
-    connect(&m_state, &BranchState::switchRequested, this, [this](std::size_t index) {
+    connect(&m_state, &model::BranchState::forkRequested, this, &BranchController::fork);
+    connect(&m_state, &model::BranchState::switchRequested, this, [this](std::size_t index) {
         request({index, {m_run.index.isLive() ? VirtualTime::never() : m_run.index.now()}});
     });
-    connect(&m_state, &BranchState::removeRequested, this, &BranchController::remove);
-    connect(&m_state, &BranchState::comparisonRequested, this, &BranchController::compareWith);
-    connect(&m_state, &BranchState::rivalRequested, this, &BranchController::compareWithRival);
-    connect(&m_state, &BranchState::renameRequested, this, [this](std::size_t index, const QString& name) {
+    connect(&m_state, &model::BranchState::removeRequested, this, &BranchController::remove);
+    connect(&m_state, &model::BranchState::comparisonRequested, this, &BranchController::compareWith);
+    connect(&m_state, &model::BranchState::rivalRequested, this, &BranchController::compareWithRival);
+    connect(&m_state, &model::BranchState::renameRequested, this, [this](std::size_t index, const QString& name) {
         m_isAwaitingName = m_isAwaitingName && index != m_tree.current();
         m_tree.rename(index, {name.toStdString()});
         m_run.markModified();
         publish();
     });
-    connect(&handle.backend().runSignals, &RunSignals::runReplaced, this, &BranchController::storePrevious);
-    connect(&handle.backend().runSignals, &RunSignals::runNotReplaced, this, [this](const Text& reason) {
+    connect(&handle.backend().runSignals, &backend::RunSignals::runReplaced, this, &BranchController::storePrevious);
+    connect(&handle.backend().runSignals, &backend::RunSignals::runNotReplaced, this, [this](const Text& reason) {
         m_change.reset();
-        m_state.setMode(BranchState::Mode::Ready);
+        m_state.setMode(model::BranchState::Mode::Ready);
         emit m_state.replayFinished(false);
-        emit m_live.noticePosted(tr("This branch cannot be left: %1").arg(translated(reason)));
+        emit m_live.noticePosted(tr("This branch cannot be left: %1").arg(model::translated(reason)));
     });
-    connect(&live, &LiveStatus::commandFinished, this, [this](const QString& command, bool ok) {
+    connect(&live, &model::LiveStatus::commandFinished, this, [this](const QString& command, bool ok) {
         if (ok && m_isAwaitingName) nameAfterCommand(command);
     });
     // Painting the states that a short replay passes through would flicker, and would triple the replay's duration.
@@ -170,10 +174,11 @@ BranchController::BranchController(BackendHandle& handle, Run& run, LiveStatus& 
     m_paintDelay.setSingleShot(true);
     m_paintDelay.setInterval(MaxUnpaintedMs);
     connect(&m_paintDelay, &QTimer::timeout, this, [this] { setPainting(true); });
-    connect(&m_state, &BranchState::changed, this, [this] {
-        if (m_state.mode() != BranchState::Mode::Replaying) setPainting(true);
+    connect(&m_state, &model::BranchState::changed, this, [this] {
+        if (m_state.mode() != model::BranchState::Mode::Replaying) setPainting(true);
     });
-    connect(&live, &LiveStatus::ensembleFailed, this, [this] { m_state.setMode(BranchState::Mode::Unavailable); });
+    connect(&live, &model::LiveStatus::ensembleFailed, this,
+            [this] { m_state.setMode(model::BranchState::Mode::Unavailable); });
     publish();
 }
 
@@ -200,7 +205,7 @@ void BranchController::fork(bool isActionPending) {
 }
 
 void BranchController::request(const Change& change) {
-    if (m_state.mode() != BranchState::Mode::Ready || change.target == m_tree.current()) return;
+    if (m_state.mode() != model::BranchState::Mode::Ready || change.target == m_tree.current()) return;
     const auto clientCount = static_cast<int>(m_live.externalClients().size());
     if (clientCount == 0) return start(change);
     auto* box = new QMessageBox(QMessageBox::Question, tr("Disconnect external clients?"),
@@ -214,28 +219,28 @@ void BranchController::request(const Change& change) {
     box->setObjectName(u"disconnectClients"_s);
     connect(box->addButton(tr("&Disconnect and continue"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
             [this, change] { start(change); });
-    openConfirmation(box);
+    ui::openConfirmation(box);
 }
 
 void BranchController::start(const Change& change) {
     m_change = change;
     m_isAwaitingName = false;
-    m_state.setMode(BranchState::Mode::Replaying);
+    m_state.setMode(model::BranchState::Mode::Replaying);
     setPainting(false);
     emit m_state.replayStarted();
-    if (change.target) return m_handle.call(&BranchControl::switchTo, m_tree.runOf(*change.target));
-    m_handle.call(&BranchControl::rewindTo, change.position);
+    if (change.target) return m_handle.call(&backend::BranchControl::switchTo, m_tree.runOf(*change.target));
+    m_handle.call(&backend::BranchControl::rewindTo, change.position);
 }
 
 void BranchController::storePrevious(const scenario::Scenario& previous) {
     m_change->previous = m_tree.current();
-    m_run.markAsReplay(lastExternalConnection(m_change->target ? m_tree.runOf(*m_change->target) : previous));
+    m_run.markAsReplay(backend::lastExternalConnection(m_change->target ? m_tree.runOf(*m_change->target) : previous));
     m_run.clients.setReplaying(true);
     if (m_change->target) {
         m_tree.switchTo(*m_change->target, previous);
     } else {
         const VirtualTime time = m_change->position.time;
-        m_tree.fork(previous, time, {tr("from %1").arg(toQString(time)).toStdString()});
+        m_tree.fork(previous, time, {tr("from %1").arg(model::toQString(time)).toStdString()});
         m_run.markModified();
     }
     publish();
@@ -246,8 +251,8 @@ bool BranchController::finishReplay() {
     const Change change = *std::exchange(m_change, std::nullopt);
     m_run.clients.setReplaying(false);
     m_isAwaitingName = !change.target;
-    m_state.setMode(BranchState::Mode::Ready);
-    if (const BranchComparison* comparison = m_state.comparison(); comparison && comparison->rival()) {
+    m_state.setMode(model::BranchState::Mode::Ready);
+    if (const model::BranchComparison* comparison = m_state.comparison(); comparison && comparison->rival()) {
         compareWithRival(*comparison->rival());
     } else if (comparison) {
         compareWith(!change.target || change.target == comparison->branch() ? change.previous : comparison->branch());
@@ -267,13 +272,13 @@ void BranchController::nameAfterCommand(const QString& command) {
     if (parsed && std::holds_alternative<command::StartClient>(*parsed)) return;
     m_isAwaitingName = false;
     const QString name =
-        tr("%1 at %2").arg(abbreviated(command, MaxCommandChars), toQString(m_run.index.liveState().now()));
+        tr("%1 at %2").arg(abbreviated(command, MaxCommandChars), model::toQString(m_run.index.liveState().now()));
     m_tree.rename(m_tree.current(), {name.toStdString()});
     publish();
 }
 
 void BranchController::remove(std::size_t index) {
-    if (m_state.mode() != BranchState::Mode::Ready) return;
+    if (m_state.mode() != model::BranchState::Mode::Ready) return;
     if (index == m_tree.current()) return request({m_state.closestRelative(), {VirtualTime::never()}, false, true});
     std::optional<std::size_t> compared;
     if (m_state.comparison() && m_state.comparison()->branch() != index) compared = m_state.comparison()->branch();
@@ -297,7 +302,8 @@ void BranchController::compareWith(std::optional<std::size_t> index) {
 
 void BranchController::compareWithRival(RivalProtocol rival) {
     show(std::make_unique<ComparedRun>(
-        *this, rival, SimulatorBackendOptions{.config = scenario::withProtocol(m_config, rival), .speed = {}}));
+        *this, rival,
+        backend::SimulatorBackendOptions{.config = scenario::withProtocol(m_config, rival), .speed = {}}));
 }
 
 void BranchController::show(std::unique_ptr<ComparedRun> next) {
@@ -305,6 +311,6 @@ void BranchController::show(std::unique_ptr<ComparedRun> next) {
     m_compared = std::move(next);
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_branch_controller.cpp"

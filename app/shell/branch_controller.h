@@ -10,22 +10,22 @@
 #include "app/model/run/live_status.h"
 #include "app/model/run/run.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 /// Describes the branches for the views. An unnamed branch is called "original".
-std::vector<BranchHeader> namedHeadersOf(const BranchTree& tree);
+std::vector<BranchHeader> namedHeadersOf(const backend::BranchTree& tree);
 
 class BranchController : public QObject {
     Q_OBJECT
 public:
     /// `window` is the parent of dialogs. All references must outlive this object.
-    BranchController(BackendHandle& handle, Run& run, LiveStatus& live, QWidget& window, BranchTree tree,
-                     HistoryPagerOptions pagerOptions);
+    BranchController(backend::BackendHandle& handle, model::Run& run, model::LiveStatus& live, QWidget& window,
+                     backend::BranchTree tree, backend::HistoryPagerOptions pagerOptions);
     /// Offers the protocols that can run the commands of this simulated ensemble.
     void offerRivalsOf(const simulator::SimulatorConfig& config);
     ~BranchController() override;
 
-    const BranchTree& tree() const { return m_tree; }
+    const backend::BranchTree& tree() const { return m_tree; }
     /// Call this when the backend has reached a goal and the run has all of its trace. Returns false unless that goal
     /// was the end of a branch's replay.
     bool finishReplay();
@@ -54,18 +54,18 @@ private:
     void publish();
     void setPainting(bool on);
 
-    BackendHandle& m_handle;
-    Run& m_run;
-    LiveStatus& m_live;
-    BranchState& m_state;
+    backend::BackendHandle& m_handle;
+    model::Run& m_run;
+    model::LiveStatus& m_live;
+    model::BranchState& m_state;
     QWidget& m_window;
-    BranchTree m_tree;
+    backend::BranchTree m_tree;
     simulator::SimulatorConfig m_config;
-    HistoryPagerOptions m_pagerOptions;
+    backend::HistoryPagerOptions m_pagerOptions;
     std::optional<Change> m_change;
     bool m_isAwaitingName = false;  ///< The current branch is new, and will be named after its first command.
     std::unique_ptr<ComparedRun> m_compared;
     QTimer m_paintDelay;  ///< Active while the window is not painted.
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -10,7 +10,7 @@
 #include "app/ui/widgets/page_button.h"
 #include "app/ui/widgets/wrapped_label.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 namespace {
 
@@ -22,25 +22,25 @@ struct BranchDialogText {
 
 void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
                      const std::function<void(std::size_t branch)>& play) {
-    auto* dialog = named(new QDialog(&window), QStringLiteral("chooseFuture"));
+    auto* dialog = ui::named(new QDialog(&window), QStringLiteral("chooseFuture"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(translated(scenario.name));
+    dialog->setWindowTitle(model::translated(scenario.name));
     auto* column = new QVBoxLayout(dialog);
-    auto* prompt = new WrappedLabel(dialog);
+    auto* prompt = new ui::WrappedLabel(dialog);
     prompt->setText(
         BranchDialogText::tr("This scenario has %n branches with the same beginning. Which one do you want to play?",
                              nullptr, static_cast<int>(scenario.branches.size())));
     column->addWidget(prompt);
     for (std::size_t i = 0; i < scenario.branches.size(); ++i) {
-        auto* button = new PageButton(translated(scenario.branches[i].name), dialog);
+        auto* button = new ui::PageButton(model::translated(scenario.branches[i].name), dialog);
         QObject::connect(button, &QPushButton::clicked, dialog, [dialog, play, i] {
             dialog->close();
             play(i);
         });
         column->addWidget(button);
     }
-    column->addWidget(makeDialogButtons(dialog));
+    column->addWidget(ui::makeDialogButtons(dialog));
     dialog->open();
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -9,7 +9,7 @@
 
 #include "engine/base/virtual_time.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 class CanvasClock {
 public:
@@ -33,4 +33,4 @@ private:
     VirtualTime m_shown;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -6,13 +6,13 @@
 #include "app/model/run/live_status.h"
 #include "app/shell/open_request.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 class ChallengeController : public QObject {
     Q_OBJECT
 public:
     /// `reopen` replaces the run, and may delete this object. All references must outlive this object.
-    ChallengeController(BackendHandle& handle, LiveStatus& live, Challenge current,
+    ChallengeController(backend::BackendHandle& handle, model::LiveStatus& live, Challenge current,
                         std::function<void(const OpenRequest&)> reopen);
 
     /// Starts another attempt. The user can undo that, too.
@@ -23,8 +23,8 @@ private:
     void startNextAttempt(const QString& run);
     void undoLastMove(const QString& run);
 
-    BackendHandle& m_handle;
-    LiveStatus& m_live;
+    backend::BackendHandle& m_handle;
+    model::LiveStatus& m_live;
     const Challenge m_current;
     std::function<void(const OpenRequest&)> m_reopen;
     // What to do when the backend returns the scenario text of the current attempt.
@@ -32,4 +32,4 @@ private:
     bool m_isUndoPending = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -4,7 +4,7 @@
 #include "app/shell/ensemble_choice.h"
 #include "app/shell/run_files.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 inline constexpr QLatin1String DefaultClusterName("default");
 
@@ -12,7 +12,7 @@ class ClusterLauncher : public QObject {
     Q_DECLARE_TR_FUNCTIONS(ClusterLauncher)
 public:
     /// Handles the requests of `files` for clusters. `window` owns this object and its dialogs.
-    ClusterLauncher(RunFiles& files, const Run& run, QWidget& window);
+    ClusterLauncher(RunFiles& files, const model::Run& run, QWidget& window);
 
     /// Creates and starts a cluster, and shows it in `workspace`, or in the default tab if that is empty.
     void promptForLocalCluster(const QString& workspace = {});
@@ -32,13 +32,13 @@ public:
 private:
     /// Starts the cluster named "default", which is created with three servers if it does not exist.
     void startDefaultCluster();
-    void exportConfigs(const EnsembleOptions& ensemble);
+    void exportConfigs(const workspaces::EnsembleOptions& ensemble);
 
     RunFiles& m_files;
-    const Run& m_run;
+    const model::Run& m_run;
     QWidget& m_window;
     QPointer<QDialog> m_dialog;
     Confirmation m_confirmStop{m_window, QStringLiteral("endServers")};
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

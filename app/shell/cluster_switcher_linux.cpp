@@ -9,14 +9,14 @@
 #include "app/workspaces/clusters/cluster_process.h"
 #include "engine/server/control/apache_installation.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-Result<ServerSet> serversOfCluster(const QString& name) {
-    const auto cluster = Cluster::open(name);
+Result<backend::ServerSet> serversOfCluster(const QString& name) {
+    const auto cluster = cluster::Cluster::open(name);
     return cluster ? cluster->servers() : cluster.error();
 }
 
@@ -32,7 +32,7 @@ bool clusterMatches(const QString& name, const EnsembleChoice& choice) {
 QString defaultClusterNameFor(const EnsembleChoice& choice) {
     if (choice == EnsembleChoice{.nodes = EnsembleChoice::Nodes::Processes}) return DefaultClusterName;
 
-    const QString kind = choice.usesApache() ? u"apache"_s : toQString(choice.protocol.protocol);
+    const QString kind = choice.usesApache() ? u"apache"_s : model::toQString(choice.protocol.protocol);
     return u"%1-%2-%3"_s.arg(DefaultClusterName, kind).arg(choice.voterCount + choice.observerCount);
 }
 
@@ -54,7 +54,7 @@ ClusterSwitcher::ClusterSwitcher(MainWindow& window, ClusterLauncher& launcher)
 
     window.ensembleControls().offerApache([this] {
         const auto installation = control::findApacheInstallation(apacheHome().toStdString());
-        return installation ? QString() : translated(installation.error());
+        return installation ? QString() : model::translated(installation.error());
     });
     connect(&window.ensembleControls(), &EnsembleControls::processesRequested, this, &ClusterSwitcher::switchTo);
     connect(&window.runFiles(), &RunFiles::openRequested, this, &ClusterSwitcher::stopReplacedClusters);
@@ -69,7 +69,7 @@ void ClusterSwitcher::switchTo(const EnsembleChoice& choice) {
     const QString name = clusterNameFor(choice);
     if (m_isCreating || m_state->stoppingClusters.contains(name))
         return QTimer::singleShot(RetryMs, this, [this, choice] { switchTo(choice); });
-    if (Cluster::names().contains(name)) return m_launcher.openCluster(name, {}, true);
+    if (cluster::Cluster::names().contains(name)) return m_launcher.openCluster(name, {}, true);
 
     m_isCreating = true;
     m_launcher.createCluster(name, choice, apacheHome(), [this, choice, name](bool ok) {
@@ -84,7 +84,7 @@ QString ClusterSwitcher::clusterNameFor(const EnsembleChoice& choice) const {
         if (clusterMatches(shown, choice)) return shown;
 
     // The user may have added a server to a default cluster, or used its name for another one.
-    const QStringList taken = Cluster::names();
+    const QStringList taken = cluster::Cluster::names();
     QString name = defaultClusterNameFor(choice);
     for (int number = 2; taken.contains(name) && !clusterMatches(name, choice); ++number)
         name = u"%1-%2"_s.arg(defaultClusterNameFor(choice)).arg(number);
@@ -95,7 +95,7 @@ QString ClusterSwitcher::clusterNameFor(const EnsembleChoice& choice) const {
 QString ClusterSwitcher::apacheHome() const {
     for (const QString& shown : std::as_const(m_state->shownClusters))
         if (const auto servers = serversOfCluster(shown); servers && servers->isApache()) return servers->apacheHome;
-    return toQString(control::defaultApacheHome());
+    return model::toQString(control::defaultApacheHome());
 }
 
 void ClusterSwitcher::stopReplacedClusters(const OpenRequest& next) {
@@ -105,16 +105,16 @@ void ClusterSwitcher::stopReplacedClusters(const OpenRequest& next) {
     const auto* request = std::get_if<ClusterRequest>(&next);
     if (!request || !m_window.ensembleControls().isSwitching()) return;
 
-    const QString opened = std::get<DaemonBackendOptions>(request->backend).cluster.name();
+    const QString opened = std::get<cluster::DaemonBackendOptions>(request->backend).cluster.name();
     for (const QString& name : std::as_const(m_state->shownClusters))
         if (name != opened && isGeneratedClusterName(name)) stopIfUnused(name);
 }
 
-bool ClusterSwitcher::mayHaveExternalClients(const Cluster& cluster) const {
+bool ClusterSwitcher::mayHaveExternalClients(const cluster::Cluster& cluster) const {
     if (cluster.name() == m_window.info().clusterName) return !m_launcher.connectedClients().isEmpty();
 
     constexpr int TimeoutMs = 500;
-    const ClusterStatus status = readClusterStatus(cluster, TimeoutMs);
+    const cluster::ClusterStatus status = cluster::readClusterStatus(cluster, TimeoutMs);
     int connections = 0;
     for (const ServerStatus& server : status.report.servers)
         connections += server.connectionCount;
@@ -124,17 +124,18 @@ bool ClusterSwitcher::mayHaveExternalClients(const Cluster& cluster) const {
 void ClusterSwitcher::stopIfUnused(const QString& name) {
     if (m_state->stoppingClusters.contains(name)) return;
 
-    const auto cluster = Cluster::open(name);
+    const auto cluster = cluster::Cluster::open(name);
     if (!cluster || cluster->owner() != QCoreApplication::applicationPid()) return;
-    if (cluster->state() != Cluster::State::Running || mayHaveExternalClients(*cluster)) return;
+    if (cluster->state() != cluster::Cluster::State::Running || mayHaveExternalClients(*cluster)) return;
 
     if (name == m_window.info().clusterName)
         m_window.ensembleControls().setHandoverNotice(
             EnsembleControls::tr("The cluster \"%1\" was stopped. Its data remain on the Clusters tab.").arg(name));
     m_state->stoppingClusters << name;
-    runClusterProcess({u"stop"_s, name}, qApp, [state = std::weak_ptr(m_state), name](bool, const QString&) {
-        if (const auto alive = state.lock()) alive->stoppingClusters.removeOne(name);
-    });
+    workspaces::runClusterProcess({u"stop"_s, name}, qApp,
+                                  [state = std::weak_ptr(m_state), name](bool, const QString&) {
+                                      if (const auto alive = state.lock()) alive->stoppingClusters.removeOne(name);
+                                  });
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -6,9 +6,11 @@
 #include "app/shell/cluster_launcher_linux.h"
 #include "app/shell/main_window.h"
 
-namespace qs::app {
-
+namespace qs::cluster {
 class Cluster;
+}
+
+namespace qs::shell {
 
 class ClusterSwitcher : public QObject {
 public:
@@ -23,7 +25,7 @@ private:
     /// Stops the default clusters that `next` replaces, so that processes do not accumulate. Their data is kept.
     void stopReplacedClusters(const OpenRequest& next);
     void stopIfUnused(const QString& name);
-    bool mayHaveExternalClients(const Cluster& cluster) const;
+    bool mayHaveExternalClients(const cluster::Cluster& cluster) const;
 
     MainWindow& m_window;
     ClusterLauncher& m_launcher;
@@ -31,4 +33,4 @@ private:
     bool m_isCreating = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -6,7 +6,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/second_click.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 void Confirmation::ask(const QString& title, const QString& text, const QString& button,
                        std::function<void()> onConfirmed) {
@@ -18,14 +18,14 @@ void Confirmation::ask(const QString& title, const QString& text, const QString&
     QPushButton* confirm = box->addButton(button, QMessageBox::DestructiveRole);
     connect(box, &QDialog::finished, this, [this, box, confirm] {
         m_dialog.clear();
-        ignoreSecondClick();
+        ui::ignoreSecondClick();
         const auto action = std::exchange(m_confirmed, {});
         if (box->clickedButton() != confirm) return emit canceled();
         action();
     });
-    openConfirmation(box);
+    ui::openConfirmation(box);
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_confirmation.cpp"

@@ -6,7 +6,7 @@
 #include <QPointer>
 #include <functional>
 
-namespace qs::app {
+namespace qs::shell {
 
 class Confirmation : public QObject {
     Q_OBJECT
@@ -26,4 +26,4 @@ private:
     std::function<void()> m_confirmed;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -5,17 +5,20 @@
 #include <map>
 #include <memory>
 
-namespace qs::app {
-
+namespace qs::workspaces {
 class FaultTestSession;
-class MainWindow;
 class RemoteEnsembles;
+}  // namespace qs::workspaces
+
+namespace qs::shell {
+
+class MainWindow;
 class WindowPanels;
 
 /// What these features keep when the main window is replaced. addDesktopFeatures() creates the members.
 struct DesktopState {
-    std::shared_ptr<RemoteEnsembles> remotes;
-    std::shared_ptr<FaultTestSession> faultTest;
+    std::shared_ptr<workspaces::RemoteEnsembles> remotes;
+    std::shared_ptr<workspaces::FaultTestSession> faultTest;
     QStringList shownClusters = {};     ///< The clusters that the window has shown, the latest first.
     QStringList stoppingClusters = {};  ///< The clusters that ClusterSwitcher is stopping.
     /// How many built-in clients were connected to each cluster when the window left it.
@@ -26,4 +29,4 @@ struct DesktopState {
 /// clusters, each tab says what the desktop application adds.
 void addDesktopFeatures(MainWindow& window, WindowPanels& panels);
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -14,30 +14,30 @@
 #include "app/workspaces/fault_test/fault_test_session.h"
 #include "app/workspaces/remote/remote_ensembles.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
 void addDebugTab(MainWindow& window, WindowPanels& panels) {
-    WindowFrame& frame = window.frame();
+    ui::WindowFrame& frame = window.frame();
     RunFiles& files = window.runFiles();
-    Run& run = window.context().run;
-    const DebugHooks debug{
+    model::Run& run = window.context().run;
+    const workspaces::DebugHooks debug{
         window.info().clientHost, [&frame] { return frame.panelColumn().releasePanel(u"znodes"_s); },
         [&panels](const std::string& path) { panels.znodePanel().revealZnode(path); },
         [&run](const std::string& path) { emit run.viewState.recipeRequested(command::Recipe::Lock, path); }};
-    const FaultTestHooks faultTest{window.info().desktop->faultTest,
-                                   [&files](const QString& file) { files.openScenarioFile(file, false); },
-                                   std::bind_front(&WindowFrame::setEnsembleShown, &frame)};
+    const workspaces::FaultTestHooks faultTest{window.info().desktop->faultTest,
+                                               [&files](const QString& file) { files.openScenarioFile(file, false); },
+                                               std::bind_front(&ui::WindowFrame::setEnsembleShown, &frame)};
     const auto startZab = [&files] { files.startSimulator({}); };
     frame.addWorkspace(traitsOf(run.index.settings().protocol).hasLeader
-                           ? debugWorkspace(window.context(), debug, faultTest)
-                           : debugPlaceholderWorkspace(startZab, faultTest));
+                           ? workspaces::debugWorkspace(window.context(), debug, faultTest)
+                           : workspaces::debugPlaceholderWorkspace(startZab, faultTest));
     QObject::connect(&files, &RunFiles::faultTestRequested, &frame, [&frame] {
         frame.open(u"debug"_s);
-        showFaultTestPage(*frame.currentView());
+        workspaces::showFaultTestPage(*frame.currentView());
     });
 }
 
@@ -46,21 +46,23 @@ QWidget* makeClustersTab(MainWindow* window, ClusterLauncher* launcher) {
     RunFiles& files = window->runFiles();
     // A recording in the directory of a cluster belongs to that cluster.
     const QFileInfo owner(QFileInfo(QFileInfo(info.recordingFile).path()).path());
-    const QString current = owner.path() == Cluster::rootDirectory() ? owner.fileName() : info.clusterName;
-    return new ClustersTab({current, [launcher] { launcher->promptForLocalCluster(u"clusters"_s); },
-                            [launcher](const QString& name) { launcher->openCluster(name, u"clusters"_s, true); },
-                            std::bind_front(&MainWindow::exploreCluster, window),
-                            [&files](const QString& file) { files.openScenarioFile(file, false); },
-                            [&files] { return files.simulatorPorts(); }},
-                           info.desktop->remotes);
+    const QString current = owner.path() == cluster::Cluster::rootDirectory() ? owner.fileName() : info.clusterName;
+    return new workspaces::ClustersTab(
+        {current, [launcher] { launcher->promptForLocalCluster(u"clusters"_s); },
+         [launcher](const QString& name) { launcher->openCluster(name, u"clusters"_s, true); },
+         std::bind_front(&MainWindow::exploreCluster, window),
+         [&files](const QString& file) { files.openScenarioFile(file, false); },
+         [&files] { return files.simulatorPorts(); }},
+        info.desktop->remotes);
 }
 
 }  // namespace
 
 void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
     DesktopState& state = *window.info().desktop;
-    if (!state.remotes) state = {std::make_shared<RemoteEnsembles>(), std::make_shared<FaultTestSession>()};
-    RemoteEnsembles* remotes = state.remotes.get();
+    if (!state.remotes)
+        state = {std::make_shared<workspaces::RemoteEnsembles>(), std::make_shared<workspaces::FaultTestSession>()};
+    workspaces::RemoteEnsembles* remotes = state.remotes.get();
     auto* launcher = new ClusterLauncher(window.runFiles(), window.context().run, window);
     new ClusterSwitcher(window, *launcher);
     addDebugTab(window, panels);
@@ -71,9 +73,9 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
         {u"clusters"_s, MainWindow::tr("Clusters"), ClustersTabNumber, createTab, {}, false, false});
     QObject::connect(&window.runFiles(), &RunFiles::connectDialogRequested, &window,
                      [&window, remotes] { remotes->showConnectDialog(&window); });
-    QObject::connect(remotes, &RemoteEnsembles::showRequested, &window, [&window](const QString& address) {
+    QObject::connect(remotes, &workspaces::RemoteEnsembles::showRequested, &window, [&window](const QString& address) {
         window.frame().open(u"clusters"_s);
-        qobject_cast<ClustersTab*>(window.frame().currentView())->showConnection(address);
+        qobject_cast<workspaces::ClustersTab*>(window.frame().currentView())->showConnection(address);
     });
     const auto confirmClose = [&window, launcher, remotes](const std::function<void()>& onConfirmed) {
         launcher->confirmQuit(window.info().clusterName, [remotes, onConfirmed] { remotes->closeAll(onConfirmed); });
@@ -81,4 +83,4 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
     QObject::connect(&window, &MainWindow::closeRequested, launcher, confirmClose);
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -8,16 +8,16 @@
 #include "app/ui/frame/window_frame.h"
 #include "app/ui/widgets/unavailable_page.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
 void addDesktopFeatures(MainWindow& window, WindowPanels&) {
     const auto addTab = [&frame = window.frame()](const QString& name, const QString& title, const QString& sentence) {
         const auto createPage = [sentence] {
-            return makeUnavailablePage({MainWindow::tr("In the desktop application"), sentence,
-                                        MainWindow::tr("Get the desktop application"), u"getDesktop"_s},
-                                       [] { QDesktopServices::openUrl(aboutPageUrl()); });
+            return ui::makeUnavailablePage({MainWindow::tr("In the desktop application"), sentence,
+                                            MainWindow::tr("Get the desktop application"), u"getDesktop"_s},
+                                           [] { QDesktopServices::openUrl(aboutPageUrl()); });
         };
         frame.addWorkspace(
             {name, title, static_cast<int>(frame.workspaces().size()) + 1, createPage, {}, false, false});
@@ -31,4 +31,4 @@ void addDesktopFeatures(MainWindow& window, WindowPanels&) {
     QObject::connect(&window, &MainWindow::closeRequested, &window.runFiles(), &RunFiles::confirmEndRun);
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

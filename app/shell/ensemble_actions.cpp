@@ -14,24 +14,25 @@
 #include "app/workspaces/clusters/cluster_process.h"
 #endif
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
-EnsembleActions::EnsembleActions(const WindowInfo& info, const ViewContext& context, PlaybackController& playback,
-                                 std::function<void()> writeNext, QWidget& window)
+EnsembleActions::EnsembleActions(const WindowInfo& info, const model::ViewContext& context,
+                                 views::PlaybackController& playback, std::function<void()> writeNext, QWidget& window)
     : QObject(&window),
       m_info(info),
       m_context(context),
       m_playback(playback),
       m_writeNext(std::move(writeNext)),
       m_window(window),
-      m_faultTrigger(new FaultTrigger(playback, context.sink, context.run.index, context.live, this)) {}
+      m_faultTrigger(new views::FaultTrigger(playback, context.sink, context.run.index, context.live, this)) {}
 
 void EnsembleActions::addCommandsTo(QMenu& menu) {
     using command::NodeSelector;
     const auto addCommand = [&](const QString& title, const QKeySequence& keys, const command::Command& what) {
-        menu.addAction(title, keys, this, [this, what] { m_context.sink.submit(what); })->setToolTip(commandText(what));
+        menu.addAction(title, keys, this, [this, what] { m_context.sink.submit(what); })
+            ->setToolTip(model::commandText(what));
     };
     menu.setToolTipsVisible(true);
     menu.addActions(m_playback.actions());
@@ -43,10 +44,11 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
     if (traits.hasZnodes)
         addCommand(tr("Crash &leader"), QKeySequence(u"Ctrl+Shift+L"_s), command::Kill{{NodeSelector::leader()}});
     if (traits.hasLeader) {
-        const LeaderVocabulary words = leaderPresenterOf(protocol).vocabulary();
-        QAction* atAck = menu.addAction(words.crashAtAckAction, m_faultTrigger, &FaultTrigger::killLeaderAtNextAck);
+        const model::LeaderVocabulary words = model::leaderPresenterOf(protocol).vocabulary();
+        QAction* atAck =
+            menu.addAction(words.crashAtAckAction, m_faultTrigger, &views::FaultTrigger::killLeaderAtNextAck);
         QAction* votes =
-            menu.addAction(words.withholdVotesAction, m_faultTrigger, &FaultTrigger::holdBestCandidateVotes);
+            menu.addAction(words.withholdVotesAction, m_faultTrigger, &views::FaultTrigger::holdBestCandidateVotes);
         for (QAction* action : {atAck, votes})
             action->setVisible(m_info.capabilities.hasTimeControl);
     }
@@ -75,11 +77,11 @@ void EnsembleActions::confirmStopServers() {
                             .arg(m_info.clusterName),
                         QMessageBox::Ok | QMessageBox::Cancel, &m_window);
     connect(box->button(QMessageBox::Ok), &QAbstractButton::clicked, this, [this] {
-        runClusterProcess({u"stop"_s, m_info.clusterName}, this, [this](bool ok, const QString& message) {
+        workspaces::runClusterProcess({u"stop"_s, m_info.clusterName}, this, [this](bool ok, const QString& message) {
             if (!ok) emit m_context.live.noticePosted(message);
         });
     });
-    openConfirmation(box);
+    ui::openConfirmation(box);
 #endif
 }
 
@@ -110,10 +112,10 @@ void EnsembleActions::promptForNarration() {
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setWindowTitle(tr("Add caption"));
     box->setLabelText(tr("Caption for the audience:"));
-    connect(box, &QInputDialog::textValueSelected, &m_context.live, &LiveStatus::narrationRequested);
+    connect(box, &QInputDialog::textValueSelected, &m_context.live, &model::LiveStatus::narrationRequested);
     box->open();
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_ensemble_actions.cpp"

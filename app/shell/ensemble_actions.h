@@ -9,35 +9,38 @@
 
 class QMenu;
 
-namespace qs::app {
-
+namespace qs::views {
 class FaultTrigger;
-class PresenterMode;
 class PlaybackController;
+}  // namespace qs::views
+
+namespace qs::shell {
+
+class PresenterMode;
 
 class EnsembleActions : public QObject {
     Q_OBJECT
 public:
     /// `writeNext` is a callback that writes the next sample value, or proposes it in a Paxos ensemble. `window` owns
     /// this object and its dialogs.
-    EnsembleActions(const WindowInfo& info, const ViewContext& context, PlaybackController& playback,
+    EnsembleActions(const WindowInfo& info, const model::ViewContext& context, views::PlaybackController& playback,
                     std::function<void()> writeNext, QWidget& window);
 
     void addCommandsTo(QMenu& menu);
     void addShortcutsTo(PresenterMode& presenter);
 
-    FaultTrigger& faultTrigger() { return *m_faultTrigger; }
+    views::FaultTrigger& faultTrigger() { return *m_faultTrigger; }
 
 private:
     void confirmStopServers();
     void promptForNarration();
 
     const WindowInfo& m_info;
-    const ViewContext& m_context;
-    PlaybackController& m_playback;
+    const model::ViewContext& m_context;
+    views::PlaybackController& m_playback;
     const std::function<void()> m_writeNext;
     QWidget& m_window;
-    FaultTrigger* m_faultTrigger;
+    views::FaultTrigger* m_faultTrigger;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -8,7 +8,7 @@
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 namespace {
 
@@ -60,7 +60,7 @@ QString EnsembleChoice::unavailableReason() const {
 
     if (!platform::HasLocalClusters) return tr("Real processes require the desktop application for Linux.");
     const bool hasServer = traitsOf(protocol.protocol).hasLeader && protocol.variant == ProtocolVariant::None;
-    return hasServer ? QString() : tr("%1 runs only in the simulator.").arg(BranchState::nameOf(protocol));
+    return hasServer ? QString() : tr("%1 runs only in the simulator.").arg(model::BranchState::nameOf(protocol));
 }
 
 simulator::SimulatorConfig EnsembleChoice::simulatorConfig(const simulator::SimulatorConfig& previous) const {
@@ -78,4 +78,4 @@ simulator::SimulatorConfig EnsembleChoice::simulatorConfig(const simulator::Simu
     return scenario::parseEnsembleLine(scenario::formatEnsembleLine(scenario::withProtocol(config, protocol))).value();
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

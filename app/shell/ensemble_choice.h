@@ -6,7 +6,7 @@
 #include "engine/base/branch_header.h"
 #include "engine/simulation/simulator/simulator.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 struct EnsembleChoice {
     enum class Nodes { Simulated, Processes, ApacheProcesses };
@@ -34,4 +34,4 @@ struct EnsembleChoice {
     Q_DECLARE_TR_FUNCTIONS(EnsembleChoice)
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

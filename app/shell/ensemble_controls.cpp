@@ -13,7 +13,7 @@
 #include "app/workspaces/start/protocol_choices.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
@@ -30,12 +30,12 @@ public:
     StepperButton(const QString& name, const QString& label, Qt::Edges joined) : QPushButton(label) {
         setObjectName(name);
         setFocusPolicy(Qt::TabFocus);
-        setProperty(JoinedEdgesProperty, QVariant::fromValue(joined));
+        setProperty(ui::JoinedEdgesProperty, QVariant::fromValue(joined));
     }
 
     QSize sizeHint() const override {
         constexpr int Padding = 13;
-        return {fontMetrics().horizontalAdvance(text()) + 2 * scaled(Padding), QPushButton::sizeHint().height()};
+        return {fontMetrics().horizontalAdvance(text()) + 2 * ui::scaled(Padding), QPushButton::sizeHint().height()};
     }
 };
 
@@ -47,33 +47,36 @@ void setAvailability(Control& control, const QString& disabledReason, const QStr
 }
 
 /// Posts a notice that is not replaced by one from the starting backend, for example about its ports. Both are shown.
-void postStartupNotice(LiveStatus& live, const QString& notice) {
+void postStartupNotice(model::LiveStatus& live, const QString& notice) {
     constexpr int StartupMs = 2000;
     emit live.noticePosted(notice);
 
     const auto combine = [&live, notice](const QString& next) {
-        emit live.noticePosted(notice + u' ' + asSentence(next));
+        emit live.noticePosted(notice + u' ' + model::asSentence(next));
     };
     const auto connection =
-        QObject::connect(&live, &LiveStatus::noticePosted, &live, combine, Qt::SingleShotConnection);
+        QObject::connect(&live, &model::LiveStatus::noticePosted, &live, combine, Qt::SingleShotConnection);
     QTimer::singleShot(StartupMs, &live, [connection] { QObject::disconnect(connection); });
 }
 
 }  // namespace
 
-EnsembleControls::EnsembleControls(const WindowInfo& info, const ViewContext& context, RunFiles& files)
-    : m_info(info), m_context(context), m_files(files), m_protocol(makeToolButton(u"protocolChooser"_s, {}, {}, this)) {
-    openMenuOnPress(*m_protocol);
+EnsembleControls::EnsembleControls(const WindowInfo& info, const model::ViewContext& context, RunFiles& files)
+    : m_info(info),
+      m_context(context),
+      m_files(files),
+      m_protocol(ui::makeToolButton(u"protocolChooser"_s, {}, {}, this)) {
+    ui::openMenuOnPress(*m_protocol);
     m_protocol->setMenu(new QMenu(m_protocol));
     m_protocol->menu()->setToolTipsVisible(true);
     m_protocol->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
     connect(m_protocol->menu(), &QMenu::aboutToShow, this, &EnsembleControls::fillProtocolMenu);
-    onEvent(m_protocol, QEvent::ToolTip, [this] { m_protocol->setToolTip(summaryText()); });
-    hbox(this, NoMargins, {m_protocol, createStepper(), createNodeSwitch()})->setSpacing(8);
+    ui::onEvent(m_protocol, QEvent::ToolTip, [this] { m_protocol->setToolTip(summaryText()); });
+    ui::hbox(this, ui::NoMargins, {m_protocol, createStepper(), createNodeSwitch()})->setSpacing(8);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);  // In a narrow window, the tabs shrink instead.
 
     connect(&files, &RunFiles::openCanceled, this, &EnsembleControls::showRunningChoice);
-    connect(&context.run.index, &TraceIndex::membershipChanged, this, [this] {
+    connect(&context.run.index, &model::TraceIndex::membershipChanged, this, [this] {
         if (!m_isSwitching && !m_applyTimer.isActive()) showRunningChoice();
     });
     showRunningChoice();
@@ -96,20 +99,20 @@ QLayout* EnsembleControls::createStepper() {
         menu->clear();
         for (int count = 1; count <= simulator::bounds::VoterCountRange.max; ++count) {
             const EnsembleChoice other = m_choice.withMoreVoters(count - m_choice.voterCount);
-            QAction* action =
-                addCheckableAction(*menu, QString::number(count), other == m_choice, [this, other] { choose(other); });
+            QAction* action = ui::addCheckableAction(*menu, QString::number(count), other == m_choice,
+                                                     [this, other] { choose(other); });
             setAvailability(*action, other.unavailableReason());
         }
         menu->popup(m_count->mapToGlobal(m_count->rect().bottomLeft()));
     });
 
-    QLayout* row = hbox({m_fewer, m_count, m_more});
+    QLayout* row = ui::hbox({m_fewer, m_count, m_more});
     row->setSpacing(0);
     return row;
 }
 
 QWidget* EnsembleControls::createNodeSwitch() {
-    m_nodeSwitch = new SegmentedControl;
+    m_nodeSwitch = new ui::SegmentedControl;
     m_nodeSwitch->addSegment(u"simulated"_s, tr("Simulated"),
                              tr("The nodes are simulated in this process using virtual time. The same seed and "
                                 "commands always produce the same run."));
@@ -117,7 +120,7 @@ QWidget* EnsembleControls::createNodeSwitch() {
     if (m_info.capabilities.isReadOnly)
         m_nodeSwitch->addSegment(u"recorded"_s, tr("Recording"), tr("The window shows a file. No node is running."));
 
-    connect(m_nodeSwitch, &SegmentedControl::activated, this, [this](int segment) {
+    connect(m_nodeSwitch, &ui::SegmentedControl::activated, this, [this](int segment) {
         using enum EnsembleChoice::Nodes;
         if (segment == RecordingSegment) return showRunningChoice();
         if (segment == SimulatedSegment) return choose(m_choice.withNodes(Simulated));
@@ -131,18 +134,18 @@ void EnsembleControls::fillProtocolMenu() {
     const auto add = [&](RivalProtocol protocol, const QString& summary) {
         const EnsembleChoice other = m_choice.withProtocol(protocol);
         const QString reason = other.unavailableReason();
-        QString text = BranchState::nameOf(protocol);
+        QString text = model::BranchState::nameOf(protocol);
         if (!reason.isEmpty()) text = tr("%1 (simulated only)").arg(text);
 
-        QAction* action = addCheckableAction(menu, text, other == m_choice, [this, other] { choose(other); });
+        QAction* action = ui::addCheckableAction(menu, text, other == m_choice, [this, other] { choose(other); });
         const bool isVariant = protocol.variant != ProtocolVariant::None;
         action->setObjectName(u"protocol-"_s +
-                              (isVariant ? toQString(protocol.variant) : toQString(protocol.protocol)));
+                              (isVariant ? model::toQString(protocol.variant) : model::toQString(protocol.protocol)));
         setAvailability(*action, reason, summary);
     };
 
     menu.clear();
-    for (const ProtocolChoice& each : protocolChoices())
+    for (const workspaces::ProtocolChoice& each : workspaces::protocolChoices())
         add({each.protocol}, each.summary);
 
     menu.addSeparator();
@@ -165,8 +168,8 @@ void EnsembleControls::addApacheTo(QMenu& menu) {
         if (!reason.isEmpty()) text = tr("%1 (not installed)").arg(text);
     }
 
-    QAction* action = addCheckableAction(menu, text, m_choice.usesApache(), [this, apache] { choose(apache); });
-    setAvailability(*named(action, u"protocol-apache"_s), reason);
+    QAction* action = ui::addCheckableAction(menu, text, m_choice.usesApache(), [this, apache] { choose(apache); });
+    setAvailability(*ui::named(action, u"protocol-apache"_s), reason);
 }
 
 EnsembleChoice EnsembleControls::runningChoice() const {
@@ -264,9 +267,9 @@ QString EnsembleControls::protocolText() const {
     const trace::EnsembleSettings& settings = m_context.run.index.settings();
     const auto [protocol, variant] = m_choice.protocol;
     if (m_choice.usesApache()) return tr("Apache (state inferred)");
-    if (isBug(variant)) return tr("%1 with a bug").arg(BranchState::nameOf({protocol}));
+    if (isBug(variant)) return tr("%1 with a bug").arg(model::BranchState::nameOf({protocol}));
     if (traitsOf(protocol).isLeaderless() && !settings.storeRules.isAlwaysAvailable()) return tr("Leaderless store");
-    return BranchState::nameOf(m_choice.protocol);
+    return model::BranchState::nameOf(m_choice.protocol);
 }
 
 QString EnsembleControls::nodeCountText() const {
@@ -277,8 +280,8 @@ QString EnsembleControls::nodeCountText() const {
 }
 
 QString EnsembleControls::summaryText() const {
-    const TraceIndex& index = m_context.run.index;
-    QStringList paragraphs{presenterOf(index).statusText(index), m_info.backendSummary()};
+    const model::TraceIndex& index = m_context.run.index;
+    QStringList paragraphs{model::presenterOf(index).statusText(index), m_info.backendSummary()};
     if (!index.settings().coverage.isComplete())
         paragraphs << tr(
             "Roles, logs and data are inferred from the servers' network traffic. Inferred "
@@ -287,6 +290,6 @@ QString EnsembleControls::summaryText() const {
     return paragraphs.join(u"\n\n"_s);
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_ensemble_controls.cpp"

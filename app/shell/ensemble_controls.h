@@ -10,7 +10,7 @@
 #include "app/ui/widgets/segmented_control.h"
 #include "app/ui/widgets/single_shot_timer.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 class RunFiles;
 
@@ -26,7 +26,7 @@ public:
     };
 
     /// All references must outlive the controls.
-    EnsembleControls(const WindowInfo& info, const ViewContext& context, RunFiles& files);
+    EnsembleControls(const WindowInfo& info, const model::ViewContext& context, RunFiles& files);
 
     /// Returns the user's latest choice, which may not be running yet.
     const EnsembleChoice& choice() const { return m_choice; }
@@ -41,7 +41,7 @@ public:
     void continueFrom(const Handover& previous);
 
 signals:
-    void processesRequested(const qs::app::EnsembleChoice& choice);
+    void processesRequested(const qs::shell::EnsembleChoice& choice);
 
 private:
     QLayout* createStepper();
@@ -60,20 +60,20 @@ private:
     QString summaryText() const;
 
     const WindowInfo& m_info;
-    const ViewContext& m_context;
+    const model::ViewContext& m_context;
     RunFiles& m_files;
     EnsembleChoice m_choice;
     bool m_isSwitching = false;
     QString m_notice;  ///< See Handover::notice.
     std::function<QString()> m_apacheReason;
-    SingleShotTimer m_applyTimer{this, &EnsembleControls::apply};
+    ui::SingleShotTimer m_applyTimer{this, &EnsembleControls::apply};
 
     QToolButton* m_protocol;
     QPushButton* m_fewer = nullptr;
     QPushButton* m_count = nullptr;
     QPushButton* m_more = nullptr;
-    SegmentedControl* m_nodeSwitch = nullptr;
+    ui::SegmentedControl* m_nodeSwitch = nullptr;
     QPushButton* m_processes = nullptr;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -16,26 +16,27 @@
 #include "app/shell/exported_run.h"
 #include "app/shell/theme_manager.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-bool isStillFormat(ExportFormat format) {
-    return format != ExportFormat::Gif && format != ExportFormat::Html;
+bool isStillFormat(views::ExportFormat format) {
+    return format != views::ExportFormat::Gif && format != views::ExportFormat::Html;
 }
 
-bool showsOneMoment(const ExportRequest& request) {
-    return isStillFormat(request.format) && request.format != ExportFormat::Mermaid && !request.isSequenceDiagram;
+bool showsOneMoment(const views::ExportRequest& request) {
+    return isStillFormat(request.format) && request.format != views::ExportFormat::Mermaid &&
+           !request.isSequenceDiagram;
 }
 
 /// Returns the format and the span. If the span has no end, `to` is never().
-Result<ExportRequest> requestFor(const ExportOptions& options) {
-    const std::optional<ExportFormat> format = exportFormatOf(options.outputPath);
+Result<views::ExportRequest> requestFor(const cli::ExportOptions& options) {
+    const std::optional<views::ExportFormat> format = views::exportFormatOf(options.outputPath);
     if (!format) return Error{options.outputPath.toStdString(), "expected .png, .svg, .pdf, .mmd, .gif or .html"};
-    const ExportRequest out{*format, options.isSequenceDiagram, options.from.value_or(VirtualTime()),
-                            options.to.value_or(VirtualTime::never())};
+    const views::ExportRequest out{*format, options.isSequenceDiagram, options.from.value_or(VirtualTime()),
+                                   options.to.value_or(VirtualTime::never())};
     const bool isView = showsOneMoment(out);
     if (isView && (options.from || options.to))
         return Error{{}, "a picture of the view shows one moment; use --at, or add --sequence"};
@@ -47,7 +48,7 @@ Result<ExportRequest> requestFor(const ExportOptions& options) {
 }
 
 /// Returns the saved view, with the changes that the options ask for.
-Result<scenario::SavedView> viewFor(const ExportOptions& options, const scenario::Scenario& file) {
+Result<scenario::SavedView> viewFor(const cli::ExportOptions& options, const scenario::Scenario& file) {
     for (const QString& name : {options.branch, options.besideBranch}) {
         if (name.isEmpty() || scenario::findBranch(file.branches, name.toStdString())) continue;
         std::string known;
@@ -67,22 +68,23 @@ Result<scenario::SavedView> viewFor(const ExportOptions& options, const scenario
 }
 
 /// Runs the job until it ends or the user interrupts it. Shows its progress on a terminal.
-int runToEnd(ExportJob& job) {
+int runToEnd(views::ExportJob& job) {
     QEventLoop loop;
-    const QuitSignals interrupts;
+    const process::QuitSignals interrupts;
     const bool showsProgress = isatty(STDERR_FILENO) != 0;
     QString problem = u"the export was canceled"_s;
-    QObject::connect(&job, &ExportJob::progressed, &loop, [showsProgress](int percent) {
+    QObject::connect(&job, &views::ExportJob::progressed, &loop, [showsProgress](int percent) {
         if (showsProgress) std::fprintf(stderr, "%3d%%\r", percent);
     });
-    QObject::connect(&job, &ExportJob::finished, &loop, [&](const QString& error) {
+    QObject::connect(&job, &views::ExportJob::finished, &loop, [&](const QString& error) {
         problem = error;
-        loop.exit(ExitBadInput);
+        loop.exit(process::ExitBadInput);
     });
-    QObject::connect(&interrupts, &QuitSignals::quitRequested, &loop, [&loop] { loop.exit(ExitRefused); });
+    QObject::connect(&interrupts, &process::QuitSignals::quitRequested, &loop,
+                     [&loop] { loop.exit(process::ExitRefused); });
     const int failureCode = loop.exec();
     if (showsProgress) std::fputs("    \r", stderr);
-    return problem.isEmpty() ? 0 : failWith(problem.toStdString(), failureCode);
+    return problem.isEmpty() ? 0 : process::failWith(problem.toStdString(), failureCode);
 }
 
 /// Reads the segments from `from` to `to`, and the one before them for context.
@@ -107,71 +109,74 @@ Result<HistoryUpdate> readSpan(trace::Recording& recording, VirtualTime from, Vi
     return out;
 }
 
-int exportRecording(const ExportOptions& options, ExportRequest request, const ThemeManager& theme) {
+int exportRecording(const cli::ExportOptions& options, views::ExportRequest request, const ThemeManager& theme) {
     const std::string path = options.inputPath.toStdString();
     if (!options.branch.isEmpty() || !options.besideBranch.isEmpty())
-        return failWith(path + ": a recording has no branches");
-    auto opened = openTrace(options.inputPath);
-    if (!opened) return failWith(opened.error().message());
+        return process::failWith(path + ": a recording has no branches");
+    auto opened = recording::openTrace(options.inputPath);
+    if (!opened) return process::failWith(opened.error().message());
     trace::Recording recording = std::move(opened).value();
     if (const auto& problem = recording.problem(); problem && !recording.isUnfinished())
-        printDiagnostic(QString::fromStdString(path + ": the recording is incomplete: " + problem->message()));
+        process::printDiagnostic(QString::fromStdString(path + ": the recording is incomplete: " + problem->message()));
     const VirtualTime start = recording.summary(recording.firstSegment()).startTime;
     const VirtualTime end = recording.summary(recording.lastSegment()).endTime;
     request.from = std::max(request.from, start);
     request.to = options.time.value_or(std::min(request.to, end));
     if (request.from > request.to || request.to > end)
-        return failWith(path + ": the requested time is outside the recording, which lasts from " + toString(start) +
-                        " to " + toString(end));
+        return process::failWith(path + ": the requested time is outside the recording, which lasts from " +
+                                 toString(start) + " to " + toString(end));
     const auto span = readSpan(recording, showsOneMoment(request) ? request.to : request.from, request.to);
-    if (!span) return failWith(path + ": " + span.error().message());
+    if (!span) return process::failWith(path + ": " + span.error().message());
     request.title = QFileInfo(options.inputPath).completeBaseName();
     const auto subject = std::make_shared<ExportedRun>(recording.header().settings, theme.theme());
     subject->run().viewState.setSequenceDiagramShown(options.isSequenceDiagram);
     subject->run().apply(*span);
-    return runToEnd(*subject->exportTo(options.outputPath, request, fixedCursorAt(subject->run().index, request.to)));
+    return runToEnd(
+        *subject->exportTo(options.outputPath, request, views::fixedCursorAt(subject->run().index, request.to)));
 }
 
 }  // namespace
 
-int runExport(const ExportOptions& options, const DisplayOptions& display) {
+int runExport(const cli::ExportOptions& options, const cli::DisplayOptions& display) {
     const LanguageManager language(display.language);
     ThemeManager theme;
     theme.setTheme(display.theme.isEmpty() ? u"light"_s : display.theme);
     const auto wanted = requestFor(options);
-    if (wanted && isRecordedTrace(options.inputPath)) return exportRecording(options, *wanted, theme);
-    const auto file = wanted ? readScenario(options.inputPath, io::PipePolicy::Allow) : wanted.error();
+    if (wanted && recording::isRecordedTrace(options.inputPath)) return exportRecording(options, *wanted, theme);
+    const auto file = wanted ? backend::readScenario(options.inputPath, io::PipePolicy::Allow) : wanted.error();
     const auto view = file ? viewFor(options, *file) : file.error();
-    if (!view) return failWith(view.error().message());
+    if (!view) return process::failWith(view.error().message());
     const bool selectsPart = options.from || options.to || options.isSequenceDiagram || !options.branch.isEmpty() ||
                              !options.besideBranch.isEmpty();
-    if (wanted->format == ExportFormat::Html && isLesson(*file) && !selectsPart) {
+    if (wanted->format == views::ExportFormat::Html && backend::isLesson(*file) && !selectsPart) {
         const auto job = exportLessonPage(*file, theme.theme(), options.outputPath);
-        return job ? runToEnd(**job) : failWith(job.error().message(), ExitRefused);
+        return job ? runToEnd(**job) : process::failWith(job.error().message(), process::ExitRefused);
     }
-    const BranchTree tree(*file, view->branch);
+    const backend::BranchTree tree(*file, view->branch);
     const VirtualTime until = options.time.value_or(wanted->to);
-    const auto played = playScenario(tree.runOf(view->branch), until);
-    if (!played) return failWith(played.error().message());
-    if (played->failure) return failWith(played->failure->message(), ExitRefused);
-    ExportRequest request = *wanted;
+    const auto played = backend::playScenario(tree.runOf(view->branch), until);
+    if (!played) return process::failWith(played.error().message());
+    if (played->failure) return process::failWith(played->failure->message(), process::ExitRefused);
+    views::ExportRequest request = *wanted;
     request.to = played->batch.endTime;
-    request.title = file->name.text.empty() ? QFileInfo(options.inputPath).completeBaseName() : translated(file->name);
+    request.title =
+        file->name.text.empty() ? QFileInfo(options.inputPath).completeBaseName() : model::translated(file->name);
     if (until.isNever() && request.to < std::max(request.from, view->time.value_or(VirtualTime())))
-        return failWith(file->file + ": the requested time is after the end of the run, at " + toString(request.to));
+        return process::failWith(file->file + ": the requested time is after the end of the run, at " +
+                                 toString(request.to));
 
     const auto subject = std::make_shared<ExportedRun>(played->settings, theme.theme());
     subject->show(*file, *view, played->batch);
     if (view->besideBranch) {
-        const auto other = playScenario(tree.runOf(*view->besideBranch), request.to);
-        if (!other) return failWith(other.error().message());
-        if (other->failure) return failWith(other->failure->message(), ExitRefused);
+        const auto other = backend::playScenario(tree.runOf(*view->besideBranch), request.to);
+        if (!other) return process::failWith(other.error().message());
+        if (other->failure) return process::failWith(other->failure->message(), process::ExitRefused);
         subject->showBeside(*view->besideBranch, other->batch);
     }
     const VirtualTime time = view->time.value_or(request.to);
     const Cursor cursor =
-        view->recordSeq != 0 ? Cursor{time, view->recordSeq} : fixedCursorAt(subject->run().index, time);
+        view->recordSeq != 0 ? Cursor{time, view->recordSeq} : views::fixedCursorAt(subject->run().index, time);
     return runToEnd(*subject->exportTo(options.outputPath, request, cursor));
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

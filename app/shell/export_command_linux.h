@@ -3,9 +3,9 @@
 
 #include "app/cli/export_command.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 /// Plays the scenario and writes the file. Returns the exit code. Requires: a QApplication exists.
-int runExport(const ExportOptions& options, const DisplayOptions& display);
+int runExport(const cli::ExportOptions& options, const cli::DisplayOptions& display);
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -4,17 +4,18 @@
 #include "app/shell/branch_controller.h"
 #include "app/workspaces/learn/worksheet.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 ExportedRun::ExportedRun(const trace::EnsembleSettings& settings, const Theme& theme) : m_run(settings) {
     m_live.setAppearance({theme, false});
-    QObject::connect(&m_run.viewState, &ViewState::cursorChanged, &m_run.index, [this] { m_run.seekToCursor(); });
+    QObject::connect(&m_run.viewState, &model::ViewState::cursorChanged, &m_run.index,
+                     [this] { m_run.seekToCursor(); });
 }
 
 void ExportedRun::show(const scenario::Scenario& file, const scenario::SavedView& view, const trace::Batch& trace) {
-    m_live.branches().setBranches(namedHeadersOf(BranchTree(file, view.branch)), view.branch, false);
+    m_live.branches().setBranches(namedHeadersOf(backend::BranchTree(file, view.branch)), view.branch, false);
     m_run.viewState.setSequenceDiagramShown(view.showsSequenceDiagram);
-    m_run.viewState.displayZnode(toQString(view.znode));
+    m_run.viewState.displayZnode(model::toQString(view.znode));
     m_run.append(trace);
     if (view.rival && !view.besideBranch) showRival(file.config, *view.rival, trace);
 }
@@ -23,10 +24,10 @@ void ExportedRun::showRival(const simulator::SimulatorConfig& own, RivalProtocol
     const simulator::SimulatorConfig config = scenario::withProtocol(own, protocol);
     m_live.branches().setComparison(nullptr);
     m_live.branches().setProtocols({{own.protocol, own.variant}});
-    BranchComparison& rival =
+    model::BranchComparison& rival =
         m_comparison.emplace(m_run, m_live, protocol, simulator::Simulator(config).ensembleSettings());
-    rival.context().run.append(
-        repeatCommands(trace, m_run.index.tables(), config, std::bind_front(&BranchComparison::noteRefusal, &rival)));
+    rival.context().run.append(backend::repeatCommands(trace, m_run.index.tables(), config,
+                                                       std::bind_front(&model::BranchComparison::noteRefusal, &rival)));
     m_live.branches().setComparison(&rival);
 }
 
@@ -36,38 +37,39 @@ void ExportedRun::showBeside(std::size_t branch, const trace::Batch& trace) {
     m_live.branches().setComparison(&*m_comparison);
 }
 
-std::shared_ptr<ExportJob> ExportedRun::exportTo(const QString& path, const ExportRequest& request,
-                                                 const Cursor& cursor) {
-    const ViewContext context{m_run, m_sink, m_live};
+std::shared_ptr<views::ExportJob> ExportedRun::exportTo(const QString& path, const views::ExportRequest& request,
+                                                        const Cursor& cursor) {
+    const model::ViewContext context{m_run, m_sink, m_live};
     m_slide.emplace(context);
     m_run.viewState.setCursor(cursor);
     return {shared_from_this(), &m_job.emplace(context, *m_slide, request, path)};
 }
 
-Result<std::shared_ptr<ExportJob>> exportLessonPage(const scenario::Scenario& lesson, const Theme& theme,
-                                                    const QString& path) {
-    const auto played = playWholeLesson(scenario::selectBranch(lesson, 0));
+Result<std::shared_ptr<views::ExportJob>> exportLessonPage(const scenario::Scenario& lesson, const Theme& theme,
+                                                           const QString& path) {
+    const auto played = backend::playWholeLesson(scenario::selectBranch(lesson, 0));
     QS_TRY(played);
     const auto run = std::make_shared<ExportedRun>(played->settings, theme);
     run->show(lesson, {.rival = lesson.view ? lesson.view->rival : std::nullopt}, played->batch);
-    ExportRequest request{.format = ExportFormat::Html, .to = played->batch.endTime, .title = translated(lesson.name)};
+    views::ExportRequest request{
+        .format = views::ExportFormat::Html, .to = played->batch.endTime, .title = model::translated(lesson.name)};
     auto stop = played->lessonStops.begin();
     for (const LessonPage& page : played->pages) {
-        request.stops.push_back({*stop++, quizHtml(page)});
+        request.stops.push_back({*stop++, workspaces::quizHtml(page)});
         if (page.rival)
             request.stops.back().prepare =
                 std::bind_front(&ExportedRun::showRival, run.get(), lesson.config, *page.rival, played->batch);
-        request.stops.push_back({*stop++, explanationHtml(page)});
+        request.stops.push_back({*stop++, workspaces::explanationHtml(page)});
     }
     // As in the window, the last explanation shows the first two branches side by side.
     if (lesson.branches.size() > 1) {
-        const auto other = playScenario(scenario::selectBranch(lesson, 1), request.to);
+        const auto other = backend::playScenario(scenario::selectBranch(lesson, 1), request.to);
         QS_TRY(other);
         request.stops.back().prepare = std::bind_front(&ExportedRun::showBeside, run.get(), 1U, other->batch);
     }
-    if (const QString recap = recapHtml(lesson.recap); !recap.isEmpty())
+    if (const QString recap = workspaces::recapHtml(lesson.recap); !recap.isEmpty())
         request.stops.push_back({played->lessonStops.back(), recap});
     return run->exportTo(path, request, played->lessonStops.front());
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -5,34 +5,35 @@
 #include "app/model/run/branch_comparison.h"
 #include "app/views/run/export/export_job.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 class ExportedRun : public std::enable_shared_from_this<ExportedRun> {
 public:
     /// Requires: the object is owned by a std::shared_ptr.
     ExportedRun(const trace::EnsembleSettings& settings, const Theme& theme);
 
-    Run& run() { return m_run; }
+    model::Run& run() { return m_run; }
     /// Shows `trace`, which is that of the view's branch of `file`, and the protocol that the view compares it with.
     void show(const scenario::Scenario& file, const scenario::SavedView& view, const trace::Batch& trace);
     /// Shows what another protocol does with the commands in `trace`, which is the run of `own`.
     void showRival(const simulator::SimulatorConfig& own, RivalProtocol protocol, const trace::Batch& trace);
     void showBeside(std::size_t branch, const trace::Batch& trace);
     /// Starts the export. The result keeps this object alive. Requires: the run has the records of the span.
-    std::shared_ptr<ExportJob> exportTo(const QString& path, const ExportRequest& request, const Cursor& cursor);
+    std::shared_ptr<views::ExportJob> exportTo(const QString& path, const views::ExportRequest& request,
+                                               const Cursor& cursor);
 
 private:
-    Run m_run;
-    LiveStatus m_live;
-    ReadOnlySink m_sink;
-    std::optional<BranchComparison> m_comparison;
-    std::optional<Slide> m_slide;
-    std::optional<ExportJob> m_job;
+    model::Run m_run;
+    model::LiveStatus m_live;
+    model::ReadOnlySink m_sink;
+    std::optional<model::BranchComparison> m_comparison;
+    std::optional<views::Slide> m_slide;
+    std::optional<views::ExportJob> m_job;
 };
 
 /// Starts to export a whole lesson as a web page with its questions, feedback, explanations and recap. Fails if the
 /// lesson does.
-Result<std::shared_ptr<ExportJob>> exportLessonPage(const scenario::Scenario& lesson, const Theme& theme,
-                                                    const QString& path);
+Result<std::shared_ptr<views::ExportJob>> exportLessonPage(const scenario::Scenario& lesson, const Theme& theme,
+                                                           const QString& path);
 
-}  // namespace qs::app
+}  // namespace qs::shell

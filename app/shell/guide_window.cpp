@@ -13,7 +13,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/window_placement.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
@@ -28,7 +28,7 @@ QString fragmentOf(const QString& heading) {
 
 }  // namespace
 
-GuideWindow::GuideWindow(QWidget* parent) : QDialog(parent), m_page(named(new QTextBrowser(this), u"guidePage"_s)) {
+GuideWindow::GuideWindow(QWidget* parent) : QDialog(parent), m_page(ui::named(new QTextBrowser(this), u"guidePage"_s)) {
     setWindowTitle(tr("Guide"));
     m_page->setOpenLinks(false);
     const int em = fontMetrics().height();
@@ -41,14 +41,14 @@ GuideWindow::GuideWindow(QWidget* parent) : QDialog(parent), m_page(named(new QT
     contents->setAutoDefault(false);
     back->setAutoDefault(false);
     buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
-    vbox(this, {{m_page, 1}, buttons});
+    ui::vbox(this, {{m_page, 1}, buttons});
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(contents, &QPushButton::clicked, m_page, &QTextBrowser::home);
     connect(back, &QPushButton::clicked, m_page, &QTextBrowser::backward);
     connect(m_page, &QTextBrowser::backwardAvailable, back, &QPushButton::setEnabled);
     connect(m_page, &QTextBrowser::anchorClicked, this, &GuideWindow::openLink);
     connect(m_page, &QTextBrowser::sourceChanged, this, &GuideWindow::applySpacing);
-    resize(QSize(em * 46, em * 44).boundedTo(maxSizeOnScreen(*this)));
+    resize(QSize(em * 46, em * 44).boundedTo(ui::maxSizeOnScreen(*this)));
     m_page->setSource(QUrl(u"qrc%1/index.md"_s.arg(directory())));
     m_page->setFocus();
 }
@@ -57,9 +57,9 @@ QString GuideWindow::directory() {
     return u":/guide/"_s + tr("en", "folder of the guide in this language");
 }
 
-QList<LessonEntry> GuideWindow::sections() {
+QList<workspaces::LessonEntry> GuideWindow::sections() {
     static const QRegularExpression linkTarget(uR"(\]\([^)]*\))"_s);
-    QList<LessonEntry> out;
+    QList<workspaces::LessonEntry> out;
     for (const QFileInfo& page : QDir(directory()).entryInfoList()) {
         QFile file(page.filePath());
         if (page.baseName() == u"index" || !file.open(QIODevice::ReadOnly)) continue;
@@ -124,6 +124,6 @@ void GuideWindow::applySpacing() {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_guide_window.cpp"

@@ -8,14 +8,14 @@ class QTextBrowser;
 
 #include "app/workspaces/learn/lesson_card.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 class GuideWindow : public QDialog {
     Q_OBJECT
 public:
     explicit GuideWindow(QWidget* parent);
     /// Returns every section of the guide, with its text as keywords.
-    static QList<LessonEntry> sections();
+    static QList<workspaces::LessonEntry> sections();
     /// Opens one of sections(), and selects the first word of `search` in it.
     void showSection(const QString& link, const QString& search);
 
@@ -31,4 +31,4 @@ private:
     QTextBrowser* m_page;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -2,7 +2,7 @@
 
 #include "app/model/store/text.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 namespace {
 
@@ -10,34 +10,36 @@ constexpr int FrameMs = 16;
 
 }  // namespace
 
-HistoryFeed::HistoryFeed(BackendHandle& handle, Run& run, LiveStatus& live, const HistoryPagerOptions& options)
+HistoryFeed::HistoryFeed(backend::BackendHandle& handle, model::Run& run, model::LiveStatus& live,
+                         const backend::HistoryPagerOptions& options)
     : m_handle(handle), m_run(run), m_live(live), m_pager(handle.backend(), options) {
     m_wall.start();
     m_frame.setTimerType(Qt::PreciseTimer);
     m_frame.setInterval(FrameMs);
     connect(&m_frame, &QTimer::timeout, this, &HistoryFeed::updateDisplayTime);
-    connect(&m_pager, &HistoryPager::updateReady, this, [this](const HistoryUpdatePtr& update) {
+    connect(&m_pager, &backend::HistoryPager::updateReady, this, [this](const HistoryUpdatePtr& update) {
         m_updates.push_back(update);
         m_nextUpdate.start();
     });
-    connect(&m_pager, &HistoryPager::problemFound, this, [this](const Text& problem) {
-        m_live.appendConsoleLine(translated(problem));
-        emit m_live.noticePosted(translated(problem));
+    connect(&m_pager, &backend::HistoryPager::problemFound, this, [this](const Text& problem) {
+        m_live.appendConsoleLine(model::translated(problem));
+        emit m_live.noticePosted(model::translated(problem));
     });
-    connect(&m_run.viewState, &ViewState::cursorChanged, this, [this] {
-        callPager([cursor = m_run.viewState.cursor()](HistoryPager& pager) { pager.setCursor(cursor); });
+    connect(&m_run.viewState, &model::ViewState::cursorChanged, this, [this] {
+        callPager([cursor = m_run.viewState.cursor()](backend::HistoryPager& pager) { pager.setCursor(cursor); });
     });
-    connect(&handle.backend().timeSignals, &TimeSignals::speedChanged, this, [this](double speed, const Text& why) {
-        m_clock.setSpeed(speed, wallUs());
-        SpeedStatus now = m_live.speed();
-        now.currentSpeed = speed;
-        now.reason = why;
-        m_live.setSpeed(now);
-        updateDisplayTime();
-    });
+    connect(&handle.backend().timeSignals, &backend::TimeSignals::speedChanged, this,
+            [this](double speed, const Text& why) {
+                m_clock.setSpeed(speed, wallUs());
+                model::SpeedStatus now = m_live.speed();
+                now.currentSpeed = speed;
+                now.reason = why;
+                m_live.setSpeed(now);
+                updateDisplayTime();
+            });
 }
 
-void HistoryFeed::callPager(std::function<void(HistoryPager&)> call) {
+void HistoryFeed::callPager(std::function<void(backend::HistoryPager&)> call) {
     m_handle.backend().post([pager = &m_pager, call = std::move(call)] { call(*pager); });
 }
 
@@ -56,10 +58,10 @@ void HistoryFeed::applyNextUpdate() {
     } else {
         m_nextUpdate.start();
     }
-    callPager(&HistoryPager::acknowledge);
+    callPager(&backend::HistoryPager::acknowledge);
     emit updateReady(*update);
     if (m_live.speedSetting().pausesAtCaptions && !update->batch.records.empty())
-        m_handle.call(&TimeControl::resumeAfter, m_run.newestSeq());
+        m_handle.call(&backend::TimeControl::resumeAfter, m_run.newestSeq());
     m_newestTime = std::max(update->isNewRun ? VirtualTime() : m_newestTime, update->batch.endTime);
     if (update->isNewRun) return resetClock();
     m_clock.onBatchReceived(m_newestTime, wallUs());
@@ -84,6 +86,6 @@ void HistoryFeed::updateDisplayTime() {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_history_feed.cpp"

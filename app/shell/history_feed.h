@@ -13,16 +13,17 @@
 #include "app/shell/canvas_clock.h"
 #include "app/ui/widgets/single_shot_timer.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 class HistoryFeed : public QObject {
     Q_OBJECT
 public:
     /// All references must outlive this object, and the backend must have stopped before it is destroyed.
-    HistoryFeed(BackendHandle& handle, Run& run, LiveStatus& live, const HistoryPagerOptions& options);
+    HistoryFeed(backend::BackendHandle& handle, model::Run& run, model::LiveStatus& live,
+                const backend::HistoryPagerOptions& options);
 
     /// Queues a call of the pager on the backend's thread.
-    void callPager(std::function<void(HistoryPager&)> call);
+    void callPager(std::function<void(backend::HistoryPager&)> call);
     /// Emits updateReady() for all updates that have arrived.
     void applyPendingUpdates();
     /// Lets the displayed time go back, to the end of another branch.
@@ -31,23 +32,23 @@ public:
 
 signals:
     /// The receiver must apply the update to the run before it returns.
-    void updateReady(const qs::app::HistoryUpdate& update);
+    void updateReady(const qs::HistoryUpdate& update);
 
 private:
     qint64 wallUs() const { return m_wall.nsecsElapsed() / 1000; }
     void applyNextUpdate();
     void updateDisplayTime();
 
-    BackendHandle& m_handle;
-    const Run& m_run;
-    LiveStatus& m_live;
-    HistoryPager m_pager;
+    backend::BackendHandle& m_handle;
+    const model::Run& m_run;
+    model::LiveStatus& m_live;
+    backend::HistoryPager m_pager;
     CanvasClock m_clock;
     QElapsedTimer m_wall;
     QTimer m_frame;                          ///< Advances the animation between batches.
     VirtualTime m_newestTime;                ///< The latest time that an update has reached.
     std::deque<HistoryUpdatePtr> m_updates;  ///< Updates that have been received but not applied.
-    SingleShotTimer m_nextUpdate{this, &HistoryFeed::applyNextUpdate};
+    ui::SingleShotTimer m_nextUpdate{this, &HistoryFeed::applyNextUpdate};
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

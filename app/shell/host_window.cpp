@@ -11,7 +11,7 @@
 #include <QProcess>
 #endif
 
-namespace qs::app {
+namespace qs::shell {
 
 namespace {
 
@@ -38,7 +38,7 @@ void HostWindow::setContent(QWidget& content) {
     content.show();
     if (isFirst) {
         restoreGeometry(QSettings().value(GeometryKey).toByteArray());
-        ensureOnScreen(*this);  // the screen may be smaller than at the last launch
+        ui::ensureOnScreen(*this);  // the screen may be smaller than at the last launch
         show();
     }
     if (focused) focused->setFocus();
@@ -65,6 +65,6 @@ void HostWindow::closeEvent(QCloseEvent* event) {
     event->setAccepted(!m_content || m_content->close());
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_host_window.cpp"

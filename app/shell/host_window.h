@@ -11,7 +11,7 @@
 
 class QVBoxLayout;
 
-namespace qs::app {
+namespace qs::shell {
 
 class HostWindow : public QWidget {
     Q_OBJECT
@@ -22,7 +22,7 @@ public:
     /// the caller deletes `content` before this window.
     void setContent(QWidget& content);
     void saveGeometryToSettings() const;
-    const std::shared_ptr<SharedComparison>& sharedComparison() const { return m_comparison; }
+    const std::shared_ptr<workspaces::SharedComparison>& sharedComparison() const { return m_comparison; }
     const std::shared_ptr<DesktopState>& desktopState() const { return m_desktop; }
     /// Returns whether the previous main window was in presenter mode, so that the next one can restore it.
     bool restoresPresenterMode() const { return m_wasPresenting; }
@@ -41,8 +41,8 @@ private:
     QPointer<QWidget> m_content;
     bool m_wasPresenting = false;
     QString m_previousPage;
-    const std::shared_ptr<SharedComparison> m_comparison = std::make_shared<SharedComparison>();
+    const std::shared_ptr<workspaces::SharedComparison> m_comparison = std::make_shared<workspaces::SharedComparison>();
     const std::shared_ptr<DesktopState> m_desktop = std::make_shared<DesktopState>();
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -5,13 +5,13 @@
 #include "app/common/lesson_state.h"
 #include "app/model/run/live_status.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 class LessonController : public QObject {
     Q_OBJECT
 public:
     /// All references must outlive this object.
-    LessonController(BackendHandle& handle, LiveStatus& live, LessonState& lesson, bool hasBranches);
+    LessonController(backend::BackendHandle& handle, model::LiveStatus& live, LessonState& lesson, bool hasBranches);
 
     bool isFinished() const { return m_lesson.position().stage == LessonPosition::Stage::Finished; }
     /// Tells the student what to do instead of an action that the lesson has refused.
@@ -26,4 +26,4 @@ private:
     const LessonState& m_lesson;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -18,31 +18,31 @@
 #include "app/ui/frame/window_frame.h"
 #include "app/views/playback/playback_controller.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-HistoryPagerOptions pagerOptionsOf(const AnyBackendOptions& backendOptions) {
-    const Capabilities capabilities = capabilitiesOf(backendOptions);
+backend::HistoryPagerOptions pagerOptionsOf(const backend_factory::AnyBackendOptions& backendOptions) {
+    const Capabilities capabilities = backend_factory::capabilitiesOf(backendOptions);
     const QString cache = QStandardPaths::writableLocation(QStandardPaths::CacheLocation);
     QDir().mkpath(cache);
-    return {{settingsOf(backendOptions), 0, capabilities.tracesAllReads},
+    return {{backend_factory::settingsOf(backendOptions), 0, capabilities.tracesAllReads},
             capabilities.hasTimeControl,
             findScratchDirectory(cache),
             Preferences().historyLimits()};
 }
 
-std::optional<EnsembleOptions> initialOptionsOf(const AnyBackendOptions& backendOptions) {
-    const auto* simulator = std::get_if<SimulatorBackendOptions>(&backendOptions);
+std::optional<workspaces::EnsembleOptions> initialOptionsOf(const backend_factory::AnyBackendOptions& backendOptions) {
+    const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
     if (!simulator) return std::nullopt;
-    return EnsembleOptions{configOf(*simulator), simulator->clientPort, false};
+    return workspaces::EnsembleOptions{backend::configOf(*simulator), simulator->clientPort, false};
 }
 
-BranchTree branchesOf(const AnyBackendOptions& backendOptions) {
-    const auto* simulator = std::get_if<SimulatorBackendOptions>(&backendOptions);
-    return simulator ? simulator->branches : BranchTree();
+backend::BranchTree branchesOf(const backend_factory::AnyBackendOptions& backendOptions) {
+    const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
+    return simulator ? simulator->branches : backend::BranchTree();
 }
 
 }  // namespace
@@ -50,17 +50,17 @@ BranchTree branchesOf(const AnyBackendOptions& backendOptions) {
 QString EnsembleSink::disabledReason(const command::Command& command) const {
     const Text reason = m_handle.backend().unsupportedReason(command);
     if (reason.empty()) return {};
-    QString sentence = translated(reason);
+    QString sentence = model::translated(reason);
     sentence[0] = sentence[0].toUpper();  // the reason is shown as a sentence
     return sentence;
 }
 
-LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& hostWindow, ThemeManager& theme,
-                         LanguageManager& language, ReopenCallback reopen, StartMode startMode,
+LiveSession::LiveSession(const backend_factory::AnyBackendOptions& backendOptions, HostWindow& hostWindow,
+                         ThemeManager& theme, LanguageManager& language, ReopenCallback reopen, StartMode startMode,
                          std::optional<quint16> port)
-    : m_handle(makeBackend(backendOptions)),
+    : m_handle(backend_factory::makeBackend(backendOptions)),
       m_sink(m_handle),
-      m_run(settingsOf(backendOptions)),
+      m_run(backend_factory::settingsOf(backendOptions)),
       m_info(windowInfoFor(backendOptions)),
       m_initialOptions(initialOptionsOf(backendOptions)),
       m_port(port),
@@ -102,7 +102,8 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
     // Queued, because rebuild() deletes the old window, including the menu or dialog in which the user selected the
     // language.
     connect(&language, &LanguageManager::languageChanged, this, &LiveSession::rebuild, Qt::QueuedConnection);
-    if (const auto* simulator = std::get_if<SimulatorBackendOptions>(&backendOptions)) startSimulator(*simulator);
+    if (const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions))
+        startSimulator(*simulator);
     if (!m_info.recordingFile.isEmpty()) m_window->runFiles().addRecentFile(m_info.recordingFile, false);
     if (!m_info.exposureWarning.isEmpty()) emit m_live.noticePosted(m_info.exposureWarning);
 }
@@ -139,20 +140,20 @@ void LiveSession::stopEnsemble() {
     m_window->setEnabled(false);
 }
 
-void LiveSession::startSimulator(const SimulatorBackendOptions& simulator) {
+void LiveSession::startSimulator(const backend::SimulatorBackendOptions& simulator) {
     m_live.setSpeedSetting(simulator.speed);
     if (simulator.scenario) {
         if (!simulator.scenario->file.empty())
             m_window->runFiles().addRecentFile(QString::fromStdString(simulator.scenario->file), simulator.isReplay);
-        m_run.markAsReplay(lastExternalConnection(*simulator.scenario));
+        m_run.markAsReplay(backend::lastExternalConnection(*simulator.scenario));
     }
     m_isReplaying = simulator.isReplay && !m_challenge;
     if (m_isReplaying) emit m_live.noticePosted(MainWindow::tr("Replaying the run..."));
     // In Raft's paper, heartbeats are a part of the protocol.
-    if (configOf(simulator).variant == ProtocolVariant::BasicRaft && !m_info.lesson)
+    if (backend::configOf(simulator).variant == ProtocolVariant::BasicRaft && !m_info.lesson)
         m_run.viewState.setPingsShown(true);
     m_savedView = simulator.view;
-    m_branches.offerRivalsOf(configOf(simulator));
+    m_branches.offerRivalsOf(backend::configOf(simulator));
     if (m_savedView && m_savedView->rival && !m_isReplaying) emit m_live.branches().rivalRequested(*m_savedView->rival);
     updateBranchMode();
 }
@@ -163,7 +164,7 @@ void LiveSession::startLesson() {
     connect(&*m_lesson, &LessonController::advanced, this, [this] {
         const LessonPage* page = m_info.lesson->page();
         const auto rival = page ? page->rival : std::nullopt;
-        const BranchComparison* shown = m_live.branches().comparison();
+        const model::BranchComparison* shown = m_live.branches().comparison();
         if (rival && (!shown || shown->rival() != rival)) emit m_live.branches().rivalRequested(*rival);
     });
     connect(&*m_lesson, &LessonController::resumeRequested, this, [this] {
@@ -173,7 +174,7 @@ void LiveSession::startLesson() {
 
 void LiveSession::updateBranchMode() {
     const bool isAllowed = !m_isReplaying && !m_challenge && (!m_lesson || m_lesson->isFinished());
-    m_live.branches().setMode(isAllowed ? BranchState::Mode::Ready : BranchState::Mode::Unavailable);
+    m_live.branches().setMode(isAllowed ? model::BranchState::Mode::Ready : model::BranchState::Mode::Unavailable);
 }
 
 LiveSession::~LiveSession() {
@@ -182,18 +183,18 @@ LiveSession::~LiveSession() {
 
 void LiveSession::openWindow() {
     m_live.setHintedCommand({});
-    auto window = std::make_unique<MainWindow>(m_info, ViewContext{m_run, m_sink, m_live}, m_theme, m_language);
+    auto window = std::make_unique<MainWindow>(m_info, model::ViewContext{m_run, m_sink, m_live}, m_theme, m_language);
     if (m_window) window->takeUnsavedTextFrom(*m_window);
     m_window = std::move(window);
     connectWindowSignals();
     m_saver.setWindow(*m_window);
     if (m_initialOptions) m_window->runFiles().setInitialOptions(*m_initialOptions);
     m_window->runFiles().setClientPortOverride(m_port);
-    connect(&m_window->frame(), &WindowFrame::workspaceOpened, this, [this](const Workspace& workspace) {
+    connect(&m_window->frame(), &ui::WindowFrame::workspaceOpened, this, [this](const ui::Workspace& workspace) {
         if (!workspace.showsEnsemble || m_started) return;
         start();
         // The user may have changed the speed on the Start tab.
-        m_handle.call(&TimeControl::setSpeed, m_live.speedSetting());
+        m_handle.call(&backend::TimeControl::setSpeed, m_live.speedSetting());
     });
     connect(m_window.get(), &MainWindow::closed, this, [this] {
         saveLayout();
@@ -217,53 +218,57 @@ void LiveSession::rebuild() {
 
 /// A simulator that has failed cannot save its run, so the other branches are kept in the recent files at once.
 void LiveSession::showFailure(const Text& why) {
-    if (const BranchTree& tree = m_branches.tree(); tree.headers().size() > 1 && m_run.hasUnsavedChanges())
-        m_window->runFiles().keepRun(toQString(scenario::format(tree.toScenario(tree.runOf(tree.current())))));
-    m_live.setFailureReason(translated(why));
+    if (const backend::BranchTree& tree = m_branches.tree(); tree.headers().size() > 1 && m_run.hasUnsavedChanges())
+        m_window->runFiles().keepRun(model::toQString(scenario::format(tree.toScenario(tree.runOf(tree.current())))));
+    m_live.setFailureReason(model::translated(why));
 }
 
 void LiveSession::connectBackendSignals() {
-    Backend& backend = m_handle.backend();
-    connect(&backend.timeSignals, &TimeSignals::externalClientDelayed, this, [this](bool waits) {
+    backend::Backend& backend = m_handle.backend();
+    connect(&backend.timeSignals, &backend::TimeSignals::externalClientDelayed, this, [this](bool waits) {
         m_live.setExternalClientWaiting(waits);
         if (waits)
             emit m_live.noticePosted(
                 MainWindow::tr("An external client is waiting because the simulation is slowed down. Click the speed "
                                "button to run in real time."));
     });
-    connect(&backend, &Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
-        const QString message = translated(text);
-        m_live.reportCommandResult(command, ok, message);
-        if (ok) return m_run.markModified();
-        const bool isOffTask = m_lesson && text.phrase == Phrase::CommandIsOffTask;
-        emit m_live.noticePosted(isOffTask ? m_lesson->offTaskHint() : MainWindow::tr("Failed: %1").arg(message));
-    });
-    connect(&backend, &Backend::messageLogged, this, [this](const Text& line) {
-        const QString message = translated(line);
-        if (line.phrase == Phrase::ClientResponse && m_live.branches().mode() == BranchState::Mode::Replaying) return;
+    connect(
+        &backend, &backend::Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
+            const QString message = model::translated(text);
+            m_live.reportCommandResult(command, ok, message);
+            if (ok) return m_run.markModified();
+            const bool isOffTask = m_lesson && text.phrase == Phrase::CommandIsOffTask;
+            emit m_live.noticePosted(isOffTask ? m_lesson->offTaskHint() : MainWindow::tr("Failed: %1").arg(message));
+        });
+    connect(&backend, &backend::Backend::messageLogged, this, [this](const Text& line) {
+        const QString message = model::translated(line);
+        if (line.phrase == Phrase::ClientResponse && m_live.branches().mode() == model::BranchState::Mode::Replaying)
+            return;
         m_live.appendConsoleLine(message);
         if (line.phrase != Phrase::ClientResponse)  // client responses already appear in the trace
             emit m_live.noticePosted(message);
     });
-    connect(&backend.scenarioSignals, &ScenarioSignals::scenarioInterrupted, this,
+    connect(&backend.scenarioSignals, &backend::ScenarioSignals::scenarioInterrupted, this,
             [this] { emit m_live.noticePosted(MainWindow::tr("The scenario has ended. You are in control now.")); });
-    connect(&backend, &Backend::rateMeasured, this, [this](double records) {
-        SpeedStatus now = m_live.speed();
+    connect(&backend, &backend::Backend::rateMeasured, this, [this](double records) {
+        model::SpeedStatus now = m_live.speed();
         now.recordsPerSecond = records;
         m_live.setSpeed(now);
     });
-    connect(&backend.serverSignals, &ServerSignals::clusterRestarted, this, [this] {
+    connect(&backend.serverSignals, &backend::ServerSignals::clusterRestarted, this, [this] {
         emit m_window->runFiles().clusterRequested(m_info.clusterName, m_window->frame().currentWorkspace().name);
     });
-    connect(&backend.serverSignals, &ServerSignals::usageMeasured, &m_live, &LiveStatus::setReplicaUsage);
-    connect(&backend.serverSignals, &ServerSignals::readTracingChanged, &m_live, &LiveStatus::setTracingReads);
-    connect(&m_live, &LiveStatus::readTracingRequested, this,
-            [this](bool on) { m_handle.call(&ReadTracingControl::setReadTracing, on); });
-    connect(&backend.timeSignals, &TimeSignals::goalReached, this, &LiveSession::stopAt);
-    connect(&backend, &Backend::failed, this, &LiveSession::showFailure);
-    connect(&backend, &Backend::startFailed, this, &LiveSession::showFailure);
-    connect(&backend, &Backend::endpointsChanged, &m_live, &LiveStatus::setEndpoints);
-    connect(&backend, &Backend::clientsChanged, this, [this](const QList<ExternalClient>& clients) {
+    connect(&backend.serverSignals, &backend::ServerSignals::usageMeasured, &m_live,
+            &model::LiveStatus::setReplicaUsage);
+    connect(&backend.serverSignals, &backend::ServerSignals::readTracingChanged, &m_live,
+            &model::LiveStatus::setTracingReads);
+    connect(&m_live, &model::LiveStatus::readTracingRequested, this,
+            [this](bool on) { m_handle.call(&backend::ReadTracingControl::setReadTracing, on); });
+    connect(&backend.timeSignals, &backend::TimeSignals::goalReached, this, &LiveSession::stopAt);
+    connect(&backend, &backend::Backend::failed, this, &LiveSession::showFailure);
+    connect(&backend, &backend::Backend::startFailed, this, &LiveSession::showFailure);
+    connect(&backend, &backend::Backend::endpointsChanged, &m_live, &model::LiveStatus::setEndpoints);
+    connect(&backend, &backend::Backend::clientsChanged, this, [this](const QList<ExternalClient>& clients) {
         m_live.setExternalClients(clients);
         if (!clients.isEmpty() && !std::exchange(m_hasAdaptedSpeed, true)) switchToRealTime();
     });
@@ -281,24 +286,26 @@ void LiveSession::switchToRealTime() {
 }
 
 void LiveSession::connectWindowSignals() {
-    const PlaybackController& time = m_window->playbackController();
-    connect(&time, &PlaybackController::speedRequested, this, [this](const SpeedSettings& pace) {
+    const views::PlaybackController& time = m_window->playbackController();
+    connect(&time, &views::PlaybackController::speedRequested, this, [this](const SpeedSettings& pace) {
         m_hasAdaptedSpeed = !m_live.externalClients().isEmpty();
-        m_handle.call(&TimeControl::setSpeed, pace);
+        m_handle.call(&backend::TimeControl::setSpeed, pace);
     });
-    connect(&time, &PlaybackController::stepEventRequested, this, [this] { m_handle.call(&TimeControl::stepEvent); });
-    connect(&time, &PlaybackController::stepMessageRequested, this,
-            [this] { m_handle.call(&TimeControl::stepMessage); });
-    connect(&time, &PlaybackController::runUntilRequested, this,
-            [this](const StopCondition& goal) { m_handle.call(&TimeControl::runUntil, goal); });
-    connect(&m_live, &LiveStatus::narrationRequested, m_window.get(),
-            [this](const QString& what) { m_handle.call(&RunRecorder::showCaption, what); });
+    connect(&time, &views::PlaybackController::stepEventRequested, this,
+            [this] { m_handle.call(&backend::TimeControl::stepEvent); });
+    connect(&time, &views::PlaybackController::stepMessageRequested, this,
+            [this] { m_handle.call(&backend::TimeControl::stepMessage); });
+    connect(&time, &views::PlaybackController::runUntilRequested, this,
+            [this](const StopCondition& goal) { m_handle.call(&backend::TimeControl::runUntil, goal); });
+    connect(&m_live, &model::LiveStatus::narrationRequested, m_window.get(),
+            [this](const QString& what) { m_handle.call(&backend::RunRecorder::showCaption, what); });
     connect(&m_window->presenterMode(), &PresenterMode::toggled, this, &LiveSession::startPresentation);
     const RunFiles& files = m_window->runFiles();
     connect(&files, &RunFiles::newWindowRequested, this, [this] { m_hostWindow.openNewWindow(); });
     connect(&m_window->preferences(), &Preferences::changed, this, [this] {
-        m_feed.callPager(
-            [limits = m_window->preferences().historyLimits()](HistoryPager& pager) { pager.setLimits(limits); });
+        m_feed.callPager([limits = m_window->preferences().historyLimits()](backend::HistoryPager& pager) {
+            pager.setLimits(limits);
+        });
     });
     // Use a queued connection, because the slot may delete the window, which owns the sender `files`.
     connect(&files, &RunFiles::openRequested, this, &LiveSession::switchTo, Qt::QueuedConnection);
@@ -333,6 +340,6 @@ void LiveSession::stopAt(quint64 record) {
     startPresentation();
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_live_session.cpp"

@@ -18,22 +18,25 @@
 #include "app/shell/run_saver.h"
 #include "app/shell/window_info.h"
 
-namespace qs::app {
-
+namespace qs {
 class LanguageManager;
+}
+
+namespace qs::shell {
+
 class MainWindow;
 class HostWindow;
 class ThemeManager;
 
 /// Forwards GUI commands to the backend as user commands.
-class EnsembleSink : public CommandSink {
+class EnsembleSink : public model::CommandSink {
 public:
-    explicit EnsembleSink(BackendHandle& handle) : m_handle(handle) {}
+    explicit EnsembleSink(backend::BackendHandle& handle) : m_handle(handle) {}
     void submit(const command::Command& command) override { m_handle.execute(command, trace::CommandSource::User); }
     QString disabledReason(const command::Command& command) const override;
 
 private:
-    BackendHandle& m_handle;
+    backend::BackendHandle& m_handle;
 };
 
 class LiveSession : public QObject {
@@ -49,13 +52,13 @@ public:
 
     /// Shows the main window in `hostWindow`. `port` is the client port from the command line. Requires: `hostWindow`,
     /// `theme` and `language` outlive the session.
-    LiveSession(const AnyBackendOptions& backendOptions, HostWindow& hostWindow, ThemeManager& theme,
+    LiveSession(const backend_factory::AnyBackendOptions& backendOptions, HostWindow& hostWindow, ThemeManager& theme,
                 LanguageManager& language, ReopenCallback reopen, StartMode startMode = StartMode::Immediately,
                 std::optional<quint16> port = {});
     ~LiveSession() override;
 
     MainWindow& window() { return *m_window; }
-    const Run& run() const { return m_run; }
+    const model::Run& run() const { return m_run; }
     RunSaver& saver() { return m_saver; }
     bool hasStarted() const { return m_started; }
     void saveLayout();
@@ -64,7 +67,7 @@ public:
 
 private:
     void start();
-    void startSimulator(const SimulatorBackendOptions& simulator);
+    void startSimulator(const backend::SimulatorBackendOptions& simulator);
     void startLesson();
     void openWindow();
     void restorePresenterMode();
@@ -81,13 +84,13 @@ private:
     /// Switches to another ensemble, file or challenge attempt.
     void switchTo(const OpenRequest& what);
 
-    BackendHandle m_handle;
+    backend::BackendHandle m_handle;
     EnsembleSink m_sink;
-    Run m_run;
-    LiveStatus m_live;
+    model::Run m_run;
+    model::LiveStatus m_live;
     WindowInfo m_info;
-    std::optional<EnsembleOptions> m_initialOptions;  ///< Set only for the simulator.
-    const std::optional<quint16> m_port;              ///< The client port from the command line.
+    std::optional<workspaces::EnsembleOptions> m_initialOptions;  ///< Set only for the simulator.
+    const std::optional<quint16> m_port;                          ///< The client port from the command line.
     HostWindow& m_hostWindow;
     HistoryFeed m_feed;
     BranchController m_branches;
@@ -106,4 +109,4 @@ private:
     std::unique_ptr<MainWindow> m_window;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -20,7 +20,7 @@
 #include "app/workspaces/remote/remote_ensembles.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
@@ -29,56 +29,58 @@ namespace {
 /// Saves whether the next launch should start a simulator immediately. If the user last ran a local cluster, the next
 /// launch shows the Start tab instead. An empty simulator on the same ports would make it look as if the cluster had
 /// lost its data.
-void saveStartupMode(const AnyBackendOptions& backendOptions) {
-    if (capabilitiesOf(backendOptions).isReadOnly) return;
-    QSettings().setValue(u"window/started"_s, capabilitiesOf(backendOptions).isInMemory);
+void saveStartupMode(const backend_factory::AnyBackendOptions& backendOptions) {
+    if (backend_factory::capabilitiesOf(backendOptions).isReadOnly) return;
+    QSettings().setValue(u"window/started"_s, backend_factory::capabilitiesOf(backendOptions).isInMemory);
 }
 
 }  // namespace
 
-int runGuiApplication(const Invocation& invocation) {
-    const auto* given = std::get_if<WindowOptions>(&invocation.options);
-    const auto* named = std::get_if<ClusterOptions>(&invocation.options);
-    const auto* remote = std::get_if<ConnectOptions>(&invocation.options);
-    const WindowOptions options = given ? *given : WindowOptions();
+int runGuiApplication(const cli::Invocation& invocation) {
+    const auto* given = std::get_if<cli::WindowOptions>(&invocation.options);
+    const auto* named = std::get_if<cli::ClusterOptions>(&invocation.options);
+    const auto* remote = std::get_if<cli::ConnectOptions>(&invocation.options);
+    const cli::WindowOptions options = given ? *given : cli::WindowOptions();
 
     UiSettings ui(invocation.display.language, invocation.display.theme);
-    if (isDataDirectoryPath(options.path)) {
-        (new DataDirectoryWindow(options.path, Preferences().historyLimits()))->show();
+    if (cluster::isDataDirectoryPath(options.path)) {
+        (new workspaces::DataDirectoryWindow(options.path, Preferences().historyLimits()))->show();
         return QApplication::exec();
     }
-    SimulatorBackendOptions simulator = simulatorOptionsOf(options.ensemble, Preferences().clientPort());
+    backend::SimulatorBackendOptions simulator = cli::simulatorOptionsOf(options.ensemble, Preferences().clientPort());
     simulator.speed.paused = options.startsPaused;
     simulator.speed.autoSlowMotion = !options.ensemble.speed;
     simulator.hasExampleTree = true;
-    std::optional<FileBackendOptions> recording;
-    if (isRecordedTrace(options.path)) {
-        const auto read = readFileBackendOptions(options.path);
-        if (!read) return failWith(read.error().message());
+    std::optional<backend::FileBackendOptions> recording;
+    if (recording::isRecordedTrace(options.path)) {
+        const auto read = backend::readFileBackendOptions(options.path);
+        if (!read) return process::failWith(read.error().message());
         recording = *read;
     } else if (!options.path.isEmpty()) {
-        const auto file = readScenario(options.path, io::PipePolicy::Allow);
-        if (!file) return failWith(file.error().message());
-        simulator =
-            withScenario(simulator, {*file, file->view && !isLesson(*file), 1, file->view ? file->view->branch : 0});
+        const auto file = backend::readScenario(options.path, io::PipePolicy::Allow);
+        if (!file) return process::failWith(file.error().message());
+        simulator = withScenario(
+            simulator, {*file, file->view && !backend::isLesson(*file), 1, file->view ? file->view->branch : 0});
         const Text problem =
-            portRangeError(simulator.clientPort, simulator.scenario->config.membership().allMembers().size());
-        if (options.ensemble.clientPort && !problem.empty()) return failWith(problem.english);
+            net::portRangeError(simulator.clientPort, simulator.scenario->config.membership().allMembers().size());
+        if (options.ensemble.clientPort && !problem.empty()) return process::failWith(problem.english);
     }
-    AnyBackendOptions backendOptions = recording ? AnyBackendOptions(*recording) : simulator;
+    backend_factory::AnyBackendOptions backendOptions =
+        recording ? backend_factory::AnyBackendOptions(*recording) : simulator;
     if (named) {
-        const auto cluster = Cluster::open(named->name);
+        const auto cluster = cluster::Cluster::open(named->name);
         const auto servers = cluster ? cluster->servers() : cluster.error();
-        if (!servers) return failWith(servers.error().message());
-        if (const auto error = DaemonConnection::checkRunning(*cluster).failure())
-            return failWith(error->message(), ExitRefused);
-        backendOptions = DaemonBackendOptions{*cluster, *servers};
+        if (!servers) return process::failWith(servers.error().message());
+        if (const auto error = cluster::DaemonConnection::checkRunning(*cluster).failure())
+            return process::failWith(error->message(), process::ExitRefused);
+        backendOptions = cluster::DaemonBackendOptions{*cluster, *servers};
     }
     SessionSwitcher sessions(ui, simulator, options.ensemble.clientPort);
     QObject::connect(&sessions, &SessionSwitcher::sessionReplaced, saveStartupMode);
     const bool startsImmediately = !remote && QSettings().value(u"window/started"_s).toBool();
     if (!remote) saveStartupMode(backendOptions);
-    const bool chosen = options.hasChosenEnsemble || simulator.scenario || !capabilitiesOf(backendOptions).isInMemory;
+    const bool chosen =
+        options.hasChosenEnsemble || simulator.scenario || !backend_factory::capabilitiesOf(backendOptions).isInMemory;
     sessions.start(backendOptions, startsImmediately || chosen ? LiveSession::StartMode::Immediately
                                                                : LiveSession::StartMode::OnDemand);
     HostWindow& window = sessions.hostWindow();
@@ -86,4 +88,4 @@ int runGuiApplication(const Invocation& invocation) {
     return QApplication::exec();
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

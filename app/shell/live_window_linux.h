@@ -3,10 +3,10 @@
 
 #include "app/cli/arguments.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 /// Runs the event loop until the window is closed. Returns 0, or an exit code if the file or cluster cannot be opened.
 /// Requires: a QApplication exists and its event loop is not running yet.
-int runGuiApplication(const Invocation& invocation);
+int runGuiApplication(const cli::Invocation& invocation);
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -20,7 +20,13 @@
 
 namespace {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::backend;
+using namespace qs::cli;
+using namespace qs::process;
+using namespace qs::shell;
+using namespace qs::ui;
+using namespace qs::workspaces;
 
 /// Makes the fonts of the relocatable bundle available. Does nothing in other installations. Must be called before the
 /// QApplication is created.
@@ -38,7 +44,7 @@ void useBundledFonts() {
 int report(const CompareOptions& options, const DisplayOptions& display) {
     const LanguageManager language(display.language);
     applyTheme(lightTheme());
-    return exitCodeOf(runAndWriteReport(options.comparisonPath, options.reportPath));
+    return process::exitCodeOf(runAndWriteReport(options.comparisonPath, options.reportPath));
 }
 
 /// Renders the main window at one virtual time of a scenario to a PNG file. No display, clock or thread is involved, so
@@ -46,9 +52,10 @@ int report(const CompareOptions& options, const DisplayOptions& display) {
 int renderScreenshot(const WindowOptions& options, const DisplayOptions& display) {
     const auto scene = SnapshotWindow::open({options.path, options.screenshotTime.value_or(qs::VirtualTime()),
                                              display.theme, display.language, options.screenshotSize});
-    if (!scene) return failWith(scene.error().message());
+    if (!scene) return process::failWith(scene.error().message());
     const QPixmap image = (*scene)->window().grab();
-    return exitCodeOf(saveFile(options.screenshotPath, [&image](QIODevice& out) { image.save(&out, "PNG"); }), 1);
+    return process::exitCodeOf(saveFile(options.screenshotPath, [&image](QIODevice& out) { image.save(&out, "PNG"); }),
+                               1);
 }
 
 /// Writes the worksheet of a lesson to a PDF file. Returns 0 on success, 1 if the file cannot be written, or 2 if the
@@ -57,11 +64,11 @@ int printWorksheet(const WindowOptions& options, const DisplayOptions& display) 
     const LanguageManager language(display.language);
     applyTheme(lightTheme());
     const auto scenario = readScenario(options.path, qs::io::PipePolicy::Allow);
-    if (!scenario) return failWith(scenario.error().message());
+    if (!scenario) return process::failWith(scenario.error().message());
     if (!isLesson(*scenario))
-        return failWith(options.path.toStdString() +
-                        ": cannot create a worksheet because the scenario has no questions");
-    return exitCodeOf(saveWorksheet(*scenario, options.worksheetPath), 1);
+        return process::failWith(options.path.toStdString() +
+                                 ": cannot create a worksheet because the scenario has no questions");
+    return process::exitCodeOf(saveWorksheet(*scenario, options.worksheetPath), 1);
 }
 
 /// Renders a report, an export, a worksheet or a screenshot. Needs no display.
@@ -90,7 +97,8 @@ bool displayMissing() {
 }
 
 int window(int argc, char** argv, const Invocation& invocation) {
-    if (displayMissing()) return failWith("no display: set DISPLAY, or use a subcommand such as 'run' or 'cluster'");
+    if (displayMissing())
+        return process::failWith("no display: set DISPLAY, or use a subcommand such as 'run' or 'cluster'");
     const QApplication application(argc, argv);
     QApplication::setDesktopFileName(QStringLiteral("quorumscope"));
     importIniSettings();
@@ -107,5 +115,5 @@ int draw(int argc, char** argv, const Invocation& invocation) {
 
 // NOLINTNEXTLINE(bugprone-exception-escape): An exception is a bug, which should produce a core dump.
 int main(int argc, char** argv) {
-    return runCommandLine(argc, argv, draw);
+    return cli::runCommandLine(argc, argv, draw);
 }

@@ -7,14 +7,15 @@
 #include "app/shell/settings_file.h"
 
 int main(int argc, char** argv) {
-    using namespace qs::app;
+    using namespace qs;
+    using namespace qs::shell;
     const QApplication application(argc, argv);
     QApplication::setApplicationName(QStringLiteral("quorumscope"));
     QApplication::setOrganizationName(QStringLiteral("Quorumscope"));
     useJsonSettings();
     UiSettings ui;
     SessionSwitcher sessions(ui);
-    SimulatorBackendOptions simulator;
+    backend::SimulatorBackendOptions simulator;
     simulator.hasExampleTree = true;
     sessions.start(simulator, LiveSession::StartMode::OnDemand);
     if (const QString file = QApplication::arguments().value(1); !file.isEmpty())

@@ -41,14 +41,14 @@
 #include "app/workspaces/start/start_page.h"
 #include "engine/base/platform/platform.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
 /// A protocol without a tree has its own setting, so that a visit to it does not close the tree for the others.
-QString openPanelsKey(WindowFrame& frame) {
+QString openPanelsKey(ui::WindowFrame& frame) {
     return frame.panelColumn().isAvailable(u"znodes"_s) ? u"window/panels"_s : u"window/panelsWithoutTree"_s;
 }
 
@@ -64,7 +64,7 @@ StopCondition firstResultOf(command::Recipe recipe) {
 
 }  // namespace
 
-MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, ThemeManager& theme,
+MainWindow::MainWindow(const WindowInfo& info, const model::ViewContext& context, ThemeManager& theme,
                        LanguageManager& language, QWidget* parent)
     : QMainWindow(parent),
       m_info(info),
@@ -74,21 +74,21 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
       m_live(context.live),
       m_sink(context.sink, m_run.index, m_run.viewState, m_live),
       m_context{context.run, m_sink, context.live},
-      m_playback(new PlaybackController(m_run.index, m_run.viewState, m_live, *this)),
+      m_playback(new views::PlaybackController(m_run.index, m_run.viewState, m_live, *this)),
       m_actions(new EnsembleActions(
           m_info, m_context, *m_playback, [this] { writeNext(); }, *this)),
-      m_writer(new QuickWriteController(m_context, *this)),
-      m_proposing(new ProposalController(m_context, this)),
-      m_narrator(new CaptionController(m_context, this)),
+      m_writer(new views::QuickWriteController(m_context, *this)),
+      m_proposing(new views::ProposalController(m_context, this)),
+      m_narrator(new views::CaptionController(m_context, this)),
       m_files(new RunFiles(m_run, m_preferences, *this)),
-      m_branchActions(new BranchActions(m_context, *this)),
+      m_branchActions(new views::BranchActions(m_context, *this)),
       m_frame(makeFrame()),
       m_presenter(new PresenterMode(*this, *m_frame)) {
     setObjectName(u"mainWindow"_s);
-    const QString title = info.clusterName.isEmpty() ? translated(info.title) : info.clusterName;
+    const QString title = info.clusterName.isEmpty() ? model::translated(info.title) : info.clusterName;
     setWindowTitle(title.isEmpty() ? tr("Quorumscope") : tr("%1 - Quorumscope").arg(abbreviated(title)));
-    setMinimumSize(MinSize.boundedTo(maxSizeOnScreen(*this)));
-    resize(DefaultSize.boundedTo(maxSizeOnScreen(*this)));
+    setMinimumSize(MinSize.boundedTo(ui::maxSizeOnScreen(*this)));
+    resize(DefaultSize.boundedTo(ui::maxSizeOnScreen(*this)));
     m_live.setCapabilities(info.capabilities);
     m_files->setSavingDisabled(!info.capabilities.canSaveRuns);
     if (const LessonState* lesson = info.lesson.get()) {
@@ -98,31 +98,33 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
         });
     }
     if (info.challenge.kind != Challenge::Kind::None) m_files->markAsChallengeAttempt();
-    new EnterKeyFilter(this);
-    connect(m_presenter, &PresenterMode::toggled, &m_run.viewState, &ViewState::setPresenting);
-    connect(&m_sink, &LiveCommandSink::commandRejected, &m_live, &LiveStatus::noticePosted);
-    connect(m_files, &RunFiles::noticePosted, &m_live, &LiveStatus::noticePosted);
-    connect(m_playback, &PlaybackController::manualStepRequested, this,
+    new ui::EnterKeyFilter(this);
+    connect(m_presenter, &PresenterMode::toggled, &m_run.viewState, &model::ViewState::setPresenting);
+    connect(&m_sink, &model::LiveCommandSink::commandRejected, &m_live, &model::LiveStatus::noticePosted);
+    connect(m_files, &RunFiles::noticePosted, &m_live, &model::LiveStatus::noticePosted);
+    connect(m_playback, &views::PlaybackController::manualStepRequested, this,
             [this](const command::Command& it) { m_sink.submit(it); });
-    connect(&m_live, &LiveStatus::ensembleFailed, this, [this] { m_files->setSavingDisabled(true); });
-    connect(&m_live, &LiveStatus::connectionsChanged, this, [this] { m_files->setEndpoints(m_live.endpoints()); });
-    connect(&m_live, &LiveStatus::divergingWriteRequested, this, [this] {
+    connect(&m_live, &model::LiveStatus::ensembleFailed, this, [this] { m_files->setSavingDisabled(true); });
+    connect(&m_live, &model::LiveStatus::connectionsChanged, this,
+            [this] { m_files->setEndpoints(m_live.endpoints()); });
+    connect(&m_live, &model::LiveStatus::divergingWriteRequested, this, [this] {
         m_actions->faultTrigger().isolateLeaderDuringWrite(
-            QuickWriteController::DefaultPath, [this](NodeId leader) { m_writer->writeNextValueToNode(leader); });
+            views::QuickWriteController::DefaultPath,
+            [this](NodeId leader) { m_writer->writeNextValueToNode(leader); });
     });
-    connect(&m_live, &LiveStatus::challengeRequested, m_files, &RunFiles::startChallenge);
-    connect(&m_run.viewState, &ViewState::cursorChanged, this, [this] { m_run.seekToCursor(); });
-    connect(&m_run.index, &TraceIndex::updated, this, &MainWindow::refreshBadges);
-    connect(&m_run.index, &TraceIndex::cursorChanged, this, &MainWindow::refreshBadges);
-    connect(&m_live, &LiveStatus::armedTriggerChanged, this, &MainWindow::refreshBadges);
-    connect(&m_live, &LiveStatus::ensembleFailed, this, &MainWindow::refreshBadges);
+    connect(&m_live, &model::LiveStatus::challengeRequested, m_files, &RunFiles::startChallenge);
+    connect(&m_run.viewState, &model::ViewState::cursorChanged, this, [this] { m_run.seekToCursor(); });
+    connect(&m_run.index, &model::TraceIndex::updated, this, &MainWindow::refreshBadges);
+    connect(&m_run.index, &model::TraceIndex::cursorChanged, this, &MainWindow::refreshBadges);
+    connect(&m_live, &model::LiveStatus::armedTriggerChanged, this, &MainWindow::refreshBadges);
+    connect(&m_live, &model::LiveStatus::ensembleFailed, this, &MainWindow::refreshBadges);
     connect(&m_theme, &ThemeManager::themeChanged, this, &MainWindow::updateAppearance);
     connect(&m_preferences, &Preferences::changed, this, &MainWindow::updateAppearance);
     updateAppearance();
     m_files->setEndpoints(m_live.endpoints());
     if (m_run.viewState.isReplayingAction()) m_run.viewState.setCursor({});  // The previous window was playing it.
     m_run.seekToCursor();
-    connect(&m_run.viewState, &ViewState::replayRequested, this, [this](quint64 callSeq) {
+    connect(&m_run.viewState, &model::ViewState::replayRequested, this, [this](quint64 callSeq) {
         openPage(u"explore"_s);
         m_playback->replayRequest(callSeq);
     });
@@ -145,19 +147,20 @@ MainWindow::~MainWindow() {
     // Both must happen while m_sink still exists.
     if (QWidget* focused = focusWidget()) focused->clearFocus();
     centralWidget()->hide();
-    delete findChild<ExportDialog*>();  // It moves the cursor back when it cancels an export.
+    delete findChild<views::ExportDialog*>();  // It moves the cursor back when it cancels an export.
 }
 
-WindowFrame* MainWindow::makeFrame() {
-    auto* bar = new CaptionBar({m_narrator->backAction(), m_narrator->forwardAction(), m_narrator->goToCauseAction(),
-                                m_narrator->goToLiveAction(), m_playback->pauseAtCaptionsAction()});
+ui::WindowFrame* MainWindow::makeFrame() {
+    auto* bar =
+        new ui::CaptionBar({m_narrator->backAction(), m_narrator->forwardAction(), m_narrator->goToCauseAction(),
+                            m_narrator->goToLiveAction(), m_playback->pauseAtCaptionsAction()});
     const auto updateCaption = [this, bar] {
-        const CaptionController::CaptionParts& text = m_narrator->captionText();
+        const views::CaptionController::CaptionParts& text = m_narrator->captionText();
         bar->setCaption({text.title, text.description, text.explanation});
         // Do not show the scenario's question during a lesson, which asks its own questions.
         const bool showsTopic =
             !m_info.lesson && !m_run.index.captions().isLastCommandFromUser(m_run.index.shownState().seq());
-        QString topic = showsTopic ? translated(m_info.question) : QString();
+        QString topic = showsTopic ? model::translated(m_info.question) : QString();
 
         // Presenter mode hides the bars that show an armed trigger and a notice.
         if (m_run.viewState.isPresenting()) {
@@ -166,29 +169,29 @@ WindowFrame* MainWindow::makeFrame() {
         }
         bar->setRunQuestion(topic);
     };
-    connect(m_narrator, &CaptionController::changed, bar, updateCaption);
-    connect(&m_live, &LiveStatus::armedTriggerChanged, bar, updateCaption);
-    connect(m_narrator, &CaptionController::noticeChanged, bar, updateCaption);
-    connect(&m_run.viewState, &ViewState::mainViewChanged, bar,
+    connect(m_narrator, &views::CaptionController::changed, bar, updateCaption);
+    connect(&m_live, &model::LiveStatus::armedTriggerChanged, bar, updateCaption);
+    connect(m_narrator, &views::CaptionController::noticeChanged, bar, updateCaption);
+    connect(&m_run.viewState, &model::ViewState::mainViewChanged, bar,
             [this, bar] { bar->setButtonsVisible(!m_run.viewState.isPresenting()); });
     updateCaption();
-    auto* band = new TimeBand(m_run.index, m_run.viewState);
+    auto* band = new views::TimeBand(m_run.index, m_run.viewState);
     band->setClients(m_run.clients);
     band->setBranches(m_live.branches());
-    auto* controls = new TimeControls(m_run.index, m_run.viewState, m_live, *m_playback);
+    auto* controls = new views::TimeControls(m_run.index, m_run.viewState, m_live, *m_playback);
     if (m_info.capabilities.canSaveRuns) controls->layout()->addWidget(m_branchActions->createButton());
     auto* timeBar = new QWidget;
     timeBar->setBackgroundRole(QPalette::Base);
     timeBar->setAutoFillBackground(true);
     timeBar->setFocusProxy(band);
-    vbox(timeBar, {16, 0, 0, 0}, {{band, 1}});
-    auto* frame = new WindowFrame(bar, controls, timeBar, this);
+    ui::vbox(timeBar, {16, 0, 0, 0}, {{band, 1}});
+    auto* frame = new ui::WindowFrame(bar, controls, timeBar, this);
     auto* wholeHistory = new QWidget;
-    hbox(wholeHistory, {16, 0, 0, 0}, {new HistoryBar(m_run.index, m_run.viewState, wholeHistory)});
+    ui::hbox(wholeHistory, {16, 0, 0, 0}, {new views::HistoryBar(m_run.index, m_run.viewState, wholeHistory)});
     frame->addBarAboveControls(wholeHistory);
-    connect(m_narrator, &CaptionController::noticeChanged, frame,
+    connect(m_narrator, &views::CaptionController::noticeChanged, frame,
             [this, frame] { frame->setNotice(m_narrator->notice()); });
-    connect(frame, &WindowFrame::noticeCloseRequested, m_narrator, &CaptionController::dismissNotice);
+    connect(frame, &ui::WindowFrame::noticeCloseRequested, m_narrator, &views::CaptionController::dismissNotice);
     return frame;
 }
 
@@ -198,33 +201,34 @@ void MainWindow::addWorkspaces() {
     m_frame->setCornerWidget(m_ensembleControls);
     m_frame->addWorkspace({u"start"_s, tr("Start"), 1, [this] { return makeStartTab(); }, {}, false, false});
 
-    const RecipeHooks recipeHooks{
+    const workspaces::RecipeHooks recipeHooks{
         .resume = [this] { m_playback->setPaused(false); },
         .fastForward = [this](command::Recipe recipe) { m_playback->fastForwardTo(firstResultOf(recipe)); }};
-    const auto createLessonView = exploreWorkspace(m_context, *m_writer, *m_proposing).createView;
-    const LearnHooks learnHooks = makeLearnHooks(*m_files, createLessonView, recipesView(m_context, recipeHooks));
-    m_frame->addWorkspace(learnWorkspace(m_context, m_info.lesson.get(), learnHooks));
+    const auto createLessonView = workspaces::exploreWorkspace(m_context, *m_writer, *m_proposing).createView;
+    const workspaces::LearnHooks learnHooks =
+        makeLearnHooks(*m_files, createLessonView, workspaces::recipesView(m_context, recipeHooks));
+    m_frame->addWorkspace(workspaces::learnWorkspace(m_context, m_info.lesson.get(), learnHooks));
 
-    ExploreExtras extras{.recipes = recipesView(m_context, recipeHooks)};
+    workspaces::ExploreExtras extras{.recipes = workspaces::recipesView(m_context, recipeHooks)};
     if (m_info.capabilities.canSaveRuns)
         extras.createSideBySideControl = [this] { return m_branchActions->createSideBySideControl(); };
     // The Debug tab shows the address of a simulation, but is not available without a leader.
     const bool hasNoDebugTab = platform::HasLocalClusters && m_run.index.liveState().isLeaderless();
     if (!m_info.clusterName.isEmpty() || hasNoDebugTab)
         extras.createConnectString = [this] {
-            return new ConnectStringField(m_live, m_info.clientHost, u"exploreAddress"_s);
+            return new views::ConnectStringField(m_live, m_info.clientHost, u"exploreAddress"_s);
         };
-    m_frame->addWorkspace(exploreWorkspace(m_context, *m_writer, *m_proposing, m_info.challenge, extras));
+    m_frame->addWorkspace(workspaces::exploreWorkspace(m_context, *m_writer, *m_proposing, m_info.challenge, extras));
 
-    m_frame->addWorkspace(compareWorkspace(m_live, m_info.comparison,
-                                           [this](const scenario::Scenario& run) { m_files->continueRun(run); }));
+    m_frame->addWorkspace(workspaces::compareWorkspace(
+        m_live, m_info.comparison, [this](const scenario::Scenario& run) { m_files->continueRun(run); }));
     addDesktopFeatures(*this, *m_panels);
 
-    connect(&m_run.viewState, &ViewState::recipeRequested, this, &MainWindow::showAsRecipe);
-    connect(&m_run.viewState, &ViewState::mainViewChanged, this, &MainWindow::followPage);
-    connect(&m_live.branches(), &BranchState::comparisonChanged, this, &MainWindow::followPage);
-    connect(m_frame, &WindowFrame::workspaceOpened, this, &MainWindow::followPage);
-    connect(m_frame, &WindowFrame::workspaceOpened, m_narrator, &CaptionController::dismissStaleNotice);
+    connect(&m_run.viewState, &model::ViewState::recipeRequested, this, &MainWindow::showAsRecipe);
+    connect(&m_run.viewState, &model::ViewState::mainViewChanged, this, &MainWindow::followPage);
+    connect(&m_live.branches(), &model::BranchState::comparisonChanged, this, &MainWindow::followPage);
+    connect(m_frame, &ui::WindowFrame::workspaceOpened, this, &MainWindow::followPage);
+    connect(m_frame, &ui::WindowFrame::workspaceOpened, m_narrator, &views::CaptionController::dismissStaleNotice);
     m_frame->open(u"explore"_s);
 }
 
@@ -242,27 +246,27 @@ QString MainWindow::currentPage() const {
 
 void MainWindow::followPage() {
     const QString page = currentPage();
-    findChild<TimeBand*>()->setShowLockHolders(page == u"recipes" || page == u"debug");
+    findChild<views::TimeBand*>()->setShowLockHolders(page == u"recipes" || page == u"debug");
     m_playback->setAnimationVisible(page == u"explore");
     m_frame->setOverlaysAllowed(u"explore"_s, !m_run.viewState.areRecipesShown());
 
-    const bool showsDiagram = page != u"recipes" && m_frame->currentView()->findChild<BranchPanes*>();
+    const bool showsDiagram = page != u"recipes" && m_frame->currentView()->findChild<views::BranchPanes*>();
     m_frame->body().setDiagramCount(showsDiagram && m_live.branches().comparison() ? 2 : 1);
 }
 
 void MainWindow::showAsRecipe(command::Recipe recipe, const std::string& path) {
     openPage(u"recipes"_s);
-    if (auto* page = m_frame->currentView()->findChild<RecipePage*>()) page->showPath(recipe, path);
+    if (auto* page = m_frame->currentView()->findChild<workspaces::RecipePage*>()) page->showPath(recipe, path);
 }
 
 QWidget* MainWindow::makeStartTab() {
-    StartPage* page = makeStartPage(*m_files, std::bind_front(&MainWindow::exploreCluster, this));
-    connect(page, &StartPage::lessonListRequested, this, [this] {
+    workspaces::StartPage* page = makeStartPage(*m_files, std::bind_front(&MainWindow::exploreCluster, this));
+    connect(page, &workspaces::StartPage::lessonListRequested, this, [this] {
         m_frame->open(u"learn"_s);
-        if (auto* lesson = qobject_cast<LessonView*>(m_frame->currentView())) lesson->showList();
+        if (auto* lesson = qobject_cast<workspaces::LessonView*>(m_frame->currentView())) lesson->showList();
     });
     const auto updateMotion = [this, page] { page->setReducedMotion(m_live.appearance().reducedMotion); };
-    connect(&m_live, &LiveStatus::appearanceChanged, page, updateMotion);
+    connect(&m_live, &model::LiveStatus::appearanceChanged, page, updateMotion);
     updateMotion();
     return page;
 }
@@ -275,12 +279,12 @@ void MainWindow::exploreCluster(const QString& name) {
 
 void MainWindow::showExportDialog() {
     QWidget* view = m_frame->currentView();
-    const auto* panes = view->findChild<BranchPanes*>();
+    const auto* panes = view->findChild<views::BranchPanes*>();
     const bool showsRun = panes && panes->isVisibleTo(view);
-    const QString title = translated(m_info.title);
-    auto* dialog = new ExportDialog(m_context, showsRun ? nullptr : view, title, this);
+    const QString title = model::translated(m_info.title);
+    auto* dialog = new views::ExportDialog(m_context, showsRun ? nullptr : view, title, this);
     const auto exportLesson = [this](const QString& file) {
-        const auto scenario = readScenario(lesson()->lesson().file);
+        const auto scenario = backend::readScenario(lesson()->lesson().file);
         return scenario ? exportLessonPage(*scenario, m_theme.theme(), file) : scenario.error();
     };
     if (lesson()) dialog->offerLessonPage(exportLesson, lesson()->position().stage != LessonPosition::Stage::Finished);
@@ -325,12 +329,12 @@ void MainWindow::applyUpdate(const HistoryUpdate& update) {
     const std::uint64_t newestSeq = m_run.newestSeq();
     m_sink.forwardFollowUps([&] { m_run.apply(update); });
     for (const trace::Narration& narration : update.batch.narrations)
-        if (narration.precedingSeq >= newestSeq) m_live.appendConsoleLine(translated(narration.message));
+        if (narration.precedingSeq >= newestSeq) m_live.appendConsoleLine(model::translated(narration.message));
 }
 
 void MainWindow::restoreLayout() {
     const QSettings settings;
-    m_frame->body().setPanelWidth(settings.value(u"window/panelWidth"_s, FrameBody::DefaultPanelWidth).toInt());
+    m_frame->body().setPanelWidth(settings.value(u"window/panelWidth"_s, ui::FrameBody::DefaultPanelWidth).toInt());
     m_run.viewState.setLogCollapsed(settings.value(u"window/logCollapsed"_s).toBool());
     QStringList open = settings.value(openPanelsKey(*m_frame), QStringList{u"znodes"_s}).toStringList();
     open.removeIf([this](const QString& name) { return !m_frame->panelColumn().isAvailable(name); });
@@ -357,6 +361,6 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     });
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_main_window.cpp"

@@ -14,27 +14,33 @@
 #include "app/shell/window_info.h"
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::ui {
+class WindowFrame;
+}
 
+namespace qs::views {
 class BranchActions;
+class CaptionController;
+class ProposalController;
+class PlaybackController;
+class QuickWriteController;
+}  // namespace qs::views
+
+namespace qs::shell {
+
 class EnsembleActions;
 class EnsembleControls;
-class CaptionController;
 class PresenterMode;
-class ProposalController;
 class RunFiles;
-class PlaybackController;
-class WindowFrame;
 class WindowPanels;
-class QuickWriteController;
 
 class MainWindow : public QMainWindow {
     Q_OBJECT
 public:
     /// Shows any records that the run already has. Requires: `theme`, `language` and everything in `context` outlive
     /// the window.
-    MainWindow(const WindowInfo& info, const ViewContext& context, ThemeManager& theme, LanguageManager& language,
-               QWidget* parent = nullptr);
+    MainWindow(const WindowInfo& info, const model::ViewContext& context, ThemeManager& theme,
+               LanguageManager& language, QWidget* parent = nullptr);
     ~MainWindow() override;
 
     /// Copies the user's unsaved and unsubmitted text input from the window `previous`, which is about to be deleted.
@@ -56,12 +62,12 @@ public:
     void saveLayout();
 
     const WindowInfo& info() const { return m_info; }
-    const ViewContext& context() const { return m_context; }
+    const model::ViewContext& context() const { return m_context; }
     /// Returns the lesson that is being played, or null.
     LessonState* lesson() const { return m_info.lesson.get(); }
-    WindowFrame& frame() { return *m_frame; }
+    ui::WindowFrame& frame() { return *m_frame; }
     PresenterMode& presenterMode() { return *m_presenter; }
-    PlaybackController& playbackController() { return *m_playback; }
+    views::PlaybackController& playbackController() { return *m_playback; }
     const Preferences& preferences() const { return m_preferences; }
     EnsembleControls& ensembleControls() { return *m_ensembleControls; }
     RunFiles& runFiles() { return *m_files; }
@@ -76,7 +82,7 @@ protected:
     void closeEvent(QCloseEvent* event) override;
 
 private:
-    WindowFrame* makeFrame();
+    ui::WindowFrame* makeFrame();
     void addWorkspaces();
     QWidget* makeStartTab();
     void showAsRecipe(command::Recipe recipe, const std::string& path);
@@ -92,18 +98,18 @@ private:
     ThemeManager& m_theme;
     LanguageManager& m_language;
     Preferences m_preferences;
-    Run& m_run;
-    LiveStatus& m_live;
-    LiveCommandSink m_sink;
-    const ViewContext m_context;  ///< The context shared by all views. It routes their commands through m_sink.
-    PlaybackController* m_playback;
+    model::Run& m_run;
+    model::LiveStatus& m_live;
+    model::LiveCommandSink m_sink;
+    const model::ViewContext m_context;  ///< The context shared by all views. It routes their commands through m_sink.
+    views::PlaybackController* m_playback;
     EnsembleActions* m_actions;
-    QuickWriteController* m_writer;
-    ProposalController* m_proposing;
-    CaptionController* m_narrator;
+    views::QuickWriteController* m_writer;
+    views::ProposalController* m_proposing;
+    views::CaptionController* m_narrator;
     RunFiles* m_files;
-    BranchActions* m_branchActions;
-    WindowFrame* m_frame;
+    views::BranchActions* m_branchActions;
+    ui::WindowFrame* m_frame;
     PresenterMode* m_presenter;
     EnsembleControls* m_ensembleControls = nullptr;
     WindowPanels* m_panels = nullptr;
@@ -111,4 +117,4 @@ private:
     bool m_isClosing = false;  ///< Set while closed() is emitted, so that close events are accepted.
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

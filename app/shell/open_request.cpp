@@ -1,13 +1,13 @@
 #include "app/shell/open_request.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 namespace {
 
 /// Returns the options for a challenge: two proposers, paused, with manual delivery. A proposer retries immediately
 /// after a rejection, so that the user never has to wait for a timer.
-SimulatorBackendOptions challengeOptions(const Challenge& challenge) {
-    SimulatorBackendOptions out;
+backend::SimulatorBackendOptions challengeOptions(const Challenge& challenge) {
+    backend::SimulatorBackendOptions out;
     out.config.protocol = Protocol::Paxos;
     out.config.variant = challenge.variant;
     out.config.paxosSettings.rules = PaxosRules::withSeparateRoles(2, challenge.acceptorCountFor(challenge.variant), 1);
@@ -19,12 +19,12 @@ SimulatorBackendOptions challengeOptions(const Challenge& challenge) {
     return out;
 }
 
-AnyBackendOptions resolveOptions(const OpenRequest& what, SimulatorBackendOptions before) {
+backend_factory::AnyBackendOptions resolveOptions(const OpenRequest& what, backend::SimulatorBackendOptions before) {
     if (const auto* cluster = std::get_if<ClusterRequest>(&what)) return cluster->backend;
-    if (const auto* recording = std::get_if<FileBackendOptions>(&what)) return *recording;
+    if (const auto* recording = std::get_if<backend::FileBackendOptions>(&what)) return *recording;
     if (const auto* challenge = std::get_if<Challenge>(&what)) return challengeOptions(*challenge);
     if (const auto* moves = std::get_if<ChallengeReplay>(&what)) {
-        SimulatorBackendOptions game = challengeOptions(moves->challenge);
+        backend::SimulatorBackendOptions game = challengeOptions(moves->challenge);
         game.scenario = moves->scenario;
         game.isReplay = true;
         return game;
@@ -33,7 +33,7 @@ AnyBackendOptions resolveOptions(const OpenRequest& what, SimulatorBackendOption
         before.speed.paused = false;  // start playing immediately
         return withScenario(std::move(before), *file);
     }
-    const auto& wanted = std::get<EnsembleOptions>(what);
+    const auto& wanted = std::get<workspaces::EnsembleOptions>(what);
     before.config = wanted.simulatorConfig;
     before.scenario.reset();
     before.branches = {};
@@ -48,18 +48,19 @@ AnyBackendOptions resolveOptions(const OpenRequest& what, SimulatorBackendOption
 
 }  // namespace
 
-SimulatorBackendOptions withScenario(SimulatorBackendOptions options, const ScenarioFile& file) {
-    options.branches = BranchTree(file.scenario, file.branch);
+backend::SimulatorBackendOptions withScenario(backend::SimulatorBackendOptions options, const ScenarioFile& file) {
+    options.branches = backend::BranchTree(file.scenario, file.branch);
     options.scenario = options.branches.runOf(file.branch);
     options.view = file.scenario.view;
     options.isReplay = file.shouldReplay;
-    options.lessonPage = isLesson(file.scenario) ? file.startPage : 0;
+    options.lessonPage = backend::isLesson(file.scenario) ? file.startPage : 0;
     return options;
 }
 
-AnyBackendOptions backendOptionsFor(const OpenRequest& request, SimulatorBackendOptions& lastOptions) {
-    AnyBackendOptions out = resolveOptions(request, lastOptions);
-    const auto* simulator = std::get_if<SimulatorBackendOptions>(&out);
+backend_factory::AnyBackendOptions backendOptionsFor(const OpenRequest& request,
+                                                     backend::SimulatorBackendOptions& lastOptions) {
+    backend_factory::AnyBackendOptions out = resolveOptions(request, lastOptions);
+    const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&out);
     if (!simulator || simulator->challenge.kind != Challenge::Kind::None) return out;
     const quint16 port = lastOptions.clientPort;
     lastOptions = *simulator;
@@ -67,4 +68,4 @@ AnyBackendOptions backendOptionsFor(const OpenRequest& request, SimulatorBackend
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -8,7 +8,7 @@
 #include "app/common/challenge.h"
 #include "app/workspaces/start/ensemble_options.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 struct ScenarioFile {
     scenario::Scenario scenario;
@@ -25,18 +25,19 @@ struct ChallengeReplay {
 
 /// A named cluster to show.
 struct ClusterRequest {
-    AnyBackendOptions backend;
+    backend_factory::AnyBackendOptions backend;
     QString workspace;  ///< The tab to open.
 };
 
-using OpenRequest =
-    std::variant<EnsembleOptions, ClusterRequest, ScenarioFile, Challenge, ChallengeReplay, FileBackendOptions>;
+using OpenRequest = std::variant<workspaces::EnsembleOptions, ClusterRequest, ScenarioFile, Challenge, ChallengeReplay,
+                                 backend::FileBackendOptions>;
 
 /// Returns `options` with the scenario of `file`.
-SimulatorBackendOptions withScenario(SimulatorBackendOptions options, const ScenarioFile& file);
+backend::SimulatorBackendOptions withScenario(backend::SimulatorBackendOptions options, const ScenarioFile& file);
 /// Returns the backend options for `request`. The speed and listen address default to those of the previous simulator,
 /// which are in `lastOptions`. A scenario also inherits the client port. If `request` opens a simulator, `lastOptions`
 /// is updated.
-AnyBackendOptions backendOptionsFor(const OpenRequest& request, SimulatorBackendOptions& lastOptions);
+backend_factory::AnyBackendOptions backendOptionsFor(const OpenRequest& request,
+                                                     backend::SimulatorBackendOptions& lastOptions);
 
-}  // namespace qs::app
+}  // namespace qs::shell

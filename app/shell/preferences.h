@@ -6,7 +6,7 @@
 
 #include "app/common/history_extent.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 class Preferences : public QObject {
     Q_OBJECT
@@ -40,4 +40,4 @@ private:
     HistoryLimits m_historyLimits;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -8,7 +8,7 @@
 
 #include "app/ui/frame/window_frame.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 namespace {
 
@@ -17,9 +17,9 @@ constexpr qreal MinScale = 1.25;
 
 }  // namespace
 
-PresenterMode::PresenterMode(QMainWindow& window, WindowFrame& frame)
+PresenterMode::PresenterMode(QMainWindow& window, ui::WindowFrame& frame)
     : QObject(&window), m_window(window), m_frame(frame) {
-    connect(&m_frame, &WindowFrame::exitPresenterModeRequested, this, [this] { setPresenting(false); });
+    connect(&m_frame, &ui::WindowFrame::exitPresenterModeRequested, this, [this] { setPresenting(false); });
 }
 
 void PresenterMode::setPresenting(bool on) {
@@ -34,7 +34,7 @@ void PresenterMode::setPresenting(bool on) {
 }
 
 bool PresenterMode::isShortcutActive(const Shortcut& key) const {
-    const Workspace& open = m_frame.currentWorkspace();
+    const ui::Workspace& open = m_frame.currentWorkspace();
     return key.requiredWorkspace.isEmpty() ? open.hasTimeBar || !key.requiresRunWorkspace
                                            : key.requiredWorkspace == open.name;
 }
@@ -44,7 +44,7 @@ void PresenterMode::enter() {
     m_focus = m_window.focusWidget();
     m_pointer = QCursor::pos();
     m_largeFont =
-        std::make_unique<ScopedFontScale>(std::max(MinScale, m_window.screen()->size().height() / ReferenceHeight));
+        std::make_unique<ui::ScopedFontScale>(std::max(MinScale, m_window.screen()->size().height() / ReferenceHeight));
     m_window.menuBar()->hide();
     m_frame.setPresenterMode(true);
     m_window.window()->showFullScreen();
@@ -68,7 +68,7 @@ bool PresenterMode::eventFilter(QObject* watched, QEvent* event) {
         if (std::exchange(m_pointer, position) != position) m_frame.trackPointer(m_frame.mapFromGlobal(position));
     }
     // The pointer rests on the caption after it has reached the bottom edge. A tooltip would cover the caption.
-    if (event->type() == QEvent::ToolTip && qobject_cast<CaptionBar*>(watched)) return true;
+    if (event->type() == QEvent::ToolTip && qobject_cast<ui::CaptionBar*>(watched)) return true;
 
     const bool press = event->type() == QEvent::KeyPress;
     if (!press && event->type() != QEvent::ShortcutOverride) return QObject::eventFilter(watched, event);
@@ -87,6 +87,6 @@ bool PresenterMode::eventFilter(QObject* watched, QEvent* event) {
     return QObject::eventFilter(watched, event);
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_presenter_mode.cpp"

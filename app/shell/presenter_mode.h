@@ -10,9 +10,11 @@
 
 #include "app/ui/style/fonts.h"
 
-namespace qs::app {
-
+namespace qs::ui {
 class WindowFrame;
+}
+
+namespace qs::shell {
 
 class PresenterMode : public QObject {
     Q_OBJECT
@@ -26,7 +28,7 @@ public:
         QString requiredWorkspace = {};  ///< If set, the key works only in this workspace.
     };
 
-    PresenterMode(QMainWindow& window, WindowFrame& frame);
+    PresenterMode(QMainWindow& window, ui::WindowFrame& frame);
 
     void addShortcut(const Shortcut& key) { m_keys.append(key); }
     const QList<Shortcut>& shortcuts() const { return m_keys; }
@@ -46,14 +48,14 @@ private:
     void leave();
 
     QMainWindow& m_window;
-    WindowFrame& m_frame;
+    ui::WindowFrame& m_frame;
     QList<Shortcut> m_keys;
     bool m_on = false;
     QPoint m_pointer;
-    std::unique_ptr<ScopedFontScale> m_largeFont;
+    std::unique_ptr<ui::ScopedFontScale> m_largeFont;
     /// The window state and focus widget to restore on exit.
     Qt::WindowStates m_savedState;
     QPointer<QWidget> m_focus;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

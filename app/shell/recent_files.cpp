@@ -7,7 +7,7 @@
 #include <QStandardPaths>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
@@ -96,4 +96,4 @@ QStringList uniqueDisplayNames(const QStringList& paths) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

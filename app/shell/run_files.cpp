@@ -24,11 +24,11 @@
 #include "app/workspaces/data_directory/data_directory_window.h"
 #endif
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
-RunFiles::RunFiles(Run& run, Preferences& preferences, QWidget& window)
+RunFiles::RunFiles(model::Run& run, Preferences& preferences, QWidget& window)
     : QObject(&window), m_run(run), m_preferences(preferences), m_window(window) {
     createNewActions();
     for (const Confirmation* each : {&m_confirmLoseRun, &m_confirmDiscard})
@@ -74,14 +74,14 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
     if (hasRoles()) m_save->setShortcuts({m_save->shortcut(), QKeySequence::Save});
     m_save->setEnabled(!m_savingDisabled);
     m_save->setToolTip(tr("Save the seed and commands as a scenario file that replays the run up to this point"));
-    QAction* link = named(menu.addAction(tr("Copy l&ink"), this, &RunFiles::linkRequested), u"copyLink"_s);
+    QAction* link = ui::named(menu.addAction(tr("Copy l&ink"), this, &RunFiles::linkRequested), u"copyLink"_s);
     link->setToolTip(tr("Copy an address that opens this moment in a browser. Nothing is uploaded."));
     link->setEnabled(m_save->isEnabled());
     connect(m_save, &QAction::enabledChanged, link, &QAction::setEnabled);
     QAction* record = menu.addAction(tr("Save recor&ding..."), this, [this] {
-        chooseFile(
+        ui::chooseFile(
             &m_window,
-            {FileRequest::Save, tr("Save recording"), tr("Recordings (*.qsrec)"), defaultFileName() + u".qsrec"_s},
+            {ui::FileRequest::Save, tr("Save recording"), tr("Recordings (*.qsrec)"), defaultFileName() + u".qsrec"_s},
             std::bind_front(&RunFiles::recordingSaveRequested, this));
     });
     record->setObjectName(u"saveRecording"_s);
@@ -104,7 +104,7 @@ void RunFiles::setSavingDisabled(bool savingDisabled) {
 
 void RunFiles::fillRecent() {
     m_recent->clear();
-    const QStringList names = uniqueDisplayNames(toStringList(m_files.files(), &RecentFile::path));
+    const QStringList names = uniqueDisplayNames(model::toStringList(m_files.files(), &RecentFile::path));
     for (int i = 0; i < names.size(); ++i) {
         const RecentFile& file = m_files.files().at(i);
         const QString name = toButtonText(names.at(i));
@@ -130,7 +130,7 @@ void RunFiles::fillRecent() {
     emit recentFilesChanged();
 }
 
-void RunFiles::setInitialOptions(const EnsembleOptions& ensemble) {
+void RunFiles::setInitialOptions(const workspaces::EnsembleOptions& ensemble) {
     m_initialOptions = ensemble;
     if (m_export) m_export->setEnabled(traitsOf(ensemble.simulatorConfig.protocol).hasLeader);
 }
@@ -140,9 +140,9 @@ void RunFiles::setInitialOptions(const EnsembleOptions& ensemble) {
 void RunFiles::addRecentFile(const QString& file, bool replay, qint64 seconds) {
     if (QFileInfo(file).path() == builtInScenarioDirectory()) return;  // The Learn tab lists these already.
     const bool isKept = QFileInfo(file).absolutePath() == keptRunsFolder();
-    if (!isKept && !canReopenChosenFiles()) return;
+    if (!isKept && !ui::canReopenChosenFiles()) return;
     m_files.add(file, replay, seconds);
-    if (!isKept) rememberFolderOf(file);
+    if (!isKept) ui::rememberFolderOf(file);
     fillRecent();
 }
 
@@ -150,26 +150,26 @@ void RunFiles::openRecentFile(const RecentFile& file) {
     if (QFileInfo::exists(file.path)) return openScenarioFile(file.path, file.isSavedRun);
     m_files.remove(file.path);
     fillRecent();
-    showWarning(&m_window, tr("File not found"),
-                tr("%1 no longer exists and has been removed from the recent files.").arg(file.path));
+    ui::showWarning(&m_window, tr("File not found"),
+                    tr("%1 no longer exists and has been removed from the recent files.").arg(file.path));
 }
 
 void RunFiles::promptForNewEnsemble() {
     if (m_dialog) return m_dialog->activateWindow();
-    EnsembleOptions defaults = loadEnsembleOptions(QSettings());
+    workspaces::EnsembleOptions defaults = workspaces::loadEnsembleOptions(QSettings());
     // Do not reuse the last settings if they are for a different protocol than the current run.
-    const std::optional<EnsembleOptions>& open = m_initialOptions;
+    const std::optional<workspaces::EnsembleOptions>& open = m_initialOptions;
     if (open && open->simulatorConfig.protocol != defaults.simulatorConfig.protocol) {
         defaults.simulatorConfig = {};
         defaults.simulatorConfig.protocol = open->simulatorConfig.protocol;
     }
     if (defaults.clientPort != 0) defaults.clientPort = defaultPort();
-    m_dialog = new NewEnsembleDialog(defaults, &m_window);
+    m_dialog = new workspaces::NewEnsembleDialog(defaults, &m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_dialog, &QDialog::accepted, this, [this] {
-        const EnsembleOptions chosen = m_dialog->options();
+        const workspaces::EnsembleOptions chosen = m_dialog->options();
         QSettings settings;
-        saveEnsembleOptions(settings, chosen);
+        workspaces::saveEnsembleOptions(settings, chosen);
         if (chosen.clientPort != 0 && chosen.clientPort != defaultPort())
             m_preferences.setClientPort(chosen.clientPort);
         confirmEndRun([this, chosen] { emit openRequested(chosen); });
@@ -185,7 +185,7 @@ std::set<quint16> RunFiles::simulatorPorts() const {
 }
 
 void RunFiles::startSimulator(const simulator::SimulatorConfig& config) {
-    EnsembleOptions wanted{config, defaultPort()};
+    workspaces::EnsembleOptions wanted{config, defaultPort()};
     if (!traitsOf(config.protocol).hasZnodes) wanted.clientPort = 0;
     confirmEndRun([this, wanted] { emit openRequested(wanted); });
 }
@@ -199,44 +199,45 @@ void RunFiles::startChallenge(const Challenge& challenge) {
 void RunFiles::promptForFile() {
     const QString filter =
         tr("Scenarios, recordings and server data (*.scenario *.qsrec snapshot.* log.*);;All files (*)");
-    chooseFile(&m_window, {FileRequest::Open, tr("Open"), filter},
-               [this](const QString& file) { openScenarioFile(file, false); });
+    ui::chooseFile(&m_window, {ui::FileRequest::Open, tr("Open"), filter},
+                   [this](const QString& file) { openScenarioFile(file, false); });
 }
 
 void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t page) {
     constexpr qint64 LargeFileBytes = 1 << 20;  // larger files would block the UI noticeably
     const auto onLoaded = [this, replay, page](const Result<scenario::Scenario>& scenario) {
         if (!scenario) {
-            showWarning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
+            ui::showWarning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
             return;
         }
-        const bool isSavedRun = replay || (scenario->view && !isLesson(*scenario) &&
-                                           !toQString(scenario->file).startsWith(builtInScenarioDirectory()));
+        const bool isSavedRun = replay || (scenario->view && !backend::isLesson(*scenario) &&
+                                           !model::toQString(scenario->file).startsWith(builtInScenarioDirectory()));
         const auto open = [this, file = *scenario, isSavedRun, page](std::size_t branch) {
             confirmEndRun([this, what = ScenarioFile{file, isSavedRun, page, branch}] { emit openRequested(what); });
         };
-        if (isLesson(*scenario) || scenario->branches.empty()) return open(0);
+        if (backend::isLesson(*scenario) || scenario->branches.empty()) return open(0);
         if (scenario->view) return open(scenario->view->branch);
         promptForBranch(*scenario, m_window, open);
     };
     delete m_loader;
 #if QS_LOCAL_CLUSTERS
-    if (isDataDirectoryPath(file)) return (new DataDirectoryWindow(file, Preferences().historyLimits()))->show();
+    if (cluster::isDataDirectoryPath(file))
+        return (new workspaces::DataDirectoryWindow(file, Preferences().historyLimits()))->show();
 #endif
-    if (isRecordedTrace(file)) return openRecording(file);
+    if (recording::isRecordedTrace(file)) return openRecording(file);
     const QFileInfo info(file);
-    if (!info.isFile() || info.size() < LargeFileBytes) return onLoaded(readScenario(file));
-    const auto read = [file, onLoaded](const BackgroundTask::Progress& progress) {
-        return std::bind_front(onLoaded, readScenario(file, io::PipePolicy::Refuse, progress));
+    if (!info.isFile() || info.size() < LargeFileBytes) return onLoaded(backend::readScenario(file));
+    const auto read = [file, onLoaded](const ui::BackgroundTask::Progress& progress) {
+        return std::bind_front(onLoaded, backend::readScenario(file, io::PipePolicy::Refuse, progress));
     };
-    m_loader = new BackgroundTask(tr("Open"), tr("Reading %1").arg(abbreviated(info.fileName())), m_window, read);
+    m_loader = new ui::BackgroundTask(tr("Open"), tr("Reading %1").arg(abbreviated(info.fileName())), m_window, read);
     m_loader->dialog().setObjectName(u"readingFile"_s);
     m_loader->setParent(this);
 }
 
 void RunFiles::openRecording(const QString& file) {
-    const auto options = readFileBackendOptions(file);
-    if (!options) return showWarning(&m_window, tr("Cannot open recording"), translated(options.error()));
+    const auto options = backend::readFileBackendOptions(file);
+    if (!options) return ui::showWarning(&m_window, tr("Cannot open recording"), model::translated(options.error()));
     confirmEndRun([this, what = *options] { emit openRequested(what); });
 }
 
@@ -254,7 +255,7 @@ void RunFiles::confirmEndRun(std::function<void()> onConfirmed) {
 void RunFiles::keepRun(const QString& text) {
     const std::function<void()> onKept = m_afterKeeping ? std::exchange(m_afterKeeping, {}) : [] {};
     const QString file = newKeptRunPath(defaultFileName());
-    if (const auto problem = writeScenario(file, text).failure()) {
+    if (const auto problem = backend::writeScenario(file, text).failure()) {
         const QString reason = QString::fromStdString(problem->message());
         return m_confirmLoseRun.ask(tr("Not saved"),
                                     tr("The current run could not be added to the recent files: %1").arg(reason),
@@ -274,26 +275,26 @@ void RunFiles::confirmDiscardEdits(std::function<void()> onConfirmed) {
 }
 
 QString RunFiles::defaultFileName() const {
-    QString ensemble = toQString(traitsOf(m_run.index.settings().protocol).keyword);
+    QString ensemble = model::toQString(traitsOf(m_run.index.settings().protocol).keyword);
     if (!hasRoles()) ensemble += u"-%1-nodes"_s.arg(m_run.index.nodes().size());
     return u"%1-%2"_s.arg(ensemble, QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmm"_s));
 }
 
 void RunFiles::save(const QString& text) {
     if (m_afterKeeping) return keepRun(text);
-    FileRequest request{FileRequest::Save, tr("Save run"), tr("Scenarios (*.scenario)"),
-                        defaultFileName() + u".scenario"_s};
-    if (lastUsedFolder() == keptRunsFolder()) request.folder = QDir::homePath();  // Old files there are deleted.
+    ui::FileRequest request{ui::FileRequest::Save, tr("Save run"), tr("Scenarios (*.scenario)"),
+                            defaultFileName() + u".scenario"_s};
+    if (ui::lastUsedFolder() == keptRunsFolder()) request.folder = QDir::homePath();  // Old files there are deleted.
     const qint64 seconds = m_run.index.liveState().now().ms() / 1000;  // The run continues behind the dialog.
-    chooseFile(&m_window, request, [this, text, seconds](const QString& file) {
-        if (const auto problem = writeScenario(file, text).failure())
-            return showWarning(&m_window, tr("Not saved"), QString::fromStdString(problem->message()));
+    ui::chooseFile(&m_window, request, [this, text, seconds](const QString& file) {
+        if (const auto problem = backend::writeScenario(file, text).failure())
+            return ui::showWarning(&m_window, tr("Not saved"), QString::fromStdString(problem->message()));
         m_run.markSaved();
         addRecentFile(file, true, seconds);
         emit noticePosted(tr("Saved: %1").arg(file));
     });
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_run_files.cpp"

@@ -21,15 +21,17 @@ class QAction;
 class QDialog;
 class QWidget;
 
-namespace qs::app {
-
+namespace qs::workspaces {
 class NewEnsembleDialog;
+}
+
+namespace qs::shell {
 
 class RunFiles : public QObject {
     Q_OBJECT
 public:
     /// `window` becomes the Qt parent of this object and of its dialogs.
-    RunFiles(Run& run, Preferences& preferences, QWidget& window);
+    RunFiles(model::Run& run, Preferences& preferences, QWidget& window);
 
     void addOpenActionsTo(QMenu& menu);
     /// Adds the entries that start a new ensemble, in this window or in a new one.
@@ -37,8 +39,8 @@ public:
     /// Adds the entries that save the run, and returns them.
     QList<QAction*> addSaveActionsTo(QMenu& menu);
     /// Sets the options of the running simulator. Exporting zoo.cfg files is disabled until this is called.
-    void setInitialOptions(const EnsembleOptions& ensemble);
-    const std::optional<EnsembleOptions>& initialOptions() const { return m_initialOptions; }
+    void setInitialOptions(const workspaces::EnsembleOptions& ensemble);
+    const std::optional<workspaces::EnsembleOptions>& initialOptions() const { return m_initialOptions; }
     /// Sets the client port from the command line, which replaces the default port.
     void setClientPortOverride(std::optional<quint16> port) { m_port = port; }
     quint16 defaultPort() const { return m_port.value_or(m_preferences.clientPort()); }
@@ -95,7 +97,7 @@ public:
 
 signals:
     void recentFilesChanged();
-    void openRequested(const qs::app::OpenRequest& request);
+    void openRequested(const qs::shell::OpenRequest& request);
     /// Emitted if the current run continues after all, because the user has canceled or the next run is unavailable.
     void openCanceled();
     /// Emitted to request the current run as scenario text. The receiver responds by calling save().
@@ -112,7 +114,7 @@ signals:
     void defaultClusterRequested();
     /// Requests a new connection to a running cluster, which is then shown in `workspace`.
     void clusterRequested(const QString& name, const QString& workspace);
-    void configExportRequested(const qs::app::EnsembleOptions& ensemble);
+    void configExportRequested(const qs::workspaces::EnsembleOptions& ensemble);
 
 private:
     void createNewActions();
@@ -123,26 +125,26 @@ private:
     /// Calls `onConfirmed` after the user agrees to discard unsaved edits, or immediately if there are none.
     void confirmDiscardEdits(std::function<void()> onConfirmed);
 
-    Run& m_run;
+    model::Run& m_run;
     Preferences& m_preferences;
     QWidget& m_window;
     RecentFiles m_files;
     QList<QAction*> m_newActions;  ///< The "New ensemble", "New local cluster" and "New window" menu actions.
     QMenu* m_recent = nullptr;
     QAction* m_export = nullptr;
-    std::optional<EnsembleOptions> m_initialOptions;
+    std::optional<workspaces::EnsembleOptions> m_initialOptions;
     std::optional<quint16> m_port;
     QList<ReplicaEndpoint> m_endpoints;
-    QPointer<NewEnsembleDialog> m_dialog;
+    QPointer<workspaces::NewEnsembleDialog> m_dialog;
     std::function<void()> m_afterKeeping;  ///< Set while confirmEndRun() waits for the scenario text.
     std::function<QString()> m_unsavedTexts = [] { return QString(); };
     bool m_savingDisabled = false;
     bool m_isLesson = false;
     bool m_isAttempt = false;
-    QPointer<BackgroundTask> m_loader;  ///< Set while a large file is loading.
+    QPointer<ui::BackgroundTask> m_loader;  ///< Set while a large file is loading.
     QAction* m_save = nullptr;
     Confirmation m_confirmLoseRun{m_window, QStringLiteral("loseRun")};
     Confirmation m_confirmDiscard{m_window, QStringLiteral("discardText")};
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -13,7 +13,7 @@
 #include "app/model/store/text.h"
 #include "app/workspaces/learn/lesson_progress.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
@@ -52,18 +52,19 @@ Result<scenario::Scenario> readEmbeddedScenario(const QString& version, const QS
     const auto text = decompressLink(data);
     QS_TRY(text);
     auto out = scenario::parse(*text, {});
-    if (!out) return plainError(RunLink::tr("The scenario in this link is invalid: %1").arg(translated(out.error())));
-    if (!isLesson(*out)) return out;
+    if (!out)
+        return plainError(RunLink::tr("The scenario in this link is invalid: %1").arg(model::translated(out.error())));
+    if (!backend::isLesson(*out)) return out;
     // The student's progress is stored under the file name.
     const QByteArray hash = QCryptographicHash::hash(QByteArrayView(*text), QCryptographicHash::Sha256).left(6).toHex();
     const QString file = u"%1/lesson-%2.scenario"_s.arg(lessonFolder, QLatin1String(hash));
-    QS_TRY(writeScenario(file, toQString(*text)));
-    return readScenario(file);
+    QS_TRY(backend::writeScenario(file, model::toQString(*text)));
+    return backend::readScenario(file);
 }
 
 Result<scenario::Scenario> readBuiltInScenario(const QString& name) {
     const QString file = builtInScenarioFile(name);
-    if (QFileInfo::exists(file)) return readScenario(file);
+    if (QFileInfo::exists(file)) return backend::readScenario(file);
     return plainError(
         RunLink::tr("There is no lesson or demo named \"%1\". The Learn tab lists them all.").arg(abbreviated(name)));
 }
@@ -88,8 +89,8 @@ Result<QString> encodeLink(const QString& scenarioText) {
 Result<QString> encodeLessonLink(const QString& file, std::size_t page) {
     Result<QString> out = builtInNameOf(file);
     if (out->isEmpty()) {
-        const auto lesson = readScenario(file);
-        out = lesson ? encodeLink(toQString(scenario::format(*lesson))) : lesson.error();
+        const auto lesson = backend::readScenario(file);
+        out = lesson ? encodeLink(model::toQString(scenario::format(*lesson))) : lesson.error();
     }
     QS_TRY(out);
     return u"%1/%2"_s.arg(*out).arg(page);
@@ -101,13 +102,13 @@ Result<ScenarioFile> decodeLink(const QString& fragment, const QString& lessonFo
     const auto file = isEmbedded ? readEmbeddedScenario(parts.value(1), parts.value(2), lessonFolder)
                                  : readBuiltInScenario(parts.first());
     QS_TRY(file);
-    if (!isLesson(*file)) return ScenarioFile{*file, isEmbedded, 1, file->view ? file->view->branch : 0};
+    if (!backend::isLesson(*file)) return ScenarioFile{*file, isEmbedded, 1, file->view ? file->view->branch : 0};
     const auto pageCount = static_cast<int>(scenario::lessonPages(*file).size());
     const QString step = parts.value(isEmbedded ? 3 : 1);
-    const int page = step.isEmpty() ? pageToResume(toQString(file->file), pageCount) : step.toInt();
+    const int page = step.isEmpty() ? workspaces::pageToResume(model::toQString(file->file), pageCount) : step.toInt();
     if (page < 1 || page > pageCount + 1)
         return plainError(RunLink::tr("This lesson has no step \"%1\".").arg(abbreviated(step)));
     return ScenarioFile{*file, false, static_cast<std::size_t>(page)};
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -10,7 +10,7 @@
 
 #include "app/shell/open_request.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 /// Browsers accept longer addresses, but few chat or mail programs do.
 inline constexpr qsizetype MaxLinkChars = 32'000;
@@ -25,4 +25,4 @@ Result<QString> encodeLessonLink(const QString& file, std::size_t page);
 /// `lessonFolder`, because the Learn tab reads it again to go back a page.
 Result<ScenarioFile> decodeLink(const QString& fragment, const QString& lessonFolder);
 
-}  // namespace qs::app
+}  // namespace qs::shell

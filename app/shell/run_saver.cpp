@@ -18,12 +18,12 @@
 #include "app/ui/widgets/background_task.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::shell {
 
-RunSaver::RunSaver(BackendHandle& handle, HistoryFeed& feed, const BranchController& branches, Run& run,
-                   LiveStatus& live, BilingualText title)
+RunSaver::RunSaver(backend::BackendHandle& handle, HistoryFeed& feed, const BranchController& branches, model::Run& run,
+                   model::LiveStatus& live, BilingualText title)
     : m_handle(handle), m_feed(feed), m_branches(branches), m_run(run), m_live(live), m_title(std::move(title)) {
-    connect(&handle.backend().runSignals, &RunSignals::runScenarioReady, this, [this](const QString& text) {
+    connect(&handle.backend().runSignals, &backend::RunSignals::runScenarioReady, this, [this](const QString& text) {
         if (m_pending.empty()) return;  // A challenge has asked for the text.
         const TextCallback onReady = std::move(m_pending.front());
         m_pending.pop_front();
@@ -54,7 +54,8 @@ void RunSaver::requestLink(const std::function<void(const Result<QString>&)>& on
 
 void RunSaver::copyLink() {
     requestLink([this](const Result<QString>& fragment) {
-        if (!fragment) return showWarning(m_window, RunFiles::tr("Link not copied"), translated(fragment.error()));
+        if (!fragment)
+            return ui::showWarning(m_window, RunFiles::tr("Link not copied"), model::translated(fragment.error()));
         QGuiApplication::clipboard()->setText(webSiteUrl() + u'#' + *fragment);
         const QString notice = shownLessonPage() != 0 ? RunFiles::tr("Copied a link that opens this step at %1")
                                                       : RunFiles::tr("Copied a link that opens this moment at %1");
@@ -63,41 +64,42 @@ void RunSaver::copyLink() {
 }
 
 void RunSaver::requestSavedRun(const TextCallback& onReady) {
-    const BranchState& branches = m_live.branches();
-    if (branches.mode() == BranchState::Mode::Replaying) {
+    const model::BranchState& branches = m_live.branches();
+    if (branches.mode() == model::BranchState::Mode::Replaying) {
         const auto retry = [this, onReady] { requestSavedRun(onReady); };
-        connect(&branches, &BranchState::replayFinished, this, retry, Qt::SingleShotConnection);
+        connect(&branches, &model::BranchState::replayFinished, this, retry, Qt::SingleShotConnection);
         return;
     }
     m_pending.push_back(onReady);
-    m_handle.call(&RunRecorder::requestRunScenario, {m_title, m_branches.tree(), currentView()});
+    m_handle.call(&backend::RunRecorder::requestRunScenario, {m_title, m_branches.tree(), currentView()});
 }
 
 void RunSaver::saveRecordingAs(const QString& file) {
     // The pager lists the contents on its thread, and the task copies them on another.
     const auto listed = std::make_shared<std::promise<Result<std::vector<trace::FileRange>>>>();
-    m_feed.callPager([listed](HistoryPager& pager) { listed->set_value(pager.contents()); });
-    const auto save = [this, file, future = listed->get_future().share()](const BackgroundTask::Progress& progress) {
+    m_feed.callPager([listed](backend::HistoryPager& pager) { listed->set_value(pager.contents()); });
+    const auto save = [this, file,
+                       future = listed->get_future().share()](const ui::BackgroundTask::Progress& progress) {
         constexpr std::chrono::milliseconds PollInterval{20};
         while (future.wait_for(PollInterval) != std::future_status::ready)
             if (!progress(0)) return std::function<void()>();
         const auto& contents = future.get();
-        const auto error = contents ? saveRecording(*contents, file, progress).failure() : contents.error();
+        const auto error = contents ? recording::saveRecording(*contents, file, progress).failure() : contents.error();
         return std::function<void()>([this, file, error] {
-            if (error) return showWarning(m_window, RunFiles::tr("Not saved"), translated(*error));
+            if (error) return ui::showWarning(m_window, RunFiles::tr("Not saved"), model::translated(*error));
             m_window->runFiles().addRecentFile(file, false);
             emit m_live.noticePosted(RunFiles::tr("Saved: %1").arg(file));
         });
     };
     const QString label = RunFiles::tr("Saving %1").arg(abbreviated(QFileInfo(file).fileName()));
-    auto* task = new BackgroundTask(RunFiles::tr("Save recording"), label, *m_window, save);
+    auto* task = new ui::BackgroundTask(RunFiles::tr("Save recording"), label, *m_window, save);
     task->setParent(this);
     task->dialog().setWindowModality(Qt::WindowModal);  // Ending the run would cancel the task.
 }
 
 scenario::SavedView RunSaver::currentView() const {
     scenario::SavedView out{m_branches.tree().current()};
-    if (const BranchComparison* comparison = m_live.branches().comparison()) {
+    if (const model::BranchComparison* comparison = m_live.branches().comparison()) {
         out.besideBranch = comparison->branch();
         out.rival = comparison->rival();
     }
@@ -105,7 +107,7 @@ scenario::SavedView RunSaver::currentView() const {
         out.time = cursor->time;
         out.recordSeq = cursor->recordSeq;
     }
-    const Workspace& workspace = m_window->frame().currentWorkspace();
+    const ui::Workspace& workspace = m_window->frame().currentWorkspace();
     if (workspace.showsEnsemble && workspace.name != u"learn") out.tab = m_window->currentPage().toStdString();
     out.showsSequenceDiagram = m_run.viewState.isSequenceDiagramShown();
     out.znode = m_run.viewState.displayedZnode().toStdString();
@@ -115,15 +117,15 @@ scenario::SavedView RunSaver::currentView() const {
 void RunSaver::restoreView(const scenario::SavedView& view) {
     if (view.time) m_run.viewState.setCursor(Cursor{*view.time, view.recordSeq});
     m_run.viewState.setSequenceDiagramShown(view.showsSequenceDiagram);
-    m_run.viewState.displayZnode(toQString(view.znode));
+    m_run.viewState.displayZnode(model::toQString(view.znode));
     emit m_live.branches().comparisonRequested(view.besideBranch);
     if (view.rival) emit m_live.branches().rivalRequested(*view.rival);
-    if (view.tab == "recipes") return m_window->openPage(toQString(view.tab));
-    for (const Workspace& workspace : m_window->frame().workspaces())
-        if (workspace.showsEnsemble && workspace.name == toQString(view.tab))
+    if (view.tab == "recipes") return m_window->openPage(model::toQString(view.tab));
+    for (const ui::Workspace& workspace : m_window->frame().workspaces())
+        if (workspace.showsEnsemble && workspace.name == model::toQString(view.tab))
             return m_window->frame().open(workspace.name);
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_run_saver.cpp"

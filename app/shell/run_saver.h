@@ -7,7 +7,7 @@
 #include "app/shell/branch_controller.h"
 #include "app/shell/history_feed.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 class MainWindow;
 
@@ -15,8 +15,8 @@ class RunSaver : public QObject {
     Q_OBJECT
 public:
     /// `title` names the saved run. All references must outlive this object.
-    RunSaver(BackendHandle& handle, HistoryFeed& feed, const BranchController& branches, Run& run, LiveStatus& live,
-             BilingualText title);
+    RunSaver(backend::BackendHandle& handle, HistoryFeed& feed, const BranchController& branches, model::Run& run,
+             model::LiveStatus& live, BilingualText title);
 
     /// Handles the save commands of `window`, which replaces the previous one.
     void setWindow(MainWindow& window);
@@ -36,14 +36,14 @@ private:
     void saveRecordingAs(const QString& file);
     scenario::SavedView currentView() const;
 
-    BackendHandle& m_handle;
+    backend::BackendHandle& m_handle;
     HistoryFeed& m_feed;
     const BranchController& m_branches;
-    Run& m_run;
-    LiveStatus& m_live;
+    model::Run& m_run;
+    model::LiveStatus& m_live;
     const BilingualText m_title;
     MainWindow* m_window = nullptr;
     std::deque<TextCallback> m_pending;  ///< One for each scenario text that the backend has yet to return.
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -8,7 +8,7 @@
 #include "app/shell/main_window.h"
 #include "app/ui/frame/window_frame.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
@@ -22,10 +22,11 @@ UiSettings::UiSettings(const QString& languageName, const QString& themeName)
                      [this] { QSettings().setValue(u"window/language"_s, language.languageName()); });
 }
 
-SessionSwitcher::SessionSwitcher(UiSettings& ui, SimulatorBackendOptions simulator, std::optional<quint16> port)
+SessionSwitcher::SessionSwitcher(UiSettings& ui, backend::SimulatorBackendOptions simulator,
+                                 std::optional<quint16> port)
     : m_ui(ui), m_simulator(std::move(simulator)), m_port(port) {}
 
-void SessionSwitcher::start(const AnyBackendOptions& options, LiveSession::StartMode mode) {
+void SessionSwitcher::start(const backend_factory::AnyBackendOptions& options, LiveSession::StartMode mode) {
     if (m_session) {
         m_session->saveLayout();
         m_session->stopEnsemble();  // This frees its ports for the next session.
@@ -35,9 +36,9 @@ void SessionSwitcher::start(const AnyBackendOptions& options, LiveSession::Start
 }
 
 void SessionSwitcher::reopen(const OpenRequest& request) {
-    const auto* wanted = std::get_if<EnsembleOptions>(&request);
+    const auto* wanted = std::get_if<workspaces::EnsembleOptions>(&request);
     if (wanted && wanted->clientPort != 0 && wanted->clientPort != m_port) m_port.reset();
-    const AnyBackendOptions options = backendOptionsFor(request, m_simulator);
+    const backend_factory::AnyBackendOptions options = backendOptionsFor(request, m_simulator);
     const auto* cluster = std::get_if<ClusterRequest>(&request);
     QTimer::singleShot(0, this, [this, options, workspace = cluster ? cluster->workspace : QString()] {
         const EnsembleControls::Handover handover = m_session->window().ensembleControls().handover();
@@ -48,6 +49,6 @@ void SessionSwitcher::reopen(const OpenRequest& request) {
     });
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_session_switcher.cpp"

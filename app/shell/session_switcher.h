@@ -6,7 +6,7 @@
 #include "app/shell/live_session.h"
 #include "app/shell/theme_manager.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 /// The theme and language. Changes made in the GUI are saved.
 struct UiSettings {
@@ -22,26 +22,27 @@ class SessionSwitcher : public QObject {
 public:
     /// Later simulators inherit the speed and the listen address of `simulator`. `port` is the client port from the
     /// command line. `ui` must outlive this object.
-    explicit SessionSwitcher(UiSettings& ui, SimulatorBackendOptions simulator = {}, std::optional<quint16> port = {});
+    explicit SessionSwitcher(UiSettings& ui, backend::SimulatorBackendOptions simulator = {},
+                             std::optional<quint16> port = {});
 
     /// Ends the current session, if any, and shows a new one. Must not be called from within the current session.
-    void start(const AnyBackendOptions& options, LiveSession::StartMode mode);
+    void start(const backend_factory::AnyBackendOptions& options, LiveSession::StartMode mode);
     /// Requires: start() has been called.
     LiveSession& session() { return *m_session; }
     HostWindow& hostWindow() { return m_hostWindow; }
 
 signals:
     /// Emitted after the user has opened another ensemble or file.
-    void sessionReplaced(const qs::app::AnyBackendOptions& options);
+    void sessionReplaced(const qs::backend_factory::AnyBackendOptions& options);
 
 private:
     void reopen(const OpenRequest& request);
 
     UiSettings& m_ui;
-    SimulatorBackendOptions m_simulator;
+    backend::SimulatorBackendOptions m_simulator;
     std::optional<quint16> m_port;  ///< Applies until the user selects another port.
     HostWindow m_hostWindow;
     std::unique_ptr<LiveSession> m_session;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -15,7 +15,7 @@
 #include "app/ui/widgets/disconnect_children.h"
 #include "engine/base/platform/platform.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
@@ -27,9 +27,9 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
       m_language(language),
       m_themes(makeComboBox(ThemeManager::availableThemes(), u"settingsTheme"_s, tr("Theme"))),
       m_languages(makeComboBox(LanguageManager::availableLanguages(), u"settingsLanguage"_s, tr("Language"))),
-      m_motion(named(new QCheckBox(tr("Reduced &motion"), this), u"settingsMotion"_s)),
-      m_ask(named(new QCheckBox(tr("&Ask before stopping a local cluster"), this), u"settingsAsk"_s)),
-      m_port(named(new QSpinBox(this), u"settingsPort"_s)) {
+      m_motion(ui::named(new QCheckBox(tr("Reduced &motion"), this), u"settingsMotion"_s)),
+      m_ask(ui::named(new QCheckBox(tr("&Ask before stopping a local cluster"), this), u"settingsAsk"_s)),
+      m_port(ui::named(new QSpinBox(this), u"settingsPort"_s)) {
     setWindowTitle(tr("Settings"));
     m_motion->setToolTip(tr("Show messages without movement or pulsing"));
     m_port->setRange(1, std::numeric_limits<quint16>::max());
@@ -67,7 +67,7 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
 }
 
 SettingsDialog::~SettingsDialog() {
-    disconnectChildren(*this);
+    ui::disconnectChildren(*this);
 }
 
 QComboBox* SettingsDialog::makeComboBox(const QList<std::pair<QString, QString>>& choices, const QString& name,
@@ -85,7 +85,7 @@ QComboBox* SettingsDialog::makeComboBox(const QList<std::pair<QString, QString>>
 /// The limit applies only when editing ends, because a half-typed quota would drop history.
 QSpinBox* SettingsDialog::makeLimitBox(int HistoryLimits::*limit, const QString& name, const QString& toolTip) {
     constexpr int StepMiB = 50;
-    auto* box = named(new QSpinBox(this), name);
+    auto* box = ui::named(new QSpinBox(this), name);
     box->setToolTip(toolTip);
     box->setRange(Preferences::MinHistoryLimits.*limit, Preferences::MaxHistoryMiB);
     box->setSingleStep(StepMiB);
@@ -108,6 +108,6 @@ void SettingsDialog::refresh() {
     if (m_port->value() != m_preferences.clientPort()) m_port->setValue(m_preferences.clientPort());
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_settings_dialog.cpp"

@@ -8,9 +8,12 @@ class QCheckBox;
 class QComboBox;
 class QSpinBox;
 
-namespace qs::app {
-
+namespace qs {
 class LanguageManager;
+}
+
+namespace qs::shell {
+
 class Preferences;
 class ThemeManager;
 
@@ -36,4 +39,4 @@ private:
     QSpinBox* m_port;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

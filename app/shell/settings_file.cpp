@@ -6,7 +6,7 @@
 #include <QJsonObject>
 #include <QSettings>
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
@@ -56,4 +56,4 @@ void importIniSettings() {
     QFile::setPermissions(ini.fileName(), QFile::ReadOwner | QFile::WriteOwner);
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

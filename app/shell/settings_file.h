@@ -5,11 +5,11 @@
 // make the file private, because a profile can contain secrets.
 #pragma once
 
-namespace qs::app {
+namespace qs::shell {
 
 /// Makes every QSettings() use a JSON file with mode 0600. Call it before creating the first QSettings.
 void useJsonSettings();
 /// Imports the settings from an earlier version's INI file, unless the JSON file already exists.
 void importIniSettings();
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -12,22 +12,22 @@
 #include "app/ui/widgets/stable_scroll_area.h"
 #include "app/ui/widgets/window_placement.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 ShortcutsDialog::ShortcutsDialog(QWidget* parent) : QDialog(parent) {
     setWindowTitle(tr("Keyboard shortcuts"));
     auto* body = new QWidget;
     m_column = new QVBoxLayout(body);
     m_column->setSpacing(4);
-    auto* scroll = new StableScrollArea(this);
+    auto* scroll = new ui::StableScrollArea(this);
     scroll->setWidget(body);
     scroll->setFocusPolicy(Qt::StrongFocus);  // Accept keyboard focus so that the arrow keys scroll the list.
     scroll->setFocus();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    vbox(this, {{scroll, 1}, buttons});
+    ui::vbox(this, {{scroll, 1}, buttons});
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     const int em = fontMetrics().height();
-    resize(QSize(em * 34, em * 36).boundedTo(maxSizeOnScreen(*this)));
+    resize(QSize(em * 34, em * 36).boundedTo(ui::maxSizeOnScreen(*this)));
 }
 
 void ShortcutsDialog::collect(const QList<QAction*>& actions, ShortcutList& keys) {
@@ -87,7 +87,7 @@ void ShortcutsDialog::addAllSections(const QList<QAction*>& actions, const Prese
 }
 
 void ShortcutsDialog::addSection(const QString& title, const ShortcutList& keys) {
-    auto* head = new Label(title, this);
+    auto* head = new ui::Label(title, this);
     QFont bold = head->font();
     bold.setBold(true);
     head->setFont(bold);
@@ -99,13 +99,13 @@ void ShortcutsDialog::addSection(const QString& title, const ShortcutList& keys)
     grid->setColumnStretch(1, 1);
     for (const auto& [key, meaning] : keys) {
         const int row = grid->rowCount();
-        Label* what = wrappingLabel(meaning, this);
-        grid->addWidget(new Label(key, this), row, 0, Qt::AlignTop);
+        ui::Label* what = ui::wrappingLabel(meaning, this);
+        grid->addWidget(new ui::Label(key, this), row, 0, Qt::AlignTop);
         grid->addWidget(what, row, 1);
     }
     m_column->addLayout(grid);
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_shortcuts_dialog.cpp"

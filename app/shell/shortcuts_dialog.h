@@ -6,7 +6,7 @@
 
 class QVBoxLayout;
 
-namespace qs::app {
+namespace qs::shell {
 
 class PresenterMode;
 
@@ -27,4 +27,4 @@ private:
     QVBoxLayout* m_column;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -5,17 +5,18 @@
 #include "app/ui/frame/window_frame.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 Result<std::unique_ptr<SnapshotWindow>> SnapshotWindow::open(const Settings& settings) {
     const LessonPosition& lesson = settings.lessonPosition;
-    const auto played = lesson.pageNumber > 0 ? playLesson(settings.scenarioPath, lesson.pageNumber, lesson.stage)
-                                              : playScenario(settings.scenarioPath, settings.time);
+    const auto played = lesson.pageNumber > 0
+                            ? backend::playLesson(settings.scenarioPath, lesson.pageNumber, lesson.stage)
+                            : backend::playScenario(settings.scenarioPath, settings.time);
     if (!played) return played.error();
     return std::unique_ptr<SnapshotWindow>(new SnapshotWindow(*played, settings));
 }
 
-SnapshotWindow::SnapshotWindow(const ScenarioPlaybackResult& played, const Settings& settings)
+SnapshotWindow::SnapshotWindow(const backend::ScenarioPlaybackResult& played, const Settings& settings)
     : m_language(settings.language), m_run(played.settings) {
     m_theme.setTheme(settings.theme);
     const Capabilities capabilities = settings.clusterName.isEmpty() ? SimulatorCapabilities : Capabilities();
@@ -23,8 +24,8 @@ SnapshotWindow::SnapshotWindow(const ScenarioPlaybackResult& played, const Setti
     if (!played.pages.empty())
         info.lesson =
             std::make_shared<LessonState>(Lesson{settings.scenarioPath, played.name, played.pages, played.recap});
-    if (capabilities.canSaveRuns && played.pages.empty()) m_live.branches().setMode(BranchState::Mode::Ready);
-    m_window = std::make_unique<MainWindow>(info, ViewContext{m_run, m_sink, m_live}, m_theme, m_language);
+    if (capabilities.canSaveRuns && played.pages.empty()) m_live.branches().setMode(model::BranchState::Mode::Ready);
+    m_window = std::make_unique<MainWindow>(info, model::ViewContext{m_run, m_sink, m_live}, m_theme, m_language);
     if (settings.size.isValid()) m_window->resize(settings.size);
     m_window->show();
     QApplication::processEvents();
@@ -49,4 +50,4 @@ void SnapshotWindow::waitForStableLayout() {
         QApplication::processEvents();
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

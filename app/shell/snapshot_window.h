@@ -11,7 +11,7 @@
 #include "app/shell/theme_manager.h"
 #include "engine/base/result.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 class SnapshotWindow {
 public:
@@ -31,20 +31,20 @@ public:
     static Result<std::unique_ptr<SnapshotWindow>> open(const Settings& settings);
 
     MainWindow& window() const { return *m_window; }
-    Run& run() { return m_run; }
-    LiveStatus& liveStatus() { return m_live; }
+    model::Run& run() { return m_run; }
+    model::LiveStatus& liveStatus() { return m_live; }
     /// Refreshes all views and processes events until every widget has its final geometry.
     void waitForStableLayout();
 
 private:
-    SnapshotWindow(const ScenarioPlaybackResult& played, const Settings& settings);
+    SnapshotWindow(const backend::ScenarioPlaybackResult& played, const Settings& settings);
 
-    ReadOnlySink m_sink;
+    model::ReadOnlySink m_sink;
     ThemeManager m_theme;
     LanguageManager m_language;
-    Run m_run;
-    LiveStatus m_live;
+    model::Run m_run;
+    model::LiveStatus m_live;
     std::unique_ptr<MainWindow> m_window;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

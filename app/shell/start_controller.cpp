@@ -16,7 +16,7 @@
 #include "app/workspaces/clusters/cluster_monitor.h"
 #endif
 
-namespace qs::app {
+namespace qs::shell {
 
 namespace {
 
@@ -24,25 +24,27 @@ namespace {
 class StartContent : public QObject {
     Q_DECLARE_TR_FUNCTIONS(StartContent)
 public:
-    StartContent(StartPage& page, RunFiles& files, std::function<void(const QString&)> showCluster)
+    StartContent(workspaces::StartPage& page, RunFiles& files, std::function<void(const QString&)> showCluster)
         : QObject(&page), m_page(page), m_files(files), m_showCluster(std::move(showCluster)) {
-        std::erase_if(m_lessons, [](const BuiltInScenario& each) { return each.pageCount == 0; });
-        connect(&page, &StartPage::lessonRequested, this, [this] { openLesson(m_lessons.at(nextLesson())); });
+        std::erase_if(m_lessons, [](const backend::BuiltInScenario& each) { return each.pageCount == 0; });
+        connect(&page, &workspaces::StartPage::lessonRequested, this,
+                [this] { openLesson(m_lessons.at(nextLesson())); });
         connect(&files, &RunFiles::recentFilesChanged, this, [this] { refresh(); });
 #if QS_LOCAL_CLUSTERS
-        connect(new ClusterMonitor(page), &ClusterMonitor::clustersRead, this, [this](const QList<ClusterStatus>& all) {
-            QStringList running;
-            for (const ClusterStatus& each : all)
-                if (each.state == Cluster::State::Running) running << each.name;
-            if (std::exchange(m_clusters, running) != running) refresh();
-        });
+        connect(new workspaces::ClusterMonitor(page), &workspaces::ClusterMonitor::clustersRead, this,
+                [this](const QList<cluster::ClusterStatus>& all) {
+                    QStringList running;
+                    for (const cluster::ClusterStatus& each : all)
+                        if (each.state == cluster::Cluster::State::Running) running << each.name;
+                    if (std::exchange(m_clusters, running) != running) refresh();
+                });
 #endif
-        onEvent(&page, QEvent::Show, [this] { refresh(); });
+        ui::onEvent(&page, QEvent::Show, [this] { refresh(); });
     }
 
 private:
-    static bool isCompleted(const BuiltInScenario& lesson) {
-        return std::cmp_greater_equal(completedPageCount(lesson.file), lesson.pageCount);
+    static bool isCompleted(const backend::BuiltInScenario& lesson) {
+        return std::cmp_greater_equal(workspaces::completedPageCount(lesson.file), lesson.pageCount);
     }
 
     /// Returns the index of the first unfinished lesson, or 0 if all are complete.
@@ -51,25 +53,29 @@ private:
         return next == m_lessons.end() ? 0 : static_cast<std::size_t>(next - m_lessons.begin());
     }
 
-    void openLesson(const BuiltInScenario& lesson) {
-        const int page = pageToResume(lesson.file, static_cast<int>(lesson.pageCount));
+    void openLesson(const backend::BuiltInScenario& lesson) {
+        const int page = workspaces::pageToResume(lesson.file, static_cast<int>(lesson.pageCount));
         m_files.openScenarioFile(lesson.file, false, static_cast<std::size_t>(page));
     }
 
     void refresh() {
-        QList<ContinueEntry> entries;
-        const auto lesson = std::ranges::find(m_lessons, lastOpenedLesson(), &BuiltInScenario::file);
+        QList<workspaces::ContinueEntry> entries;
+        const auto lesson =
+            std::ranges::find(m_lessons, workspaces::lastOpenedLesson(), &backend::BuiltInScenario::file);
         if (lesson != m_lessons.end() && !isCompleted(*lesson)) {
-            const QString step = tr("step %1 of %2").arg(completedPageCount(lesson->file) + 1).arg(lesson->pageCount);
-            entries.append({Icon::Book, translated(lesson->name), step, [this, lesson] { openLesson(*lesson); }});
+            const QString step =
+                tr("step %1 of %2").arg(workspaces::completedPageCount(lesson->file) + 1).arg(lesson->pageCount);
+            entries.append(
+                {ui::Icon::Book, model::translated(lesson->name), step, [this, lesson] { openLesson(*lesson); }});
         }
         for (const QString& name : m_clusters)
-            entries.append({Icon::Servers, name, tr("running"), std::bind_front(m_showCluster, name)});
-        QStringList names = uniqueDisplayNames(toStringList(m_files.recentFiles(), &RecentFile::path));
+            entries.append({ui::Icon::Servers, name, tr("running"), std::bind_front(m_showCluster, name)});
+        QStringList names = uniqueDisplayNames(model::toStringList(m_files.recentFiles(), &RecentFile::path));
         for (const RecentFile& file : m_files.recentFiles()) {
             QString name = names.takeFirst();
             if (name.endsWith(u".scenario")) name.chop(9);
-            entries.append({Icon::Topology, name, descriptionOf(file), [this, file] { m_files.openRecentFile(file); }});
+            entries.append(
+                {ui::Icon::Topology, name, descriptionOf(file), [this, file] { m_files.openRecentFile(file); }});
         }
         m_page.setContinueEntries(entries);
         m_page.setNextLesson(static_cast<int>(nextLesson()) + 1);
@@ -84,26 +90,27 @@ private:
         return tr("run, %1 min").arg((file.durationSeconds + Minute / 2) / Minute);
     }
 
-    StartPage& m_page;
+    workspaces::StartPage& m_page;
     RunFiles& m_files;
     const std::function<void(const QString&)> m_showCluster;
-    std::vector<BuiltInScenario> m_lessons = listBuiltInScenarios();
+    std::vector<backend::BuiltInScenario> m_lessons = backend::listBuiltInScenarios();
     QStringList m_clusters;  ///< The names of the running clusters.
 };
 
 }  // namespace
 
-LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView, const ViewFactory& lockView) {
+workspaces::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView,
+                                      const ui::ViewFactory& lockView) {
     const auto list = [] {
-        QList<LessonEntry> out;
+        QList<workspaces::LessonEntry> out;
         const QHash<QString, QString> keywords = searchKeywords();
-        for (const BuiltInScenario& each : listBuiltInScenarios()) {
+        for (const backend::BuiltInScenario& each : backend::listBuiltInScenarios()) {
             QStringList terms;
             for (const LessonTerm& term : each.terms)
-                terms << translated(term.name);
-            if (terms.isEmpty()) terms << translated(each.name);
-            out.append({translated(each.question), each.file, static_cast<int>(each.pageCount), each.chapter, terms,
-                        translated(each.name) + u' ' + keywords.value(each.file)});
+                terms << model::translated(term.name);
+            if (terms.isEmpty()) terms << model::translated(each.name);
+            out.append({model::translated(each.question), each.file, static_cast<int>(each.pageCount), each.chapter,
+                        terms, model::translated(each.name) + u' ' + keywords.value(each.file)});
         }
         return out + GuideWindow::sections();
     };
@@ -119,19 +126,19 @@ LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& make
     return {list, open, makeView, lockView, openGuide};
 }
 
-StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString&)>& showCluster) {
-    auto* page = new StartPage;
+workspaces::StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString&)>& showCluster) {
+    auto* page = new workspaces::StartPage;
     new StartContent(*page, files, showCluster);
-    QObject::connect(page, &StartPage::ensembleRequested, &files, [&files](Protocol protocol) {
+    QObject::connect(page, &workspaces::StartPage::ensembleRequested, &files, [&files](Protocol protocol) {
         simulator::SimulatorConfig config;
         config.protocol = protocol;
         files.startSimulator(config);
     });
-    QObject::connect(page, &StartPage::localClusterRequested, &files, &RunFiles::defaultClusterRequested);
-    QObject::connect(page, &StartPage::faultTestRequested, &files, &RunFiles::faultTestRequested);
-    QObject::connect(page, &StartPage::connectRequested, &files, &RunFiles::connectDialogRequested);
-    QObject::connect(page, &StartPage::openFileRequested, &files, &RunFiles::promptForFile);
+    QObject::connect(page, &workspaces::StartPage::localClusterRequested, &files, &RunFiles::defaultClusterRequested);
+    QObject::connect(page, &workspaces::StartPage::faultTestRequested, &files, &RunFiles::faultTestRequested);
+    QObject::connect(page, &workspaces::StartPage::connectRequested, &files, &RunFiles::connectDialogRequested);
+    QObject::connect(page, &workspaces::StartPage::openFileRequested, &files, &RunFiles::promptForFile);
     return page;
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -3,15 +3,19 @@
 
 #include "app/workspaces/learn/learn.h"
 
-namespace qs::app {
+namespace qs::workspaces {
+class StartPage;
+}
+
+namespace qs::shell {
 
 class RunFiles;
-class StartPage;
 
 /// Requires: `files` outlives the page.
-StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString&)>& showCluster);
+workspaces::StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString&)>& showCluster);
 /// Returns the built-in lessons and the callbacks that the Learn tab needs. `makeView` creates the widget that displays
 /// the run. `lockView` is passed through to LearnHooks.
-LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView, const ViewFactory& lockView);
+workspaces::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView,
+                                      const ui::ViewFactory& lockView);
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -6,7 +6,7 @@
 
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 class ThemeManager : public QObject {
     Q_OBJECT
@@ -31,4 +31,4 @@ private:
     Theme m_theme;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -8,7 +8,7 @@
 #include "app/net/listen_address.h"
 #endif
 
-namespace qs::app {
+namespace qs::shell {
 
 namespace {
 
@@ -27,25 +27,25 @@ QString WindowInfo::backendSummary() const {
                                    : MainWindow::tr("Local cluster - %1").arg(clusterName);
 }
 
-WindowInfo windowInfoFor(const AnyBackendOptions& backendOptions) {
+WindowInfo windowInfoFor(const backend_factory::AnyBackendOptions& backendOptions) {
     WindowInfo out;
-    out.capabilities = capabilitiesOf(backendOptions);
+    out.capabilities = backend_factory::capabilitiesOf(backendOptions);
 #if QS_LOCAL_CLUSTERS
-    const QHostAddress address(listenAddressOf(backendOptions));
-    out.clientHost = advertisedHost(address);
-    out.exposureWarning = exposureWarning(address);
-    if (const auto* local = std::get_if<DaemonBackendOptions>(&backendOptions)) {
+    const QHostAddress address(backend_factory::listenAddressOf(backendOptions));
+    out.clientHost = net::advertisedHost(address);
+    out.exposureWarning = net::exposureWarning(address);
+    if (const auto* local = std::get_if<cluster::DaemonBackendOptions>(&backendOptions)) {
         out.clusterName = local->cluster.name();
         return out;
     }
 #endif
-    if (const auto* file = std::get_if<FileBackendOptions>(&backendOptions)) {
+    if (const auto* file = std::get_if<backend::FileBackendOptions>(&backendOptions)) {
         out.recordingFile = file->path;
         out.title = {QFileInfo(file->path).fileName().toStdString()};
         return out;
     }
-    const auto& simulator = std::get<SimulatorBackendOptions>(backendOptions);
-    out.seed = configOf(simulator).seed;
+    const auto& simulator = std::get<backend::SimulatorBackendOptions>(backendOptions);
+    out.seed = backend::configOf(simulator).seed;
     out.challenge = simulator.challenge;
     if (!simulator.scenario) return out;
     const scenario::Scenario& scenario = *simulator.scenario;
@@ -58,4 +58,4 @@ WindowInfo windowInfoFor(const AnyBackendOptions& backendOptions) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -10,7 +10,7 @@
 #include "app/shell/desktop_features.h"
 #include "app/workspaces/compare/shared_comparison.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 struct WindowInfo {
     BilingualText title;  ///< The scenario name, or empty if no scenario is playing.
@@ -24,12 +24,12 @@ struct WindowInfo {
     QString exposureWarning = {};                      ///< Set if other computers can connect.
     QString recordingFile = {};                        ///< The recording or trace file that is shown, if any.
     /// The state of the Compare tab, which outlives this ensemble.
-    std::shared_ptr<SharedComparison> comparison = std::make_shared<SharedComparison>();
+    std::shared_ptr<workspaces::SharedComparison> comparison = std::make_shared<workspaces::SharedComparison>();
     std::shared_ptr<DesktopState> desktop = std::make_shared<DesktopState>();
     /// Returns the backend type with its seed or name, such as "Simulator - seed 1", in the UI language.
     QString backendSummary() const;
 };
 
-WindowInfo windowInfoFor(const AnyBackendOptions& backendOptions);
+WindowInfo windowInfoFor(const backend_factory::AnyBackendOptions& backendOptions);
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -32,7 +32,7 @@
 #include "app/workspaces/learn/worksheet.h"
 #include "engine/base/platform/platform.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
@@ -57,15 +57,15 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Wind
     addViewMenu(traits.hasLeader);
     addHelpMenu();
     targets.frame.showNoticesIn(*bar);
-    connect(&targets.frame, &WindowFrame::workspaceOpened, this, &WindowMenus::updateFor);
+    connect(&targets.frame, &ui::WindowFrame::workspaceOpened, this, &WindowMenus::updateFor);
     updateFor(targets.frame.currentWorkspace());
     // The shortcuts must also work in presenter mode, which hides the menu bar, and in detached panels.
     window.addActions(bar->actions());
-    connect(&targets.frame.panelColumn(), &PanelColumn::windowOpened, this,
+    connect(&targets.frame.panelColumn(), &ui::PanelColumn::windowOpened, this,
             [this](QWidget* panel) { panel->addActions(m_window.actions()); });
 }
 
-void WindowMenus::updateFor(const Workspace& workspace) {
+void WindowMenus::updateFor(const ui::Workspace& workspace) {
     m_runActions.setEnabled(workspace.hasTimeBar);
     m_panelActions.setEnabled(workspace.hasRail);
     if (m_createZnode && workspace.showsEnsemble) {
@@ -74,7 +74,7 @@ void WindowMenus::updateFor(const Workspace& workspace) {
         m_window.removeAction(m_createZnode);
     }
     m_find->setEnabled(workspace.hasRail || workspace.name == u"learn" ||
-                       dynamic_cast<Searchable*>(m_targets.frame.currentView()));
+                       dynamic_cast<ui::Searchable*>(m_targets.frame.currentView()));
 }
 
 void WindowMenus::addFileMenu(const LessonState* lesson) {
@@ -99,20 +99,20 @@ void WindowMenus::addFileMenu(const LessonState* lesson) {
 
 void WindowMenus::exportWorksheet(const Lesson& lesson) {
     const QString defaultName = QFileInfo(lesson.file).completeBaseName() + u".pdf"_s;
-    const FileRequest request{FileRequest::Save, tr("Save worksheet"), tr("PDF (*.pdf)"), defaultName};
-    chooseFile(&m_window, request, [this, &lesson](const QString& file) {
-        const auto scenario = readScenario(lesson.file);
-        const Result<void> saved = scenario ? saveWorksheet(*scenario, file) : scenario.error();
+    const ui::FileRequest request{ui::FileRequest::Save, tr("Save worksheet"), tr("PDF (*.pdf)"), defaultName};
+    ui::chooseFile(&m_window, request, [this, &lesson](const QString& file) {
+        const auto scenario = backend::readScenario(lesson.file);
+        const Result<void> saved = scenario ? workspaces::saveWorksheet(*scenario, file) : scenario.error();
         emit m_targets.live.noticePosted(saved.ok() ? tr("Saved: %1").arg(file)
-                                                    : tr("Could not save %1").arg(translated(saved.error())));
+                                                    : tr("Could not save %1").arg(model::translated(saved.error())));
     });
 }
 
 void WindowMenus::addEditMenu(const Challenge& challenge) {
     QMenu& menu = *m_window.menuBar()->addMenu(tr("&Edit"));
     if (challenge.kind != Challenge::Kind::None) {
-        QAction* undo =
-            menu.addAction(tr("Und&o last move"), QKeySequence::Undo, &m_targets.live, &LiveStatus::undoMoveRequested);
+        QAction* undo = menu.addAction(tr("Und&o last move"), QKeySequence::Undo, &m_targets.live,
+                                       &model::LiveStatus::undoMoveRequested);
         undo->setObjectName(u"undoMove"_s);
         undo->setEnabled(challenge.previousAttempt != nullptr);
         m_runActions.addAction(undo);
@@ -129,7 +129,7 @@ void WindowMenus::addEditMenu(const Challenge& challenge) {
 void WindowMenus::addViewMenu(bool hasRecipes) {
     QMenu& menu = *m_window.menuBar()->addMenu(tr("&View"));
     for (int i = 0; i < m_targets.frame.workspaces().size(); ++i) {
-        const Workspace& workspace = m_targets.frame.workspaces().at(i);
+        const ui::Workspace& workspace = m_targets.frame.workspaces().at(i);
         m_window.addAction(workspace.title, QKeySequence(u"Ctrl+%1"_s.arg(workspace.shortcutDigit)), this,
                            [this, i] { m_targets.frame.open(i); });
     }
@@ -140,9 +140,9 @@ void WindowMenus::addViewMenu(bool hasRecipes) {
     sequence->setCheckable(true);
     const auto updateCheck = [this, sequence] { sequence->setChecked(m_targets.viewState.isSequenceDiagramShown()); };
     updateCheck();
-    connect(&m_targets.viewState, &ViewState::mainViewChanged, sequence, updateCheck);
+    connect(&m_targets.viewState, &model::ViewState::mainViewChanged, sequence, updateCheck);
     connect(sequence, &QAction::triggered, this, updateCheck);
-    connect(m_targets.frame.findChild<TimeBand*>(), &TimeBand::diagramRequested, this,
+    connect(m_targets.frame.findChild<views::TimeBand*>(), &views::TimeBand::diagramRequested, this,
             &WindowMenus::toggleSequenceDiagram);
     if (hasRecipes) addRecipesTo(menu);
     QAction* line = menu.addAction(tr("&Console"), QKeySequence(Qt::Key_F6), this,
@@ -174,7 +174,7 @@ void WindowMenus::addRecipesTo(QMenu& menu) {
 
 void WindowMenus::addPanelsTo(QMenu& menu) {
     int number = 0;
-    for (const Panel& panel : m_targets.frame.panelColumn().panels()) {
+    for (const ui::Panel& panel : m_targets.frame.panelColumn().panels()) {
         if (!panel.isAvailable) continue;
         QAction* action = menu.addAction(tr("&%1  %2").arg(++number).arg(panel.title), this, [this, name = panel.name] {
             m_targets.frame.panelColumn().toggle(name, false);
@@ -183,7 +183,7 @@ void WindowMenus::addPanelsTo(QMenu& menu) {
         const auto refresh = [this, action, name = panel.name] {
             action->setChecked(m_targets.frame.panelColumn().openPanels().contains(name));
         };
-        connect(&m_targets.frame.panelColumn(), &PanelColumn::openPanelsChanged, action, refresh);
+        connect(&m_targets.frame.panelColumn(), &ui::PanelColumn::openPanelsChanged, action, refresh);
         refresh();
     }
 }
@@ -200,15 +200,15 @@ void WindowMenus::addHelpMenu() {
 }
 
 void WindowMenus::addPresenterKeys() {
-    const auto comparison = [this] { return m_window.findChild<ComparePage*>(); };
-    for (const ComparePage::PresenterShortcut& key : ComparePage::presenterShortcuts())
+    const auto comparison = [this] { return m_window.findChild<workspaces::ComparePage*>(); };
+    for (const workspaces::ComparePage::PresenterShortcut& key : workspaces::ComparePage::presenterShortcuts())
         m_targets.presenter.addShortcut(
             {key.key, key.description, [comparison, key] { key.handler(*comparison()); }, false, u"compare"_s});
     const auto updateComparison = [this, comparison] {
-        if (ComparePage* page = comparison()) page->setPresenterMode(m_targets.presenter.isPresenting());
+        if (workspaces::ComparePage* page = comparison()) page->setPresenterMode(m_targets.presenter.isPresenting());
     };
     connect(&m_targets.presenter, &PresenterMode::toggled, this, updateComparison);
-    connect(&m_targets.frame, &WindowFrame::workspaceOpened, this, updateComparison);
+    connect(&m_targets.frame, &ui::WindowFrame::workspaceOpened, this, updateComparison);
     m_targets.ensembleActions.addShortcutsTo(m_targets.presenter);
     const std::initializer_list<PresenterMode::Shortcut> keys{
         {Qt::Key_E, tr("Switch between the topology and the sequence diagram"), [this] { toggleSequenceDiagram(); }},
@@ -223,7 +223,7 @@ void WindowMenus::addPresenterKeys() {
     connect(&m_targets.presenter, &PresenterMode::toggled, this, [this](bool on) {
         if (on) return emit m_targets.live.noticePosted(tr("Press ? for shortcuts or Esc to exit."));
         m_targets.narrator.dismissNotice();
-        for (TopologyCanvas* each : m_window.findChildren<TopologyCanvas*>())
+        for (views::TopologyCanvas* each : m_window.findChildren<views::TopologyCanvas*>())
             each->setSpotlightEnabled(false);
     });
 }
@@ -231,8 +231,8 @@ void WindowMenus::addPresenterKeys() {
 /// Starts a search in the focused view, or in the Events panel if the focused view does not support searching.
 void WindowMenus::find() {
     for (QWidget* at = QApplication::focusWidget(); at; at = at->parentWidget())
-        if (auto* here = dynamic_cast<Searchable*>(at)) return here->focusSearchField();
-    if (auto* here = dynamic_cast<Searchable*>(m_targets.frame.currentView())) return here->focusSearchField();
+        if (auto* here = dynamic_cast<ui::Searchable*>(at)) return here->focusSearchField();
+    if (auto* here = dynamic_cast<ui::Searchable*>(m_targets.frame.currentView())) return here->focusSearchField();
     if (!m_panelActions.isEnabled()) return;
     m_targets.panels.openEventLog().list().focusSearchField();
 }
@@ -251,43 +251,43 @@ void WindowMenus::togglePresenterMode() {
     if (m_targets.frame.currentWorkspace().name == u"start") m_targets.frame.open(u"explore"_s);
     m_targets.presenter.setPresenting(!m_targets.presenter.isPresenting());
     QWidget* view = m_targets.frame.currentView();
-    auto* lessons = qobject_cast<LessonList*>(view);
-    if (!lessons) lessons = view->findChild<LessonList*>();
+    auto* lessons = qobject_cast<workspaces::LessonList*>(view);
+    if (!lessons) lessons = view->findChild<workspaces::LessonList*>();
     if (m_targets.presenter.isPresenting() && lessons && lessons->isVisible()) lessons->openHighlightedLesson();
 }
 
 void WindowMenus::showShortcuts() {
     auto* sheet = new ShortcutsDialog(&m_window);
     sheet->addAllSections(m_window.actions(), m_targets.presenter);
-    openDialog(sheet);
+    ui::openDialog(sheet);
 }
 
 void WindowMenus::showAbout() {
-    showInformation(&m_window, tr("About Quorumscope"),
-                    tr("Quorumscope %1\n\nAn application for learning, visualizing and testing "
-                       "consensus.\n\nThe source code is "
-                       "licensed under the Apache License 2.0. This program links Qt Charts, so the program as a "
-                       "whole is licensed under the "
-                       "GNU General Public License 3.0.")
-                        .arg(QStringLiteral(QS_VERSION)));
+    ui::showInformation(&m_window, tr("About Quorumscope"),
+                        tr("Quorumscope %1\n\nAn application for learning, visualizing and testing "
+                           "consensus.\n\nThe source code is "
+                           "licensed under the Apache License 2.0. This program links Qt Charts, so the program as a "
+                           "whole is licensed under the "
+                           "GNU General Public License 3.0.")
+                            .arg(QStringLiteral(QS_VERSION)));
 }
 
 /// On a tab that has no sequence diagram, opens the diagram on the Explore tab.
 void WindowMenus::toggleSequenceDiagram() {
-    const auto* diagram = m_targets.frame.currentView()->findChild<SequenceDiagram*>();
+    const auto* diagram = m_targets.frame.currentView()->findChild<views::SequenceDiagram*>();
     const bool isAvailable = diagram && diagram->parentWidget()->isVisibleTo(&m_window);
     m_targets.viewState.setSequenceDiagramShown(!isAvailable || diagram->isHidden());
     m_targets.viewState.setRecipesShown(false);
     if (!isAvailable) m_targets.frame.open(u"explore"_s);
 }
 
-TopologyCanvas* WindowMenus::canvas() const {
+views::TopologyCanvas* WindowMenus::canvas() const {
     QWidget* shown = m_targets.frame.currentView();
     while (shown->focusProxy())
         shown = shown->focusProxy();
-    return qobject_cast<TopologyCanvas*>(shown);
+    return qobject_cast<views::TopologyCanvas*>(shown);
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_window_menus.cpp"

@@ -7,34 +7,43 @@
 
 #include "app/shell/window_info.h"
 
-namespace qs::app {
-
-class BranchActions;
-class EnsembleActions;
+namespace qs::model {
 class LiveStatus;
+class ViewState;
+}  // namespace qs::model
+
+namespace qs::ui {
+class WindowFrame;
+struct Workspace;
+}  // namespace qs::ui
+
+namespace qs::views {
+class BranchActions;
 class CaptionController;
+class TopologyCanvas;
+}  // namespace qs::views
+
+namespace qs::shell {
+
+class EnsembleActions;
 class PresenterMode;
 class RunFiles;
-class TopologyCanvas;
-class ViewState;
-class WindowFrame;
 class WindowPanels;
-struct Workspace;
 
 class WindowMenus : public QObject {
     Q_OBJECT
 public:
     /// The objects that the menus act on.
     struct Targets {
-        WindowFrame& frame;
+        ui::WindowFrame& frame;
         WindowPanels& panels;
         EnsembleActions& ensembleActions;
-        BranchActions& branchActions;
+        views::BranchActions& branchActions;
         RunFiles& files;
-        CaptionController& narrator;
-        ViewState& viewState;
+        views::CaptionController& narrator;
+        model::ViewState& viewState;
         PresenterMode& presenter;
-        LiveStatus& live;
+        model::LiveStatus& live;
     };
 
     /// Populates the menu bar of `window`, which takes ownership of this object. Requires: a workspace is open.
@@ -52,7 +61,7 @@ private:
     void addPanelsTo(QMenu& menu);
     void addHelpMenu();
     void addPresenterKeys();
-    void updateFor(const Workspace& workspace);
+    void updateFor(const ui::Workspace& workspace);
 
     void exportWorksheet(const Lesson& lesson);
     void find();
@@ -62,7 +71,7 @@ private:
     void showAbout();
     void toggleSequenceDiagram();
     /// Returns the topology view of the current workspace, or null if it has none.
-    TopologyCanvas* canvas() const;
+    views::TopologyCanvas* canvas() const;
 
     QMainWindow& m_window;
     const Targets m_targets;
@@ -72,4 +81,4 @@ private:
     QAction* m_createZnode = nullptr;  ///< Null if the protocol has no znodes.
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -17,11 +17,11 @@
 #include "app/workspaces/explore/challenge_panel.h"
 #include "engine/base/platform/platform.h"
 
-namespace qs::app {
+namespace qs::shell {
 
 using namespace Qt::StringLiterals;
 
-WindowPanels::WindowPanels(const WindowInfo& info, const ViewContext& context, WindowFrame& frame)
+WindowPanels::WindowPanels(const WindowInfo& info, const model::ViewContext& context, ui::WindowFrame& frame)
     : QObject(&frame),
       m_info(info),
       m_context(context),
@@ -32,22 +32,22 @@ WindowPanels::WindowPanels(const WindowInfo& info, const ViewContext& context, W
       m_column(frame.panelColumn()) {
     m_frame.setPanels(describePanels());
     // Return the timeline to the live view when the user leaves the panel in which a record was selected.
-    connect(&m_column, &PanelColumn::focusReleased, this, [this] {
+    connect(&m_column, &ui::PanelColumn::focusReleased, this, [this] {
         if (m_state.cursor()) return;
         m_state.selectRecord(0);
         m_state.setCursor({});
     });
 }
 
-ZnodePanel& WindowPanels::znodePanel() {
-    return *static_cast<ZnodePanel*>(m_column.panel(u"znodes"_s));
+views::ZnodePanel& WindowPanels::znodePanel() {
+    return *static_cast<views::ZnodePanel*>(m_column.panel(u"znodes"_s));
 }
 
-EventsPanel& WindowPanels::eventsPanel() {
-    return *static_cast<EventsPanel*>(m_column.panel(u"events"_s));
+views::EventsPanel& WindowPanels::eventsPanel() {
+    return *static_cast<views::EventsPanel*>(m_column.panel(u"events"_s));
 }
 
-EventsPanel& WindowPanels::openEventLog() {
+views::EventsPanel& WindowPanels::openEventLog() {
     m_column.open(u"events"_s);
     eventsPanel().showLog();
     return eventsPanel();
@@ -65,17 +65,17 @@ void WindowPanels::reveal(const QString& name) {
 }
 
 QWidget* WindowPanels::makeZnodes() {
-    auto* panel = new ZnodePanel(m_index, m_state, m_context.run.clients, m_context.sink);
-    connect(panel, &ZnodePanel::statusMessage, &m_live, &LiveStatus::noticePosted);
-    connect(&m_live, &LiveStatus::refreshRequested, panel, &ZnodePanel::refreshNow);
-    connect(&m_live, &LiveStatus::commandFinished, panel, &ZnodePanel::handleCommandResult);
+    auto* panel = new views::ZnodePanel(m_index, m_state, m_context.run.clients, m_context.sink);
+    connect(panel, &views::ZnodePanel::statusMessage, &m_live, &model::LiveStatus::noticePosted);
+    connect(&m_live, &model::LiveStatus::refreshRequested, panel, &views::ZnodePanel::refreshNow);
+    connect(&m_live, &model::LiveStatus::commandFinished, panel, &views::ZnodePanel::handleCommandResult);
     const auto updatePaused = [this, panel] {
         panel->setTimeControl(m_live.capabilities().hasTimeControl, m_live.speedSetting().paused);
     };
-    connect(&m_live, &LiveStatus::playbackChanged, panel, updatePaused);
+    connect(&m_live, &model::LiveStatus::playbackChanged, panel, updatePaused);
     updatePaused();
-    connect(panel, &ZnodePanel::showRequested, this, [this] { reveal(u"znodes"_s); });
-    connect(panel, &ZnodePanel::showSessionRequested, this, [this](SessionId session) {
+    connect(panel, &views::ZnodePanel::showRequested, this, [this] { reveal(u"znodes"_s); });
+    connect(panel, &views::ZnodePanel::showSessionRequested, this, [this](SessionId session) {
         m_state.selectClient(m_context.run.clients.requests.clientNameOf(session));
         if (platform::HasLocalClusters) m_frame.open(u"debug"_s);
     });
@@ -84,18 +84,18 @@ QWidget* WindowPanels::makeZnodes() {
 
 QWidget* WindowPanels::makeMessages() {
     if (!hasRoles()) {
-        return new NodeInboxPanel(m_index, m_state, m_context.sink, m_live);
+        return new views::NodeInboxPanel(m_index, m_state, m_context.sink, m_live);
     }
-    auto* inbox = new PaxosInboxPanel(m_context);
+    auto* inbox = new views::PaxosInboxPanel(m_context);
     if (m_info.challenge.kind != Challenge::Kind::None) {
         const QString key = u"challenge/maxMessages"_s;
-        auto* box = new ChallengePanel(m_context, m_info.challenge, QSettings().value(key).toInt());
-        connect(box, &ChallengePanel::bestScoreChanged, this,
+        auto* box = new workspaces::ChallengePanel(m_context, m_info.challenge, QSettings().value(key).toInt());
+        connect(box, &workspaces::ChallengePanel::bestScoreChanged, this,
                 [key](int messages) { QSettings().setValue(key, messages); });
         emit canUndoMoveChanged(box->canUndo());
-        connect(box, &ChallengePanel::canUndoChanged, this, &WindowPanels::canUndoMoveChanged);
+        connect(box, &workspaces::ChallengePanel::canUndoChanged, this, &WindowPanels::canUndoMoveChanged);
         inbox->addFooter(box);
-        connect(box, &ChallengePanel::winStateChanged, inbox,
+        connect(box, &workspaces::ChallengePanel::winStateChanged, inbox,
                 [inbox](bool isWon) { inbox->setMessagesVisible(!isWon); });
     }
     if (m_info.challenge.showsSolution) inbox->hideManualDeliverySwitch();
@@ -103,18 +103,18 @@ QWidget* WindowPanels::makeMessages() {
 }
 
 QWidget* WindowPanels::makeCharts() {
-    auto* panel = new ChartsPanel(m_index, m_state);
-    connect(panel, &ChartsPanel::statusMessage, &m_live, &LiveStatus::noticePosted);
-    connect(&m_live, &LiveStatus::refreshRequested, panel, &ChartsPanel::refreshNow);
+    auto* panel = new views::ChartsPanel(m_index, m_state);
+    connect(panel, &views::ChartsPanel::statusMessage, &m_live, &model::LiveStatus::noticePosted);
+    connect(&m_live, &model::LiveStatus::refreshRequested, panel, &views::ChartsPanel::refreshNow);
     return panel;
 }
 
 QWidget* WindowPanels::makeInvariants() {
-    auto* panel = new InvariantsPanel;
+    auto* panel = new views::InvariantsPanel;
     panel->setTraceIndex(m_index);
-    connect(panel, &InvariantsPanel::jumpToRecordRequested, this, [this](std::uint64_t record) {
+    connect(panel, &views::InvariantsPanel::jumpToRecordRequested, this, [this](std::uint64_t record) {
         openEventLog();
-        const TraceIndex& index = m_context.run.index;
+        const model::TraceIndex& index = m_context.run.index;
         if (record < index.records().firstSeq() || record > index.records().lastSeq()) {
             m_context.run.viewState.selectRecord(record);
             return m_context.run.viewState.setCursor(Cursor{index.extent().endTime, record});  // Loads the record.
@@ -124,33 +124,34 @@ QWidget* WindowPanels::makeInvariants() {
     return panel;
 }
 
-QList<Panel> WindowPanels::describePanels() {
+QList<ui::Panel> WindowPanels::describePanels() {
     const auto faults = [this] {
         if (m_live.hasClusterStopped() && m_index.isLive()) return 0;
-        return static_cast<int>(activeFaults(m_index).size()) + (m_live.armedTriggerText().isEmpty() ? 0 : 1);
+        return static_cast<int>(views::activeFaults(m_index).size()) + (m_live.armedTriggerText().isEmpty() ? 0 : 1);
     };
     const auto violated = [this] {
         const auto& checks = m_index.checkerStatuses();
         return static_cast<int>(
             std::ranges::count_if(checks, [](const auto& each) { return each.violationCount > 0; }));
     };
-    QList<Panel> panels{{u"znodes"_s, tr("Znodes"), Icon::Znodes, tr("Browse and edit the ensemble's data"),
-                         [this] { return makeZnodes(); }},
-                        {u"faults"_s, tr("Faults"), Icon::Fault, tr("Inject faults and see which are active"),
-                         [this] { return new FaultsPanel(m_context); }, faults},
-                        {u"events"_s, tr("Events"), Icon::Events, tr("The event log, the console and pending messages"),
-                         [this] { return new EventsPanel(m_context, makeMessages()); }},
-                        {u"charts"_s, tr("Charts"), Icon::Charts, tr("Throughput, latency and other metrics"),
-                         [this] { return makeCharts(); }},
-                        {u"promises"_s, tr("Invariants"), Icon::Invariants, tr("Invariant checks and any violations"),
-                         [this] { return makeInvariants(); }, violated}};
-    const auto findPanel = [&panels](const QString& name) { return std::ranges::find(panels, name, &Panel::name); };
+    QList<ui::Panel> panels{
+        {u"znodes"_s, tr("Znodes"), ui::Icon::Znodes, tr("Browse and edit the ensemble's data"),
+         [this] { return makeZnodes(); }},
+        {u"faults"_s, tr("Faults"), ui::Icon::Fault, tr("Inject faults and see which are active"),
+         [this] { return new views::FaultsPanel(m_context); }, faults},
+        {u"events"_s, tr("Events"), ui::Icon::Events, tr("The event log, the console and pending messages"),
+         [this] { return new views::EventsPanel(m_context, makeMessages()); }},
+        {u"charts"_s, tr("Charts"), ui::Icon::Charts, tr("Throughput, latency and other metrics"),
+         [this] { return makeCharts(); }},
+        {u"promises"_s, tr("Invariants"), ui::Icon::Invariants, tr("Invariant checks and any violations"),
+         [this] { return makeInvariants(); }, violated}};
+    const auto findPanel = [&panels](const QString& name) { return std::ranges::find(panels, name, &ui::Panel::name); };
     if (hasRoles()) {
         findPanel(u"znodes"_s)->isAvailable = false;
         const auto events = findPanel(u"events"_s);
-        panels.insert(events, {u"ballots"_s, tr("Ballots"), Icon::TransactionLog,
+        panels.insert(events, {u"ballots"_s, tr("Ballots"), ui::Icon::TransactionLog,
                                tr("What each acceptor has promised and accepted"),
-                               [this] { return new BallotGrid(m_index, m_state); }});
+                               [this] { return new views::BallotGrid(m_index, m_state); }});
     }
     if (m_index.liveState().isLeaderless()) {
         findPanel(u"znodes"_s)->isAvailable = false;
@@ -158,6 +159,6 @@ QList<Panel> WindowPanels::describePanels() {
     return panels;
 }
 
-}  // namespace qs::app
+}  // namespace qs::shell
 
 #include "moc_window_panels.cpp"

@@ -7,22 +7,24 @@
 #include "app/shell/window_info.h"
 #include "app/ui/frame/window_frame.h"
 
-namespace qs::app {
-
+namespace qs::views {
 class EventsPanel;
 class ZnodePanel;
+}  // namespace qs::views
+
+namespace qs::shell {
 
 class WindowPanels : public QObject {
     Q_OBJECT
 public:
     /// Adds the panels to `frame`, which takes ownership of this object. `info` and `context` must outlive the panels.
-    WindowPanels(const WindowInfo& info, const ViewContext& context, WindowFrame& frame);
+    WindowPanels(const WindowInfo& info, const model::ViewContext& context, ui::WindowFrame& frame);
 
     // znodePanel() and eventsPanel() create their panel on first use.
-    ZnodePanel& znodePanel();
-    EventsPanel& eventsPanel();
+    views::ZnodePanel& znodePanel();
+    views::EventsPanel& eventsPanel();
     /// Opens the Events panel at its log, and returns the panel.
-    EventsPanel& openEventLog();
+    views::EventsPanel& openEventLog();
     /// Copies the user's unsaved text input from the panels in `previous`, which are about to be deleted.
     void takeUnsavedTextFrom(WindowPanels& previous);
 
@@ -32,7 +34,7 @@ signals:
 
 private:
     /// Returns the panels in sidebar order.
-    QList<Panel> describePanels();
+    QList<ui::Panel> describePanels();
     QWidget* makeZnodes();
     QWidget* makeMessages();
     QWidget* makeCharts();
@@ -43,12 +45,12 @@ private:
     bool hasRoles() const { return traitsOf(m_index.settings().protocol).hasRoles; }
 
     const WindowInfo& m_info;
-    const ViewContext& m_context;
-    TraceIndex& m_index;
-    ViewState& m_state;
-    LiveStatus& m_live;
-    WindowFrame& m_frame;
-    PanelColumn& m_column;
+    const model::ViewContext& m_context;
+    model::TraceIndex& m_index;
+    model::ViewState& m_state;
+    model::LiveStatus& m_live;
+    ui::WindowFrame& m_frame;
+    ui::PanelColumn& m_column;
 };
 
-}  // namespace qs::app
+}  // namespace qs::shell

@@ -15,7 +15,7 @@
 #include "app/ui/frame/window_frame.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::web {
 
 using namespace Qt::StringLiterals;
 
@@ -34,19 +34,19 @@ bool isTabName(const QString& address) {
 }
 
 /// Returns nullopt for a tab.
-Result<std::optional<OpenRequest>> requestAt(const QString& address, const QString& resume) {
-    using Request = std::optional<OpenRequest>;
+Result<std::optional<shell::OpenRequest>> requestAt(const QString& address, const QString& resume) {
+    using Request = std::optional<shell::OpenRequest>;
     // A resume link can have been written by another version of the site, and then the address still applies.
-    if (const auto resumed = decodeLink(resume, QDir::tempPath())) return Request(*resumed);
+    if (const auto resumed = shell::decodeLink(resume, QDir::tempPath())) return Request(*resumed);
     if (isTabName(address)) return Request();
     if (const auto kind = ChallengeNames.key(address); kind != Challenge::Kind::None) return Request(Challenge{kind});
-    const auto file = decodeLink(address, QDir::tempPath());
+    const auto file = shell::decodeLink(address, QDir::tempPath());
     QS_TRY(file);
     return Request(*file);
 }
 
 /// Removes the minimum size, Quit, and the shortcuts that page.js leaves to the browser. Adds a link to the licenses.
-void adaptToPage(MainWindow& window) {
+void adaptToPage(shell::MainWindow& window) {
     window.setMinimumSize(1, 1);
     const QList<QKeySequence> reserved = QKeySequence::listFromString(u"F5; Ctrl++; Ctrl+=; Ctrl+-"_s);
     for (QAction* action : window.findChildren<QAction*>()) {
@@ -67,8 +67,8 @@ BrowserWindow::BrowserWindow(const QString& address, const QString& resume, cons
     m_sessions.hostWindow().showFullScreen();
     const auto request = requestAt(address, resume);
     request ? open(address, *request) : open({}, {});
-    if (!request) showWarning(&window(), tr("Cannot open link"), translated(request.error()));
-    connect(&m_sessions, &SessionSwitcher::sessionReplaced, this, &BrowserWindow::addHistoryEntry);
+    if (!request) ui::showWarning(&window(), tr("Cannot open link"), model::translated(request.error()));
+    connect(&m_sessions, &shell::SessionSwitcher::sessionReplaced, this, &BrowserWindow::addHistoryEntry);
     connect(&m_pageTimer, &QTimer::timeout, this, &BrowserWindow::updatePage);
     connect(&m_resumeTimer, &QTimer::timeout, this, &BrowserWindow::requestLatestLink);
     m_pageTimer.start(PageIntervalMs);
@@ -77,19 +77,19 @@ BrowserWindow::BrowserWindow(const QString& address, const QString& resume, cons
 
 void BrowserWindow::navigate(const QString& address, const QString& resume) {
     const auto request = requestAt(address, resume);
-    if (!request) return showWarning(&window(), tr("Cannot open link"), translated(request.error()));
+    if (!request) return ui::showWarning(&window(), tr("Cannot open link"), model::translated(request.error()));
     window().runFiles().confirmEndRun([this, address, request] {
         QTimer::singleShot(0, this, [this, address, request] { open(address, *request); });
     });
 }
 
-void BrowserWindow::open(const QString& address, const std::optional<OpenRequest>& request) {
-    SimulatorBackendOptions simulator;
+void BrowserWindow::open(const QString& address, const std::optional<shell::OpenRequest>& request) {
+    backend::SimulatorBackendOptions simulator;
     simulator.hasExampleTree = true;
     if (request) {
-        m_sessions.start(backendOptionsFor(*request, simulator), LiveSession::StartMode::Immediately);
+        m_sessions.start(shell::backendOptionsFor(*request, simulator), shell::LiveSession::StartMode::Immediately);
     } else {
-        m_sessions.start(simulator, LiveSession::StartMode::OnDemand);
+        m_sessions.start(simulator, shell::LiveSession::StartMode::OnDemand);
         if (!address.isEmpty()) window().openPage(address);
     }
     m_link = isTabName(address) ? QString() : address;
@@ -98,10 +98,11 @@ void BrowserWindow::open(const QString& address, const std::optional<OpenRequest
     val::global("page").call<void>("useHistoryEntry", false);
 }
 
-void BrowserWindow::addHistoryEntry(const AnyBackendOptions& options) {
-    const auto* simulator = std::get_if<SimulatorBackendOptions>(&options);
+void BrowserWindow::addHistoryEntry(const backend_factory::AnyBackendOptions& options) {
+    const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&options);
     QString link = ChallengeNames.value(window().info().challenge.kind);
-    if (link.isEmpty() && simulator && simulator->scenario) link = builtInNameOf(toQString(simulator->scenario->file));
+    if (link.isEmpty() && simulator && simulator->scenario)
+        link = shell::builtInNameOf(model::toQString(simulator->scenario->file));
     // Going back in a lesson or a challenge replaces the session, but the user stays in the same place.
     val::global("page").call<void>("useHistoryEntry", link.isEmpty() || link != m_link);
     m_link = link;
@@ -111,7 +112,7 @@ void BrowserWindow::addHistoryEntry(const AnyBackendOptions& options) {
 
 void BrowserWindow::updatePage() {
     if (std::exchange(m_adaptedWindow, &window()) != &window()) adaptToPage(window());
-    const Workspace& tab = window().frame().currentWorkspace();
+    const ui::Workspace& tab = window().frame().currentWorkspace();
     QString address = tab.hasTimeBar && !m_link.isEmpty() ? m_link : window().currentPage();
     if (address == u"start") address.clear();
     const bool hasUnsavedRun = window().runFiles().hasUnsaved();
@@ -129,18 +130,18 @@ void BrowserWindow::updatePage() {
 }
 
 void BrowserWindow::requestLatestLink() {
-    const ViewContext& context = window().context();
+    const model::ViewContext& context = window().context();
     const bool isRunning = context.run.newestSeq() > 0 && context.live.failureReason().isEmpty();
     // Branches are not ready in a recording, a challenge or a lesson, and during a replay.
-    const bool isSettled = context.live.branches().mode() == BranchState::Mode::Ready || window().lesson();
+    const bool isSettled = context.live.branches().mode() == model::BranchState::Mode::Ready || window().lesson();
     if (isRunning && isSettled && m_latestLink)
         m_sessions.session().saver().requestLink([this](const Result<QString>& link) { m_latestLink = link; });
 }
 
 void BrowserWindow::keepRun() {
     if (!m_latestLink || !window().runFiles().hasUnsaved()) return;
-    if (const auto file = decodeLink(*m_latestLink, QDir::tempPath()); file && file->shouldReplay)
-        window().runFiles().keepRun(toQString(scenario::format(file->scenario)));
+    if (const auto file = shell::decodeLink(*m_latestLink, QDir::tempPath()); file && file->shouldReplay)
+        window().runFiles().keepRun(model::toQString(scenario::format(file->scenario)));
 }
 
-}  // namespace qs::app
+}  // namespace qs::web

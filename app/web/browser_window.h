@@ -8,7 +8,7 @@
 #include "app/shell/main_window.h"
 #include "app/shell/session_switcher.h"
 
-namespace qs::app {
+namespace qs::web {
 
 class BrowserWindow : public QObject {
     Q_DECLARE_TR_FUNCTIONS(BrowserWindow)
@@ -21,23 +21,23 @@ public:
     void navigate(const QString& address, const QString& resume);
     /// Adds an unsaved run to the recent files. It does not wait for the simulator, because the page is about to close.
     void keepRun();
-    MainWindow& window() { return m_sessions.session().window(); }
+    shell::MainWindow& window() { return m_sessions.session().window(); }
 
 private:
-    void open(const QString& address, const std::optional<OpenRequest>& request);
-    void addHistoryEntry(const AnyBackendOptions& options);
+    void open(const QString& address, const std::optional<shell::OpenRequest>& request);
+    void addHistoryEntry(const backend_factory::AnyBackendOptions& options);
     void updatePage();
     void requestLatestLink();
 
-    UiSettings m_ui;
-    SessionSwitcher m_sessions{m_ui};
+    shell::UiSettings m_ui;
+    shell::SessionSwitcher m_sessions{m_ui};
     QString m_link;  ///< The link that opens the current session from its start, or empty if there is none.
     /// A link to the current run as it was a moment ago. It is empty at first, and an error once the run is too long.
     Result<QString> m_latestLink = QString();
     bool m_isSavedRun = false;  ///< Whether the session began with a saved run, which a reload must not lose.
-    QPointer<MainWindow> m_adaptedWindow;
+    QPointer<shell::MainWindow> m_adaptedWindow;
     QTimer m_pageTimer;
     QTimer m_resumeTimer;
 };
 
-}  // namespace qs::app
+}  // namespace qs::web

@@ -15,7 +15,11 @@
 
 namespace {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::backend;
+using namespace qs::shell;
+using namespace qs::ui;
+using namespace qs::web;
 using namespace Qt::StringLiterals;
 using emscripten::val;
 
@@ -61,7 +65,7 @@ void leavePresenterMode() {
 
 /// For tests/web: see traceHashesOf().
 std::string traceHashes(const val& file) {
-    return traceHashesOf(textOf(file));
+    return backend::traceHashesOf(textOf(file));
 }
 
 /// For tests/web: returns the name, text and position of each enabled widget and menu item that is visible. A browser

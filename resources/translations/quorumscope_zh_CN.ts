@@ -14962,6 +14962,21 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>RemoteSceneText</name>
+    <message>
+        <source>address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>last zxid</source>
+        <translation>最新 zxid</translation>
+    </message>
+    <message>
+        <source>lag</source>
+        <translation>滞后</translation>
+    </message>
+</context>
+<context>
     <name>RemoteSessionPage</name>
     <message>
         <source>Address, session or server</source>
@@ -14978,21 +14993,6 @@ token (czxid) %4</source>
     <message>
         <source>Cannot list the clients of %1 because the four-letter command &quot;cons&quot; is not allowed. Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump</source>
         <translation>%1 未启用四字命令 cons，无法获取客户端列表。请在 zoo.cfg 中添加：4lw.commands.whitelist=srvr,cons,dump</translation>
-    </message>
-</context>
-<context>
-    <name>RemoteTopology</name>
-    <message>
-        <source>address</source>
-        <translation>地址</translation>
-    </message>
-    <message>
-        <source>last zxid</source>
-        <translation>最新 zxid</translation>
-    </message>
-    <message>
-        <source>lag</source>
-        <translation>滞后</translation>
     </message>
 </context>
 <context>
@@ -17980,10 +17980,6 @@ token (czxid) %4</source>
     <message>
         <source>Copy as &amp;text</source>
         <translation>复制为文本(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Remove from ensemble</source>
-        <translation>移出集群</translation>
     </message>
 </context>
 <context>
@@ -21345,6 +21341,58 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>the session has expired</source>
         <translation>会话已过期</translation>
+    </message>
+</context>
+<context>
+    <name>views::ProposalController</name>
+    <message>
+        <source>Propose %1 at %2</source>
+        <translation>由 %2 提议 %1</translation>
+    </message>
+</context>
+<context>
+    <name>views::QuickWriteController</name>
+    <message>
+        <source>Read here</source>
+        <translation>在此读取</translation>
+    </message>
+    <message>
+        <source>Write here</source>
+        <translation>在此写入</translation>
+    </message>
+</context>
+<context>
+    <name>views::TopologyCanvas</name>
+    <message>
+        <source>Freeze</source>
+        <translation>冻结</translation>
+    </message>
+    <message>
+        <source>Thaw</source>
+        <translation>解冻</translation>
+    </message>
+    <message>
+        <source>Remove from ensemble</source>
+        <translation>移出集群</translation>
+    </message>
+</context>
+<context>
+    <name>views::TopologyControls</name>
+    <message>
+        <source>Crash</source>
+        <translation>崩溃</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>Isolate</source>
+        <translation>隔离</translation>
+    </message>
+    <message>
+        <source>Reconnect</source>
+        <translation>恢复连接</translation>
     </message>
 </context>
 </TS>

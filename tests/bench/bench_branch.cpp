@@ -13,7 +13,9 @@
 namespace {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::shell;
 
 constexpr int RunSeconds = 600;
 

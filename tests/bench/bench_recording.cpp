@@ -18,7 +18,11 @@
 #include "tests/support/temporary_settings.h"
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::cluster;
+using namespace qs::model;
+using namespace qs::net;
+using namespace qs::shell;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -11,7 +11,8 @@
 #include "tests/support/cpu_clock.h"
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
 using qs::test::cpuMs;
 
 namespace {

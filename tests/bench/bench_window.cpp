@@ -29,7 +29,11 @@
 #include "tests/support/temporary_settings.h"
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::shell;
+using namespace qs::ui;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -123,7 +127,7 @@ SimulatorBackendOptions optionsFor(const std::string& steps, int replicas = 3) {
     SimulatorBackendOptions out;
     out.clientPort = 0;
     out.scenario = scenario::parse(begin + steps, "steps").value();
-    out.speed = app::SpeedSettings{false, false, 1};
+    out.speed = SpeedSettings{false, false, 1};
     return out;
 }
 
@@ -163,7 +167,7 @@ private slots:
     void startAndIdle() {
         SimulatorBackendOptions simulator;
         simulator.clientPort = 0;
-        simulator.speed = qs::app::SpeedSettings{false, false, 1};  // in slow motion, an election takes ten seconds
+        simulator.speed = qs::SpeedSettings{false, false, 1};  // in slow motion, an election takes ten seconds
         FirstPaint paint;
         qApp->installEventFilter(&paint);
         LiveSession session(simulator, m_screen, m_theme, m_language, {});
@@ -188,7 +192,7 @@ private slots:
         constexpr int Millis = 10'000;
         SimulatorBackendOptions simulator;
         simulator.clientPort = 0;
-        if (!isSlowMotion) simulator.speed = app::SpeedSettings{false, false, 1};
+        if (!isSlowMotion) simulator.speed = SpeedSettings{false, false, 1};
         LiveSession session(simulator, m_screen, m_theme, m_language, {});
         QTRY_VERIFY_WITH_TIMEOUT(session.run().index.leader(), 60'000);
         runEventLoop(isSlowMotion ? 15'000 : 3000);  // lets the followers synchronize and the animations end
@@ -239,7 +243,7 @@ private slots:
         SimulatorBackendOptions simulator;
         simulator.clientPort = 0;
         simulator.scenario = busyRun();
-        simulator.speed = app::SpeedSettings{false, false, 1000};
+        simulator.speed = SpeedSettings{false, false, 1000};
         LiveSession session(simulator, m_screen, m_theme, m_language, {});
         QElapsedTimer sinceIteration;
         double cpuAtIteration = 0;

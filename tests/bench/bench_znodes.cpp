@@ -28,7 +28,10 @@
 #include "tests/support/small_ensemble.h"
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::client;
+using namespace qs::model;
+using namespace qs::views;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 namespace {

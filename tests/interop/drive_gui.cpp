@@ -28,7 +28,10 @@
 #include "tests/support/temporary_settings.h"
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::cli;
+using namespace qs::shell;
+using namespace qs::views;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -11,7 +11,8 @@
 #include "app/client/tls_files.h"
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::client;
+using namespace qs::net;
 
 int main(int argc, char** argv) {
     QCoreApplication program(argc, argv);

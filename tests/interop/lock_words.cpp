@@ -11,7 +11,8 @@
 #include "app/recording/recording_files.h"
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::recording;
 
 int main(int argc, char** argv) {
     QTextStream out(stdout);

@@ -14,7 +14,9 @@
 #include "tests/support/temporary_settings.h"
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::client;
+using namespace qs::views;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 class TestConnectToApache : public QObject, test::AttachDriver {

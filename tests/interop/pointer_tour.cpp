@@ -19,7 +19,11 @@
 #include "tests/support/temporary_settings.h"
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::cluster;
+using namespace qs::model;
+using namespace qs::shell;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 /// The timeout only catches a hang. An election in slow motion takes up to half a minute.

@@ -9,7 +9,7 @@
 using namespace qs;
 
 int main(int argc, char** argv) {
-    const auto contents = app::DirectoryContents::read({QString::fromLocal8Bit(argv[1])}, {});
+    const auto contents = cluster::DirectoryContents::read({QString::fromLocal8Bit(argv[1])}, {});
     if (!contents) return std::cerr << contents.error().message() << '\n', 1;
     const storage::DirectoryHistory& history = (*contents)->history;
     const auto state = history.treeAfter(history.indexOf(argc > 2 ? parseZxid(argv[2]).value() : Zxid{UINT64_MAX}));

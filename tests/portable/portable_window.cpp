@@ -6,7 +6,10 @@
 #include "app/ui/frame/window_frame.h"
 #include "tests/support/temporary_settings.h"
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::backend;
+using namespace qs::shell;
+using namespace qs::ui;
 using namespace Qt::StringLiterals;
 
 class TestPortableWindow : public QObject {

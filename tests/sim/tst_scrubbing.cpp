@@ -14,7 +14,7 @@
 namespace tst_scrubbing {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
 using namespace Qt::StringLiterals;
 
 class TstScrubbing : public QObject {

@@ -29,8 +29,8 @@ protected:
     static constexpr int WaitTimeoutMs = 30'000;
     enum Tab { TopologyTab, ZnodesTab, ChartsTab, SessionsTab, WatchesTab };
 
-    void open(const app::SavedConnection& connection, const std::optional<app::TlsOptions>& tls = {}) {
-        m_window = new app::RemoteEnsemblePage(connection, tls);
+    void open(const client::SavedConnection& connection, const std::optional<net::TlsOptions>& tls = {}) {
+        m_window = new workspaces::RemoteEnsemblePage(connection, tls);
         m_window->resize(1100, 720);
         showTab(ZnodesTab);
         m_window->show();
@@ -61,16 +61,16 @@ protected:
     void showSessions() { showTab(SessionsTab); }
 
     QModelIndex rowOf(const std::string& path) const {
-        return static_cast<const app::ZnodeTreeModel*>(m_tree->model())->indexOf(path);
+        return static_cast<const views::ZnodeTreeModel*>(m_tree->model())->indexOf(path);
     }
     QStringList childNamesOf(const std::string& path) const { return textsOf(*m_tree->model(), rowOf(path)); }
     QStringList columnOf(const char* table, int column) const {
         return textsOf(*part<QTableView>(table)->model(), {}, column);
     }
-    app::ZnodeEditor& editor() const { return *m_window->findChild<app::ZnodeEditor*>(); }
+    views::ZnodeEditor& editor() const { return *m_window->findChild<views::ZnodeEditor*>(); }
     QString statusMessage() const { return part<QLabel>("attachSaid")->text(); }
 
-    app::RemoteEnsemblePage* m_window = nullptr;
+    workspaces::RemoteEnsemblePage* m_window = nullptr;
     QTreeView* m_tree = nullptr;
 };
 

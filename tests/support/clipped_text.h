@@ -28,10 +28,10 @@ inline int widthOf(const QWidget& widget, const QString& text) {
 }
 
 inline void inspect(const QLabel& label, QStringList& found) {
-    if (label.text().isEmpty() || dynamic_cast<const app::ElidedLabel*>(&label)) return;
+    if (label.text().isEmpty() || dynamic_cast<const ui::ElidedLabel*>(&label)) return;
     const int width = label.wordWrap() ? label.minimumSizeHint().width() : label.sizeHint().width();
     if (label.width() < width) found << describeClipping(u"label"_s, label.text(), label.width(), width);
-    if (const auto* own = dynamic_cast<const app::Label*>(&label); own && own->isElided())
+    if (const auto* own = dynamic_cast<const ui::Label*>(&label); own && own->isElided())
         found << u"label \"%1\" is elided"_s.arg(label.text());
     const int height = label.wordWrap() ? label.heightForWidth(label.width()) : label.sizeHint().height();
     if (label.height() < height) found << describeClipping(u"height of label"_s, label.text(), label.height(), height);

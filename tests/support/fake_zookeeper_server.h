@@ -21,29 +21,29 @@ public:
         m_address = QStringLiteral("127.0.0.1:%1").arg(m_server->serverPort());
         QObject::connect(m_server, &QTcpServer::newConnection, m_server, [this] { accept(); });
         QObject::connect(&m_thread, &QThread::finished, m_server, &QObject::deleteLater);
-        QObject::connect(&m_thread, &QThread::finished, &app::handoff::releaseFence);
+        QObject::connect(&m_thread, &QThread::finished, &handoff::releaseFence);
         m_server->moveToThread(&m_thread);
         m_thread.start();
     }
     ~FakeZooKeeperServer() {
         m_thread.quit();
         m_thread.wait();
-        app::handoff::acquireFence();
+        handoff::acquireFence();
     }
 
     const QString& address() const { return m_address; }
     /// Replaces the children and fires the child watch.
     void setNames(const std::vector<std::string>& names) {
         const auto change = [&] {
-            app::handoff::acquireFence();
+            handoff::acquireFence();
             m_names = names;
             if (QTcpSocket* watcher = std::exchange(m_watcher, nullptr))
                 send(*watcher, codec::encodeWatcherEvent({tree::WatchEventType::NodeChildrenChanged, "/folder"}));
-            app::handoff::releaseFence();
+            handoff::releaseFence();
         };
-        app::handoff::releaseFence();
+        handoff::releaseFence();
         QMetaObject::invokeMethod(m_server, change, Qt::BlockingQueuedConnection);
-        app::handoff::acquireFence();
+        handoff::acquireFence();
     }
 
     std::atomic<int> closedSessions = 0;

@@ -6,14 +6,14 @@
 namespace qs::test {
 
 /// The records of an ensemble of three voters.
-struct IndexedRecords : app::RecordStore {
+struct IndexedRecords : model::RecordStore {
     void append(const trace::Batch& batch) {
         RecordStore::append(batch);
         for (const trace::Record& record : batch.records)
             intervals.apply(record);
     }
 
-    app::IntervalIndex intervals{*this, Membership::ofSize(3, 0)};
+    model::IntervalIndex intervals{*this, Membership::ofSize(3, 0)};
 };
 
 }  // namespace qs::test

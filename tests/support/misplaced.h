@@ -49,7 +49,7 @@ inline QStringList misplacedWidgets(const QWidget& window) {
         if (!parent->isVisible() || scrolls(*parent) || isQtComposite(*parent)) continue;
         QList<const QWidget*> inside;
         for (const QWidget* child : parent->findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
-            if (!child->isVisible() || child->isWindow() || dynamic_cast<const app::ResizeGrip*>(child)) continue;
+            if (!child->isVisible() || child->isWindow() || dynamic_cast<const ui::ResizeGrip*>(child)) continue;
             const QRect bounds = child->geometry();
             if (!parent->rect().contains(bounds) && !bounds.isEmpty())
                 found << u"%1 at %2 is outside %3 at %4"_s.arg(nameOf(*child), rectText(bounds), nameOf(*parent),

@@ -48,7 +48,7 @@ public:
     }
 
 private:
-    static app::SimulatorRun createRun(std::uint64_t seed) {
+    static backend::SimulatorRun createRun(std::uint64_t seed) {
         Rng rng(seed * 31);
         simulator::SimulatorConfig config;
         config.seed = seed;
@@ -57,7 +57,7 @@ private:
         config.snapCount = 1 + rng.uniformBelow(20);
         if (seed % 4 == 0) config.protocol = seed % 8 == 0 ? Protocol::Raft : Protocol::MultiPaxos;
         config.isReadOnlyModeEnabled = rng.withProbability(1, 4) && config.protocol == Protocol::Zab;
-        if (rng.withProbability(2, 3)) return app::SimulatorRun(config);
+        if (rng.withProbability(2, 3)) return backend::SimulatorRun(config);
         auto played =
             scenario::parse(
                 "expect leader as A\nclient p at all\nrepeat 3 client p: create -s /p\nsettle\non A committed\n"
@@ -65,7 +65,7 @@ private:
                 "played")
                 .value();
         played.config = config;
-        return app::SimulatorRun(played);
+        return backend::SimulatorRun(played);
     }
 
     std::string node() { return std::to_string(1 + m_rng.uniformBelow(6)); }
@@ -201,7 +201,7 @@ private:
     std::string m_narration;
 
 public:
-    app::SimulatorRun run;
+    backend::SimulatorRun run;
 };
 
 }  // namespace qs::test

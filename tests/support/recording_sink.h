@@ -5,9 +5,9 @@
 
 #include "app/model/store/command_sink.h"
 
-namespace qs::app {
+namespace qs {
 
-class RecordingSink : public CommandSink {
+class RecordingSink : public model::CommandSink {
 public:
     void submit(const command::Command& command) override {
         lines.append(QString::fromStdString(command::format(command)));
@@ -15,4 +15,4 @@ public:
     QStringList lines;
 };
 
-}  // namespace qs::app
+}  // namespace qs

@@ -7,13 +7,13 @@
 #include "app/model/run/view_context.h"
 #include "engine/simulation/simulator/simulator.h"
 
-namespace qs::app {
+namespace qs {
 
-struct RunFixture : CommandSink {
+struct RunFixture : model::CommandSink {
     simulator::Simulator simulator;
-    Run run{simulator.ensembleSettings()};
-    LiveStatus live;
-    ViewContext context{run, *this, live};
+    model::Run run{simulator.ensembleSettings()};
+    model::LiveStatus live;
+    model::ViewContext context{run, *this, live};
     QStringList lines;  ///< Commands submitted so far, as text.
 
     explicit RunFixture(int voters = 3, Protocol protocol = DefaultProtocol) : simulator(configOf(voters, protocol)) {
@@ -38,4 +38,4 @@ struct RunFixture : CommandSink {
     }
 };
 
-}  // namespace qs::app
+}  // namespace qs

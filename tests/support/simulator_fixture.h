@@ -9,9 +9,9 @@
 #include "app/model/store/view_state.h"
 #include "engine/simulation/simulator/simulator.h"
 
-namespace qs::app {
+namespace qs {
 
-class SimulatorFixture : public CommandSink {
+class SimulatorFixture : public model::CommandSink {
 public:
     explicit SimulatorFixture(int voters = 3, int observers = 0) : SimulatorFixture(configOf(voters, observers)) {}
     explicit SimulatorFixture(const simulator::SimulatorConfig& config)
@@ -41,8 +41,8 @@ public:
     void observe() { index.append(simulator.takeBatch()); }
 
     simulator::Simulator simulator;
-    TraceIndex index;
-    ViewState view;
+    model::TraceIndex index;
+    model::ViewState view;
     QStringList lines;       ///< Commands submitted since the last executeCommand(), as text.
     QStringList rejections;  ///< Error messages for the commands that the simulator rejected.
 
@@ -55,4 +55,4 @@ private:
     }
 };
 
-}  // namespace qs::app
+}  // namespace qs

@@ -9,7 +9,7 @@ namespace qs::test {
 
 struct SlowMotionPlayer {
     simulator::Simulator& simulator;
-    app::SimulatorClock clock{simulator.config()};
+    backend::SimulatorClock clock{simulator.config()};
     qint64 wallUs = 0;  ///< elapsed wall time
 
     /// Runs until `done` returns true, for at most 100 s. Returns the elapsed wall time in seconds. Passes the new
@@ -18,7 +18,7 @@ struct SlowMotionPlayer {
     double secondsUntil(Done done, Take take) {
         constexpr qint64 TickUs = 5000;
         constexpr qint64 MaxUs = 100'000'000;
-        clock.setSpeed(app::SpeedSettings{});
+        clock.setSpeed(SpeedSettings{});
         const qint64 begin = wallUs;
         for (; !done() && wallUs - begin < MaxUs; wallUs += TickUs) {
             clock.addBudget(TickUs);

@@ -9,14 +9,14 @@
 
 namespace qs::test {
 
-class SmallEnsemble : public app::CommandSink, public ScriptedEnsemble {
+class SmallEnsemble : public model::CommandSink, public ScriptedEnsemble {
 public:
-    app::TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
+    model::TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     QStringList commands;  ///< text of every submitted command
     std::function<void(const trace::Batch&)> observer = [](const trace::Batch&) {};
 
     void submit(const command::Command& c) override {
-        commands.append(app::commandText(c));
+        commands.append(model::commandText(c));
         execute(c);
     }
     void run(const std::string& text) {

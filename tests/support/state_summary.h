@@ -8,7 +8,7 @@
 
 namespace qs::test {
 
-inline QString summaryOf(const app::ClusterState& state) {
+inline QString summaryOf(const model::ClusterState& state) {
     QString out = QString::number(state.now().us);
     for (const auto& [id, node] : state.nodes()) {
         out += QStringLiteral("|%1 %2%3%4 %5 %6 %7 %8 %9")
@@ -27,7 +27,7 @@ inline QString summaryOf(const app::ClusterState& state) {
     }
     for (const auto& [seq, flight] : state.inFlightMessages())
         out += QStringLiteral("|f%1 %2 %3").arg(seq).arg(flight.isBlocked).arg(flight.progressAt(state.now()));
-    for (const app::ProposalState& p : state.zab().proposals())
+    for (const model::ProposalState& p : state.zab().proposals())
         out += QStringLiteral("|p%1 %2 %3").arg(p.zxid.value).arg(p.ackedBy.bits()).arg(p.isCommitted);
     for (const auto& [id, client] : state.clients())
         out += QStringLiteral("|s%1 %2 %3").arg(id.value).arg(client.node.value).arg(client.session.value);

@@ -9,7 +9,7 @@
 namespace qs::test {
 
 /// Shrinks the window and its panels to their minimum size.
-inline void makeSmall(app::SnapshotWindow& scene) {
+inline void makeSmall(shell::SnapshotWindow& scene) {
     scene.window().resize(1, 1);
     scene.window().frame().body().setPanelWidth(1);
     scene.waitForStableLayout();
@@ -17,9 +17,9 @@ inline void makeSmall(app::SnapshotWindow& scene) {
 
 /// Calls `visit` once for each panel while it is open, and once for each page of each tab widget in it.
 template <class Look>
-void eachPage(app::SnapshotWindow& scene, Look visit) {
-    app::PanelColumn& panels = scene.window().frame().panelColumn();
-    for (const app::Panel& panel : panels.panels()) {
+void eachPage(shell::SnapshotWindow& scene, Look visit) {
+    ui::PanelColumn& panels = scene.window().frame().panelColumn();
+    for (const ui::Panel& panel : panels.panels()) {
         panels.open(panel.name);
         scene.waitForStableLayout();
         visit();

@@ -7,16 +7,16 @@
 #include "app/views/playback/quick_write_controller.h"
 #include "tests/support/run_fixture.h"
 
-namespace qs::app {
+namespace qs {
 
 struct WriterFixture : RunFixture {
     QWidget window;
-    QuickWriteController& writer = *new QuickWriteController(context, window);
+    views::QuickWriteController& writer = *new views::QuickWriteController(context, window);
 
     using RunFixture::RunFixture;
     /// Returns the last request of the single client pinned to the node.
     analysis::RequestOutcome lastAt(NodeId node) const {
-        for (const PlacedClient& client : clientsAt(run.index.liveState(), run.clients.requests))
+        for (const model::PlacedClient& client : model::clientsAt(run.index.liveState(), run.clients.requests))
             if (client.node == node && client.lastRequest) return *client.lastRequest;
         return {};
     }
@@ -26,4 +26,4 @@ struct WriterFixture : RunFixture {
     }
 };
 
-}  // namespace qs::app
+}  // namespace qs

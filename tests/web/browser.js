@@ -108,7 +108,7 @@ export class Tab {
   /** Returns the enabled controls with this object name or class name, or with a text that matches this pattern. */
   async findAll(key) {
     const all = JSON.parse(await this.page.evaluate("JSON.stringify(application.visibleControls())"));
-    return all.filter(each => key.test?.(each.text) ?? [each.name, each.type.replace("qs::app::", "")].includes(key))
+    return all.filter(each => key.test?.(each.text) ?? [each.name, each.type.replace(/^.*::/, "")].includes(key))
         .sort((a, b) => a.y - b.y || a.x - b.x);
   }
 

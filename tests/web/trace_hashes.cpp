@@ -5,5 +5,5 @@
 
 int main(int argc, char** argv) {
     if (argc != 2) return 2;
-    std::fputs(qs::app::traceHashesOf(QString::fromLocal8Bit(argv[1])).c_str(), stdout);
+    std::fputs(qs::backend::traceHashesOf(QString::fromLocal8Bit(argv[1])).c_str(), stdout);
 }

@@ -27,7 +27,7 @@
 #include "engine/trace/command/command.h"
 #include "engine/trace/recording/recording.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 /// The signals that belong to TimeControl.
 class TimeSignals : public QObject {
@@ -84,11 +84,11 @@ public:
 signals:
     /// A built-in client has received a response.
     void clientResponseReceived(const qs::client::ResponseWithClientName& response);
-    void serversReported(const qs::app::ServersReport& report);
+    void serversReported(const qs::ServersReport& report);
     /// A trigger has paused the server. The trace up to `time` contains the records that matched.
     void serverPaused(qs::NodeId server, qs::VirtualTime time);
     /// Emitted once a second, with one entry for each running process.
-    void usageMeasured(const QList<qs::app::ReplicaUsage>& usage);
+    void usageMeasured(const QList<qs::ReplicaUsage>& usage);
     void readTracingChanged(bool on);
     /// The cluster is running again after Backend::failed(). A new backend is required to show it.
     void clusterRestarted();
@@ -139,8 +139,8 @@ signals:
     void batchReady(qs::trace::BatchPtr batch);
     void commandFinished(const QString& command, bool ok, const qs::Text& text);
     void statusReported(const QString& text);
-    void endpointsChanged(const QList<qs::app::ReplicaEndpoint>& endpoints);
-    void clientsChanged(const QList<qs::app::ExternalClient>& clients);
+    void endpointsChanged(const QList<qs::ReplicaEndpoint>& endpoints);
+    void clientsChanged(const QList<qs::ExternalClient>& clients);
     /// `leader` is the established leader, or null if no leader is serving.
     void leaderChanged(qs::NodeId leader);
     /// Emitted up to twice a second.
@@ -187,7 +187,7 @@ private:
     std::atomic<int> m_unackedBatches = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend
 
 Q_DECLARE_METATYPE(qs::command::Command)
 Q_DECLARE_METATYPE(qs::trace::BatchPtr)

@@ -6,7 +6,7 @@
 
 #include "app/common/handoff.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -73,6 +73,6 @@ void BackendHandle::execute(const command::Command& command, trace::CommandSourc
     call(&Backend::execute, command, source);
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend
 
 #include "moc_backend.cpp"

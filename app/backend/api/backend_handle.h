@@ -8,7 +8,7 @@
 
 #include "app/backend/api/backend.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class BackendHandle {
 public:
@@ -41,4 +41,4 @@ private:
     std::unique_ptr<QObject> m_acquireFilter;  ///< calls handoff::acquireFence() on the main thread
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

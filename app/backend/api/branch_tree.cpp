@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::backend {
 
 BranchTree::BranchTree(const scenario::Scenario& file, std::size_t current) : m_current(current) {
     if (!file.branches.empty()) m_headers = file.branches;
@@ -63,4 +63,4 @@ scenario::Scenario BranchTree::toScenario(const scenario::Scenario& currentRun) 
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

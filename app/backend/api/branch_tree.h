@@ -6,7 +6,7 @@
 
 #include "engine/simulation/scenario/scenario.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class BranchTree {
 public:
@@ -40,4 +40,4 @@ private:
     std::size_t m_current = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

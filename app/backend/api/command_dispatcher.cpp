@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace qs::app {
+namespace qs::backend {
 
 CommandDispatcher::CommandDispatcher(BackendHandle& backend) : m_backend(backend) {
     connect(&backend.backend(), &Backend::commandFinished, this,
@@ -31,4 +31,4 @@ void CommandDispatcher::dispatchResponse(bool ok, const Text& text) {
     if (!m_pending.isEmpty()) m_pending.dequeue()(ok, text);
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

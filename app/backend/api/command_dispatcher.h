@@ -8,7 +8,7 @@
 
 #include "app/backend/api/backend_handle.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class CommandDispatcher : public QObject {
 public:
@@ -35,4 +35,4 @@ private:
     QQueue<ResponseCallback> m_pending;  ///< callbacks of the pending requests, oldest first
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -14,7 +14,7 @@
 #include "engine/server/control/control_command.h"
 #include "engine/simulation/scenario/scenario.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 /// Controls virtual time.
 class TimeControl {
@@ -145,4 +145,4 @@ public:
     virtual void resumeServer(NodeId server) = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

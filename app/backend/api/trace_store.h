@@ -4,7 +4,7 @@
 
 #include "engine/trace/recording/recorder.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class TraceStore {
 public:
@@ -17,4 +17,4 @@ public:
     virtual bool beginRun(const trace::Recorder::Mark* shared) = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -7,7 +7,7 @@
 #include "engine/base/phrases.h"
 #include "engine/zookeeper/tree/acl.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -270,4 +270,4 @@ void ExternalConnection::end(const Text& closeReason, bool isAbortiveClose) {
     m_input = {};
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

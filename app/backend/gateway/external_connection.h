@@ -15,7 +15,7 @@
 #include "engine/trace/command/command.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 /// Milliseconds on a monotonic real-time clock.
 using WallMs = std::int64_t;
@@ -146,4 +146,4 @@ private:
     VirtualTime m_nextPingAt = VirtualTime::never();
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -10,7 +10,7 @@
 
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -40,13 +40,13 @@ Gateway::~Gateway() {
     }
 }
 
-PortBlockResult Gateway::listen(quint16 first, BusyPortPolicy busyPortPolicy) {
-    PortBlockResult out;
+net::PortBlockResult Gateway::listen(quint16 first, BusyPortPolicy busyPortPolicy) {
+    net::PortBlockResult out;
     out.busyPort = openBlock(first);
     if (out.busyPort == 0) {
         out.firstPort = first;
     } else {
-        out.nextFreePort = findFreePortBlock(out.busyPort + 1, static_cast<int>(m_ports.size()));
+        out.nextFreePort = net::findFreePortBlock(out.busyPort + 1, static_cast<int>(m_ports.size()));
         if (busyPortPolicy == BusyPortPolicy::NextBlock && out.nextFreePort != 0 && openBlock(out.nextFreePort) == 0) {
             out.firstPort = out.nextFreePort;
         }
@@ -143,10 +143,10 @@ QList<ExternalClient> Gateway::clients() const {
     return out;
 }
 
-PeerProgram Gateway::programOf(ConnectionId connection) const {
+net::PeerProgram Gateway::programOf(ConnectionId connection) const {
     const auto it = m_clients.find(connection);
     if (it == m_clients.end() || !it->second.socket) return {};
-    return findPeerProgram(it->second.socket->peerPort(), it->second.socket->localPort());
+    return net::findPeerProgram(it->second.socket->peerPort(), it->second.socket->localPort());
 }
 
 int Gateway::pendingConnectionCount() const {
@@ -355,6 +355,6 @@ void Gateway::emitPendingSignals() {
     if (pendingConnectionCount() > 0) emit commandsAvailable();
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend
 
 #include "moc_gateway.cpp"

@@ -22,7 +22,7 @@
 class QTcpServer;
 class QTcpSocket;
 
-namespace qs::app {
+namespace qs::backend {
 
 class Gateway : public QObject {
     Q_OBJECT
@@ -35,7 +35,7 @@ public:
     ~Gateway() override;
 
     /// Opens one port per replica, starting at `first`.
-    PortBlockResult listen(quint16 first, BusyPortPolicy busyPortPolicy);
+    net::PortBlockResult listen(quint16 first, BusyPortPolicy busyPortPolicy);
     /// Opens one port per replica, and lets the kernel choose the ports. Returns false if there are too few.
     bool listenOnFreePorts();
     /// Closes all ports and resets all connections without notifying the simulator.
@@ -47,7 +47,7 @@ public:
     QList<ReplicaEndpoint> endpoints() const;
     QList<ExternalClient> clients() const;
     /// Returns the program that owns the connection. See findPeerProgram().
-    PeerProgram programOf(ConnectionId connection) const;
+    net::PeerProgram programOf(ConnectionId connection) const;
     /// Returns the number of connections with queued commands.
     int pendingConnectionCount() const;
     /// Returns the longest real time that any client has been waiting for a response, or 0 if none is waiting.
@@ -79,8 +79,8 @@ public:
 
 signals:
     void commandsAvailable();
-    void endpointsChanged(const QList<qs::app::ReplicaEndpoint>& endpoints);
-    void clientsChanged(const QList<qs::app::ExternalClient>& clients);
+    void endpointsChanged(const QList<qs::ReplicaEndpoint>& endpoints);
+    void clientsChanged(const QList<qs::ExternalClient>& clients);
     void messageLogged(const qs::Text& line);
 
 private:
@@ -120,7 +120,7 @@ private:
     const QHostAddress m_address;
     std::uint64_t m_passwordMask = 0;
     std::vector<Port> m_ports;
-    std::optional<PortReservation> m_reservation;  ///< Set if the kernel chooses the ports.
+    std::optional<net::PortReservation> m_reservation;  ///< Set if the kernel chooses the ports.
     std::map<ConnectionId, Client> m_clients;
     /// The next connection ID. IDs are odd, because simulated clients use the even ones.
     std::uint32_t m_nextConnection = 1;
@@ -130,4 +130,4 @@ private:
     bool m_clientsChanged = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -5,7 +5,7 @@
 #include "app/net/peer_program.h"
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 void ClientAdmission::update(const trace::Batch& batch) {
     for (const ConnectionId resumed : m_names.update(batch, m_trace.collector().tables()))
@@ -40,11 +40,11 @@ LostMessage ClientAdmission::askInjector(const WaitingClient& client, Connection
     return m_target.injector().onGateReached(m_target, gated);
 }
 
-PeerProgram ClientAdmission::findProgram(ConnectionId connection) {
+net::PeerProgram ClientAdmission::findProgram(ConnectionId connection) {
     if (!m_names.programs().needsLookup(m_names.connectionCount())) return {};
     const auto from = m_trace.collector().clientEndpoint(connection);
-    PeerProgram out =
-        from ? findPeerProgram(from->second, m_servers.clientPort(from->first), m_lastProcess) : PeerProgram();
+    net::PeerProgram out = from ? net::findPeerProgram(from->second, m_servers.clientPort(from->first), m_lastProcess)
+                                : net::PeerProgram();
     m_lastProcess = out.processKey;
     return out;
 }
@@ -55,4 +55,4 @@ void ClientAdmission::assignName(ConnectionId connection, const std::string& nam
     m_trace.write({}, {trace::CommandIssued{trace::CommandSource::ExternalClient, {}}, nullptr, text});
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -9,13 +9,13 @@
 #include "app/net/peer_program.h"
 #include "engine/simulation/executor/fault_injector.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class ClientAdmission {
 public:
     /// The referenced objects must outlive this one.
     ClientAdmission(ServerSupervisor& servers, LocalTraceSource& traceSource, ExternalClientNames& names,
-                    executor::FaultTarget& target, ProgramNames::NameStatusLookup statusOf)
+                    executor::FaultTarget& target, net::ProgramNames::NameStatusLookup statusOf)
         : m_servers(servers), m_trace(traceSource), m_names(names), m_target(target), m_statusOf(std::move(statusOf)) {}
 
     /// Adds a waiting client. `connection` is the server's own ID for it.
@@ -29,9 +29,9 @@ private:
     struct WaitingClient {
         NodeId server;
         ConnectionId connection;
-        VirtualTime since;                        ///< In the clock of the trace.
-        std::optional<LostMessage> lost = {};     ///< Unset until the FaultInjector has decided.
-        std::optional<PeerProgram> program = {};  ///< Unset until the process has been looked up.
+        VirtualTime since;                             ///< In the clock of the trace.
+        std::optional<LostMessage> lost = {};          ///< Unset until the FaultInjector has decided.
+        std::optional<net::PeerProgram> program = {};  ///< Unset until the process has been looked up.
         bool isNamed = false;
         /// By then, the server has closed the connection or has died.
         QDeadlineTimer deadline{std::chrono::minutes(1)};
@@ -40,16 +40,16 @@ private:
     bool tryToAdmit(WaitingClient& client);
     /// `traced` is the ID of the client's connection in the trace.
     LostMessage askInjector(const WaitingClient& client, ConnectionId traced);
-    PeerProgram findProgram(ConnectionId connection);
+    net::PeerProgram findProgram(ConnectionId connection);
     void assignName(ConnectionId connection, const std::string& name);
 
     ServerSupervisor& m_servers;
     LocalTraceSource& m_trace;
     ExternalClientNames& m_names;
     executor::FaultTarget& m_target;
-    const ProgramNames::NameStatusLookup m_statusOf;
+    const net::ProgramNames::NameStatusLookup m_statusOf;
     qint64 m_lastProcess = 0;
     std::vector<WaitingClient> m_waiting;  ///< Oldest first.
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -9,7 +9,7 @@
 
 #include "app/common/save_file.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 bool DataFileMonitor::onStarting(const QStringList& dataDirs) {
     m_dataDirs = dataDirs;
@@ -63,4 +63,4 @@ DataFileMonitor::Directories DataFileMonitor::scan() const {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -7,7 +7,7 @@
 #include <map>
 #include <optional>
 
-namespace qs::app {
+namespace qs::backend {
 
 class DataFileMonitor {
 public:
@@ -46,4 +46,4 @@ private:
     bool m_wasOpenLogDeleted = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -7,7 +7,7 @@
 #include "engine/base/io/trusted_path.h"
 #include "engine/zookeeper/config/properties.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 Result<ServerSet> EnsembleFiles::inspect() const {
     return inspectServerSet(m_set.directory, m_set.configPaths(), m_set.apacheHome);
@@ -79,4 +79,4 @@ Result<void> EnsembleFiles::wipe(NodeId server) const {
     return {};
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

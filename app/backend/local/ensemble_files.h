@@ -7,7 +7,7 @@
 
 #include "app/backend/local/server_set.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class EnsembleFiles {
     Q_DECLARE_TR_FUNCTIONS(EnsembleFiles)
@@ -42,4 +42,4 @@ private:
     ServerSet m_set;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

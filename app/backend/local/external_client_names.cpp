@@ -5,7 +5,7 @@
 
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 std::vector<ConnectionId> ExternalClientNames::update(const trace::Batch& batch, const trace::Tables& tables) {
     std::vector<ConnectionId> unnamed;
@@ -106,4 +106,4 @@ NodeId ExternalClientNames::nodeOf(const std::string& name) const {
     return session && it != m_connections.end() ? it->second.node : NodeId{};
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -10,15 +10,15 @@
 #include "app/net/program_names.h"
 #include "engine/trace/record/batch.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class ExternalClientNames {
 public:
-    explicit ExternalClientNames(ProgramNames programs = ProgramNames()) : m_programs(std::move(programs)) {}
+    explicit ExternalClientNames(net::ProgramNames programs = net::ProgramNames()) : m_programs(std::move(programs)) {}
 
     /// Processes the next trace records. Returns the connections that have resumed a session without a name.
     std::vector<ConnectionId> update(const trace::Batch& batch, const trace::Tables& tables);
-    ProgramNames& programs() { return m_programs; }
+    net::ProgramNames& programs() { return m_programs; }
     /// Names the connection's session, or the session that it is about to open. Requires: hasConnection(connection).
     void assignName(ConnectionId connection, const std::string& name);
     /// Takes the name away from its session, if any.
@@ -72,7 +72,7 @@ private:
     /// The timeouts of the sessions that a client has opened or resumed and that have not ended.
     std::map<SessionId, VirtualTime> m_open;
     std::set<SessionId> m_programSessions;
-    ProgramNames m_programs;
+    net::ProgramNames m_programs;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -12,7 +12,7 @@
 #include "engine/base/phrases.h"
 #include "engine/base/platform/installation.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 using namespace Qt::StringLiterals;
 
@@ -131,7 +131,7 @@ void LocalBackend::stop() {
 void LocalBackend::startClients() {
     const auto timeoutMs = static_cast<std::int32_t>(SessionTicks * settingsOf(m_options).timeLimits.tick.ms());
     LocalClients* clients = &m_clients.emplace([this](NodeId server) { return m_servers.clientPort(server); },
-                                               localConnectAddress(m_options.servers.listenAddress), timeoutMs,
+                                               net::localConnectAddress(m_options.servers.listenAddress), timeoutMs,
                                                m_servers.membership().allMembers().nodes());
     m_runs.emplace(m_servers, *clients, m_target.emplace(m_servers, m_trace, *clients));
     connect(clients, &LocalClients::aboutToConnect, this,
@@ -247,6 +247,6 @@ void LocalBackend::reportStatus() {
     m_responses.enqueue(report, report);
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend
 
 #include "moc_local_backend.cpp"

@@ -9,7 +9,7 @@
 #include "app/backend/local/run_scopes.h"
 #include "app/backend/local/unsupported_commands.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 /// Returns the path of quorumscope-replica or quorumscope-proxy in this installation.
 QString serverProgramPath(const ServerSet& servers);
@@ -79,4 +79,4 @@ private:
     bool m_stopped = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

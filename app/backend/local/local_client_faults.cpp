@@ -2,7 +2,7 @@
 
 #include "engine/trace/record/active_faults.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -94,4 +94,4 @@ void LocalClientFaults::record(const std::string& client, const ClientFault& fau
     m_trace.write({}, trace::toEvent(Fault::ofClient(client, fault)));
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -10,7 +10,7 @@
 
 #include "app/backend/local/server_supervisor.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class LocalClientFaults {
 public:
@@ -55,4 +55,4 @@ private:
     std::set<SessionId> m_droppingResponse;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -9,7 +9,7 @@
 #include "engine/base/check.h"
 #include "engine/base/overload.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 /// Recipe clients use a random name suffix, because the servers may still have znodes from earlier runs.
 LocalClients::LocalClients(PortLookup portOf, const QHostAddress& host, std::int32_t timeoutMs,
@@ -33,7 +33,7 @@ executor::ClientInfo LocalClients::clientInfo(const std::string& client) const {
     executor::ClientInfo out;
     const auto it = m_clients.find(client);
     if (it == m_clients.end()) return out;
-    const ClientSocket& socket = *it->second.socket;
+    const net::ClientSocket& socket = *it->second.socket;
     out.startCommand = &it->second.startedBy;
     out.process = {socket.state(), socket.stateMachine().isClosed()};
     out.connected = socket.isConnected();
@@ -43,15 +43,15 @@ executor::ClientInfo LocalClients::clientInfo(const std::string& client) const {
 
 void LocalClients::startClient(const command::StartClient& command, std::vector<NodeId> servers) {
     QS_CHECK(!m_clients.contains(command.name));
-    const auto addressOf = [this](NodeId server) { return ServerEndpoint{m_host.toString(), m_portOf(server)}; };
+    const auto addressOf = [this](NodeId server) { return net::ServerEndpoint{m_host.toString(), m_portOf(server)}; };
     const client::ClientConfig config = client::configOf(command, std::move(servers), m_timeoutMs);
     // The server's trace identifies the client by its address and local port.
-    auto* socket = new ClientSocket(config, addressOf, m_host);
-    m_clients.emplace(command.name, Client{command, std::unique_ptr<ClientSocket>(socket)});
-    connect(socket, &ClientSocket::aboutToConnect, this, [this, name = command.name](NodeId server, quint16 fromPort) {
-        emit aboutToConnect(name, server, fromPort);
-    });
-    connect(socket, &ClientSocket::inputProcessed, this,
+    auto* socket = new net::ClientSocket(config, addressOf, m_host);
+    m_clients.emplace(command.name, Client{command, std::unique_ptr<net::ClientSocket>(socket)});
+    connect(
+        socket, &net::ClientSocket::aboutToConnect, this,
+        [this, name = command.name](NodeId server, quint16 fromPort) { emit aboutToConnect(name, server, fromPort); });
+    connect(socket, &net::ClientSocket::inputProcessed, this,
             [this, name = command.name](const client::Effects& effects) { handleClientEffects(name, effects); });
     socket->start();
 }
@@ -69,25 +69,25 @@ SessionId LocalClients::remove(const std::string& name) {
     m_recipeClients.remove(name, effects);
     applyEffects(effects);
     const auto entry = m_clients.extract(name);
-    ClientSocket& socket = *entry.mapped().socket;
+    net::ClientSocket& socket = *entry.mapped().socket;
     if (socket.state() != trace::ClientProcessState::Running) reportState(name, trace::ClientProcessState::Running);
     socket.kill();
     return socket.stateMachine().session();
 }
 
 void LocalClients::closeAll(const QDeadlineTimer& deadline) {
-    std::vector<ClientSocket*> closing;
+    std::vector<net::ClientSocket*> closing;
     for (const auto& [name, client] : m_clients) {
-        ClientSocket& socket = *client.socket;
+        net::ClientSocket& socket = *client.socket;
         if (socket.state() != trace::ClientProcessState::Running || !socket.stateMachine().isEstablished()) continue;
         // Prevents the client's recipe from sending further requests.
-        disconnect(&socket, &ClientSocket::inputProcessed, this, nullptr);
+        disconnect(&socket, &net::ClientSocket::inputProcessed, this, nullptr);
         client::Request close;
         close.verb = client::Verb::Close;
         socket.submit(close);
         closing.push_back(&socket);
     }
-    for (ClientSocket* socket : closing)
+    for (net::ClientSocket* socket : closing)
         socket->waitForClose(deadline);
 }
 
@@ -116,7 +116,7 @@ Text LocalClients::runRecipe(const command::RunRecipe& command,
 
 void LocalClients::applyAction(const std::string& name, command::ClientAction::Kind action) {
     using enum command::ClientAction::Kind;
-    ClientSocket& client = *m_clients.at(name).socket;
+    net::ClientSocket& client = *m_clients.at(name).socket;
     recipes::RecipeClients::Effects effects;
     switch (action) {
         case Release:
@@ -178,6 +178,6 @@ void LocalClients::applyEffects(const recipes::RecipeClients::Effects& effects) 
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend
 
 #include "moc_local_clients.cpp"

@@ -15,9 +15,11 @@
 #include "engine/client/session/command_adapter.h"
 #include "engine/simulation/executor/fault_target.h"
 
-namespace qs::app {
-
+namespace qs::net {
 class ClientSocket;
+}
+
+namespace qs::backend {
 
 class LocalClients : public QObject {
     Q_OBJECT
@@ -60,7 +62,7 @@ private:
     /// A client, and the command that started it.
     struct Client {
         command::StartClient startedBy;
-        std::unique_ptr<ClientSocket> socket;
+        std::unique_ptr<net::ClientSocket> socket;
     };
 
     void reportState(const std::string& client, trace::ClientProcessState state);
@@ -75,4 +77,4 @@ private:
     std::map<std::string, Client> m_clients;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -4,7 +4,7 @@
 #include "engine/base/phrases.h"
 #include "engine/simulation/executor/executor.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -249,4 +249,4 @@ void LocalFaultTarget::nameClient(ConnectionId connection, const std::string& na
     m_clientFaults.rename(before, name);
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

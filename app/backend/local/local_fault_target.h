@@ -9,7 +9,7 @@
 #include "app/backend/local/server_supervisor.h"
 #include "engine/simulation/executor/fault_injector.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class LocalFaultTarget final : executor::FaultTarget {
 public:
@@ -99,4 +99,4 @@ private:
     LocalClientFaults m_clientFaults;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

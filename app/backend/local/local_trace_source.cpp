@@ -5,7 +5,7 @@
 #include "app/common/monotonic_clock.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 LocalTraceSource::LocalTraceSource(const trace::EnsembleSettings& settings, Sink sink, QObject* parent)
     : QObject(parent), m_sink(std::move(sink)), m_collector(monotonicNow()), m_suite(settings) {}
@@ -77,6 +77,6 @@ void LocalTraceSource::measureRate(std::size_t records) {
     m_rateRecords = 0;
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend
 
 #include "moc_local_trace_source.cpp"

@@ -11,7 +11,7 @@
 #include "engine/invariants/checker.h"
 #include "engine/server/control/trace_collector.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class LocalTraceSource : public QObject {
     Q_OBJECT
@@ -79,4 +79,4 @@ private:
     std::size_t m_rateRecords = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

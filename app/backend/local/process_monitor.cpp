@@ -6,7 +6,7 @@
 #include <array>
 #include <charconv>
 
-namespace qs::app {
+namespace qs::backend {
 
 using namespace Qt::StringLiterals;
 
@@ -52,4 +52,4 @@ std::optional<ProcessUsage> ProcessMonitor::sample(qint64 pid) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -8,7 +8,7 @@
 
 #include "app/common/usage.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 /// A snapshot of a process's counters.
 struct ProcessCounters {
@@ -34,4 +34,4 @@ private:
     std::chrono::steady_clock::time_point m_sampledAt;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

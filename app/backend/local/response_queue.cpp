@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace qs::app {
+namespace qs::backend {
 
 void ResponseQueue::enqueue(std::function<void()> respond, std::function<void(NodeId)> onTimeout) {
     m_pending.push_back(
@@ -39,4 +39,4 @@ void ResponseQueue::deliverReady() {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

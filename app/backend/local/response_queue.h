@@ -11,7 +11,7 @@
 
 #include "engine/base/ids.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class ResponseQueue {
 public:
@@ -49,4 +49,4 @@ private:
     std::deque<PendingResponse> m_pending;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

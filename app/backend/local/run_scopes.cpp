@@ -6,7 +6,7 @@
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -29,8 +29,8 @@ Result<Text> RunScopes::begin(const RunScope& scope) {
         if (other.cleanupDeadline) return Text("the cluster to recover from the previous run");
         if (!scope.isTest || !other.scope.isTest) continue;
         // A run that the program under test has started would wait forever.
-        if (other.scope.program.root == 0 || !belongsTo(scope.program.run, other.scope.program))
-            return Text(fmt::format("another run on this cluster to end (process {})", pidOf(id)));
+        if (other.scope.program.root == 0 || !net::belongsTo(scope.program.run, other.scope.program))
+            return Text(fmt::format("another run on this cluster to end (process {})", net::pidOf(id)));
         if (scope.program.root != 0)
             return Error{{}, "this command belongs to a program that is already being tested on this cluster"};
     }
@@ -122,4 +122,4 @@ bool RunScopes::isTestRunning() const {
         m_runs, [](const auto& each) { return each.second.scope.isTest && !each.second.cleanupDeadline; });
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -5,7 +5,7 @@
 #include "app/backend/api/controls.h"
 #include "app/backend/local/local_fault_target.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 struct ScopedCommand {
     qint64 run = 0;
@@ -49,4 +49,4 @@ private:
     std::map<qint64, Run> m_runs;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

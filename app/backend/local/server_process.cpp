@@ -16,7 +16,7 @@
 #include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 using namespace Qt::StringLiterals;
 
@@ -233,6 +233,6 @@ void ServerProcess::setStatus(const control::Status& status) {
     emit statusChanged();
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend
 
 #include "moc_server_process.cpp"

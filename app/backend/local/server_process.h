@@ -14,7 +14,7 @@
 #include "engine/server/control/trace_queue.h"
 #include "engine/trace/record/level.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class ServerProcess : public QObject {
     Q_OBJECT
@@ -92,4 +92,4 @@ private:
     bool m_killing = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

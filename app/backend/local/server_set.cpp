@@ -18,7 +18,7 @@
 #include "engine/zookeeper/config/properties.h"
 #include "engine/zookeeper/config/zoo_config.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 using namespace Qt::StringLiterals;
 
@@ -219,7 +219,8 @@ void addServer(ServerSet& set, ParsedServer server, const config::ZooConfig& com
     const Result<QHostAddress> address = locate(server, common);
     if (!entry.problem && !address) entry.problem = address.error();
     const NodeSet earlier = set.startableServers();
-    if (!entry.problem && !earlier.empty() && localConnectAddress(*address) != localConnectAddress(set.listenAddress))
+    if (!entry.problem && !earlier.empty() &&
+        net::localConnectAddress(*address) != net::localConnectAddress(set.listenAddress))
         entry.problem = fileError(entry.configPath, u"clientPortAddress differs from the value in %1"_s.arg(
                                                         set.servers.at(earlier.nodes().front()).configPath));
     if (!entry.problem) entry.problem = checkPorts(set, server.id, entry).failure();
@@ -405,7 +406,7 @@ Result<ServerSet> readServerSet(const QString& directory, const QStringList& con
 Text findBusyPort(const ServerSet& set) {
     for (const auto& [server, entry] : set.servers)
         for (const quint16 port : entry.usedPorts())
-            if (!entry.problem && findFreePortBlock(port, 1) != port)
+            if (!entry.problem && net::findFreePortBlock(port, 1) != port)
                 return makeText<Phrase::ServerPortInUse>(entry.configPath.toStdString(), port, server);
     return {};
 }
@@ -433,4 +434,4 @@ bool allowsRollingRestart(const ServersReport& report, const Membership& members
     return !serving.empty() && std::ranges::all_of(serving.nodes(), isDispensable) && !report.needsClusterRestart;
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

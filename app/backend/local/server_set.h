@@ -18,7 +18,7 @@
 #include "engine/trace/record/coverage.h"
 #include "engine/zookeeper/config/server_list.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 /// The ports of one server. `quorumPort` and `electionPort` may be 0 for a standalone server, which does not use them.
 struct ServerPorts {
@@ -121,4 +121,4 @@ bool areCompatible(const ServerSet& one, const ServerSet& other);
 /// Returns true if a rolling restart can apply the current configuration, and keeps a quorum of `members` throughout.
 bool allowsRollingRestart(const ServersReport& report, const Membership& members);
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -8,7 +8,7 @@
 #include "engine/analysis/leadership.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -162,7 +162,7 @@ std::string ServerSupervisor::statusText() const {
 
 ServersReport ServerSupervisor::report() const {
     constexpr qint64 MaxNormalPauseMs = 1'000;  // A longer pause means that the trigger's owner has been suspended.
-    ServersReport out{serverSet().protocol, advertisedHost(serverSet().listenAddress), {}};
+    ServersReport out{serverSet().protocol, net::advertisedHost(serverSet().listenAddress), {}};
     const auto edited = m_files.inspect();
     NodeSet healthy;
     for (const auto& [server, s] : m_servers) {
@@ -204,7 +204,7 @@ Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::Contro
     // The server will connect to the ports of all its peers, so none of them may belong to another cluster.
     for (const auto& [id, entry] : serverSet().servers)
         for (const quint16 port : entry.usedPorts())
-            if (!entry.problem && !m_servers.at(id).claims.claim(port, PortReservation::Claim::Running))
+            if (!entry.problem && !m_servers.at(id).claims.claim(port, net::PortReservation::Claim::Running))
                 return Error{{}, makeText<Phrase::ServerPortInUse>(entry.configPath.toStdString(), port, id)};
     if (serverSet().ownsData) QS_TRY(serverSet().provisioner.prepare(server));
     if (s.dataFiles.onStarting({m_files.entryOf(server).dataDir, m_files.entryOf(server).dataLogDir})) {
@@ -391,6 +391,6 @@ void ServerSupervisor::measureUsage() {
     emit usageMeasured(out);
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend
 
 #include "moc_server_supervisor.cpp"

@@ -18,7 +18,7 @@
 #include "app/net/port_reservation.h"
 #include "engine/simulation/executor/membership_manager.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class ServerSupervisor : public QObject {
     Q_OBJECT
@@ -87,8 +87,8 @@ signals:
     void leaderChanged(qs::NodeId leader);
     void serverPaused(qs::NodeId server);
     void admissionRequested(qs::NodeId server, qs::ConnectionId connection);
-    void endpointsChanged(const QList<qs::app::ReplicaEndpoint>& endpoints);
-    void usageMeasured(const QList<qs::app::ReplicaUsage>& usage);
+    void endpointsChanged(const QList<qs::ReplicaEndpoint>& endpoints);
+    void usageMeasured(const QList<qs::ReplicaUsage>& usage);
     void messageLogged(const qs::Text& line);
     /// A server has exited unexpectedly. The receiver may call shutDown().
     void serverExited(const qs::Text& message);
@@ -98,8 +98,8 @@ private:
     struct Server {
         std::unique_ptr<ServerProcess> process;
         ProcessMonitor monitor;
-        PortReservation ports;           ///< Reserves the server's ports while it is down.
-        PortReservation claims;          ///< Keeps other clusters off the ports for as long as the server exists.
+        net::PortReservation ports;      ///< Reserves the server's ports while it is down.
+        net::PortReservation claims;     ///< Keeps other clusters off the ports for as long as the server exists.
         bool announcedAlive = false;     ///< Whether the last endpointsChanged signal reported the server as running.
         EnsembleFiles::Settings config;  ///< The settings with which the server started.
         QElapsedTimer pausedFor;         ///< valid while a trigger has paused the server
@@ -132,4 +132,4 @@ private:
     std::map<NodeId, Server> m_servers;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -4,7 +4,7 @@
 #include "engine/base/phrases.h"
 #include "engine/trace/command/protocol_keywords.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 Text localUnsupportedReason(const command::Command& given, const trace::Coverage& coverage) {
     using namespace command;
@@ -30,4 +30,4 @@ Text localUnsupportedReason(const command::Command& given, const trace::Coverage
     return isSupported ? Text() : makeText<Phrase::LocalUnsupported>();
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -4,9 +4,9 @@
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/coverage.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 /// Returns why a local cluster cannot execute this command, or an empty text if the command is supported.
 Text localUnsupportedReason(const command::Command& command, const trace::Coverage& coverage);
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -3,16 +3,16 @@
 #include "app/recording/recording_files.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 Result<FileBackendOptions> readFileBackendOptions(const QString& path) {
-    const auto header = readTraceHeader(path);
+    const auto header = recording::readTraceHeader(path);
     if (!header) return header.error();
     return FileBackendOptions{path, *header};
 }
 
 void FileBackend::start() {
-    auto opened = openTrace(m_options.path);
+    auto opened = recording::openTrace(m_options.path);
     if (!opened) return emit startFailed(opened.error().message());
     const auto recording = std::make_shared<trace::Recording>(std::move(opened).value());
     const trace::EnsembleSettings& settings = recording->header().settings;
@@ -34,6 +34,6 @@ void FileBackend::reportStatus() {
     emit statusReported(QString::fromStdString(makeText<Phrase::RecordingIsReadOnly>().english));
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend
 
 #include "moc_file_backend.cpp"

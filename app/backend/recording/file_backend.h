@@ -3,7 +3,7 @@
 
 #include "app/backend/api/backend.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 struct FileBackendOptions {
     QString path;
@@ -35,4 +35,4 @@ private:
     const FileBackendOptions m_options;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

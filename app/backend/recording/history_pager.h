@@ -12,7 +12,7 @@
 #include "app/common/history_extent.h"
 #include "engine/trace/recording/recorder.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 struct HistoryPagerOptions {
     trace::RecordingHeader header;
@@ -40,7 +40,7 @@ public:
 
 signals:
     /// Each update must be acknowledged.
-    void updateReady(const qs::app::HistoryUpdatePtr& update);
+    void updateReady(const qs::HistoryUpdatePtr& update);
     /// Reports that the recording has stopped or is damaged.
     void problemFound(const qs::Text& text);
 
@@ -87,6 +87,6 @@ private:
     std::set<std::size_t> m_damagedSegments;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend
 
-Q_DECLARE_METATYPE(qs::app::HistoryUpdatePtr)
+Q_DECLARE_METATYPE(qs::HistoryUpdatePtr)

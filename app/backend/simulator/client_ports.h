@@ -4,7 +4,7 @@
 
 #include "app/backend/simulator/simulator_run.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class ClientPorts {
 public:
@@ -37,4 +37,4 @@ protected:
     SimulatorRun& m_run;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

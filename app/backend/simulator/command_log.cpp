@@ -7,7 +7,7 @@
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/simulation/scenario/keywords.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -78,4 +78,4 @@ QString CommandLog::writeFailureReport(const std::string& headline) const {
     return file.fileName();
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

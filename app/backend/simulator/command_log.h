@@ -11,7 +11,7 @@
 #include "app/backend/simulator/spooled_text.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class CommandLog {
 public:
@@ -47,4 +47,4 @@ private:
     Mark m_end;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

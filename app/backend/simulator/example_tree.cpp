@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -56,4 +56,4 @@ bool isUnsupportedExampleRequest(const command::Command& command, trace::Command
     return needsSession && std::ranges::any_of(ExampleRequests, isIt);
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -3,7 +3,7 @@
 
 #include "app/backend/simulator/simulator_run.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 /// Runs the first election and the clients' requests. They are ordinary commands, so saved runs, branches and other
 /// protocols repeat them. Does nothing for a protocol without a leader.
@@ -13,4 +13,4 @@ void createExampleTree(SimulatorRun& run);
 /// repeats the commands of another run leaves such a request out.
 bool isUnsupportedExampleRequest(const command::Command& command, trace::CommandSource source, Protocol protocol);
 
-}  // namespace qs::app
+}  // namespace qs::backend

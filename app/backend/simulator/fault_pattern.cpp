@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -153,4 +153,4 @@ command::Command FaultPattern::equivalentIn(const simulator::Simulator& other, c
     return command;
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

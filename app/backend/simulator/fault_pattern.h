@@ -6,7 +6,7 @@
 #include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/record/active_faults.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 /// The leader and the faults of a run, as of the last applied record.
 class FaultPattern {
@@ -25,4 +25,4 @@ private:
     NodeId m_leader;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -2,7 +2,7 @@
 
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -30,10 +30,10 @@ Text GatewayBridge::listen(SimulatorBackendOptions& options) {
     if (options.clientPort == 0 || !traitsOf(configOf(options).protocol).hasZnodes) return {};
     if (options.prefersFreePorts && m_gateway.listenOnFreePorts()) return {};
     const int nodes = m_gateway.replicaCount();
-    if (Text error = portRangeError(options.clientPort, nodes); !error.empty()) return error;
-    const PortBlockResult block = m_gateway.listen(options.clientPort, options.busyPortPolicy);
+    if (Text error = net::portRangeError(options.clientPort, nodes); !error.empty()) return error;
+    const net::PortBlockResult block = m_gateway.listen(options.clientPort, options.busyPortPolicy);
     options.clientPort = block.firstPort;
-    if (block.firstPort == 0) return portInUseText(block, nodes);
+    if (block.firstPort == 0) return net::portInUseText(block, nodes);
     if (block.busyPort != 0)
         emit m_gateway.messageLogged(
             makeText<Phrase::UsingFallbackPorts>(block.busyPort, block.firstPort, block.firstPort + nodes - 1));
@@ -65,9 +65,9 @@ bool GatewayBridge::executeRequests() {
     return !commands.empty();
 }
 
-PeerProgram GatewayBridge::programOf(ConnectionId connection) const {
+net::PeerProgram GatewayBridge::programOf(ConnectionId connection) const {
     const auto count = static_cast<std::size_t>(m_gateway.clients().size());
-    return m_programs.needsLookup(count) ? m_gateway.programOf(connection) : PeerProgram();
+    return m_programs.needsLookup(count) ? m_gateway.programOf(connection) : net::PeerProgram();
 }
 
 /// Names the client before the simulation receives the handshake, so that faults already injected for that name apply
@@ -108,4 +108,4 @@ void GatewayBridge::propagate() {
     if (!outputs.empty()) m_gateway.deliver(outputs, m_run.simulator().now());
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

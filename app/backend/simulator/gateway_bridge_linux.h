@@ -8,7 +8,7 @@
 #include "app/backend/simulator/simulator_backend.h"
 #include "app/net/program_names.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class GatewayBridge : public ClientPorts {
 public:
@@ -30,11 +30,11 @@ public:
     void closeAll() override { m_gateway.closeAll(); }
 
 private:
-    PeerProgram programOf(ConnectionId connection) const;
+    net::PeerProgram programOf(ConnectionId connection) const;
     void nameClient(const command::SendClientBytes& handshake);
 
     Gateway m_gateway;
-    ProgramNames m_programs;
+    net::ProgramNames m_programs;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

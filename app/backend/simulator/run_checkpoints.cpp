@@ -1,6 +1,6 @@
 #include "app/backend/simulator/run_checkpoints.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -35,4 +35,4 @@ const SimulatorRun::Checkpoint* RunCheckpoints::rewind(std::uint64_t endSeq) {
     return nullptr;
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

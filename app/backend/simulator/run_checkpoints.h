@@ -7,7 +7,7 @@
 #include "app/backend/api/trace_store.h"
 #include "app/backend/simulator/simulator_run.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class RunCheckpoints {
 public:
@@ -35,4 +35,4 @@ private:
     std::deque<Entry> m_entries;  ///< oldest first
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

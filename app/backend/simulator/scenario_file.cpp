@@ -14,7 +14,7 @@
 #include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/stream/stream_hash.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -213,4 +213,4 @@ Result<void> playLessonQuestions(const scenario::Scenario& lesson, std::size_t l
     return runner.failure();
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -14,7 +14,7 @@
 #include "engine/trace/record/batch.h"
 #include "engine/trace/record/ensemble_settings.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 /// A scenario that ships with Quorumscope.
 struct BuiltInScenario {
@@ -83,4 +83,4 @@ Result<ScenarioPlaybackResult> playWholeLesson(const scenario::Scenario& lesson)
 Result<void> playLessonQuestions(const scenario::Scenario& lesson, std::size_t lastPage,
                                  const std::function<void(const trace::Batch&)>& onQuestion);
 
-}  // namespace qs::app
+}  // namespace qs::backend

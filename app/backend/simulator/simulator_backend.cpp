@@ -9,7 +9,7 @@
 #include "app/backend/simulator/gateway_bridge_linux.h"
 #endif
 
-namespace qs::app {
+namespace qs::backend {
 
 trace::EnsembleSettings settingsOf(const SimulatorBackendOptions& options) {
     return simulator::Simulator(configOf(options)).ensembleSettings();
@@ -255,6 +255,6 @@ void SimulatorBackend::tick() {
     });
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend
 
 #include "moc_simulator_backend.cpp"

@@ -13,7 +13,7 @@
 #include "app/backend/simulator/simulator_pacer.h"
 #include "app/common/challenge.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 struct SimulatorBackendOptions {
     simulator::SimulatorConfig config;  ///< ignored if there is a scenario, which has its own configuration
@@ -107,4 +107,4 @@ private:
     bool m_stopped = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -7,7 +7,7 @@
 #include "engine/base/phrases.h"
 #include "engine/simulation/simulator/client_network.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 void SimulatorClock::setSpeed(const SpeedSettings& speed) {
     m_speed = speed;
@@ -107,4 +107,4 @@ SimulatorClock::SpeedReport SimulatorClock::speedReport(qint64 wallUs) {
     return {1.0, "1x"};
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -18,7 +18,7 @@
 
 #include "app/backend/api/backend.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class SimulatorClock {
 public:
@@ -97,4 +97,4 @@ private:
     bool m_hasHadLeader = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -7,7 +7,7 @@
 #include "app/common/slow_motion.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -369,4 +369,4 @@ void SimulatorPacer::flush() {
     m_parts.reporter->publish();
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -14,7 +14,7 @@
 #include "app/backend/simulator/simulator_clock.h"
 #include "app/backend/simulator/simulator_reporter.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 /// A run and its connections to the UI and to external clients. The backend replaces all three to switch branches.
 struct SimulatorParts {
@@ -102,4 +102,4 @@ private:
     bool m_pumping = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -6,7 +6,7 @@
 
 #include "app/common/built_in_scenarios.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 SimulatorReporter::CollectedTrace SimulatorReporter::collect() {
     const std::size_t records = m_pending.records.size();
@@ -79,4 +79,4 @@ void SimulatorReporter::reportClientWait(bool slowMotion, qint64 longestWaitMs, 
     if (std::exchange(m_clientWaits, waits) != waits) emit m_backend.timeSignals.externalClientDelayed(waits);
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

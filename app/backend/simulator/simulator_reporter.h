@@ -10,7 +10,7 @@
 #include "app/backend/simulator/simulator_clock.h"
 #include "app/backend/simulator/simulator_run.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class SimulatorReporter {
 public:
@@ -65,4 +65,4 @@ private:
     std::uint64_t m_rateRecords = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

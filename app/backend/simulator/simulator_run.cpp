@@ -8,7 +8,7 @@
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 namespace {
 
@@ -262,4 +262,4 @@ std::vector<client::ResponseWithClientName> SimulatorRun::takeResponses() {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -9,7 +9,7 @@
 #include "app/common/history_extent.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 class SimulatorRun {
 public:
@@ -132,4 +132,4 @@ private:
 /// Returns the highest external connection ID in the scenario's commands, or a null ID if there is none.
 ConnectionId lastExternalConnection(const scenario::Scenario& scenario);
 
-}  // namespace qs::app
+}  // namespace qs::backend

@@ -4,7 +4,7 @@
 
 #include "app/common/temporary_directory.h"
 
-namespace qs::app {
+namespace qs::backend {
 
 void SpooledText::append(std::string_view text) {
     if (m_tail.size() >= MaxInMemoryBytes) spool();
@@ -42,4 +42,4 @@ std::string SpooledText::read() const {
     return out + m_tail;
 }
 
-}  // namespace qs::app
+}  // namespace qs::backend

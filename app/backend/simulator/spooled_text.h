@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace qs::app {
+namespace qs::backend {
 
 class SpooledText {
 public:
@@ -32,4 +32,4 @@ private:
     bool m_failed = false;  ///< the file could not be written
 };
 
-}  // namespace qs::app
+}  // namespace qs::backend

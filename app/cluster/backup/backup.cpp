@@ -7,7 +7,7 @@
 #include "app/cluster/backup/directory_contents.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 namespace {
 
@@ -62,4 +62,4 @@ Result<Backup> readBackup(const QStringList& paths, std::optional<Zxid> zxid) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::cluster

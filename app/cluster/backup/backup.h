@@ -7,7 +7,7 @@
 
 #include "engine/server/storage/directory_history.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 struct Backup {
     tree::Tree tree;
@@ -19,4 +19,4 @@ struct Backup {
 /// transactions, so it is an error unless `zxid` is given.
 Result<Backup> readBackup(const QStringList& paths, std::optional<Zxid> zxid);
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -8,7 +8,7 @@
 #include "engine/server/files/unlocked_reader.h"
 #include "engine/server/storage/names.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 namespace {
 
@@ -127,4 +127,4 @@ Result<DirectoryContentsPtr> DirectoryContents::read(const QStringList& paths,
     return DirectoryContentsPtr(out);
 }
 
-}  // namespace qs::app
+}  // namespace qs::cluster

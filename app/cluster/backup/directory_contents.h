@@ -7,7 +7,7 @@
 #include "engine/server/storage/directory_history.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 /// Returns whether the path names a directory, a transaction log, or a snapshot with any file name.
 bool isDataDirectoryPath(const QString& path);
@@ -35,4 +35,4 @@ private:
 
 using DirectoryContentsPtr = std::shared_ptr<const DirectoryContents>;
 
-}  // namespace qs::app
+}  // namespace qs::cluster

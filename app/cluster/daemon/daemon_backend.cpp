@@ -12,7 +12,7 @@
 #include "engine/base/platform/installation.h"
 #include "engine/invariants/checker.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 using namespace Qt::StringLiterals;
 
@@ -64,7 +64,7 @@ void DaemonBackend::start() {
 
 void DaemonBackend::launch() {
     m_launcher = std::make_unique<QProcess>();
-    requestStructuredError(*m_launcher);
+    process::requestStructuredError(*m_launcher);
     m_launcher->start(quorumscopeProgramPath(), QStringList{u"cluster"_s} + m_options.startCommand);
 }
 
@@ -93,7 +93,7 @@ void DaemonBackend::onRefused() {
     const auto notRunning = DaemonConnection::checkRunning(m_options.cluster).failure();
     if ((isLaunching || !notRunning) && ++m_attempts < MaxAttempts) return m_timer->start(RetryIntervalMs);
     m_daemonPid = daemonPidOf(m_options.cluster);
-    const QString error = m_launcher ? readStructuredError(*m_launcher) : QString();
+    const QString error = m_launcher ? process::readStructuredError(*m_launcher) : QString();
     if (!error.isEmpty()) return failWithReason(error.toStdString());
     failWithReason(notRunning ? notRunning->text : qs::makeText<Phrase::DaemonUnreachable>());
 }
@@ -256,7 +256,7 @@ void DaemonBackend::handleBlock(const QByteArray& block) {
 }
 
 trace::EnsembleSettings settingsOf(const DaemonBackendOptions& options) {
-    trace::EnsembleSettings out = settingsOf(LocalBackendOptions{options.servers});
+    trace::EnsembleSettings out = settingsOf(backend::LocalBackendOptions{options.servers});
     if (options.initialMembers) {
         out.membership.voters = options.initialMembers->voters;
         out.membership.observers = options.initialMembers->observers;
@@ -266,6 +266,6 @@ trace::EnsembleSettings settingsOf(const DaemonBackendOptions& options) {
 
 DaemonBackend::DaemonBackend(DaemonBackendOptions options) : m_options(std::move(options)) {}
 
-}  // namespace qs::app
+}  // namespace qs::cluster
 
 #include "moc_daemon_backend.cpp"

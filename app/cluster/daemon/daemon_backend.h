@@ -12,14 +12,14 @@
 #include "app/cluster/daemon/daemon_protocol.h"
 #include "app/cluster/files/cluster.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 /// Returns the path of the quorumscope program in this installation.
 QString quorumscopeProgramPath();
 
 struct DaemonBackendOptions {
     Cluster cluster;
-    ServerSet servers;
+    backend::ServerSet servers;
     /// The arguments of the `quorumscope cluster` command that starts the cluster. If this is empty, the cluster must
     /// be running.
     QStringList startCommand = {};
@@ -33,7 +33,10 @@ inline Capabilities capabilitiesOf(const DaemonBackendOptions&) {
     return {.runsInBackground = true};
 }
 
-class DaemonBackend : public Backend, public ReadTracingControl, public RunControl, public TriggerControl {
+class DaemonBackend : public backend::Backend,
+                      public backend::ReadTracingControl,
+                      public backend::RunControl,
+                      public backend::TriggerControl {
     Q_OBJECT
 public:
     explicit DaemonBackend(DaemonBackendOptions options);
@@ -43,14 +46,14 @@ public:
     /// Disconnects and leaves the cluster running.
     void stop() override;
     void setTrigger(const control::SetTrigger& trigger) override { sendRequest({trigger, QString()}); }
-    void beginRun(const RunScope& scope) override { sendRequest({scope, QString()}); }
+    void beginRun(const backend::RunScope& scope) override { sendRequest({scope, QString()}); }
     void awaitServers() override { sendRequest({daemon_protocol::AwaitServers{}, QString()}); }
     void endRun(qint64) override { sendRequest({daemon_protocol::EndRun{}, QString()}); }
     void resumeServer(NodeId server) override;
     void setReadTracing(bool on) override;
     void execute(const qs::command::Command& command, qs::trace::CommandSource source) override;
     Text unsupportedReason(const qs::command::Command& command) const override {
-        return localUnsupportedReason(command, m_options.servers.coverage());
+        return backend::localUnsupportedReason(command, m_options.servers.coverage());
     }
     void reportStatus() override;
     std::optional<VirtualTime> clockOrigin() const override { return m_clockOrigin; }
@@ -94,4 +97,4 @@ private:
     QQueue<PendingRequest> m_pending;  ///< requests that are waiting for a response
 };
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -7,7 +7,7 @@
 #include "app/net/listen_address.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 Result<void> DaemonConnection::checkRunning(const Cluster& cluster) {
     const Cluster::State state = cluster.state();
@@ -99,11 +99,11 @@ ClusterStatus readClusterStatus(const Cluster& cluster, int timeoutMs) {
         if (out.state == Cluster::State::Running) out.error = report.error();
     }
     if (!set) return {out.name, out.state, {}, set.error()};
-    out.report = {set->protocol, advertisedHost(set->listenAddress), {}};
+    out.report = {set->protocol, net::advertisedHost(set->listenAddress), {}};
     for (const auto& [id, server] : set->servers)
         out.report.servers.append({id, server.ports.clientPort, set->membership.allMembers().contains(id),
                                    server.problem ? QString::fromStdString(server.problem->message()) : QString()});
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -8,7 +8,7 @@
 #include "app/cluster/daemon/daemon_protocol.h"
 #include "app/cluster/files/cluster.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 class DaemonConnection {
     Q_DECLARE_TR_FUNCTIONS(DaemonConnection)
@@ -69,4 +69,4 @@ ClusterStatus readClusterStatus(const Cluster& cluster, int timeoutMs);
 /// Reads the status of all clusters, and waits only briefly for each daemon.
 QList<ClusterStatus> readAllClusters();
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -18,14 +18,14 @@
 #include "app/process/quit_signals.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
 void detachFromCaller(int keptDescriptor) {
-    detachFromSession(STDERR_FILENO + 1, keptDescriptor);
+    process::detachFromSession(STDERR_FILENO + 1, keptDescriptor);
     qputenv("QUORUMSCOPE_HOME", QFile::encodeName(QFileInfo(Cluster::rootDirectory()).path()));  // It may be relative.
     QDir::setCurrent(u"/"_s);
 }
@@ -40,30 +40,31 @@ void redirect(int descriptor, const QString& path, int flags) {
 class Daemon : public QObject {
 public:
     /// Writes the exit code for the calling process to `readyPipe`.
-    Daemon(const Cluster& cluster, const FileLock& lock, const LocalBackendOptions& options, int readyPipe)
+    Daemon(const Cluster& cluster, const FileLock& lock, const backend::LocalBackendOptions& options, int readyPipe)
         : m_cluster(cluster),
           m_lock(lock),
           m_lockWatcher({cluster.daemonLockPath()}),
-          m_backend(std::make_unique<LocalBackend>(options)),
+          m_backend(std::make_unique<backend::LocalBackend>(options)),
           m_dispatcher(m_backend),
           m_history(cluster.historyDirectory(), {settingsOf(options), unixMsAt(*m_backend.backend().clockOrigin())},
                     cluster.maxHistoryBytes()),
           m_server(cluster, m_history.recording(), m_backend, m_dispatcher),
           m_readyPipe(readyPipe) {
-        const Backend* backend = &m_backend.backend();
-        connect(backend, &Backend::endpointsChanged, this, &Daemon::listen);
-        connect(backend, &Backend::startFailed, this, &Daemon::fail);
-        connect(backend, &Backend::failed, this, &Daemon::fail);
-        connect(backend, &Backend::batchReady, this, &Daemon::onBatch);
-        connect(backend, &Backend::messageLogged, this, [this](const Text& line) {
+        const backend::Backend* backend = &m_backend.backend();
+        connect(backend, &backend::Backend::endpointsChanged, this, &Daemon::listen);
+        connect(backend, &backend::Backend::startFailed, this, &Daemon::fail);
+        connect(backend, &backend::Backend::failed, this, &Daemon::fail);
+        connect(backend, &backend::Backend::batchReady, this, &Daemon::onBatch);
+        connect(backend, &backend::Backend::messageLogged, this, [this](const Text& line) {
             if (line.phrase != Phrase::ClientResponse) log(LogEntry::Level::Warn, line.english);
         });
-        connect(backend, &Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
-            // Client requests are left out, because they contain znode data.
-            if (ok && !command.isEmpty() && !command.startsWith(u"client "))
-                log(LogEntry::Level::Info, command.toStdString() + ": " + text.english);
-        });
-        connect(&m_quit, &QuitSignals::quitRequested, this, [] { QCoreApplication::exit(0); });
+        connect(backend, &backend::Backend::commandFinished, this,
+                [this](const QString& command, bool ok, const Text& text) {
+                    // Client requests are left out, because they contain znode data.
+                    if (ok && !command.isEmpty() && !command.startsWith(u"client "))
+                        log(LogEntry::Level::Info, command.toStdString() + ": " + text.english);
+                });
+        connect(&m_quit, &process::QuitSignals::quitRequested, this, [] { QCoreApplication::exit(0); });
         connect(&m_ownerTimer, &QTimer::timeout, this, &Daemon::checkOwner);
         connect(&m_ownerTimer, &QTimer::timeout, this, &Daemon::checkLock);
         connect(&m_lockWatcher, &QFileSystemWatcher::fileChanged, this, &Daemon::checkLock);
@@ -109,8 +110,8 @@ private:
     void fail(const Text& reason) {
         m_failure = reason;
         log(LogEntry::Level::Error, reason.english);
-        if (m_readyPipe >= 0) printError(reason.english);
-        QCoreApplication::exit(ExitRefused);
+        if (m_readyPipe >= 0) process::printError(reason.english);
+        QCoreApplication::exit(process::ExitRefused);
     }
     /// The backend reads and checks the traces on its own thread, and continues while this one writes a checkpoint.
     void onBatch(const trace::BatchPtr& batch) {
@@ -129,7 +130,7 @@ private:
     /// No command can reach a daemon whose directory has been deleted. Another cluster may already have the same path,
     /// so nothing more may be written there. The kernel kills the servers when this process exits.
     void checkLock() const {
-        if (!m_lock.isAt(m_cluster.daemonLockPath())) ::_exit(ExitRefused);
+        if (!m_lock.isAt(m_cluster.daemonLockPath())) ::_exit(process::ExitRefused);
     }
     void checkOwner() const {
         const qint64 owner = m_cluster.owner();
@@ -144,9 +145,9 @@ private:
     const Cluster m_cluster;
     const FileLock& m_lock;
     QFileSystemWatcher m_lockWatcher;
-    QuitSignals m_quit;
-    BackendHandle m_backend;
-    CommandDispatcher m_dispatcher;
+    process::QuitSignals m_quit;
+    backend::BackendHandle m_backend;
+    backend::CommandDispatcher m_dispatcher;
     HistoryWriter m_history;
     DaemonServer m_server;
     QTimer m_ownerTimer;
@@ -161,10 +162,12 @@ private:
 int runDaemon(const Cluster& cluster, int argc, char** argv) {
     int ready[2] = {-1, -1};
     const pid_t child = ::pipe(ready) == 0 ? ::fork() : -1;
-    if (child < 0) return failWith("cannot start the daemon: " + qt_error_string(errno).toStdString(), ExitRefused);
+    if (child < 0)
+        return process::failWith("cannot start the daemon: " + qt_error_string(errno).toStdString(),
+                                 process::ExitRefused);
     if (child > 0) {
         ::close(ready[1]);
-        char status = ExitRefused;  // The pipe closes without data if the daemon exits.
+        char status = process::ExitRefused;  // The pipe closes without data if the daemon exits.
         [[maybe_unused]] const auto count = ::read(ready[0], &status, 1);
         return status;
     }
@@ -174,12 +177,13 @@ int runDaemon(const Cluster& cluster, int argc, char** argv) {
     redirect(STDOUT_FILENO, u"/dev/null"_s, O_WRONLY);
     const QCoreApplication application(argc, argv);
     const auto lock = FileLock::acquire(cluster.daemonLockPath());
-    if (!lock) return failWith(lock.error().message());
-    if (!*lock) return failWith(makeText<Phrase::ClusterAlreadyRunning>(cluster.directory().toStdString()).english);
+    if (!lock) return process::failWith(lock.error().message());
+    if (!*lock)
+        return process::failWith(makeText<Phrase::ClusterAlreadyRunning>(cluster.directory().toStdString()).english);
     const auto servers = cluster.servers();
-    if (!servers) return failWith(servers.error().message());
+    if (!servers) return process::failWith(servers.error().message());
     (*lock)->setNote(Cluster::daemonLockNote(servers->membership));
     return Daemon(cluster, **lock, {*servers}, ready[1]).run();
 }
 
-}  // namespace qs::app
+}  // namespace qs::cluster

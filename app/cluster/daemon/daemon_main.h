@@ -3,10 +3,10 @@
 
 #include "app/cluster/files/cluster.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 /// Forks the daemon. The calling process exits once the daemon accepts connections, or with the daemon's exit code if
 /// it cannot start. Until then, errors go to standard error. Requires: no thread or QCoreApplication exists.
 int runDaemon(const Cluster& cluster, int argc, char** argv);
 
-}  // namespace qs::app
+}  // namespace qs::cluster

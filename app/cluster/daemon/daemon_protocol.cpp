@@ -9,7 +9,7 @@
 #include "engine/base/for_each_member.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app::daemon_protocol {
+namespace qs::cluster::daemon_protocol {
 
 namespace {
 
@@ -154,4 +154,4 @@ Result<std::optional<Message>> Decoder::next() {
     return message;
 }
 
-}  // namespace qs::app::daemon_protocol
+}  // namespace qs::cluster::daemon_protocol

@@ -11,7 +11,7 @@
 #include "app/backend/api/backend.h"
 #include "engine/base/result.h"
 
-namespace qs::app::daemon_protocol {
+namespace qs::cluster::daemon_protocol {
 
 inline constexpr quint32 Version = 14;
 
@@ -122,10 +122,10 @@ struct EndRun {
     bool operator==(const EndRun&) const = default;
 };
 
-using Message =
-    std::variant<Hello, TraceBlock, Response, EndpointsUpdate, LeaderUpdate, RecordRate, UsageReport, LogLine,
-                 ClusterFailed, Request, Subscribe, TraceStart, ReadTracing, ClientResponse, ServerPaused,
-                 ReportRequest, ServersReport, control::SetTrigger, ResumeServer, RunScope, EndRun, AwaitServers>;
+using Message = std::variant<Hello, TraceBlock, Response, EndpointsUpdate, LeaderUpdate, RecordRate, UsageReport,
+                             LogLine, ClusterFailed, Request, Subscribe, TraceStart, ReadTracing, ClientResponse,
+                             ServerPaused, ReportRequest, ServersReport, control::SetTrigger, ResumeServer,
+                             backend::RunScope, EndRun, AwaitServers>;
 
 QByteArray encode(Message message);
 
@@ -140,4 +140,4 @@ private:
     qsizetype m_offset = 0;  ///< index of the first unread byte in m_input
 };
 
-}  // namespace qs::app::daemon_protocol
+}  // namespace qs::cluster::daemon_protocol

@@ -7,7 +7,7 @@
 #include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 namespace {
 
@@ -21,8 +21,8 @@ bool isSameUser(const QLocalSocket& socket) {
 
 }  // namespace
 
-DaemonServer::DaemonServer(const Cluster& cluster, trace::Recording& recording, BackendHandle& backend,
-                           CommandDispatcher& dispatcher)
+DaemonServer::DaemonServer(const Cluster& cluster, trace::Recording& recording, backend::BackendHandle& backend,
+                           backend::CommandDispatcher& dispatcher)
     : m_directory(cluster.directory()),
       m_address(cluster),
       m_backend(backend),
@@ -33,31 +33,31 @@ DaemonServer::DaemonServer(const Cluster& cluster, trace::Recording& recording, 
     forwardSignals(&backend.backend());
 }
 
-void DaemonServer::forwardSignals(const Backend* from) {
+void DaemonServer::forwardSignals(const backend::Backend* from) {
     // A new built-in client can have the name of one that an earlier run has removed.
-    connect(from, &Backend::commandFinished, this, [this](const QString&, bool, const Text& text) {
+    connect(from, &backend::Backend::commandFinished, this, [this](const QString&, bool, const Text& text) {
         if (text.phrase == Phrase::ClientStarted) m_requestCounts.erase(text.parts.front().english);
     });
-    connect(from, &Backend::endpointsChanged, this, [this](const QList<ReplicaEndpoint>& endpoints) {
+    connect(from, &backend::Backend::endpointsChanged, this, [this](const QList<ReplicaEndpoint>& endpoints) {
         // A window that opens while a server is down still needs its port for the connect string.
         m_endpoints = {withLastKnownPorts(endpoints, m_endpoints.endpoints)};
         broadcast(m_endpoints);
     });
-    connect(from, &Backend::leaderChanged, this, [this](NodeId leader) {
+    connect(from, &backend::Backend::leaderChanged, this, [this](NodeId leader) {
         m_leader = {leader};
         broadcast(m_leader);
     });
-    connect(&from->serverSignals, &ServerSignals::readTracingChanged, this, [this](bool on) {
+    connect(&from->serverSignals, &backend::ServerSignals::readTracingChanged, this, [this](bool on) {
         m_readTracing = {on};
         broadcast(m_readTracing);
     });
-    connect(from, &Backend::rateMeasured, this,
+    connect(from, &backend::Backend::rateMeasured, this,
             [this](double records) { broadcast(daemon_protocol::RecordRate{records}); });
-    connect(&from->serverSignals, &ServerSignals::usageMeasured, this,
+    connect(&from->serverSignals, &backend::ServerSignals::usageMeasured, this,
             [this](const QList<ReplicaUsage>& usage) { broadcast(daemon_protocol::UsageReport{usage}); });
-    connect(from, &Backend::messageLogged, this,
+    connect(from, &backend::Backend::messageLogged, this,
             [this](const Text& line) { broadcast(daemon_protocol::LogLine{line}); });
-    connect(&from->serverSignals, &ServerSignals::clientResponseReceived, this,
+    connect(&from->serverSignals, &backend::ServerSignals::clientResponseReceived, this,
             [this](const client::ResponseWithClientName& r) {
                 const daemon_protocol::ClientResponse message{
                     r.client,    r.requestNumber, r.error, r.connectionLoss,
@@ -66,11 +66,11 @@ void DaemonServer::forwardSignals(const Backend* from) {
                 const auto waiting = m_requesters.extract({r.client, r.requestNumber});
                 if (waiting && waiting.mapped()) waiting.mapped()->write(daemon_protocol::encode(message));
             });
-    connect(&from->serverSignals, &ServerSignals::serversReported, this, [this](ServersReport report) {
+    connect(&from->serverSignals, &backend::ServerSignals::serversReported, this, [this](ServersReport report) {
         report.historyProblem = m_historyProblem;
         if (const auto socket = m_reportRequesters.dequeue()) socket->write(daemon_protocol::encode(report));
     });
-    connect(&from->serverSignals, &ServerSignals::serverPaused, this, [this](NodeId server, VirtualTime time) {
+    connect(&from->serverSignals, &backend::ServerSignals::serverPaused, this, [this](NodeId server, VirtualTime time) {
         if (m_triggerOwner) m_triggerOwner->write(daemon_protocol::encode(daemon_protocol::ServerPaused{server, time}));
     });
 }
@@ -113,11 +113,11 @@ void DaemonServer::accept() {
 void DaemonServer::remove(QLocalSocket* socket) {
     const auto client = m_clients.extract(socket);
     if (client && client.mapped().run != 0)
-        m_dispatcher.call(&RunControl::endRun, client.mapped().run, [](bool, const Text&) {});
+        m_dispatcher.call(&backend::RunControl::endRun, client.mapped().run, [](bool, const Text&) {});
     socket->deleteLater();
     if (m_triggerOwner != socket) return;
     m_triggerOwner = nullptr;  // Nobody else would resume a paused server.
-    m_dispatcher.call(&TriggerControl::setTrigger, {}, [](bool, const Text&) {});
+    m_dispatcher.call(&backend::TriggerControl::setTrigger, {}, [](bool, const Text&) {});
 }
 
 void DaemonServer::subscribe(QLocalSocket* socket) {
@@ -143,44 +143,45 @@ void DaemonServer::readMessages(QLocalSocket* socket) {
 
 void DaemonServer::handleRequestMessage(QLocalSocket* socket, const daemon_protocol::Message& message) {
     const QPointer<QLocalSocket> requester(socket);
-    const CommandDispatcher::ResponseCallback respond = [requester](bool ok, const Text& text) {
+    const backend::CommandDispatcher::ResponseCallback respond = [requester](bool ok, const Text& text) {
         if (requester) requester->write(daemon_protocol::encode(daemon_protocol::Response{ok, text}));
     };
     using namespace daemon_protocol;
-    std::visit(overload{
-                   [&](const Subscribe&) { subscribe(socket); },
-                   [&](const Request& m) { execute(socket, m.command, respond); },
-                   [&](const ReadTracing& m) { m_backend.call(&ReadTracingControl::setReadTracing, m.isOn); },
-                   [&](const ResumeServer& m) { m_backend.call(&TriggerControl::resumeServer, m.server); },
-                   [&](const RunScope& m) {
-                       m_clients.at(socket).run = m.program.run;
-                       m_dispatcher.call(&RunControl::beginRun, m, respond);
-                   },
-                   [&](const AwaitServers&) { m_dispatcher.awaitServers(respond); },
-                   [&](const EndRun&) { m_dispatcher.call(&RunControl::endRun, m_clients.at(socket).run, respond); },
-                   [&](const ReportRequest&) {
-                       m_reportRequesters.enqueue(socket);
-                       m_backend.call(&ServerControl::reportServers);
-                   },
-                   [&](const control::SetTrigger& m) {
-                       if (m_triggerOwner && m_triggerOwner != socket)
-                           return refuse("another run has armed a trigger in this cluster", respond);
-                       m_triggerOwner = m.events.empty() ? nullptr : socket;
-                       m_dispatcher.call(&TriggerControl::setTrigger, m, respond);
-                   },
-                   [&](const auto&) { socket->abort(); },
-               },
-               message);
+    std::visit(
+        overload{
+            [&](const Subscribe&) { subscribe(socket); },
+            [&](const Request& m) { execute(socket, m.command, respond); },
+            [&](const ReadTracing& m) { m_backend.call(&backend::ReadTracingControl::setReadTracing, m.isOn); },
+            [&](const ResumeServer& m) { m_backend.call(&backend::TriggerControl::resumeServer, m.server); },
+            [&](const backend::RunScope& m) {
+                m_clients.at(socket).run = m.program.run;
+                m_dispatcher.call(&backend::RunControl::beginRun, m, respond);
+            },
+            [&](const AwaitServers&) { m_dispatcher.awaitServers(respond); },
+            [&](const EndRun&) { m_dispatcher.call(&backend::RunControl::endRun, m_clients.at(socket).run, respond); },
+            [&](const ReportRequest&) {
+                m_reportRequesters.enqueue(socket);
+                m_backend.call(&backend::ServerControl::reportServers);
+            },
+            [&](const control::SetTrigger& m) {
+                if (m_triggerOwner && m_triggerOwner != socket)
+                    return refuse("another run has armed a trigger in this cluster", respond);
+                m_triggerOwner = m.events.empty() ? nullptr : socket;
+                m_dispatcher.call(&backend::TriggerControl::setTrigger, m, respond);
+            },
+            [&](const auto&) { socket->abort(); },
+        },
+        message);
 }
 
 void DaemonServer::execute(QLocalSocket* socket, const QString& command,
-                           const CommandDispatcher::ResponseCallback& respond) {
+                           const backend::CommandDispatcher::ResponseCallback& respond) {
     if (command.isEmpty()) return m_dispatcher.reportStatus(respond);
     const auto parsed = command::parse(command.toStdString());
     if (!parsed) return refuse(parsed.error().message(), respond);
     const auto* request = std::get_if<command::ClientRequest>(&*parsed);
     if (const qint64 run = m_clients.at(socket).run; run != 0 && !request)
-        return m_dispatcher.call(&LocalBackend::executeInRun, {run, *parsed}, respond);
+        return m_dispatcher.call(&backend::LocalBackend::executeInRun, {run, *parsed}, respond);
     if (!request) return m_dispatcher.execute(*parsed, trace::CommandSource::User, respond);
     const QPointer<QLocalSocket> requester(m_clients.at(socket).trace ? nullptr : socket);
     m_dispatcher.execute(
@@ -191,7 +192,7 @@ void DaemonServer::execute(QLocalSocket* socket, const QString& command,
         });
 }
 
-void DaemonServer::refuse(const Text& reason, const CommandDispatcher::ResponseCallback& respond) {
+void DaemonServer::refuse(const Text& reason, const backend::CommandDispatcher::ResponseCallback& respond) {
     m_dispatcher.reportStatus([respond, reason](bool, const Text&) { respond(false, reason); });
 }
 
@@ -224,6 +225,6 @@ void DaemonServer::broadcast(const daemon_protocol::Message& message, bool toSub
         if (subscriber.trace || !toSubscribersOnly) socket->write(bytes);
 }
 
-}  // namespace qs::app
+}  // namespace qs::cluster
 
 #include "moc_daemon_server.cpp"

@@ -11,14 +11,14 @@
 #include "app/cluster/daemon/daemon_protocol.h"
 #include "app/cluster/daemon/socket_address.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 class DaemonServer : public QObject {
     Q_OBJECT
 public:
     /// `recording`, `backend` and `dispatcher` must outlive this object.
-    DaemonServer(const Cluster& cluster, trace::Recording& recording, BackendHandle& backend,
-                 CommandDispatcher& dispatcher);
+    DaemonServer(const Cluster& cluster, trace::Recording& recording, backend::BackendHandle& backend,
+                 backend::CommandDispatcher& dispatcher);
     ~DaemonServer() override;
 
     /// Starts accepting connections, unless already listening.
@@ -39,23 +39,24 @@ private:
         std::optional<trace::BlockReader> trace;  ///< Set if the client has subscribed.
         qint64 run = 0;                           ///< The run to which the client's commands belong, or 0.
     };
-    void forwardSignals(const Backend* backend);
+    void forwardSignals(const backend::Backend* backend);
     void accept();
     void subscribe(QLocalSocket* socket);
     void remove(QLocalSocket* socket);
     void readMessages(QLocalSocket* socket);
     void handleRequestMessage(QLocalSocket* socket, const daemon_protocol::Message& message);
-    void execute(QLocalSocket* socket, const QString& command, const CommandDispatcher::ResponseCallback& respond);
+    void execute(QLocalSocket* socket, const QString& command,
+                 const backend::CommandDispatcher::ResponseCallback& respond);
     /// Sends an error after the responses to all earlier requests.
-    void refuse(const Text& reason, const CommandDispatcher::ResponseCallback& respond);
+    void refuse(const Text& reason, const backend::CommandDispatcher::ResponseCallback& respond);
     /// Sends blocks until the socket has `maxQueuedBytes` to write.
     void sendTrace(QLocalSocket* socket, qint64 maxQueuedBytes);
     void broadcast(const daemon_protocol::Message& message, bool toSubscribersOnly = true);
 
     const QString m_directory;
     const SocketAddress m_address;
-    BackendHandle& m_backend;
-    CommandDispatcher& m_dispatcher;
+    backend::BackendHandle& m_backend;
+    backend::CommandDispatcher& m_dispatcher;
     trace::Recording& m_recording;
     const VirtualTime m_clockOrigin;
     QLocalServer m_server;
@@ -71,4 +72,4 @@ private:
     QString m_historyProblem;
 };
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -7,7 +7,7 @@
 #include "app/cluster/history/cluster_history.h"
 #include "app/common/monotonic_clock.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 namespace {
 
@@ -23,15 +23,15 @@ Result<SharedRecording> receiveHistory(const Cluster& cluster) {
     QEventLoop loop;
     SharedRecording out;
     std::optional<Error> failure;
-    QObject::connect(&backend, &Backend::failed, &loop, [&](const Text& reason) {
+    QObject::connect(&backend, &backend::Backend::failed, &loop, [&](const Text& reason) {
         failure = Error{{}, reason};
         loop.quit();
     });
-    QObject::connect(&backend, &Backend::recordingOpened, &loop, [&out](const SharedRecording& recording) {
+    QObject::connect(&backend, &backend::Backend::recordingOpened, &loop, [&out](const SharedRecording& recording) {
         out = recording;
         out->setFileFactory([] { return trace::makeMemoryFile(); });
     });
-    QObject::connect(&backend, &Backend::blockReceived, &loop, [&](const QByteArray& block) {
+    QObject::connect(&backend, &backend::Backend::blockReceived, &loop, [&](const QByteArray& block) {
         const auto progress = out->appendBlock(block.toStdString());
         if (!progress) failure = progress.error();
         if (!progress || *backend.clockOrigin() + progress->endTime >= end) return loop.quit();
@@ -54,4 +54,4 @@ Result<SharedRecording> readLatestRun(const Cluster& cluster) {
     return std::make_shared<trace::Recording>(std::move(history).value());
 }
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -7,7 +7,7 @@
 
 #include "app/cluster/files/cluster.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 class SocketAddress {
 public:
@@ -27,4 +27,4 @@ private:
     const int m_directory;
 };
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -22,7 +22,7 @@
 #include "engine/base/phrases.h"
 #include "engine/server/control/apache_installation.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 using namespace Qt::StringLiterals;
 
@@ -39,11 +39,11 @@ constexpr QLatin1String IncompleteKey("incompleteServer");
 const QString TemporaryFiles = u".quorumscope-*"_s;
 
 Result<QJsonObject> readMarker(const QString& directory) {
-    const auto text = readConfigFile(directory + MarkerName);
+    const auto text = backend::readConfigFile(directory + MarkerName);
     if (!text) return text.error();
     const QJsonObject out = QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object();
     if (out.contains(u"directory") && out.contains(u"workingDirectory")) return out;
-    return fileError(directory + MarkerName, QCoreApplication::translate("Cluster", "the file is damaged"));
+    return backend::fileError(directory + MarkerName, QCoreApplication::translate("Cluster", "the file is damaged"));
 }
 
 Result<void> saveJson(const QString& path, const QJsonObject& object) {
@@ -79,7 +79,7 @@ PortClaims claimedPorts() {
 }
 
 /// If `reservation` is not null, it claims the block, so that a cluster in another home cannot choose the same one.
-quint16 findUnclaimedBlock(int count, int from, const PortClaims& claimed, PortReservation* reservation,
+quint16 findUnclaimedBlock(int count, int from, const PortClaims& claimed, net::PortReservation* reservation,
                            const std::set<quint16>& closing = {}) {
     constexpr int Step = 10;
     for (int first = from; first + count - 1 <= MaxPort; first += Step) {
@@ -87,8 +87,8 @@ quint16 findUnclaimedBlock(int count, int from, const PortClaims& claimed, PortR
         if (next != claimed.end() && next->first < first + count) continue;
         bool isOwn = true;
         for (int port = first; reservation && isOwn && port < first + count; ++port)
-            isOwn = reservation->claim(static_cast<quint16>(port), PortReservation::Claim::Chosen);
-        if (isOwn && probePortBlock(static_cast<quint16>(first), count, closing).busyPort == 0)
+            isOwn = reservation->claim(static_cast<quint16>(port), net::PortReservation::Claim::Chosen);
+        if (isOwn && net::probePortBlock(static_cast<quint16>(first), count, closing).busyPort == 0)
             return static_cast<quint16>(first);
     }
     return 0;
@@ -98,7 +98,7 @@ quint16 findUnclaimedBlock(int count, int from, const PortClaims& claimed, PortR
 quint16 claimNextPort(int after, PortClaims& claimed) {
     for (int next = after + 1; next <= MaxPort; ++next) {
         const auto port = static_cast<quint16>(next);
-        if (claimed.emplace(port, QString()).second && probePortBlock(port, 1).busyPort == 0) return port;
+        if (claimed.emplace(port, QString()).second && net::probePortBlock(port, 1).busyPort == 0) return port;
     }
     return 0;
 }
@@ -109,7 +109,8 @@ void removeMatching(const QString& directory, const QStringList& patterns, std::
     for (const QString& entry : QDir(directory).entryList(patterns, QDir::AllEntries | QDir::Hidden | QDir::System)) {
         std::error_code error;
         std::filesystem::remove_all(nativePath(directory + u'/' + entry), error);
-        if (error && !failure) failure = fileError(directory + u'/' + entry, QString::fromStdString(error.message()));
+        if (error && !failure)
+            failure = backend::fileError(directory + u'/' + entry, QString::fromStdString(error.message()));
     }
 }
 
@@ -127,8 +128,9 @@ void removeServerFiles(const QString& directory, std::optional<Error>& failure) 
     removeMatching(directory, files + QStringList{TemporaryFiles}, failure);
 }
 
-Result<std::vector<ServerPorts>> reserveTemporaryPorts(const ClusterPlan& plan, PortReservation& reservation) {
-    std::vector<ServerPorts> out;
+Result<std::vector<backend::ServerPorts>> reserveTemporaryPorts(const ClusterPlan& plan,
+                                                                net::PortReservation& reservation) {
+    std::vector<backend::ServerPorts> out;
     for (int i = 0; i < plan.voters + plan.observers; ++i) {
         const auto client =
             plan.clientPort != 0 ? static_cast<quint16>(plan.clientPort + i) : reservation.reserveFreePort();
@@ -139,7 +141,7 @@ Result<std::vector<ServerPorts>> reserveTemporaryPorts(const ClusterPlan& plan, 
     return out;
 }
 
-Result<std::vector<ServerPorts>> choosePorts(const ClusterPlan& plan, PortReservation& reservation) {
+Result<std::vector<backend::ServerPorts>> choosePorts(const ClusterPlan& plan, net::PortReservation& reservation) {
     constexpr int PeerPortOffset = 100;  // leaves room for the client ports of further clusters
     constexpr int FallbackPeerPort = 2888;
     const int count = plan.voters + plan.observers;
@@ -148,10 +150,11 @@ Result<std::vector<ServerPorts>> choosePorts(const ClusterPlan& plan, PortReserv
     const quint16 client = plan.clientPort != 0
                                ? plan.clientPort
                                : findUnclaimedBlock(count, Cluster::DefaultClientPort, claimed, &reservation);
-    if (const Text error = portRangeError(client, count); !error.empty()) return Error{{}, error};
-    if (const PortBlockResult block = probePortBlock(client, count); plan.checksPorts && block.busyPort != 0) {
+    if (const Text error = net::portRangeError(client, count); !error.empty()) return Error{{}, error};
+    if (const net::PortBlockResult block = net::probePortBlock(client, count);
+        plan.checksPorts && block.busyPort != 0) {
         const auto owner = claimed.find(block.busyPort);
-        if (owner == claimed.end()) return Error{{}, portInUseText(block, count)};
+        if (owner == claimed.end()) return Error{{}, net::portInUseText(block, count)};
         return plainError(QCoreApplication::translate("Cluster", "port %1 is in use by cluster '%2'")
                               .arg(block.busyPort)
                               .arg(owner->second));
@@ -163,7 +166,7 @@ Result<std::vector<ServerPorts>> choosePorts(const ClusterPlan& plan, PortReserv
     if (peers == 0) peers = findUnclaimedBlock(2 * count, FallbackPeerPort, claimed, &reservation);
     if (client == 0 || peers == 0)
         return Error{{}, makeText<Phrase::NoPortsForServers>(2 * count, FallbackPeerPort, MaxPort)};
-    std::vector<ServerPorts> out;
+    std::vector<backend::ServerPorts> out;
     out.reserve(static_cast<std::size_t>(count));
     for (int i = 0; i < count; ++i) {
         out.push_back({static_cast<quint16>(client + i), static_cast<quint16>(peers + 2 * i),
@@ -193,7 +196,7 @@ Result<void> prepareRoot(const QString& root) {
     QS_TRY(makePrivateDirectory(root));
     // Check again, because another user may have created part of the path since the first check.
     QS_TRY(io::checkTrustedPath(nativePath(root)));
-    if (::access(nativePath(root).c_str(), W_OK) != 0) return fileError(root, qt_error_string(errno));
+    if (::access(nativePath(root).c_str(), W_OK) != 0) return backend::fileError(root, qt_error_string(errno));
     return {};
 }
 
@@ -241,7 +244,7 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
     const auto lock = FileLock::acquire(root + u"/.lock"_s, true);  // Concurrent calls must choose different ports.
     if (!lock) return lock.error();
     Cluster out(root + u'/' + name);
-    out.m_ports = std::make_shared<PortReservation>();
+    out.m_ports = std::make_shared<net::PortReservation>();
     out.m_isTemporary = plan.isTemporary;
     const auto discard = [&out] {
         std::error_code ignored;
@@ -255,14 +258,15 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
         (leftovers.isEmpty() || QFileInfo::exists(out.directory() + NewMarkerName)))
         discard();
     if (::mkdir(nativePath(out.directory()).c_str(), S_IRWXU) != 0) {
-        if (errno != EEXIST) return fileError(out.directory(), qt_error_string(errno));
+        if (errno != EEXIST) return backend::fileError(out.directory(), qt_error_string(errno));
         if (QFileInfo::exists(out.directory() + MarkerName))
             return plainError(tr("a cluster named '%1' already exists").arg(name));
-        return fileError(out.directory(), tr("this path exists but is not a cluster; move it or use another name"));
+        return backend::fileError(out.directory(),
+                                  tr("this path exists but is not a cluster; move it or use another name"));
     }
     auto error = (plan.existingConfigs.isEmpty() ? out.writeFiles(plan) : out.adoptFiles(plan)).failure();
     if (QFile marker(out.directory() + NewMarkerName); !error && !marker.rename(out.directory() + MarkerName))
-        error = fileError(out.directory() + MarkerName, marker.errorString());
+        error = backend::fileError(out.directory() + MarkerName, marker.errorString());
     if (!error) return out;
     discard();
     return *error;
@@ -271,14 +275,15 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
 Result<void> Cluster::adoptFiles(const ClusterPlan& plan) const {
     const QString& path = plan.existingConfigs;
     const QFileInfo given(QDir::cleanPath(QFileInfo(path).absoluteFilePath()));
-    if (!given.exists()) return fileError(path, qt_error_string(ENOENT));
-    const auto set = given.isDir() ? readServerSet(given.filePath(), findConfigFiles(given.filePath()))
-                                   : readServerSet(given.path(), {given.filePath()});
+    if (!given.exists()) return backend::fileError(path, qt_error_string(ENOENT));
+    const auto set = given.isDir()
+                         ? backend::readServerSet(given.filePath(), backend::findConfigFiles(given.filePath()))
+                         : backend::readServerSet(given.path(), {given.filePath()});
     if (!set) return set.error();
     const QString root = QFileInfo(m_directory).canonicalPath() + u'/';
     for (const auto& [id, server] : set->servers)
         if (QFileInfo(server.dataDir).canonicalFilePath().startsWith(root))
-            return fileError(server.dataDir, tr("this data directory belongs to another cluster"));
+            return backend::fileError(server.dataDir, tr("this data directory belongs to another cluster"));
     QS_TRY(saveJson(m_directory + NewMarkerName, markerFor(m_directory, set->directory, set->configPaths(), plan)));
     for (const auto& [id, server] : set->servers)
         QS_TRY(makePrivateDirectory(QFileInfo(serverLogPath(id)).path()));
@@ -301,9 +306,10 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
         // Apache ZooKeeper writes paths into zoo.cfg without escaping them, and reads that file as Latin-1.
         static const QRegularExpression unsupported(uR"([^ -~]|[:\\])"_s);
         if (QFileInfo(m_directory).canonicalFilePath().contains(unsupported))
-            return fileError(m_directory, tr("Apache ZooKeeper needs a path of ASCII characters without colons and "
-                                             "backslashes; set %1 to such a directory")
-                                              .arg(plan.isTemporary ? u"TMPDIR"_s : u"QUORUMSCOPE_HOME"_s));
+            return backend::fileError(m_directory,
+                                      tr("Apache ZooKeeper needs a path of ASCII characters without colons and "
+                                         "backslashes; set %1 to such a directory")
+                                          .arg(plan.isTemporary ? u"TMPDIR"_s : u"QUORUMSCOPE_HOME"_s));
         QS_TRY(control::findApacheInstallation(apacheHome.toStdString()));
     }
     const auto ports = choosePorts(plan, *m_ports);
@@ -324,7 +330,7 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
     if (traitsOf(plan.protocol).hasReconfiguration && paths.size() > 1) settings.prepend(u"reconfigEnabled=true"_s);
     QS_TRY(writeServerFiles(m_directory,
                             {members, {}, *ports, plan.protocol, settings, plan.listenAddress.toString(), isApache}));
-    const auto written = readServerSet(m_directory, paths, apacheHome);
+    const auto written = backend::readServerSet(m_directory, paths, apacheHome);
     if (!written) return written.error();
     for (const auto& [id, server] : written->servers)
         if (plan.restoredTree) QS_TRY(writeInitialSnapshot(server.dataDir, *plan.restoredTree));
@@ -333,7 +339,7 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
 
 /// The new server gets the settings of the first one, and the ports that follow those of the others. Its server list
 /// has it as an observer, so that it cannot help to form a quorum by mistake.
-Result<ServerEntry> Cluster::createServer(NodeId server, const config::ServerList& members) const {
+Result<backend::ServerEntry> Cluster::createServer(NodeId server, const config::ServerList& members) const {
     const auto lock = FileLock::acquire(QFileInfo(m_directory).path() + u"/.lock"_s, true);
     const auto before = lock ? discardIncompleteServer() : lock.error();
     const auto set = before ? servers() : before.error();
@@ -341,15 +347,16 @@ Result<ServerEntry> Cluster::createServer(NodeId server, const config::ServerLis
     const QString configPath = serverConfigPath(m_directory, server);
     const QString directory = QFileInfo(configPath).path();
     if (QFileInfo::exists(configPath) || QFileInfo::exists(directory + u"/data"_s))
-        return fileError(directory, tr("this directory contains the files of an earlier server; move it away"));
+        return backend::fileError(directory,
+                                  tr("this directory contains the files of an earlier server; move it away"));
     PortClaims claimed = claimedPorts();
     for (const auto& [id, each] : set->servers)
         for (const quint16 port : each.usedPorts())
             claimed.emplace(port, name());
     const std::vector<NodeId> usable = set->startableServers().nodes();
     const NodeId firstId = usable.front();
-    const ServerEntry& first = set->servers.at(firstId);
-    const ServerEntry& last = set->servers.at(usable.back());
+    const backend::ServerEntry& first = set->servers.at(firstId);
+    const backend::ServerEntry& last = set->servers.at(usable.back());
     const auto httpPort = [&](const QUrl& url) { return url.isEmpty() ? 0 : claimNextPort(url.port(), claimed); };
     NewServerConfig plan{directory + u"/data"_s, members, httpPort(last.adminUrl), httpPort(last.metricsUrl)};
     const auto nextPort = [&](int after) {
@@ -421,7 +428,7 @@ Result<bool> Cluster::configure(const ConfigChange& change) const {
 }
 
 void Cluster::finishInterruptedChange() const {
-    const auto text = readConfigFile(m_directory + PendingChangeName);
+    const auto text = backend::readConfigFile(m_directory + PendingChangeName);
     if (!text) return;
     const QJsonObject pending = QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object();
     // If this fails and the files differ, inspectServerSet() reports the servers that are in the minority.
@@ -433,19 +440,19 @@ QString Cluster::serverLogPath(NodeId server) const {
     return m_directory + u'/' + QString::number(server.value) + u"/log"_s;
 }
 
-Result<ServerSet> Cluster::servers() const {
+Result<backend::ServerSet> Cluster::servers() const {
     const auto marker = readMarker(m_directory);
     if (!marker) return marker.error();
     // A copy would use the data of the original.
     if (const QString original = marker->value(u"directory").toString(); QFileInfo(original) != QFileInfo(m_directory))
-        return fileError(
+        return backend::fileError(
             m_directory + MarkerName,
             tr("the cluster was created in %1; move it back, or correct the paths in this file and in each zoo.cfg")
                 .arg(original));
-    auto read = inspectServerSet(marker->value(u"workingDirectory").toString(), configPathsOf(*marker),
-                                 marker->value(u"apache").toString());
+    auto read = backend::inspectServerSet(marker->value(u"workingDirectory").toString(), configPathsOf(*marker),
+                                          marker->value(u"apache").toString());
     if (!read) return read.error();
-    ServerSet out = std::move(read).value();
+    backend::ServerSet out = std::move(read).value();
     out.logPathOf = [cluster = *this](NodeId server) { return cluster.serverLogPath(server); };
     out.ownsData = true;
     for (auto& [id, server] : out.servers) {
@@ -485,14 +492,14 @@ void Cluster::interruptCommand() const {
 }
 
 qint64 Cluster::owner() const {
-    const auto text = readConfigFile(m_directory + OwnerName);
+    const auto text = backend::readConfigFile(m_directory + OwnerName);
     return text ? QByteArray::fromStdString(*text).toLongLong() : 0;
 }
 
 Result<void> Cluster::setOwner(qint64 pid) const {
     const QString path = m_directory + OwnerName;
     if (pid != 0) return io::saveFile(nativePath(path), std::to_string(pid));
-    if (QFile file(path); file.exists() && !file.remove()) return fileError(path, file.errorString());
+    if (QFile file(path); file.exists() && !file.remove()) return backend::fileError(path, file.errorString());
     return {};
 }
 
@@ -505,7 +512,7 @@ std::uint64_t Cluster::maxHistoryBytes() const {
 Result<void> Cluster::checkEntries() const {
     std::error_code error;
     const std::filesystem::path canonical = std::filesystem::canonical(nativePath(m_directory), error);
-    return error ? fileError(m_directory, QString::fromStdString(error.message()))
+    return error ? backend::fileError(m_directory, QString::fromStdString(error.message()))
                  : io::checkDirectoryTreeOwnership(canonical);
 }
 
@@ -543,4 +550,4 @@ Result<void> Cluster::remove() const {
     return failure;
 }
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -32,7 +32,7 @@
 
 class QJsonObject;
 
-namespace qs::app {
+namespace qs::cluster {
 
 struct ClusterPlan {
     int voters = 3;
@@ -89,7 +89,7 @@ public:
     static constexpr int DefaultHistoryMiB = 512;
 
     /// Reads the configuration files. See inspectServerSet().
-    Result<ServerSet> servers() const;
+    Result<backend::ServerSet> servers() const;
     /// Calls changeConfig(), so that finishInterruptedChange() can complete it. Both require the command lock.
     Result<bool> configure(const ConfigChange& change) const;
     void finishInterruptedChange() const;
@@ -114,15 +114,15 @@ public:
 private:
     Result<void> writeFiles(const ClusterPlan& plan) const;
     Result<void> adoptFiles(const ClusterPlan& plan) const;
-    Result<ServerEntry> createServer(NodeId server, const config::ServerList& members) const;
+    Result<backend::ServerEntry> createServer(NodeId server, const config::ServerList& members) const;
     Result<void> removeServer(NodeId server) const;
     /// Deletes the files that an interrupted createServer() or removeServer() has left. Returns the updated marker.
     Result<QJsonObject> discardIncompleteServer() const;
 
     QString m_directory;
     /// The ports that create() has chosen. They stay reserved for as long as a copy of its result exists.
-    std::shared_ptr<PortReservation> m_ports;
+    std::shared_ptr<net::PortReservation> m_ports;
     bool m_isTemporary = false;  ///< See ClusterPlan::isTemporary.
 };
 
-}  // namespace qs::app
+}  // namespace qs::cluster

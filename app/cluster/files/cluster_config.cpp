@@ -14,7 +14,7 @@
 #include "engine/server/control/apache_installation.h"
 #include "engine/zookeeper/config/properties.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 using namespace Qt::StringLiterals;
 
@@ -77,16 +77,17 @@ Result<void> checkEdit(const QString& before, const QString& after, bool isApach
 }
 
 /// Returns an error if the server could not restart with the edited configuration.
-Result<void> checkRestart(const ServerSet& set, const ServerEntry& server, const QString& text,
+Result<void> checkRestart(const backend::ServerSet& set, const backend::ServerEntry& server, const QString& text,
                           const config::ConfigFileReader& read) {
     const auto edited = config::parseZooConfig(text.toStdString(), {}, read, set.isApache());
     if (!edited) return edited.error();
     if (!edited->reconfigEnabled && server.listVersion < set.newestList.version)
-        return fileError(server.configPath, ClusterConfig::tr("this server has missed a membership change; start it "
-                                                              "before you disable reconfiguration"));
+        return backend::fileError(server.configPath,
+                                  ClusterConfig::tr("this server has missed a membership change; start it "
+                                                    "before you disable reconfiguration"));
     for (const auto& address : {edited->adminAddress, edited->metricsAddress}) {
         if (!address || address->port == 0 || server.usedPorts().contains(address->port)) continue;
-        if (probePortBlock(address->port, 1).busyPort == 0) continue;
+        if (net::probePortBlock(address->port, 1).busyPort == 0) continue;
         const QLatin1String key = address == edited->adminAddress ? AdminPortKey : MetricsPortKey;
         return plainError(ClusterConfig::tr("port %1 is in use; set %2 to another port").arg(address->port).arg(key));
     }
@@ -178,14 +179,14 @@ Result<QString> editedConfig(const QString& text, const ConfigChange& change, in
     return out;
 }
 
-Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
+Result<bool> changeConfig(const backend::ServerSet& set, const ConfigChange& change) {
     const auto read = [&set](const std::string& path) {
-        return readConfigFile(QDir(set.directory).filePath(QString::fromStdString(path)));
+        return backend::readConfigFile(QDir(set.directory).filePath(QString::fromStdString(path)));
     };
     std::map<QString, std::string> texts;
     int index = 0;
     for (const auto& [id, server] : set.servers) {
-        const auto before = readConfigFile(server.configPath);
+        const auto before = backend::readConfigFile(server.configPath);
         if (!before) return before.error();
         // Latin-1 preserves the bytes of a file in any encoding.
         const QString text = QString::fromLatin1(QByteArrayView(*before));
@@ -198,7 +199,7 @@ Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
         QS_TRY(checkRestart(set, server, *after, read));
         texts[server.configPath] = after->toLatin1().toStdString();
     }
-    const auto edited = inspectServerSet(set.directory, set.configPaths(), set.apacheHome, texts);
+    const auto edited = backend::inspectServerSet(set.directory, set.configPaths(), set.apacheHome, texts);
     QS_TRY(edited ? edited->checkServers(set.startableServers()) : edited.error());
     std::list<io::OutputFile> files;
     for (const auto& [path, text] : texts) {
@@ -212,7 +213,7 @@ Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
 }
 
 Result<std::string> configForNewServer(const QString& templatePath, const NewServerConfig& server) {
-    const auto bytes = readConfigFile(templatePath);
+    const auto bytes = backend::readConfigFile(templatePath);
     if (!bytes) return bytes.error();
     // Latin-1 preserves the bytes of a file in any encoding.
     QString out = QString::fromLatin1(QByteArrayView(config::withoutServerList(*bytes)));
@@ -227,11 +228,11 @@ Result<std::string> configForNewServer(const QString& templatePath, const NewSer
     return out.toLatin1().toStdString() + server.members.lines();
 }
 
-Result<void> updateServerList(const ServerSet& set, NodeId server) {
+Result<void> updateServerList(const backend::ServerSet& set, NodeId server) {
     const config::ServerList& list = set.newestList;
     if (!list.servers.contains(server) || set.servers.at(server).listVersion >= list.version) return {};
     const QString path = set.servers.at(server).configPath;
-    const auto bytes = readConfigFile(path);
+    const auto bytes = backend::readConfigFile(path);
     if (!bytes) return bytes.error();
     const QString listPath = path + u".dynamic."_s + QString::number(list.version, 16);
     QS_TRY(saveFile(listPath, list.lines()));
@@ -239,10 +240,10 @@ Result<void> updateServerList(const ServerSet& set, NodeId server) {
                               "dynamicConfigFile=" + config::escapedProperty(listPath.toStdString()) + '\n');
 }
 
-Result<QList<ConfigEntry>> readConfigEntries(const ServerSet& set) {
+Result<QList<ConfigEntry>> readConfigEntries(const backend::ServerSet& set) {
     std::map<QString, QList<ConfigEntry>> byKey;
     for (const auto& [id, server] : set.servers) {
-        const auto text = readConfigFile(server.configPath);
+        const auto text = backend::readConfigFile(server.configPath);
         if (!text) return text.error();
         for (const config::Property& each : config::readProperties(*text))
             byKey[bareKey(each.key)].append({bareKey(each.key), QString::fromStdString(each.value), id});
@@ -280,4 +281,4 @@ QStringList productionTimeouts() {
     return {u"tickTime=2000"_s, u"initLimit=10"_s, u"syncLimit=5"_s, u"finalizeWait=500"_s};
 }
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -7,7 +7,7 @@
 #include "app/backend/local/server_set.h"
 #include "engine/zookeeper/config/zoo_config.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 struct ConfigChange {
     QStringList settings;  ///< KEY=VALUE lines to add or replace
@@ -22,7 +22,7 @@ Result<QString> editedConfig(const QString& text, const ConfigChange& change, in
                              const config::ConfigFileReader& read = {});
 /// Applies the change to the files of all servers. No file is replaced unless all of them have been written, and every
 /// server that could start before still can. Returns whether any file has changed.
-Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change);
+Result<bool> changeConfig(const backend::ServerSet& set, const ConfigChange& change);
 
 struct NewServerConfig {
     QString dataDir;
@@ -36,7 +36,7 @@ struct NewServerConfig {
 Result<std::string> configForNewServer(const QString& templatePath, const NewServerConfig& server);
 /// If the server has missed a membership change, gives it the newest server list of the set. With its old list,
 /// the server might know none of the current members, and could not find the leader.
-Result<void> updateServerList(const ServerSet& set, NodeId server);
+Result<void> updateServerList(const backend::ServerSet& set, NodeId server);
 
 struct ConfigEntry {
     QString key;
@@ -45,7 +45,7 @@ struct ConfigEntry {
     bool operator==(const ConfigEntry&) const = default;
 };
 /// Returns the settings of all servers, ordered by key.
-Result<QList<ConfigEntry>> readConfigEntries(const ServerSet& set);
+Result<QList<ConfigEntry>> readConfigEntries(const backend::ServerSet& set);
 /// Returns false if editedConfig() refuses to change the key.
 bool isEditableKey(const QString& key);
 /// Returns true if the text starts with a key whose value must not appear in a command line or a log.
@@ -57,4 +57,4 @@ QString inheritedJvmFlags();
 /// and the failover time of Apache ZooKeeper after a leader crash (zookeeper-protocol.md, section 4).
 QStringList productionTimeouts();
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -7,7 +7,7 @@
 
 #include "engine/base/printable.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 using namespace Qt::StringLiterals;
 
@@ -92,4 +92,4 @@ void ClusterLogReader::readFile(NodeId server, qint64 maxBytes, QList<LogEntry>&
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -8,7 +8,7 @@
 
 #include "app/cluster/files/cluster.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 struct LogEntry {
     enum class Level { Info, Warn, Error };
@@ -43,4 +43,4 @@ private:
     std::map<NodeId, Position> m_files;
 };
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -7,7 +7,7 @@
 
 #include "app/backend/local/server_set.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 namespace {
 
@@ -24,10 +24,10 @@ Result<std::unique_ptr<FileLock>> FileLock::acquire(const QString& path, bool wa
     auto out = std::make_unique<FileLock>();
     const int fd = ::open(QFile::encodeName(path).constData(), O_CREAT | O_RDWR | O_CLOEXEC | O_NOFOLLOW, 0600);
     if (fd < 0 || !out->m_file.open(fd, QIODevice::ReadWrite | QIODevice::Unbuffered, QFile::AutoCloseHandle))
-        return fileError(path, qt_error_string(errno));
+        return backend::fileError(path, qt_error_string(errno));
     struct flock lock = exclusiveLock();
     if (::fcntl(fd, waits ? F_SETLKW : F_SETLK, &lock) != 0) {
-        if (errno != EACCES && errno != EAGAIN) return fileError(path, qt_error_string(errno));
+        if (errno != EACCES && errno != EAGAIN) return backend::fileError(path, qt_error_string(errno));
         return std::unique_ptr<FileLock>();
     }
     out->setNote({});
@@ -57,4 +57,4 @@ void FileLock::setNote(const QByteArray& note) {
     m_file.resize(note.size());
 }
 
-}  // namespace qs::app
+}  // namespace qs::cluster

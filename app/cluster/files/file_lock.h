@@ -9,7 +9,7 @@
 
 #include "engine/base/result.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 class FileLock {
 public:
@@ -32,4 +32,4 @@ private:
     QFile m_file;
 };
 
-}  // namespace qs::app
+}  // namespace qs::cluster

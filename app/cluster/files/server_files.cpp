@@ -13,7 +13,7 @@
 #include "engine/zookeeper/codec/snapshot.h"
 #include "engine/zookeeper/config/properties.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 using namespace Qt::StringLiterals;
 
@@ -53,7 +53,7 @@ QString clientHostOf(const ServerFilesConfig& plan) {
 QString serverLines(const ServerFilesConfig& plan) {
     QString out;
     for (const NodeId each : plan.membership.allMembers().nodes()) {
-        const ServerPorts& at = plan.ports.at(each.value - 1U);
+        const backend::ServerPorts& at = plan.ports.at(each.value - 1U);
         const std::string host = plan.isApache ? control::ApacheHostPrefix + toString(each) : "127.0.0.1";
         out += u"server.%1=%2:%3:%4%5"_s.arg(each.value)
                    .arg(QString::fromStdString(host))
@@ -73,7 +73,7 @@ Result<void> makePrivateDirectory(const QString& directory) {
     QS_TRY(makePrivateDirectory(QFileInfo(directory).absolutePath()));
     const int reason = ::mkdir(nativePath(directory).c_str(), S_IRWXU) == 0 ? 0 : errno;
     if (QFileInfo(directory).isDir()) return {};
-    return fileError(directory, qt_error_string(reason));
+    return backend::fileError(directory, qt_error_string(reason));
 }
 
 QString serverConfigPath(const QString& directory, NodeId server) {
@@ -123,4 +123,4 @@ Result<void> writeServerFiles(const QString& directory, const ServerFilesConfig&
     return {};
 }
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -9,13 +9,13 @@
 #include "app/backend/local/server_set.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 /// The configuration to write. Member IDs start at 1 and are consecutive.
 struct ServerFilesConfig {
     Membership membership;
     TimeLimits limits = {};
-    std::vector<ServerPorts> ports = {};  ///< ordered by member ID
+    std::vector<backend::ServerPorts> ports = {};  ///< ordered by member ID
     Protocol protocol = DefaultProtocol;
     QStringList settings = {};                            ///< KEY=VALUE lines, which override the defaults
     QString clientAddress = QStringLiteral("127.0.0.1");  ///< listen address for clients
@@ -36,4 +36,4 @@ Result<void> writeInitialSnapshot(const QString& dataDir, const tree::Tree& tree
 /// Writes the files of all servers, and creates `directory` if necessary. Errors include the path.
 Result<void> writeServerFiles(const QString& directory, const ServerFilesConfig& plan);
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -6,7 +6,7 @@
 
 #include "app/recording/recording_files.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -41,14 +41,14 @@ Result<trace::Recording> openHistory(const QString& directory) {
     std::vector<trace::RecordingFilePtr> files;
     std::int64_t startUnixMs = 0;
     for (auto path = paths.rbegin(); path != paths.rend(); ++path) {
-        const auto file = openRecordingFile(*path);
+        const auto file = recording::openRecordingFile(*path);
         const auto header = file ? trace::readRecordingHeader(**file) : file.error();
         if (!header && files.empty()) continue;  // The daemon was killed just after creating the file.
         if (!header || (!files.empty() && header->startUnixMs != startUnixMs)) break;
         startUnixMs = header->startUnixMs;
         files.insert(files.begin(), *file);
     }
-    auto out = files.empty() ? Error{{}, "the cluster has no history"} : openRecordingIn(files);
+    auto out = files.empty() ? Error{{}, "the cluster has no history"} : recording::openRecordingIn(files);
     if (!out) return Error{directory.toStdString(), out.error().message()};
     return out;
 }
@@ -61,7 +61,8 @@ HistoryWriter::HistoryWriter(QString directory, const trace::RecordingHeader& he
     const QStringList earlier = historyFiles(m_directory);
     if (!earlier.isEmpty()) m_lastNumber = numberOf(earlier.last());
     for (qsizetype age = 0; age < earlier.size(); ++age) {
-        const auto file = openRecordingFile(earlier[earlier.size() - 1 - age], FileOwnership::Owned);
+        const auto file =
+            recording::openRecordingFile(earlier[earlier.size() - 1 - age], recording::FileOwnership::Owned);
         if (!file) continue;
 
         if (age < MaxEarlierFiles) {
@@ -76,12 +77,13 @@ HistoryWriter::HistoryWriter(QString directory, const trace::RecordingHeader& he
 Result<trace::RecordingFilePtr> HistoryWriter::createFile() {
     QDir().mkdir(m_directory, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     const QString time = QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmmss");
-    return createRecordingFile(m_directory + u"/%1-%2.qsrec"_s.arg(++m_lastNumber, 6, 10, QLatin1Char('0')).arg(time));
+    return recording::createRecordingFile(m_directory +
+                                          u"/%1-%2.qsrec"_s.arg(++m_lastNumber, 6, 10, QLatin1Char('0')).arg(time));
 }
 
 std::uint64_t HistoryWriter::allowedBytes() const {
-    const std::uint64_t room = freeBytesIn(QFileInfo(m_directory).path()) + m_recording.diskBytes();
-    return std::min(m_maxBytes, (room - std::min(room, ReservedDiskBytes)) / 4);
+    const std::uint64_t room = recording::freeBytesIn(QFileInfo(m_directory).path()) + m_recording.diskBytes();
+    return std::min(m_maxBytes, (room - std::min(room, recording::ReservedDiskBytes)) / 4);
 }
 
 void HistoryWriter::append(const trace::Batch& batch) {
@@ -106,4 +108,4 @@ std::string HistoryWriter::problem() const {
            " MiB; raise historyMiB in cluster.json, and restart the cluster";
 }
 
-}  // namespace qs::app
+}  // namespace qs::cluster

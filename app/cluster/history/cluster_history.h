@@ -7,7 +7,7 @@
 
 #include "engine/trace/recording/recorder.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 /// Returns the paths of the files in `directory`, oldest first.
 QStringList historyFiles(const QString& directory);
@@ -43,4 +43,4 @@ private:
     bool m_isStored = true;
 };
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -15,7 +15,7 @@
 #include "app/process/quit_signals.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 using namespace Qt::StringLiterals;
 
@@ -100,7 +100,7 @@ Result<QStringList> ClusterLifecycle::remove() {
     QS_TRY(m_cluster.remove());
 
     QStringList kept{m_cluster.directory()};
-    for (const auto& [id, server] : set ? set->servers : ServerEntries())
+    for (const auto& [id, server] : set ? set->servers : backend::ServerEntries())
         kept << server.configPath << server.dataDir;
     kept.removeIf([](const QString& path) { return !QFileInfo::exists(path); });
     return kept;
@@ -127,21 +127,21 @@ Result<void> ClusterLifecycle::launchDaemon() {
     QS_TRY(m_cluster.checkEntries());
     const auto set = m_cluster.servers();
     if (!set) return set.error();
-    if (const Text busy = findBusyPort(*set); !busy.empty()) return Error{{}, busy};
+    if (const Text busy = backend::findBusyPort(*set); !busy.empty()) return Error{{}, busy};
     m_membership = set->membership;
     const NodeSet startable = set->startableServers().intersect(m_membership.allMembers());
     const auto problem = set->checkServers(m_membership.allMembers()).failure();
     if (problem && !m_membership.isQuorum(startable)) return problem;
     QProcess launcher;
-    requestStructuredError(launcher);
+    process::requestStructuredError(launcher);
     launcher.start(quorumscopeProgramPath(), {u"cluster"_s, u"daemon"_s, m_cluster.name()});
     if (!launcher.waitForFinished(ServingTimeoutMs)) return plainError(launcher.errorString());
     if (launcher.exitStatus() == QProcess::NormalExit && launcher.exitCode() == 0) {
         QS_TRY(waitUntilServing(startable));
         if (!problem) return {};
-        return plainError(tr("%1; the cluster is serving without this server").arg(translated(*problem)));
+        return plainError(tr("%1; the cluster is serving without this server").arg(model::translated(*problem)));
     }
-    const QString reason = readStructuredError(launcher);
+    const QString reason = process::readStructuredError(launcher);
     return withLoggedErrors(reason.isEmpty() ? Error{{}, makeText<Phrase::DaemonExited>()} : plainError(reason));
 }
 
@@ -169,7 +169,7 @@ Result<void> ClusterLifecycle::restart() {
 }
 
 Result<void> ClusterLifecycle::restartRolling() {
-    const QuitSignals interruption;
+    const process::QuitSignals interruption;
     auto now = report();
     if (!now) return now.error();
     const NodeSet all = serversWhere(*now, isRunningMember);
@@ -190,13 +190,13 @@ Result<void> ClusterLifecycle::restartRolling() {
             serversWhere(*now, [](const ServerStatus& server) { return server.role != trace::Role::Leading; }));
         const NodeId server = (others.empty() ? remaining : others).nodes().front();
         const RestartProgress progress{all.size() - remaining.size(), all.size(), server.value};
-        if (QuitSignals::lastSignalNumber() != 0) {
+        if (process::QuitSignals::lastSignalNumber() != 0) {
             logToCluster(m_cluster, LogEntry::Level::Warn, u"rolling restart canceled"_s);
             return plainError(tr("canceled after %1 of %2 servers").arg(progress.done).arg(progress.total));
         }
         QS_TRY(checkQuorum(server));
         m_lock.setNote(progress.toNote());
-        printDiagnostic(
+        process::printDiagnostic(
             tr("Restarting server %1 (%2 of %3)").arg(server.value).arg(progress.done + 1).arg(progress.total));
         const NodeSet serving = serversWhere(*now, &ServerStatus::isHealthy);
         QS_TRY(restartServer(server));
@@ -296,7 +296,7 @@ Result<void> ClusterLifecycle::launchServers(NodeSet servers) {
         return failure ? failure : serving;
     }
     if (failure) return failure;
-    printDiagnostic(tr("The server will not serve clients until a quorum of servers is running."));
+    process::printDiagnostic(tr("The server will not serve clients until a quorum of servers is running."));
     return {};
 }
 
@@ -328,7 +328,7 @@ Result<void> ClusterLifecycle::waitUntilServing(NodeSet servers,
 }
 
 Error ClusterLifecycle::withLoggedErrors(const Error& error) {
-    QString out = translated(error);
+    QString out = model::translated(error);
     std::set<NodeId> reported;
     for (const LogEntry& entry : m_log.read())
         if (entry.level == LogEntry::Level::Error && entry.server && reported.insert(entry.server).second)
@@ -336,4 +336,4 @@ Error ClusterLifecycle::withLoggedErrors(const Error& error) {
     return plainError(out);
 }
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -4,7 +4,7 @@
 #include "app/cluster/daemon/daemon_connection.h"
 #include "app/cluster/files/cluster_log.h"
 
-namespace qs::app {
+namespace qs::cluster {
 
 /// Every function returns why it was refused or has failed, or nullopt on success.
 class ClusterLifecycle {
@@ -57,4 +57,4 @@ private:
     Membership m_membership;                     ///< set by launchDaemon() and checkConfig()
 };
 
-}  // namespace qs::app
+}  // namespace qs::cluster

@@ -1,6 +1,6 @@
 #include "app/common/theme/theme_colors.h"
 
-namespace qs::app {
+namespace qs {
 
 Theme themeFor(ColorScheme scheme) {
     const auto pick = [scheme](QRgb light, QRgb dark) { return QColor(scheme == ColorScheme::Dark ? dark : light); };
@@ -56,4 +56,4 @@ Theme darkTheme() {
     return themeFor(ColorScheme::Dark);
 }
 
-}  // namespace qs::app
+}  // namespace qs

@@ -4,7 +4,7 @@
 
 #include <QColor>
 
-namespace qs::app {
+namespace qs {
 
 enum class ColorScheme { Light, Dark };
 
@@ -63,4 +63,4 @@ Theme lightTheme();
 Theme darkTheme();
 Theme themeFor(ColorScheme scheme);
 
-}  // namespace qs::app
+}  // namespace qs

@@ -5,7 +5,7 @@
 #include "engine/base/phrases.h"
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -115,4 +115,4 @@ ClientFault CallList::faultOf(SessionId session, const trace::Record& record) co
     return m_index->intervals().clientFaults().faultAt(m_requests->clientNameOf(session), record.seq);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -11,7 +11,7 @@
 #include "app/model/history/trace_index.h"
 #include "engine/analysis/request_tracker.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct ClientCallEntry {
     /// Sequence number of the record that started this entry. The record is a ClientCall, WatchFired, SessionOpened,
@@ -65,4 +65,4 @@ private:
     std::set<std::string> m_listedRejections;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -8,7 +8,7 @@
 #include "app/model/clients/gui_client.h"
 #include "app/model/store/text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -187,6 +187,6 @@ QString clientListName(const std::string& client) {
     return isGuiClient(client) ? SessionText::tr("you", "a client in a list") : toQString(client);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model
 
 #include "moc_client_info.cpp"

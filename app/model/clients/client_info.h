@@ -10,7 +10,7 @@
 #include "engine/analysis/expiry_tracker.h"
 #include "engine/analysis/request_tracker.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class ClientInfo : public QObject, private analysis::Projection {
     Q_OBJECT
@@ -90,4 +90,4 @@ QString clientListName(const std::string& client);
 /// Returns a client's name for the start of a sentence, such as `Client ada` or `Client "you"`.
 QString capitalizedClientName(const std::string& client);
 
-}  // namespace qs::app
+}  // namespace qs::model

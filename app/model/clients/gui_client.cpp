@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace qs::app {
+namespace qs::model {
 
 // Views show the requests of the history with elidedCommandText().
 static_assert(std::size_t{MaxCommandLength} <= analysis::RequestHistory::MaxTextLength);
@@ -125,4 +125,4 @@ QString GuiClient::requestPreviewText(ClientRequest request) {
     return elidedCommandText(commandText(request));
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -10,7 +10,7 @@
 #include "engine/zookeeper/tree/tree.h"
 #include "engine/zookeeper/tree/watch_table.h"
 
-namespace qs::app {
+namespace qs::model {
 
 enum class CreateMode {
     Persistent,
@@ -71,4 +71,4 @@ private:
     std::pair<std::string, int> m_startedClient;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 #include "engine/analysis/expiry_tracker.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -304,4 +304,4 @@ void LockTracker::endHold(const std::string& znode, const LockHold& lockHold, bo
     m_lost.insert_or_assign(znode, *open);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -11,7 +11,7 @@
 #include "app/model/history/trace_index.h"
 #include "engine/client/recipes/lock_contender.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// The interval during which a client held a lock or a lease, or owned a single ephemeral znode.
 struct LockHold {
@@ -117,4 +117,4 @@ private:
     std::map<std::string, LockHold> m_lost;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 #include <tuple>
 #include <utility>
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -146,4 +146,4 @@ std::string pinnedClientOf(NodeId node, const analysis::RequestTracker& requests
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

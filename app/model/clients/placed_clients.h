@@ -8,7 +8,7 @@
 #include "app/model/state/cluster_state.h"
 #include "engine/analysis/request_tracker.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// The state of the link between a client and a node.
 enum class ClientLinkState : std::uint8_t { Good, Delayed, Cut };
@@ -62,4 +62,4 @@ NodeId servingNodeOf(const std::string& client, const ClusterState& state, const
 /// there is none.
 std::string pinnedClientOf(NodeId node, const analysis::RequestTracker& requests);
 
-}  // namespace qs::app
+}  // namespace qs::model

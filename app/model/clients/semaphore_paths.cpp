@@ -2,7 +2,7 @@
 
 #include "engine/client/recipes/lock_contender.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -60,4 +60,4 @@ std::optional<SemaphorePaths> findSemaphore(const tree::Tree& tree, const std::s
     return hasCuratorLeases(tree, parent.leases) ? std::optional(std::move(parent)) : std::nullopt;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

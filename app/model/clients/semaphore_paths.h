@@ -13,7 +13,7 @@
 
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct SemaphorePaths {
     std::string path;    ///< The path that the program passed to the library.
@@ -30,4 +30,4 @@ SemaphorePaths semaphoreOfLease(const std::string& znode);
 /// Returns the semaphore of which `path` is the path, the gate or the parent of the leases.
 std::optional<SemaphorePaths> findSemaphore(const tree::Tree& tree, const std::string& path);
 
-}  // namespace qs::app
+}  // namespace qs::model

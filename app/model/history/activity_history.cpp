@@ -4,7 +4,7 @@
 
 #include "engine/base/check.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -264,4 +264,4 @@ void ActivityHistory::setLags(VirtualTime at) {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

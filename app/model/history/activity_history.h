@@ -12,7 +12,7 @@
 #include "app/model/state/interval_index.h"
 #include "engine/analysis/client_index.h"
 
-namespace qs::app {
+namespace qs::model {
 
 inline constexpr VirtualTime BucketWidth = VirtualTime::ofMs(250);
 
@@ -102,4 +102,4 @@ private:
     VirtualTime m_oldWidth = BucketWidth;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

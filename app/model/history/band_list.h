@@ -10,7 +10,7 @@
 #include "engine/base/ids.h"
 #include "engine/base/virtual_time.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Identifies a band by its kind and location: the link from `from` to `to`, or the node `from` if `to` is null.
 template <class Kind>
@@ -95,4 +95,4 @@ private:
     VirtualTime m_gap = VirtualTime::ofMs(250);  ///< The largest gap across which bands are merged.
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -8,7 +8,7 @@
 #include "engine/trace/record/multi_operations.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
-namespace qs::app {
+namespace qs::model {
 
 using trace::Role;
 
@@ -638,4 +638,4 @@ std::optional<Caption> captionOf(const trace::Record& r, const CaptionContext& c
     return CaptionBuilder(r, context).build();
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -11,7 +11,7 @@
 #include "app/model/store/record_store.h"
 #include "engine/analysis/client_index.h"
 
-namespace qs::app {
+namespace qs::model {
 
 enum class CaptionKind : std::uint8_t {
     ElectionStarted,  ///< `nodes` entered LOOKING.
@@ -180,4 +180,4 @@ std::optional<Caption> captionOf(const trace::Record& r, const CaptionContext& c
 /// Returns the running voters that can communicate with `node` in both directions, including `node` itself.
 NodeSet reachableVoters(NodeId node, const ClusterState& state);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -243,4 +243,4 @@ std::uint64_t causeSeqOf(const Caption& caption, const CaptionLog& log, const Re
     return CauseFinder(caption, log, records).find();
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 
 #include "app/model/history/caption_log.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Returns the sequence number of the record that caused the caption's event, or 0 if there is none. The result is
 /// either a captioned record or the originating command.
@@ -17,4 +17,4 @@ std::uint64_t causeSeqOf(const Caption& caption, const CaptionLog& log, const Re
 /// be empty.
 std::vector<std::uint64_t> paxosMessageSeqsOf(const Caption& caption, const RecordStore& records, std::uint64_t maxSeq);
 
-}  // namespace qs::app
+}  // namespace qs::model

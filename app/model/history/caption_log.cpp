@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <limits>
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -311,4 +311,4 @@ Cursor CaptionLog::presentationStart() const {
 CaptionLog::CaptionLog(const RecordStore& records, const analysis::ClientIndex& clients, const ClusterState& before)
     : m_records(&records), m_clients(&clients), m_before(&before) {}
 
-}  // namespace qs::app
+}  // namespace qs::model

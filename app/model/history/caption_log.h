@@ -9,7 +9,7 @@
 #include "app/model/store/view_state.h"
 #include "engine/trace/record/batch.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class CaptionLog final : public analysis::Projection {
 public:
@@ -82,4 +82,4 @@ private:
     std::vector<CommandEntry> m_commands;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -5,7 +5,7 @@
 
 #include "engine/base/check.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -65,4 +65,4 @@ std::int64_t LatencyHistogram::percentileUs(int percent) const {
     return m_max;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

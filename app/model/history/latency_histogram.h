@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-namespace qs::app {
+namespace qs::model {
 
 class LatencyHistogram {
 public:
@@ -29,4 +29,4 @@ private:
     std::int64_t m_max = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -59,4 +59,4 @@ void StateSeeker::replayTo(std::uint64_t seq, VirtualTime time) {
     m_past->advance(time);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

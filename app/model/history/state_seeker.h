@@ -9,7 +9,7 @@
 #include "app/model/state/cluster_state.h"
 #include "app/model/store/record_store.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class StateSeeker {
 public:
@@ -44,4 +44,4 @@ private:
     bool m_isSeekPending = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -149,6 +149,6 @@ tree::Tree effectiveTreeOf(const TraceIndex& index, const NodeState& replica) {
     return hasTentativeChanges(index, replica) ? index.treeAfter(replica.lastCommittedTxn) : replica.tree;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model
 
 #include "moc_trace_index.cpp"

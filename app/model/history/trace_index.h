@@ -16,7 +16,7 @@
 #include "app/model/store/record_store.h"
 #include "engine/analysis/client_index.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class TraceIndex : public QObject {
     Q_OBJECT
@@ -137,4 +137,4 @@ bool hasTentativeChanges(const TraceIndex& index, const NodeState& replica);
 /// Returns the node's tree without such changes.
 tree::Tree effectiveTreeOf(const TraceIndex& index, const NodeState& replica);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 #include "app/model/store/history_walk.h"
 #include "app/model/store/znode_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -69,4 +69,4 @@ ConfigState configStateOf(const std::string& path, bool tracesAllReads, const Tr
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

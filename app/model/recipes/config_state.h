@@ -9,7 +9,7 @@
 
 #include "app/model/clients/client_info.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct ConfigValue {
     std::int32_t version = 0;  ///< The znode's data version.
@@ -42,4 +42,4 @@ struct ConfigState {
 ConfigState configStateOf(const std::string& path, bool tracesAllReads, const TraceIndex& index,
                           const ClientInfo& clients);
 
-}  // namespace qs::app
+}  // namespace qs::model

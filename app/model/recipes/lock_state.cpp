@@ -14,7 +14,7 @@
 #include "engine/analysis/program_name.h"
 #include "engine/client/recipes/lock_contender.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -451,4 +451,4 @@ QString describeDeadlock(const LockState& lock) {
                : LossText::tr("deadlock: %1 wait for each other").arg(QLocale().createSeparatedList(names.mid(0, 8)));
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

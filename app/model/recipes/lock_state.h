@@ -10,7 +10,7 @@
 
 #include "app/model/clients/client_info.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// An entry in a lock queue.
 struct LockEntry {
@@ -105,4 +105,4 @@ QString lockHolderName(const LockHold& lockHold, const analysis::RequestTracker&
 /// not text or is just the client's name.
 QString lockDataText(const tree::Data& written, const QString& clientLabel);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 #include "app/model/store/history_walk.h"
 #include "app/model/store/text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 NamingState namingStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     NamingState out;
@@ -35,4 +35,4 @@ NamingState namingStateOf(const std::string& path, const TraceIndex& index, cons
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -8,7 +8,7 @@
 
 #include "app/model/clients/client_info.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct AssignedName {
     std::int64_t number = 0;
@@ -30,4 +30,4 @@ struct NamingState {
 
 NamingState namingStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
-}  // namespace qs::app
+}  // namespace qs::model

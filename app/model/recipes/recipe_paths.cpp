@@ -3,7 +3,7 @@
 #include "app/model/store/history_walk.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::model {
 
 using command::Recipe;
 
@@ -52,4 +52,4 @@ void RecipePaths::addPath(Recipe recipe, std::string_view path) {
     if (paths.size() > MaxPathsPerRecipe) paths.pop_back();
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -8,7 +8,7 @@
 #include "app/model/clients/lock_tracker.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class RecipePaths {
 public:
@@ -29,4 +29,4 @@ private:
     std::map<command::Recipe, std::deque<std::string>> m_paths;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -7,7 +7,7 @@
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/store/text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -82,4 +82,4 @@ bool isRegistry(const std::string& path, const TraceIndex& index, const ClientIn
     return hasInstance && !lockStateOf(path, index, clients).isLockQueue;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

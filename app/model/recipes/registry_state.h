@@ -8,7 +8,7 @@
 
 #include "app/model/clients/client_info.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct RegisteredService {
     QString name;  ///< The znode name.
@@ -40,4 +40,4 @@ RegistryState registryStateOf(const std::string& path, bool tracesAllReads, cons
 /// Returns whether `path` has ephemeral children that do not appear to belong to a lock or an election.
 bool isRegistry(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 #include "app/model/store/text.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -117,4 +117,4 @@ std::set<std::string> watchedZnodes(const TraceIndex& index, std::size_t limit) 
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -9,7 +9,7 @@
 
 #include "app/model/clients/client_info.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct WatchedRead {
     QString clientLabel;
@@ -54,4 +54,4 @@ const NodeState* newestReplica(const TraceIndex& index);
 /// Returns up to `limit` persistent znodes outside /zookeeper that connected clients have recently read with a watch.
 std::set<std::string> watchedZnodes(const TraceIndex& index, std::size_t limit);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -9,7 +9,7 @@
 #include "app/model/text/record_text.h"
 #include "engine/base/overload.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -340,6 +340,6 @@ QString BranchComparison::summary() const {
     return tr("First difference at %1: %2").arg(time, m_difference->text);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model
 
 #include "moc_branch_comparison.cpp"

@@ -5,7 +5,7 @@
 
 #include "app/model/run/view_context.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class BranchComparison : public QObject {
     Q_OBJECT
@@ -66,4 +66,4 @@ private:
     std::optional<Difference> m_difference;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

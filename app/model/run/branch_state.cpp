@@ -5,7 +5,7 @@
 
 #include "app/model/store/text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 QString BranchState::nameOf(RivalProtocol protocol) {
     const ProtocolTraits& traits = traitsOf(protocol.protocol);
@@ -60,6 +60,6 @@ void BranchState::setComparison(BranchComparison* comparison) {
     if (std::exchange(m_comparison, comparison) != comparison) emit comparisonChanged();
 }
 
-}  // namespace qs::app
+}  // namespace qs::model
 
 #include "moc_branch_state.cpp"

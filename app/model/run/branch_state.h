@@ -7,7 +7,7 @@
 
 #include "engine/base/branch_header.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class BranchComparison;
 
@@ -83,4 +83,4 @@ private:
     BranchComparison* m_comparison = nullptr;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -10,7 +10,7 @@
 #include "app/model/text/record_text.h"
 #include "engine/trace/text/transcript.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -166,6 +166,6 @@ int EventLogModel::rowOf(quint64 seq) const {
     return it == m_rows.end() ? -1 : static_cast<int>(it - m_rows.begin());
 }
 
-}  // namespace qs::app
+}  // namespace qs::model
 
 #include "moc_event_log_model.cpp"

@@ -14,7 +14,7 @@
 #include "app/model/store/txn_notation.h"
 #include "engine/trace/record/coverage.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class ClientInfo;
 
@@ -76,4 +76,4 @@ private:
     QString m_filter;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -5,7 +5,7 @@
 #include <QStyleHints>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -105,6 +105,6 @@ QString LiveCommandSink::disabledReason(const command::Command& command) const {
     return reason.isEmpty() ? m_sink.disabledReason(command) : reason;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model
 
 #include "moc_live_command_sink.cpp"

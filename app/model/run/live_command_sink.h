@@ -14,7 +14,7 @@
 #include "app/model/store/command_sink.h"
 #include "app/model/store/view_state.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class LiveCommandSink : public QObject, public CommandSink {
     Q_OBJECT
@@ -50,4 +50,4 @@ private:
     QElapsedTimer m_sinceLast;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -4,7 +4,7 @@
 
 #include "app/model/store/command_sink.h"
 
-namespace qs::app {
+namespace qs::model {
 
 void LiveStatus::setSpeedSetting(const SpeedSettings& speedSetting) {
     if (std::exchange(m_speedSetting, speedSetting) != speedSetting) emit playbackChanged();
@@ -73,6 +73,6 @@ void LiveStatus::reportCommandResult(const QString& command, bool ok, const QStr
     emit commandFinished(command, ok, text);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model
 
 #include "moc_live_status.cpp"

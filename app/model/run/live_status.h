@@ -16,7 +16,7 @@
 #include "engine/base/text.h"
 #include "engine/base/virtual_time.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// The effective speed of a run.
 struct SpeedStatus {
@@ -102,7 +102,7 @@ signals:
     /// Emitted to run the simulation until the next caption appears and then pause it.
     void nextCaptionRequested();
     /// Emitted to start or restart a challenge.
-    void challengeRequested(const qs::app::Challenge& challenge);
+    void challengeRequested(const qs::Challenge& challenge);
     /// Emitted to undo the last move in a challenge.
     void undoMoveRequested();
     /// Emitted to cancel the pending fault trigger.
@@ -137,4 +137,4 @@ private:
     quint64 m_totalLineCount = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

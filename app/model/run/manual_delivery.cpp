@@ -1,6 +1,6 @@
 #include "app/model/run/manual_delivery.h"
 
-namespace qs::app {
+namespace qs::model {
 
 std::optional<command::Command> nextManualStepCommand(const ClusterState& state, std::uint64_t selected,
                                                       const LiveStatus& live) {
@@ -10,4 +10,4 @@ std::optional<command::Command> nextManualStepCommand(const ClusterState& state,
     return deliverCommand(next->from, next->message, next->sentSeq);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -9,7 +9,7 @@
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/record.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Returns the command that delivers exactly this message. `sent` is the sequence number of its MessageSent record.
 inline command::Deliver deliverCommand(NodeId from, const trace::MessageSent& message, std::uint64_t sent) {
@@ -36,4 +36,4 @@ inline const InFlightMessage* nextToDeliver(const ClusterState& state, std::uint
 std::optional<command::Command> nextManualStepCommand(const ClusterState& state, std::uint64_t selected,
                                                       const LiveStatus& live);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 #include "app/model/text/protocol_presenter.h"
 #include "engine/base/overload.h"
 
-namespace qs::app {
+namespace qs::model {
 
 Run::Run(const trace::EnsembleSettings& settings) : index(settings), eventLog(index.records()), clients(index) {
     eventLog.setClients(clients);
@@ -62,4 +62,4 @@ bool Run::isUnsavedChange(const trace::Record& record) const {
     return span && span->isExternal && span->id > m_lastReplayedConnection;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -7,7 +7,7 @@
 #include "app/model/run/event_log_model.h"
 #include "app/model/store/view_state.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct Run {
     explicit Run(const trace::EnsembleSettings& settings);
@@ -51,4 +51,4 @@ private:
     ConnectionId m_lastReplayedConnection;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

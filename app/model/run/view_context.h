@@ -5,7 +5,7 @@
 #include "app/model/run/run.h"
 #include "app/model/store/command_sink.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct ViewContext {
     Run& run;
@@ -13,4 +13,4 @@ struct ViewContext {
     LiveStatus& live;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

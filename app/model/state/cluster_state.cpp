@@ -6,7 +6,7 @@
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -373,4 +373,4 @@ void ClusterState::restore(const trace::Checkpoint& checkpoint) {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

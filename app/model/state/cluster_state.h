@@ -23,7 +23,7 @@
 #include "engine/trace/record/membership_tracker.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// An armed timer. The trace does not record rearming or cancellation, so the timer may fire after `dueAt` or not at
 /// all.
@@ -197,4 +197,4 @@ private:
     StoreRules m_store;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

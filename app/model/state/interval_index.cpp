@@ -4,7 +4,7 @@
 
 #include "engine/base/overload.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -115,4 +115,4 @@ bool IntervalIndex::isCut(NodeId from, NodeId to, std::uint64_t seq) const {
     return cut && (cut->endSeq == 0 || cut->endSeq > seq);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -15,7 +15,7 @@
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/active_faults.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// An interval during which a node or link fault was active.
 struct FaultSpan {
@@ -80,4 +80,4 @@ bool isCausedByRename(const trace::Record& r, const RecordStore& records);
 /// an external client closed its own connection.
 std::optional<command::Command> connectionResetOf(const trace::Record& r, const trace::Tables& tables);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -4,7 +4,7 @@
 
 #include "engine/protocols/paxos/candidates.h"
 
-namespace qs::app {
+namespace qs::model {
 
 PaxosState::PaxosState(const PaxosRules& rules) : m_rules(rules) {
     for (const NodeId node : rules.allNodes().nodes())
@@ -214,4 +214,4 @@ ChoosableValues PaxosState::choosableValues(const trace::Tables& tables) const {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -9,7 +9,7 @@
 #include "engine/base/paxos_rules.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// The state of one Paxos node. Fields for roles that the node does not have are empty.
 struct PaxosNodeState {
@@ -132,4 +132,4 @@ private:
     bool m_lacksBallots = false;  ///< An evicted ballot may still affect the outcome.
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

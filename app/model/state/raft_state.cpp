@@ -1,6 +1,6 @@
 #include "app/model/state/raft_state.h"
 
-namespace qs::app {
+namespace qs::model {
 
 trace::FollowerProgressed RaftNodeState::progressOf(NodeId follower) const {
     const auto found = progress.find(follower);
@@ -39,4 +39,4 @@ const RaftNodeState& RaftState::node(NodeId id) const {
     return found == m_nodes.end() ? initial : found->second;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 
 #include "engine/trace/record/raft_disk.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct RaftNodeState {
     trace::RaftDisk disk;
@@ -32,4 +32,4 @@ private:
     std::map<NodeId, RaftNodeState> m_nodes;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

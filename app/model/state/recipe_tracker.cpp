@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::model {
 
 void RecipeTracker::apply(const trace::Record& r, const trace::Tables& tables) {
     if (const auto* group = trace::as<trace::RecipeChanged>(r)) {
@@ -60,4 +60,4 @@ const RecipeClient* RecipeTracker::clientOf(SessionId session) const {
     return name == m_bySession.end() ? nullptr : &m_clients.at(name->second);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -9,7 +9,7 @@
 
 #include "engine/trace/record/tables.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct RecipeClient {
     SessionId session;  ///< The latest session, or null if the client has none or runs no recipe.
@@ -61,4 +61,4 @@ private:
     std::optional<ResourceWrite> m_lastStaleWrite;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

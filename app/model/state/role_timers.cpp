@@ -1,6 +1,6 @@
 #include "app/model/state/role_timers.h"
 
-namespace qs::app {
+namespace qs::model {
 
 bool isTimerActiveInRole(trace::TimerKind kind, const NodeState& node) {
     using trace::Role;
@@ -30,4 +30,4 @@ bool isTimerActiveInRole(trace::TimerKind kind, const NodeState& node) {
     return false;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -4,8 +4,8 @@
 
 #include "app/model/state/cluster_state.h"
 
-namespace qs::app {
+namespace qs::model {
 
 bool isTimerActiveInRole(trace::TimerKind kind, const NodeState& node);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -153,4 +153,4 @@ int SlotState::openProposalCount(NodeId leader) const {
     return static_cast<int>(state.lastProposedSlot - std::min(state.lastProposedSlot, state.lastExecutedSlot));
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

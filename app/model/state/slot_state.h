@@ -8,7 +8,7 @@
 #include "engine/base/persistent_map.h"
 #include "engine/trace/record/record.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// One entry that was proposed for a slot in one ballot.
 struct SlotProposal {
@@ -90,4 +90,4 @@ private:
     std::uint64_t m_lastSlot = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -2,7 +2,7 @@
 
 #include "app/model/state/cluster_state.h"
 
-namespace qs::app {
+namespace qs::model {
 
 void UndecidedProposals::apply(const trace::Record& r) {
     if (const auto* proposed = trace::as<trace::Proposed>(r)) {
@@ -33,4 +33,4 @@ UndecidedProposals::OutcomeCounts UndecidedProposals::outcomeInEpoch(Epoch epoch
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 
 #include "engine/trace/record/tables.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class UndecidedProposals {
 public:
@@ -24,4 +24,4 @@ private:
     std::map<std::uint32_t, Zxid> m_undecided;  ///< The zxid of each undecided proposal, keyed by TxnRef::index.
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -5,7 +5,7 @@
 #include "app/model/state/cluster_state.h"
 #include "engine/base/overload.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -175,4 +175,4 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
                r.event);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -10,7 +10,7 @@
 #include "engine/trace/record/membership_tracker.h"
 #include "engine/trace/record/record.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct NodeState;
 
@@ -96,4 +96,4 @@ private:
     std::map<NodeId, int> m_undecided;  ///< The number of uncommitted proposals, by leader.
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

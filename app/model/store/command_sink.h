@@ -8,7 +8,7 @@
 
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Returns the command in console syntax.
 inline QString commandText(const command::Command& command) {
@@ -59,4 +59,4 @@ private:
     QString m_reason;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

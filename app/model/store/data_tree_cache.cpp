@@ -2,7 +2,7 @@
 
 #include <vector>
 
-namespace qs::app {
+namespace qs::model {
 
 tree::Tree DataTreeCache::treeAfter(trace::TxnRef txn, const trace::Tables& tables) {
     std::vector<trace::TxnRef> after;  // transactions after the keyframe, newest first
@@ -23,4 +23,4 @@ void DataTreeCache::maybeAddKeyframe(trace::TxnRef txn, const tree::Tree& tree) 
     if (txn.index % KeyframeInterval == 0) m_keyframes.emplace(txn.index, tree);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -7,7 +7,7 @@
 #include "engine/trace/record/tables.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class DataTreeCache {
 public:
@@ -28,4 +28,4 @@ private:
     std::map<std::uint32_t, tree::Tree> m_keyframes;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

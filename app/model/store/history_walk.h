@@ -5,7 +5,7 @@
 
 #include "engine/trace/record/tables.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Calls f(change) for the transaction, or for each operation of a successful multi in reverse order. Stops and returns
 /// false as soon as f returns false.
@@ -29,4 +29,4 @@ void walkHistoryBackward(trace::TxnRef last, const trace::Tables& tables, F&& f)
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -5,7 +5,7 @@
 #include "engine/base/check.h"
 #include "engine/base/overload.h"
 
-namespace qs::app {
+namespace qs::model {
 
 RecordStore::RecordStore(const PaxosRules& roles, trace::Checkpoint checkpoint)
     : m_checkpoint(std::move(checkpoint)), m_missing{0, m_checkpoint.time, 0, {}, trace::Notice{}} {
@@ -77,4 +77,4 @@ std::uint64_t RecordStore::endOfStep(std::uint64_t seq) const {
     return seq;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -10,7 +10,7 @@
 #include "engine/trace/record/batch.h"
 #include "engine/trace/record/checkpoint.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class RecordStore {
 public:
@@ -62,4 +62,4 @@ private:
     std::vector<TxnInfo> m_txns{1};  ///< Indexed by TxnRef::index.
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

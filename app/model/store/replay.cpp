@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::model {
 
 double Replay::Flight::progressAt(VirtualTime position) const {
     if (arrival.isNever()) return 0;
@@ -25,4 +25,4 @@ bool Replay::hasMotion() const {
     return !clientFlights.empty() || std::ranges::any_of(flights, arrives);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -12,7 +12,7 @@
 
 #include "app/common/history_extent.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct Replay {
     enum class Kind {
@@ -67,4 +67,4 @@ struct Replay {
     Zxid zxid;                      ///< Its transaction or slot, or 0 if it has none.
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

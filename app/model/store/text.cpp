@@ -8,7 +8,7 @@
 #include "engine/base/phrases.h"
 #include "engine/trace/text/description.h"
 
-namespace qs::app {
+namespace qs::model {
 
 QString translated(const BilingualText& bilingual) {
     return toQString(QLocale().name() == QStringLiteral("zh_CN") ? bilingual.chineseOrEnglish() : bilingual.text);
@@ -89,4 +89,4 @@ QString asSentence(const QString& text) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -17,7 +17,7 @@ namespace qs::trace {
 struct Description;
 }
 
-namespace qs::app {
+namespace qs::model {
 
 /// Converts text that needs no translation, such as IDs, zxids, protocol names, error codes and user data.
 inline QString toQString(std::string_view text) {
@@ -71,4 +71,4 @@ QString timeText(VirtualTime time, std::int64_t startUnixMs);
 /// Capitalizes the text and appends a period, unless it already ends with punctuation or a file path.
 QString asSentence(const QString& text);
 
-}  // namespace qs::app
+}  // namespace qs::model

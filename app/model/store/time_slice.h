@@ -4,7 +4,7 @@
 
 #include <QElapsedTimer>
 
-namespace qs::app {
+namespace qs::model {
 
 class TimeSlice {
 public:
@@ -19,4 +19,4 @@ private:
     QElapsedTimer m_clock;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

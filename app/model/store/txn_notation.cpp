@@ -4,7 +4,7 @@
 
 #include "app/model/store/text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -59,4 +59,4 @@ std::optional<Zxid> parseTxnId(const QString& text, TxnNotation notation) {
     return isNumber ? std::optional(id) : std::nullopt;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 
 #include "engine/base/ids.h"
 
-namespace qs::app {
+namespace qs::model {
 
 enum class TxnNotation { Zxid, Slot, Entry, Version };
 
@@ -19,4 +19,4 @@ QString txnIdPhrase(Zxid id, TxnNotation notation);
 /// The inverse of txnIdText(). Returns nullopt if `text` is not an identifier.
 std::optional<Zxid> parseTxnId(const QString& text, TxnNotation notation);
 
-}  // namespace qs::app
+}  // namespace qs::model

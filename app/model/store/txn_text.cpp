@@ -11,7 +11,7 @@
 #include "engine/trace/text/describe.h"
 #include "engine/zookeeper/config/server_list.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -96,4 +96,4 @@ QString TxnText::elidedPath(const std::string& path) {
     return whole.size() <= MaxLength ? whole : whole.first(MaxLength / 2) + u'\u2026' + whole.last(MaxLength / 2 - 1);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -8,7 +8,7 @@
 
 #include "engine/trace/record/tables.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class TxnText {
     Q_DECLARE_TR_FUNCTIONS(TxnText)
@@ -43,4 +43,4 @@ private:
     static QString describeMulti(const tree::MultiTxn& txn);
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -4,7 +4,7 @@
 #include "app/model/store/replay.h"
 #include "engine/trace/record/record.h"
 
-namespace qs::app {
+namespace qs::model {
 
 bool ViewState::isMessageKindShown(MessageKind kind) const {
     return m_arePingsShown || !trace::isHeartbeat(kind);
@@ -59,6 +59,6 @@ void ViewState::setPresenting(bool on) {
     if (std::exchange(m_isPresenting, on) != on) emit mainViewChanged();
 }
 
-}  // namespace qs::app
+}  // namespace qs::model
 
 #include "moc_view_state.cpp"

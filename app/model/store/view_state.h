@@ -13,7 +13,7 @@
 #include "engine/base/message_kind.h"
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct Replay;
 
@@ -117,4 +117,4 @@ private:
     bool m_keepsWriting = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -10,7 +10,7 @@
 #include "app/model/store/text.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 using namespace Qt::StringLiterals;
 
@@ -243,4 +243,4 @@ QString watchTypeText(tree::WatchKind kind) {
     return {};
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

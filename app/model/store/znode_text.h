@@ -11,7 +11,7 @@
 #include "engine/zookeeper/tree/tree.h"
 #include "engine/zookeeper/tree/watch_table.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Returns whether the bytes can be edited as text without loss. They must be valid UTF-8 with no control characters
 /// other than tab and newline.
@@ -44,4 +44,4 @@ QString errorReasonText(tree::ErrorCode error);
 /// Describes the watch type, such as "one-time data".
 QString watchTypeText(tree::WatchKind kind);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 #include "app/model/text/protocol_presenter.h"
 #include "app/model/text/write_availability_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -226,4 +226,4 @@ CaptionText electionCaptionText(const Caption& caption, const TraceIndex& index)
     return ElectionCaptions(caption, index).format();
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -11,7 +11,7 @@
 #include "app/model/text/protocol_presenter.h"
 #include "engine/base/check.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -325,4 +325,4 @@ CaptionText faultCaptionText(const Caption& caption, const TraceIndex& index) {
     return FaultCaptions(caption, index).format();
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -3,7 +3,7 @@
 
 #include "app/model/text/caption_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Returns the caption's links that still have a fault in `state`.
 std::vector<Link> faultyLinks(const Caption& caption, const ClusterState& state);
@@ -14,4 +14,4 @@ QString linkListText(const std::vector<Link>& links, const trace::Tables& tables
 /// Returns the text for a fault caption. Requires: `caption` describes a fault.
 CaptionText faultCaptionText(const Caption& caption, const TraceIndex& index);
 
-}  // namespace qs::app
+}  // namespace qs::model

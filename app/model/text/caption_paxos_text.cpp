@@ -8,7 +8,7 @@
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -338,4 +338,4 @@ std::optional<CaptionText> paxosCaptionText(const Caption& caption, const TraceI
     return text;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -5,10 +5,10 @@
 
 #include "app/model/text/caption_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Returns the Paxos-specific text for the caption, or nullopt if the generic fault text (caption_fault_text.h)
 /// applies. Requires: the ensemble runs Paxos.
 std::optional<CaptionText> paxosCaptionText(const Caption& caption, const TraceIndex& index);
 
-}  // namespace qs::app
+}  // namespace qs::model

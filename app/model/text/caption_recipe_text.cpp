@@ -7,7 +7,7 @@
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -139,4 +139,4 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index,
                                   index.shownState().isLeaderless());
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -3,10 +3,10 @@
 
 #include "app/model/text/caption_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Returns the text for a recipe caption. Requires: the caption's kind is RecipeStep.
 CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index,
                               const analysis::RequestTracker& requests);
 
-}  // namespace qs::app
+}  // namespace qs::model

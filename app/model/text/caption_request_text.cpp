@@ -10,7 +10,7 @@
 #include "app/model/text/protocol_presenter.h"
 #include "app/model/text/write_availability_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -189,4 +189,4 @@ CaptionText requestCaptionText(const Caption& caption, const TraceIndex& index) 
     return RequestCaptions(caption, index).format();
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -3,9 +3,9 @@
 
 #include "app/model/text/caption_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Returns an empty text for any other kind of caption.
 CaptionText requestCaptionText(const Caption& caption, const TraceIndex& index);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -7,7 +7,7 @@
 #include "app/model/store/txn_text.h"
 #include "app/model/text/protocol_presenter.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -184,4 +184,4 @@ CaptionText sessionCaptionText(const Caption& caption, const TraceIndex& index,
     return SessionCaptions(caption, index, requests).format();
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -3,10 +3,10 @@
 
 #include "app/model/text/caption_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Returns an empty text for any other kind of caption.
 CaptionText sessionCaptionText(const Caption& caption, const TraceIndex& index,
                                const analysis::RequestTracker& requests);
 
-}  // namespace qs::app
+}  // namespace qs::model

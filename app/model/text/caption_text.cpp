@@ -7,7 +7,7 @@
 #include "app/model/text/caption_session_text.h"
 #include "app/model/text/protocol_presenter.h"
 
-namespace qs::app {
+namespace qs::model {
 
 CaptionText captionText(const Caption& caption, const TraceIndex& index, const analysis::RequestTracker& requests) {
     if (const auto text = presenterOf(index).captionOf(caption, index)) return *text;
@@ -63,4 +63,4 @@ CaptionText captionText(const Caption& caption, const TraceIndex& index, const a
     return {};
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

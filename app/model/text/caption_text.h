@@ -9,7 +9,7 @@
 #include "app/model/history/trace_index.h"
 #include "engine/analysis/request_tracker.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct CaptionText {
     QString title;    ///< A short headline with no final period.
@@ -22,4 +22,4 @@ struct CaptionText {
 /// Returns the display text for the caption. `requests` provides the client names.
 CaptionText captionText(const Caption& caption, const TraceIndex& index, const analysis::RequestTracker& requests);
 
-}  // namespace qs::app
+}  // namespace qs::model

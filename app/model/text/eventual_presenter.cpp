@@ -5,7 +5,7 @@
 #include "app/model/text/protocol_presenter.h"
 #include "app/model/text/write_availability_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -63,4 +63,4 @@ const ProtocolPresenter& eventualPresenter() {
     return presenter;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -5,7 +5,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -105,4 +105,4 @@ QStringList faultBadgeTexts(NodeId from, NodeId to, const TraceIndex& index) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -5,7 +5,7 @@
 
 #include "app/model/history/trace_index.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Translates a text of the table, and replaces %1 and %2 with `first` and `second`.
 QString faultTableText(const char* english, const QString& first = {}, const QString& second = {});
@@ -16,4 +16,4 @@ QString faultBadgeText(const Fault& fault, const TraceIndex& index);
 /// Returns the labels of all active faults of a node or link.
 QStringList faultBadgeTexts(NodeId from, NodeId to, const TraceIndex& index);
 
-}  // namespace qs::app
+}  // namespace qs::model

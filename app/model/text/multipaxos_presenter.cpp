@@ -7,7 +7,7 @@
 #include "app/model/text/slot_text.h"
 #include "app/model/text/write_availability_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -117,4 +117,4 @@ const LeaderPresenter& multiPaxosPresenter() {
     return presenter;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 #include "app/model/history/caption.h"
 #include "app/model/store/text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -246,4 +246,4 @@ QString partitionSideTitle(const PartitionSide& side, const Membership& membersh
     return PartitionText::tr("%1: %2").arg(voteShareText(side, membership), sideStatusText(side));
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

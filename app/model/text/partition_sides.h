@@ -7,7 +7,7 @@
 
 #include "app/model/state/cluster_state.h"
 
-namespace qs::app {
+namespace qs::model {
 
 enum class SideStatus {
     HasQuorum,     ///< A quorum follows a serving leader.
@@ -55,4 +55,4 @@ struct ConnectivitySummary {
 /// disjoint sides.
 std::optional<ConnectivitySummary> connectivitySummaryOf(const ClusterState& state);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -7,7 +7,7 @@
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -83,4 +83,4 @@ const ProtocolPresenter& paxosPresenter() {
     return presenter;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -4,7 +4,7 @@
 
 #include "app/model/store/text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -123,4 +123,4 @@ Ballot effectivePromise(const ClusterState& state, NodeId acceptor) {
                                                                               : node.promisedBallot;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 
 #include "app/model/history/trace_index.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Returns the node's display name, such as "A2", or its ID.
 QString nodeDisplayName(NodeId node, const trace::Tables& tables);
@@ -32,4 +32,4 @@ QString ballotMessageText(MessageKind kind, const trace::SentBallot& content, co
 /// recover from disk.
 Ballot effectivePromise(const ClusterState& state, NodeId acceptor);
 
-}  // namespace qs::app
+}  // namespace qs::model

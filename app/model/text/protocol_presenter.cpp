@@ -5,7 +5,7 @@
 #include "app/model/store/history_walk.h"
 #include "app/model/store/txn_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 const ProtocolPresenter& presenterOf(Protocol protocol) {
     // There is no default case, so a protocol without a presenter does not compile.
@@ -75,4 +75,4 @@ std::set<std::string> recentlyWrittenPaths(const TraceIndex& index, std::size_t 
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

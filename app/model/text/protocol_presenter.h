@@ -9,7 +9,7 @@
 #include "app/model/store/txn_notation.h"
 #include "app/model/text/caption_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// The data that a node's card shows.
 struct NodeCardData {
@@ -157,4 +157,4 @@ QString withQuorumSize(const QString& count, const Membership& membership);
 /// See TallyVoter::isUnreachable.
 bool isUnreachable(NodeId voter, NodeId leader, const TraceIndex& index);
 
-}  // namespace qs::app
+}  // namespace qs::model

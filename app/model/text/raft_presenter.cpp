@@ -11,7 +11,7 @@
 #include "app/model/text/write_availability_text.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::model {
 
 using namespace Qt::StringLiterals;
 
@@ -302,4 +302,4 @@ const LeaderPresenter& raftPresenter() {
     return presenter;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

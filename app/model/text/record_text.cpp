@@ -6,7 +6,7 @@
 #include "app/model/text/protocol_presenter.h"
 #include "engine/trace/text/describe.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -58,4 +58,4 @@ QString RecordText::describeLine(const trace::Record& record, const trace::Table
     return translated(trace::describeLine(record, tables, GuiPresentation(clients, record.seq)));
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 
 #include "engine/trace/record/tables.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class ClientInfo;
 
@@ -22,4 +22,4 @@ public:
                                 const ClientInfo* clients = nullptr);
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -2,7 +2,7 @@
 
 #include <QCoreApplication>
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -71,4 +71,4 @@ QStringList allRoleLabels() {
     return out << roleText(node);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -7,7 +7,7 @@
 #include "app/model/store/txn_text.h"
 #include "app/model/text/write_availability_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -174,4 +174,4 @@ QString slotMessageDetail(MessageKind kind, const trace::SentSlot& content, cons
     return {};
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -5,7 +5,7 @@
 
 #include "app/model/text/caption_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Returns the text of a caption that has its own text in Multi-Paxos, or nullopt if the common text applies. Requires:
 /// the ensemble runs Multi-Paxos.
@@ -16,4 +16,4 @@ QString slotEntrySummary(trace::TextRef label, const trace::Tables& tables);
 /// Describes a message without naming its kind, such as "slot 5 in 1.3: /a=1". May be empty.
 QString slotMessageDetail(MessageKind kind, const trace::SentSlot& content, const trace::Tables& tables);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -7,7 +7,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/protocol_presenter.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -115,4 +115,4 @@ QString minorityVotersText(NodeSet nodes, const Membership& membership) {
     return StatusFormatter::tr("%1 of %2 (quorum is %3)").arg(some).arg(all).arg(membership.voters.size() / 2 + 1);
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

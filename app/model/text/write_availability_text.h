@@ -5,7 +5,7 @@
 
 #include "app/model/state/cluster_state.h"
 
-namespace qs::app {
+namespace qs::model {
 
 QString writeAvailabilityText(const ClusterState& state);
 
@@ -16,4 +16,4 @@ QString allVotersText(const Membership& membership);
 /// groups are configured.
 QString minorityVotersText(NodeSet nodes, const Membership& membership);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 #include "app/model/text/protocol_presenter.h"
 #include "app/model/text/write_availability_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -197,4 +197,4 @@ const LeaderPresenter& zabPresenter() {
     return presenter;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -5,7 +5,7 @@
 #include "app/model/store/znode_text.h"
 #include "engine/zookeeper/tree/acl.h"
 
-namespace qs::app {
+namespace qs::model {
 
 QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode error) {
     // BadVersion implies a concurrent write, because the GUI always sends the version that it last read.
@@ -22,4 +22,4 @@ void addIdentity(QStringList& identities, const std::string& userAndPassword) {
     identities << identity;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,11 +6,11 @@
 #include "engine/trace/command/command.h"
 #include "engine/zookeeper/tree/txn.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Returns why the servers rejected the request, as a sentence fragment.
 QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode error);
 /// Appends the digest identity for "user:password" to the list, removing any earlier occurrence.
 void addIdentity(QStringList& identities, const std::string& userAndPassword);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 
 #include "app/model/store/znode_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -115,4 +115,4 @@ QString differenceText(const CopyDifference& difference) {
         .arg(QString::fromStdString(difference.path), aspectText(difference.aspect), causeText(difference));
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -7,7 +7,7 @@
 
 #include "engine/zookeeper/tree/txn.h"
 
-namespace qs::app {
+namespace qs::model {
 
 struct CopyDifference {
     /// What differs. `Znode` is the znode as a whole, and replaces all other differences of that znode.
@@ -51,4 +51,4 @@ QString causeText(const CopyDifference& difference);
 /// Returns one line with the path, the aspect and the cause.
 QString differenceText(const CopyDifference& difference);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -5,7 +5,7 @@
 #include <tuple>
 #include <unordered_map>
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -291,4 +291,4 @@ ImportPlan planImport(const SubtreeFile& file, const tree::Tree& destination, co
     return ImportPlanner(file, destination, options).plan();
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -8,7 +8,7 @@
 #include "app/model/znodes/copy_difference.h"
 #include "app/model/znodes/subtree_file.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// The only way to raise a sequence counter by one is to create and delete a child. This limit on the sum of all
 /// increases keeps an import within a few minutes.
@@ -70,4 +70,4 @@ struct ImportPlan {
 /// outlive the plan.
 ImportPlan planImport(const SubtreeFile& file, const tree::Tree& destination, const ImportOptions& options);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 #include "app/model/clients/gui_client.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 using command::ClientRequest;
 using command::ClientVerb;
@@ -121,4 +121,4 @@ std::vector<ClientRequest> recursiveAclRequests(const tree::Tree& tree, const st
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -10,7 +10,7 @@
 #include "engine/trace/command/command.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::model {
 
 /// Returns the path of the child `name` of `parent`. With an empty name, returns the prefix of all descendants.
 std::string childPath(const std::string& parent, std::string_view name);
@@ -76,4 +76,4 @@ WritePlan planDeletion(const tree::Tree& tree, const std::vector<std::string>& p
 std::vector<command::ClientRequest> recursiveAclRequests(const tree::Tree& tree, const std::string& path,
                                                          const std::string& acl);
 
-}  // namespace qs::app
+}  // namespace qs::model

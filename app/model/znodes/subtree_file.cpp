@@ -13,7 +13,7 @@
 #include "engine/base/io/output_file.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 using namespace Qt::StringLiterals;
 
@@ -359,4 +359,4 @@ Result<SubtreeFile> parseSubtree(const QByteArray& bytes) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

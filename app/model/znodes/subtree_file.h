@@ -10,7 +10,7 @@
 #include "engine/base/result.h"
 #include "engine/zookeeper/tree/acl.h"
 
-namespace qs::app {
+namespace qs::model {
 
 inline constexpr std::size_t MaxSubtreeFileBytes = std::size_t{256} << 20U;
 
@@ -47,4 +47,4 @@ Result<void> saveExport(const QString& file, QByteArrayView bytes);
 /// unsupported format or version. For other errors, the location is the invalid field, such as "root" or "znodes[3]".
 Result<SubtreeFile> parseSubtree(const QByteArray& bytes);
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 #include "app/model/clients/gui_client.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
-namespace qs::app {
+namespace qs::model {
 
 namespace {
 
@@ -323,4 +323,4 @@ command::ClientRequest commandOf(const client::Request& request) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::model

@@ -8,7 +8,7 @@
 #include "app/model/znodes/import_plan.h"
 #include "engine/client/session/client.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class SubtreeImport {
 public:
@@ -65,4 +65,4 @@ private:
 /// Converts a request of an import to a command for the GUI's client. Null data becomes empty.
 command::ClientRequest commandOf(const client::Request& request);
 
-}  // namespace qs::app
+}  // namespace qs::model

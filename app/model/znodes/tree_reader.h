@@ -10,7 +10,7 @@
 #include "engine/base/result.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::model {
 
 enum class TreeDetail {
     Stats,
@@ -70,4 +70,4 @@ private:
     std::optional<Result<tree::Tree>> m_result;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

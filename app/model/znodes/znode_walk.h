@@ -6,7 +6,7 @@
 
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::model {
 
 class ZnodeWalk : public QObject {
     Q_OBJECT
@@ -30,4 +30,4 @@ protected:
     int m_skipped = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::model

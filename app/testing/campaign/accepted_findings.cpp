@@ -10,7 +10,7 @@
 #include "engine/base/io/read_file.h"
 #include "engine/trace/command/tokens.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 namespace {
 
@@ -66,4 +66,4 @@ Result<void> addAcceptedFindings(const QString& file, const QStringList& lines) 
     return saveFile(file, text);
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -6,11 +6,11 @@
 
 #include "engine/base/result.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 /// Returns the lines in the form of FaultRun::acceptanceLine(). A missing file has none. An error names the line.
 Result<QStringList> readAcceptedFindings(const QString& file);
 /// Appends the lines that the file lacks, and keeps its comments.
 Result<void> addAcceptedFindings(const QString& file, const QStringList& lines);
 
-}  // namespace qs::app
+}  // namespace qs::testing

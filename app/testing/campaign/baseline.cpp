@@ -5,7 +5,7 @@
 
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 using namespace Qt::StringLiterals;
 
@@ -179,4 +179,4 @@ std::vector<DataDifference> Baseline::findUnknownZnodes(const FinalData& znodes)
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

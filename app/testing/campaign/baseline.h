@@ -9,7 +9,7 @@
 
 #include "app/testing/run/program_history.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 struct DataDifference {
     ZnodeCount expected;
@@ -47,4 +47,4 @@ private:
     std::set<std::string> m_variablePaths;
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

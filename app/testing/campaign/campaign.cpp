@@ -16,7 +16,7 @@
 #include "app/testing/campaign/trial_pool.h"
 #include "app/testing/run/headless.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 using namespace Qt::StringLiterals;
 
@@ -102,8 +102,8 @@ private:
     QString spell(const QString& option) const { return spellOption(option, m_options.usesFixture); }
 
     const FaultTestOptions& m_options;
-    const qint64 m_owner = processKeyOf(m_options.ownerPid);
-    QuitSignals m_quit;
+    const qint64 m_owner = net::processKeyOf(m_options.ownerPid);
+    process::QuitSignals m_quit;
     FaultReport m_report;
     CampaignOutput m_output;
     FindingFiles m_files;
@@ -130,13 +130,13 @@ int Campaign::exec(JunitFile& junit) {
 
     const int code = exitCode();
     m_output.printReport(code);
-    return m_output.hasFailed() ? std::max(code, ExitBadInput) : code;
+    return m_output.hasFailed() ? std::max(code, process::ExitBadInput) : code;
 }
 
 int Campaign::exitCode() const {
-    if (const int signal = QuitSignals::lastSignalNumber()) return 128 + signal;
-    if (!m_report.error.isEmpty()) return m_hasViolation ? ExitViolation : ExitBadInput;
-    return m_report.findings().empty() ? 0 : ExitRefused;
+    if (const int signal = process::QuitSignals::lastSignalNumber()) return 128 + signal;
+    if (!m_report.error.isEmpty()) return m_hasViolation ? process::ExitViolation : process::ExitBadInput;
+    return m_report.findings().empty() ? 0 : process::ExitRefused;
 }
 
 // --- Stages
@@ -492,19 +492,19 @@ VirtualTime Campaign::limitFor(const FaultRun& run) const {
 }
 
 bool Campaign::isInterrupted() const {
-    const bool hasLostOwner = m_options.ownerPid != 0 && !isProcessRunning(m_owner);
-    return QuitSignals::lastSignalNumber() != 0 || m_output.hasFailed() || hasLostOwner;
+    const bool hasLostOwner = m_options.ownerPid != 0 && !net::isProcessRunning(m_owner);
+    return process::QuitSignals::lastSignalNumber() != 0 || m_output.hasFailed() || hasLostOwner;
 }
 
 }  // namespace
 
 int runFaultTest(const FaultTestOptions& options, JunitFile& junit) {
     const auto directory = createTemporaryDirectory(DirectoryPlacement::PreferMemory);
-    if (!directory) return failWith(directory.error().message());
+    if (!directory) return process::failWith(directory.error().message());
 
     const QString path = (*directory)->path();
-    const CleanupProcess cleanup(path);
+    const process::CleanupProcess cleanup(path);
     return Campaign(options, path).exec(junit);
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

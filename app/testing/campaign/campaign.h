@@ -4,9 +4,9 @@
 #include "app/testing/campaign/fault_test_options.h"
 #include "app/testing/run/junit_file.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 /// Returns the exit code. Requires: a QCoreApplication exists, and this process has only one thread.
 int runFaultTest(const FaultTestOptions& options, JunitFile& junit);
 
-}  // namespace qs::app
+}  // namespace qs::testing

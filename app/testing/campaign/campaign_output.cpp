@@ -7,7 +7,7 @@
 
 #include "app/process/diagnostic.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 using namespace Qt::StringLiterals;
 
@@ -49,12 +49,12 @@ void CampaignOutput::printProgress(const QString& stage, std::size_t done, std::
         replaceTerminalLine(done == total ? QString() : line);
     } else if (done == 0 || m_nextProgressLine.hasExpired()) {
         m_nextProgressLine.setRemainingTime(LineIntervalMs);
-        printDiagnostic(line);
+        process::printDiagnostic(line);
     }
 }
 
 void CampaignOutput::printNote(const QString& note) const {
-    if (!m_printsJson) printDiagnostic(note);
+    if (!m_printsJson) process::printDiagnostic(note);
 }
 
 void CampaignOutput::printReport(int exitCode) {
@@ -69,9 +69,9 @@ void CampaignOutput::printReport(int exitCode) {
 
     if (m_report.error.isEmpty()) return;
     QStringList lines = m_report.error.split(u'\n');
-    printError(lines.takeFirst().toStdString());
+    process::printError(lines.takeFirst().toStdString());
     for (const QString& line : std::as_const(lines))
-        if (!line.isEmpty()) printDiagnostic(u"  "_s + line);
+        if (!line.isEmpty()) process::printDiagnostic(u"  "_s + line);
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -6,7 +6,7 @@
 #include "app/testing/campaign/fault_report.h"
 #include "app/testing/run/report_output.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 class CampaignOutput : public ReportOutput {
     Q_DECLARE_TR_FUNCTIONS(CampaignOutput)
@@ -29,4 +29,4 @@ private:
     QDeadlineTimer m_nextProgressLine{0};
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

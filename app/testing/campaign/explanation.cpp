@@ -9,7 +9,7 @@
 #include "engine/base/printable.h"
 #include "engine/trace/command/keywords.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 using namespace Qt::StringLiterals;
 
@@ -324,4 +324,4 @@ Explanation explain(const Judgment& judgment, const command::Inject& inject, con
     return {Explainer::tr("The request or its event did not occur in this run, so the fault was not injected.")};
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

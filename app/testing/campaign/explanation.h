@@ -6,7 +6,7 @@
 #include "app/testing/campaign/fault_test_options.h"
 #include "app/testing/campaign/judgment.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 QString outcomeTitle(FaultOutcome outcome);
 /// Returns an empty string for Symptom::None.
@@ -27,4 +27,4 @@ struct Explanation {
 Explanation explain(const Judgment& judgment, const command::Inject& inject, const RunResult& run,
                     const FaultTestOptions& options);
 
-}  // namespace qs::app
+}  // namespace qs::testing

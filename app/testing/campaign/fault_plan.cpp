@@ -9,7 +9,7 @@
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/trace/command/keywords.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 using namespace Qt::StringLiterals;
 
@@ -284,4 +284,4 @@ std::string scenarioSteps(const command::Inject* inject, VirtualTime limit, cons
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

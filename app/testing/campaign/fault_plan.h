@@ -6,7 +6,7 @@
 #include "app/testing/campaign/fault_test_options.h"
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 /// A request at which faults are injected. It is not a position in a global order, because threads reorder requests.
 struct InjectionPoint {
@@ -43,4 +43,4 @@ VirtualTime timeLimitFor(RequestFault fault, VirtualTime slowest, const FaultTes
 std::string scenarioSteps(const command::Inject* inject, VirtualTime limit, const FaultTestOptions& options,
                           const std::vector<DataDifference>& differences = {});
 
-}  // namespace qs::app
+}  // namespace qs::testing

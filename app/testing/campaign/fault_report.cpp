@@ -7,7 +7,7 @@
 #include "engine/base/junit_xml.h"
 #include "engine/trace/command/tokens.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 using namespace Qt::StringLiterals;
 
@@ -235,4 +235,4 @@ QByteArray FaultReport::toJunitXml(const QString& suiteName) const {
     return QByteArray::fromStdString(junit::toXml({suite}));
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

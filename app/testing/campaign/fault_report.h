@@ -8,7 +8,7 @@
 #include "app/testing/campaign/explanation.h"
 #include "app/testing/campaign/fault_plan.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 /// One pair of a request and a fault.
 struct FaultRun {
@@ -70,4 +70,4 @@ private:
     QStringList allNotes() const;
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -8,7 +8,7 @@
 
 #include "engine/base/request_fault.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 struct FaultTestOptions {
     // These are passed on to `quorumscope run`.
@@ -46,4 +46,4 @@ inline QString spellOption(QString name, bool usesFixture) {
     return QStringLiteral("--") + name;
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -13,7 +13,7 @@
 #include "engine/base/format.h"
 #include "engine/trace/command/tokens.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 using namespace Qt::StringLiterals;
 
@@ -83,7 +83,7 @@ Result<void> FaultTrial::start(const std::string& steps, VirtualTime limit) {
     if (m_options.usesFixture) m_deadline.setRemainingTime(limit.ms());  // A fixture cannot end its test.
     return m_process.start({.arguments = trialCommand(m_options, scenario, recordingPath()),
                             .variables = {{TemporaryRootEnvVar, m_directory.path()}},
-                            .output = ProgramProcess::Output::Captured});
+                            .output = process::ProgramProcess::Output::Captured});
 }
 
 bool FaultTrial::poll() {
@@ -139,7 +139,7 @@ Result<RunResult::Ending> FaultTrial::ending() const {
     const auto ending = reported ? endingOf(*reported) : std::nullopt;
     if (reported && !ending) return plainError(withoutLocation(reported->verdict.message));
     if (m_stopReason) return *m_stopReason;
-    if (!reported || reported->exitCode > ExitRefused) return errorFromOutput(output());
+    if (!reported || reported->exitCode > process::ExitRefused) return errorFromOutput(output());
     return *ending;
 }
 
@@ -165,7 +165,7 @@ QString FaultTrial::describe(const RunOutcome& outcome, const ProgramHistory& hi
 Result<RunResult> FaultTrial::result() const {
     const auto ended = ending();
     QS_TRY(ended);
-    auto opened = openTrace(recordingPath());
+    auto opened = recording::openTrace(recordingPath());
     QS_TRY(opened);
     trace::Recording recording = std::move(opened).value();
     auto history = readProgramHistory(recording);
@@ -180,4 +180,4 @@ Result<RunResult> FaultTrial::result() const {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -10,7 +10,7 @@
 #include "app/testing/campaign/fault_test_options.h"
 #include "app/testing/campaign/judgment.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 /// Returns the command that plays a scenario against the program. It writes a recording unless `trace` is empty.
 QStringList trialCommand(const FaultTestOptions& options, const QString& scenario, const QString& trace = {});
@@ -45,7 +45,7 @@ private:
 
     const FaultTestOptions& m_options;
     QTemporaryDir m_directory;
-    ProgramProcess m_process;
+    process::ProgramProcess m_process;
     QElapsedTimer m_age;
     QDeadlineTimer m_deadline{QDeadlineTimer::Forever};
     QDeadlineTimer m_killTime{QDeadlineTimer::Forever};
@@ -53,4 +53,4 @@ private:
     std::optional<RunResult::Ending> m_stopReason;  ///< Set if poll() has stopped the run.
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -13,7 +13,7 @@
 #include "app/testing/campaign/fault_trial.h"
 #include "engine/base/format.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 using namespace Qt::StringLiterals;
 
@@ -26,7 +26,7 @@ void deleteOldDirectories(const QDir& parent) {
     const QStringList newestFirst = parent.entryList(QDir::Dirs | QDir::NoSymLinks, QDir::Time).filter(ownName);
     for (const QString& old : newestFirst.mid(MaxDirectories)) {
         const qint64 pid = old.section(u'-', -1).toLongLong();
-        if (processKeyOf(pid) == 0) QDir(parent.filePath(old)).removeRecursively();
+        if (net::processKeyOf(pid) == 0) QDir(parent.filePath(old)).removeRecursively();
     }
 }
 
@@ -71,7 +71,7 @@ Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QS
     if (m_savedBytes > MaxSavedBytes) return {};
 
     const VirtualTime time = result.history.events[*result.history.fault].time;
-    const QString message = asSentence(symptomTitle(run.judgment.symptom)) + u' ' + run.explanation.description;
+    const QString message = model::asSentence(symptomTitle(run.judgment.symptom)) + u' ' + run.explanation.description;
     const trace::Verdict verdict{
         .time = time, .message = message.toStdString(), .faults = {{time, command::format(inject)}}};
     const auto copy = keepRecording(recording, name, verdict);
@@ -87,11 +87,11 @@ Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QS
 
 Result<QString> FindingFiles::keepRecording(const QString& recording, const QString& name,
                                             const std::optional<trace::Verdict>& verdict) {
-    auto opened = openTrace(recording);
+    auto opened = recording::openTrace(recording);
     QS_TRY(opened);
     trace::Recording copy = std::move(opened).value();
     if (verdict) copy.setVerdict(*verdict);
-    return saveFailedRun(copy, pathOf(name + u".qsrec"_s), {});
+    return recording::saveFailedRun(copy, pathOf(name + u".qsrec"_s), {});
 }
 
 void FindingFiles::discard(const FaultRun& run) {
@@ -99,4 +99,4 @@ void FindingFiles::discard(const FaultRun& run) {
         if (!file.isEmpty()) QFile::remove(file);
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -4,7 +4,7 @@
 #include "app/testing/campaign/fault_report.h"
 #include "app/testing/campaign/fault_test_options.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 class FindingFiles {
 public:
@@ -29,4 +29,4 @@ private:
     qint64 m_savedBytes = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -4,7 +4,7 @@
 
 #include "engine/base/enum_names.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 namespace {
 
@@ -131,4 +131,4 @@ Judgment judge(const command::Inject& inject, const RunResult& run, const std::v
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

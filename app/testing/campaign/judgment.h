@@ -8,7 +8,7 @@
 #include "app/testing/run/run_outcome.h"
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 /// From worst to best. The first three are failures.
 enum class FaultOutcome : std::uint8_t { Different, Hang, Error, Passed, NotReached, NotRun };
@@ -72,4 +72,4 @@ struct Judgment {
 Judgment judge(const command::Inject& inject, const RunResult& run, const std::vector<ProgramHistory>& faultFreeRuns,
                const Baseline& baseline, bool isService);
 
-}  // namespace qs::app
+}  // namespace qs::testing

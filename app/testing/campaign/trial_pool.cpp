@@ -7,7 +7,7 @@
 
 #include "app/common/plain_error.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 TrialPool::TrialPool(const FaultTestOptions& options, QString directory, std::function<bool()> isInterrupted)
     : m_options(options), m_directory(std::move(directory)), m_isInterrupted(std::move(isInterrupted)) {}
@@ -45,4 +45,4 @@ Result<void> TrialPool::run(const std::vector<Task>& tasks, int jobs, const Hand
     return {};
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

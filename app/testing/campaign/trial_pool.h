@@ -5,7 +5,7 @@
 
 #include "app/testing/campaign/fault_trial.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 class TrialPool {
     Q_DECLARE_TR_FUNCTIONS(TrialPool)
@@ -33,4 +33,4 @@ private:
     qint64 m_busyMs = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

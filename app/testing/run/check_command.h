@@ -5,7 +5,7 @@
 
 #include "app/process/program_process.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 class CheckCommand {
 public:
@@ -18,9 +18,9 @@ public:
 private:
     const std::string m_option;
     const QString m_command;
-    std::optional<ProgramProcess> m_attempt;
+    std::optional<process::ProgramProcess> m_attempt;
     bool m_isFinalAttempt = false;
     QDeadlineTimer m_nextAttempt{0};
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

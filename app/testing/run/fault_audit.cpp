@@ -5,7 +5,7 @@
 
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 using analysis::ProgramSession;
 
@@ -372,4 +372,4 @@ std::optional<MissedFault> FaultAudit::explain(const PendingFault& pending, Virt
     return MissedFault{fault, TooShort, duration};
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

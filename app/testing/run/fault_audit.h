@@ -16,7 +16,7 @@
 #include "engine/trace/command/command.h"
 #include "engine/trace/recording/recording.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 using InjectedFault = trace::Verdict::InjectedFault;
 
@@ -146,4 +146,4 @@ private:
     VirtualTime m_longestTimeout;
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

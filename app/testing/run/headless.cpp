@@ -17,7 +17,7 @@
 #include "app/testing/run/test_run.h"
 #include "engine/base/format.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 namespace {
 
@@ -33,8 +33,8 @@ scenario::Scenario withProgramNames(scenario::Scenario play, const QString& prog
 }
 
 /// A run must not remove the faults that a user has injected, but they can change its result.
-void warnOfEarlierFaults(const Cluster& cluster) {
-    const auto daemon = DaemonConnection::open(cluster);
+void warnOfEarlierFaults(const cluster::Cluster& cluster) {
+    const auto daemon = cluster::DaemonConnection::open(cluster);
     if (!daemon) return;
     const auto report = (*daemon)->report();
     if (!report) return;
@@ -43,18 +43,18 @@ void warnOfEarlierFaults(const Cluster& cluster) {
     for (const ServerStatus& server : report->servers)
         if (!server.isHealthy()) faults << QStringLiteral("server %1 is not serving").arg(server.id.value);
     if (!faults.isEmpty())
-        printDiagnostic(QStringLiteral("warning: the cluster already has faults: ") + faults.join(u"; "));
+        process::printDiagnostic(QStringLiteral("warning: the cluster already has faults: ") + faults.join(u"; "));
 }
 
 /// The logs of a temporary cluster are about to be deleted.
-void printEndsOfLogs(const ServerSet& servers) {
+void printEndsOfLogs(const backend::ServerSet& servers) {
     constexpr qsizetype MaxLines = 5;
     for (const auto& [id, server] : servers.servers) {
         QFile log(server.logPath);
         if (!log.open(QIODevice::ReadOnly)) continue;
         const QStringList lines = QString::fromUtf8(log.readAll()).split(u'\n', Qt::SkipEmptyParts);
         for (const QString& line : lines.last(std::min(MaxLines, lines.size())))
-            printDiagnostic(QStringLiteral("log of server %1: %2").arg(id.value).arg(line));
+            process::printDiagnostic(QStringLiteral("log of server %1: %2").arg(id.value).arg(line));
     }
 }
 
@@ -62,28 +62,28 @@ void printEndsOfLogs(const ServerSet& servers) {
 int runOnce(const RunOptions& options, const std::optional<scenario::Scenario>& play,
             std::optional<scenario::ScenarioResult>& result) {
     std::unique_ptr<QTemporaryDir> directory;
-    if (isOneOf<ClusterPlan>(options.ensemble)) {
+    if (isOneOf<cluster::ClusterPlan>(options.ensemble)) {
         auto created = createTemporaryDirectory(options.hasProgram() ? DirectoryPlacement::PreferMemory
                                                                      : DirectoryPlacement::Default);
-        if (!created) return failWith(created.error().message());
+        if (!created) return process::failWith(created.error().message());
         directory = std::move(created).value();
     }
     const QString path = directory ? directory->path() : QString();
-    std::optional<CleanupProcess> cleanup;
+    std::optional<process::CleanupProcess> cleanup;
     if (directory || !options.program.isEmpty()) cleanup.emplace(path);
 
     const auto backend = prepareBackend(options, play, path);
-    if (!backend) return failWith(backend.error().message());
-    const auto* named = std::get_if<DaemonBackendOptions>(&*backend);
+    if (!backend) return process::failWith(backend.error().message());
+    const auto* named = std::get_if<cluster::DaemonBackendOptions>(&*backend);
     if (named) {
-        if (const auto daemon = DaemonConnection::open(named->cluster); !daemon)
-            return failWith(daemon.error().message());
+        if (const auto daemon = cluster::DaemonConnection::open(named->cluster); !daemon)
+            return process::failWith(daemon.error().message());
     }
 
-    std::unique_ptr<TraceFile> trace;
+    std::unique_ptr<recording::TraceFile> trace;
     if (!options.traceFile.isEmpty()) {
-        trace = std::make_unique<TraceFile>(options.traceFile);
-        if (!trace->error().empty()) return failWith(trace->error());
+        trace = std::make_unique<recording::TraceFile>(options.traceFile);
+        if (!trace->error().empty()) return process::failWith(trace->error());
     }
 
     TestRun run(options, *backend, std::move(trace), play);
@@ -91,7 +91,7 @@ int runOnce(const RunOptions& options, const std::optional<scenario::Scenario>& 
         QObject::connect(&run, &TestRun::begun, [named] { warnOfEarlierFaults(named->cluster); });
     const int status = run.exec();
     result = run.result();
-    if (directory && run.hasEnsembleFailed()) printEndsOfLogs(std::get<LocalBackendOptions>(*backend).servers);
+    if (directory && run.hasEnsembleFailed()) printEndsOfLogs(std::get<backend::LocalBackendOptions>(*backend).servers);
     return status;
 }
 
@@ -108,22 +108,22 @@ Result<std::unique_ptr<QTemporaryDir>> createTemporaryDirectory(DirectoryPlaceme
 
     auto out = std::make_unique<QTemporaryDir>(*root + QStringLiteral("/quorumscope-XXXXXX"));
     if (!out->isValid())
-        return fileError(*root, out->errorString() + QStringLiteral("; set TMPDIR to another directory"));
+        return backend::fileError(*root, out->errorString() + QStringLiteral("; set TMPDIR to another directory"));
     return out;
 }
 
 int runHeadless(const RunOptions& options, JunitFile& junit) {
     if (options.ownerPid != 0) {
-        if (processKeyOf(options.ownerPid) == 0)
-            return failWith(fmt::format("--owner: there is no process {}", options.ownerPid));
+        if (net::processKeyOf(options.ownerPid) == 0)
+            return process::failWith(fmt::format("--owner: there is no process {}", options.ownerPid));
         ::setsid();  // The owner ends the run, also after Ctrl+C.
     }
 
     std::optional<scenario::ScenarioResult> result;
     if (options.readsStatements()) return runOnce(options, std::nullopt, result);
-    const auto branches = readBranches(options.scenarioPath, options.selection);
-    if (!branches) return failWith(branches.error().message());
-    if (const int exitCode = exitCodeOf(checkBranches(options, *branches))) return exitCode;
+    const auto branches = backend::readBranches(options.scenarioPath, options.selection);
+    if (!branches) return process::failWith(branches.error().message());
+    if (const int exitCode = process::exitCodeOf(checkBranches(options, *branches))) return exitCode;
 
     std::vector<scenario::ScenarioResult> played;
     int worst = 0;
@@ -131,15 +131,16 @@ int runHeadless(const RunOptions& options, JunitFile& junit) {
         result.reset();
         const int status = runOnce(options, withProgramNames(branch, options.program.value(0)), result);
         const bool hasFinished = result && &branch == &branches->back();
-        if (QuitSignals::lastSignalNumber() != 0 && !hasFinished)
-            return failWith("interrupted before the scenario finished", 128 + QuitSignals::lastSignalNumber());
+        if (process::QuitSignals::lastSignalNumber() != 0 && !hasFinished)
+            return process::failWith("interrupted before the scenario finished",
+                                     128 + process::QuitSignals::lastSignalNumber());
         if (!result) return status;
         worst = std::max(worst, status);
         played.push_back(*result);
     }
 
     const Result<void> saved = junit.save(scenario::toJunitXml(played));
-    return saved.ok() ? worst : exitCodeOf(saved);
+    return saved.ok() ? worst : process::exitCodeOf(saved);
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -7,7 +7,7 @@
 #include "app/testing/run/junit_file.h"
 #include "app/testing/run/run_options.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 /// Plays each branch of the scenario in order, writes a report to `junit`, and returns the worst exit code. If SIGINT
 /// or SIGTERM interrupts a scenario file, returns 128 plus the signal number and writes no report.
@@ -23,4 +23,4 @@ enum class DirectoryPlacement { Default, PreferMemory };
 /// Creates a directory for temporary clusters.
 Result<std::unique_ptr<QTemporaryDir>> createTemporaryDirectory(DirectoryPlacement placement);
 
-}  // namespace qs::app
+}  // namespace qs::testing

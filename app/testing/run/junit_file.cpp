@@ -7,7 +7,7 @@
 
 #include "app/common/save_file.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 namespace {
 
@@ -42,4 +42,4 @@ Result<void> JunitFile::save(const std::string& xml) {
     return saveFile(m_path, xml);
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -10,7 +10,7 @@
 
 #include "engine/base/io/directory_entry.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 class JunitFile {
 public:
@@ -27,4 +27,4 @@ private:
     std::optional<io::DirectoryEntry> m_renamed;  ///< The original location of the renamed report, if any.
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -8,7 +8,7 @@
 #include "engine/base/format.h"
 #include "engine/trace/command/select.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 namespace {
 
@@ -140,7 +140,7 @@ Text unsupportedStepReason(const scenario::StepList& steps, std::size_t index, c
     const StepAction& action = steps[index].action;
     if (const auto* step = std::get_if<RunCommand>(&action)) {
         const auto command = command::parse(step->text, names);
-        return command ? localUnsupportedReason(*command, coverage) : Text();
+        return command ? backend::localUnsupportedReason(*command, coverage) : Text();
     }
 
     const auto* on = std::get_if<WaitForEvent>(&action);
@@ -177,15 +177,15 @@ public:
     NodeId leader() const override { return m_model.state.leader(); }
     NodeSet voters() const override { return m_model.state.membership().voters; }
     trace::Role role(NodeId node) const override {
-        const NodeState& view = m_model.state.node(node);
+        const model::NodeState& view = m_model.state.node(node);
         return view.isAlive ? view.role : trace::Role::Down;
     }
     bool serving(NodeId node) const override {
-        const NodeState& view = m_model.state.node(node);
+        const model::NodeState& view = m_model.state.node(node);
         return view.isAlive && view.isServing && !view.isFrozen;
     }
     const tree::Tree* treeOf(NodeId node) const override {
-        const NodeState& view = m_model.state.node(node);
+        const model::NodeState& view = m_model.state.node(node);
         return view.isAlive ? &view.tree : nullptr;
     }
     bool converged() const override {
@@ -241,8 +241,8 @@ private:
     const LocalScenarioRunner& m_runner;
 };
 
-LocalScenarioRunner::LocalScenarioRunner(const trace::EnsembleSettings& settings, BackendHandle& backend,
-                                         CommandDispatcher& dispatcher, ProgramProbe probeProgram,
+LocalScenarioRunner::LocalScenarioRunner(const trace::EnsembleSettings& settings, backend::BackendHandle& backend,
+                                         backend::CommandDispatcher& dispatcher, ProgramProbe probeProgram,
                                          FinishedCallback onFinished)
     : m_settings(settings),
       m_backend(backend),
@@ -475,12 +475,12 @@ bool LocalScenarioRunner::updateTrigger(const control::SetTrigger& trigger) {
 
     if (trigger.events.empty()) {
         m_paused.clear();
-        m_dispatcher.call(&TriggerControl::setTrigger, trigger, [](bool, const Text&) {});
+        m_dispatcher.call(&backend::TriggerControl::setTrigger, trigger, [](bool, const Text&) {});
         return false;
     }
 
     m_awaitingResponse = true;
-    m_dispatcher.call(&TriggerControl::setTrigger, trigger, [this](bool ok, const Text& response) {
+    m_dispatcher.call(&backend::TriggerControl::setTrigger, trigger, [this](bool ok, const Text& response) {
         m_awaitingResponse = false;
         if (!ok) fail("cannot arm the trigger: " + response.english);
         proceed();
@@ -504,7 +504,7 @@ void LocalScenarioRunner::resumeServers() {
 
     for (const auto& [server, pausedAt] : std::map(m_paused)) {
         if (pausedAt > m_now) continue;
-        m_backend.call(&TriggerControl::resumeServer, server);
+        m_backend.call(&backend::TriggerControl::resumeServer, server);
         m_paused.erase(server);
     }
 }
@@ -633,4 +633,4 @@ void LocalScenarioRunner::finish(std::optional<Error> failure) {
                   .isRealTime = true});
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -23,7 +23,7 @@
 #include "engine/simulation/scenario/step_evaluator.h"
 #include "engine/trace/recording/trace_window.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 class LocalScenarioRunner {
 public:
@@ -32,8 +32,8 @@ public:
     using ProgramProbe = std::function<Result<bool>(const scenario::ExpectProgram&, VirtualTime)>;
     /// `onFinished` is called once for each play(), when the last step completes or a step fails. `backend` and
     /// `dispatcher` must outlive this object.
-    LocalScenarioRunner(const trace::EnsembleSettings& settings, BackendHandle& backend, CommandDispatcher& dispatcher,
-                        ProgramProbe probeProgram, FinishedCallback onFinished);
+    LocalScenarioRunner(const trace::EnsembleSettings& settings, backend::BackendHandle& backend,
+                        backend::CommandDispatcher& dispatcher, ProgramProbe probeProgram, FinishedCallback onFinished);
 
     /// Fails if a local cluster cannot play the scenario.
     static Result<void> validate(const scenario::Scenario& scenario, const trace::Coverage& coverage);
@@ -42,7 +42,7 @@ public:
     /// external clients. If the run has a program, they see no other external client.
     void ignoreEarlierHistory(VirtualTime start, bool hasProgram);
     /// Lets `expect log` steps see what these servers log from now on.
-    void watchLogs(const ServerSet& servers) { m_logs.emplace(servers); }
+    void watchLogs(const backend::ServerSet& servers) { m_logs.emplace(servers); }
     /// Plays steps that validate() accepts. Calls `onStarted` just before the first step, once the runner has caught up
     /// with the cluster and armed the first trigger. A leading `inject` command counts as such a trigger.
     void play(scenario::Scenario steps, std::function<void()> onStarted);
@@ -66,8 +66,8 @@ private:
 
         trace::TraceWindow window;
         trace::Tables tables;
-        DataTreeCache histories;
-        ClusterState state;
+        model::DataTreeCache histories;
+        model::ClusterState state;
         analysis::ClientIndex clients{tables, analysis::ClientIndex::HistoryPolicy::Discard};
         analysis::RequestTracker requests{clients, tables};
     };
@@ -107,8 +107,8 @@ private:
 
     scenario::Scenario m_scenario;
     const trace::EnsembleSettings m_settings;
-    BackendHandle& m_backend;
-    CommandDispatcher& m_dispatcher;
+    backend::BackendHandle& m_backend;
+    backend::CommandDispatcher& m_dispatcher;
     const ProgramProbe m_probeProgram;
     const FinishedCallback m_onFinished;
     scenario::StepEvaluator m_evaluator;
@@ -139,4 +139,4 @@ private:
     std::optional<VirtualTime> m_matchedAt;  ///< set while an `on` step has matched but no server has reported a pause
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace qs::app {
+namespace qs::testing {
 
 namespace {
 
@@ -15,7 +15,7 @@ QByteArray readLogFrom(const QString& path, qint64 offset) {
 
 }  // namespace
 
-LogSearch::LogSearch(const ServerSet& servers) {
+LogSearch::LogSearch(const backend::ServerSet& servers) {
     for (NodeId id{1}; id.canBeTraced(); ++id.value)
         m_logs[id] = {servers.logPathOf(id), QFileInfo(servers.logPathOf(id)).size()};
 }
@@ -38,4 +38,4 @@ bool LogSearch::hasLogged(NodeId server, const std::string& text) {
     return log.isFound;
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -7,12 +7,12 @@
 
 #include "app/backend/local/server_set.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 class LogSearch {
 public:
     /// Ignores what the servers have logged so far.
-    explicit LogSearch(const ServerSet& servers);
+    explicit LogSearch(const backend::ServerSet& servers);
 
     /// Whether the server has logged `text`. Repeating a search reads only what is new.
     bool hasLogged(NodeId server, const std::string& text);
@@ -30,4 +30,4 @@ private:
     std::map<NodeId, Log> m_logs;
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

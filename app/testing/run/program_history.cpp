@@ -15,7 +15,7 @@
 #include "engine/zookeeper/codec/client_protocol.h"
 #include "engine/zookeeper/tree/path_pattern.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 namespace {
 
@@ -389,4 +389,4 @@ Result<ProgramHistory> readProgramHistory(trace::Recording& recording) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -10,7 +10,7 @@
 #include "engine/trace/recording/recording.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 struct ProgramEvent {
     enum class Kind { Request, WatchEvent, NewSession, Reconnected, Fault };
@@ -75,4 +75,4 @@ struct ProgramHistory {
 /// Fails if the recording lacks the start of its cluster, or is too large to read at once.
 Result<ProgramHistory> readProgramHistory(trace::Recording& recording);
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -9,7 +9,7 @@
 #include "engine/base/format.h"
 #include "engine/base/printable.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 void ReportOutput::print(const std::string& lines) {
     write(QByteArray::fromStdString(toPrintableLines(lines)));
@@ -21,13 +21,13 @@ void ReportOutput::print(const char* type, QJsonObject object) {
 }
 
 void ReportOutput::write(const QByteArray& bytes) {
-    standardOutput().writeLine(bytes);
-    if (const int error = standardOutput().error())
+    process::standardOutput().writeLine(bytes);
+    if (const int error = process::standardOutput().error())
         fail(fmt::format("cannot write to standard output: {}", std::strerror(error)));
 }
 
 void ReportOutput::fail(const std::string& message) {
-    if (!std::exchange(m_hasFailed, true)) printError(message);
+    if (!std::exchange(m_hasFailed, true)) process::printError(message);
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

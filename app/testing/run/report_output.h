@@ -4,7 +4,7 @@
 #include <QJsonObject>
 #include <string>
 
-namespace qs::app {
+namespace qs::testing {
 
 class ReportOutput {
 public:
@@ -22,4 +22,4 @@ private:
     bool m_hasFailed = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -5,41 +5,43 @@
 #include "app/net/listen_address.h"
 #include "app/process/diagnostic.h"
 
-namespace qs::app {
+namespace qs::testing {
 
-RunEnsemble::RunEnsemble(const AnyBackendOptions& kind, const RunScope& scope)
+RunEnsemble::RunEnsemble(const backend_factory::AnyBackendOptions& kind, const backend::RunScope& scope)
     : m_scope(scope),
-      m_listenAddress(listenAddressOf(kind)),
-      m_capabilities(capabilitiesOf(kind)),
-      m_backend(makeBackend(kind)) {
-    if (const auto* named = std::get_if<DaemonBackendOptions>(&kind)) {
+      m_listenAddress(backend_factory::listenAddressOf(kind)),
+      m_capabilities(backend_factory::capabilitiesOf(kind)),
+      m_backend(backend_factory::makeBackend(kind)) {
+    if (const auto* named = std::get_if<cluster::DaemonBackendOptions>(&kind)) {
         for (const auto& [id, server] : named->servers.servers)
             m_endpoints.append({id, server.ports.clientPort});
     }
 
-    const Backend* source = &m_backend.backend();
-    const bool hasLeader = traitsOf(settingsOf(kind).protocol).hasLeader;
-    connect(source, &Backend::endpointsChanged, this, [this, hasLeader](const QList<ReplicaEndpoint>& endpoints) {
-        if (!endpoints.isEmpty()) m_endpoints = withLastKnownPorts(endpoints, m_endpoints);
-        if (!hasLeader && !m_endpoints.isEmpty()) emit serving();
-    });
-    connect(source, &Backend::leaderChanged, this, [this](NodeId leader) {
+    const backend::Backend* source = &m_backend.backend();
+    const bool hasLeader = traitsOf(backend_factory::settingsOf(kind).protocol).hasLeader;
+    connect(source, &backend::Backend::endpointsChanged, this,
+            [this, hasLeader](const QList<ReplicaEndpoint>& endpoints) {
+                if (!endpoints.isEmpty()) m_endpoints = withLastKnownPorts(endpoints, m_endpoints);
+                if (!hasLeader && !m_endpoints.isEmpty()) emit serving();
+            });
+    connect(source, &backend::Backend::leaderChanged, this, [this](NodeId leader) {
         m_leader = leader;
         if (leader) emit serving();
     });
 }
 
 QString RunEnsemble::hosts() const {
-    return connectString(m_endpoints, advertisedHost(m_listenAddress));
+    return connectString(m_endpoints, net::advertisedHost(m_listenAddress));
 }
 
 void RunEnsemble::start() {
-    if (const QString warning = exposureWarning(m_listenAddress); !warning.isEmpty()) printDiagnostic(warning);
+    if (const QString warning = net::exposureWarning(m_listenAddress); !warning.isEmpty())
+        process::printDiagnostic(warning);
     m_backend.start();
 }
 
 template <class Parameter>
-void RunEnsemble::repeatCall(void (RunControl::*method)(Parameter), const std::decay_t<Parameter>& argument,
+void RunEnsemble::repeatCall(void (backend::RunControl::*method)(Parameter), const std::decay_t<Parameter>& argument,
                              const std::function<void()>& next) {
     constexpr int RepeatIntervalMs = 10;
     constexpr int LongWaitMs = 10'000;
@@ -48,7 +50,7 @@ void RunEnsemble::repeatCall(void (RunControl::*method)(Parameter), const std::d
         if (awaited.empty()) return next();
 
         if (m_waitTime.isValid() && m_waitTime.hasExpired(LongWaitMs)) {
-            printDiagnostic(QString::fromStdString("waiting for " + awaited.english));
+            process::printDiagnostic(QString::fromStdString("waiting for " + awaited.english));
             m_waitTime.invalidate();
         }
         QTimer::singleShot(RepeatIntervalMs, this, [=, this] { repeatCall(method, argument, next); });
@@ -59,15 +61,15 @@ void RunEnsemble::beginRun(const std::function<void()>& next) {
     const bool isSimulated = m_capabilities.canPlayScenarios;
     if (isSimulated) return next();
     m_waitTime.start();
-    repeatCall(&RunControl::beginRun, m_scope, next);
+    repeatCall(&backend::RunControl::beginRun, m_scope, next);
 }
 
 void RunEnsemble::endRun(const std::function<void()>& next) {
     if (!isShared()) return next();
     m_waitTime.start();
-    repeatCall(&RunControl::endRun, m_scope.program.run, next);
+    repeatCall(&backend::RunControl::endRun, m_scope.program.run, next);
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing
 
 #include "moc_run_ensemble.cpp"

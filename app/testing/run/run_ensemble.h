@@ -6,15 +6,15 @@
 #include "app/backend/api/command_dispatcher.h"
 #include "app/backend_factory/any_backend_options.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 class RunEnsemble : public QObject {
     Q_OBJECT
 public:
-    RunEnsemble(const AnyBackendOptions& kind, const RunScope& scope);
+    RunEnsemble(const backend_factory::AnyBackendOptions& kind, const backend::RunScope& scope);
 
-    BackendHandle& backend() { return m_backend; }
-    CommandDispatcher& dispatcher() { return m_dispatcher; }
+    backend::BackendHandle& backend() { return m_backend; }
+    backend::CommandDispatcher& dispatcher() { return m_dispatcher; }
     const Capabilities& capabilities() const { return m_capabilities; }
     /// Returns true for a named cluster, which was running before the run, and which others can use too.
     bool isShared() const { return m_capabilities.runsInBackground; }
@@ -37,17 +37,17 @@ signals:
 private:
     /// Calls a function of RunControl until it is done, and then calls `next`.
     template <class Parameter>
-    void repeatCall(void (RunControl::*method)(Parameter), const std::decay_t<Parameter>& argument,
+    void repeatCall(void (backend::RunControl::*method)(Parameter), const std::decay_t<Parameter>& argument,
                     const std::function<void()>& next);
 
-    const RunScope m_scope;
+    const backend::RunScope m_scope;
     const QHostAddress m_listenAddress;
     const Capabilities m_capabilities;
-    BackendHandle m_backend;
-    CommandDispatcher m_dispatcher{m_backend};
+    backend::BackendHandle m_backend;
+    backend::CommandDispatcher m_dispatcher{m_backend};
     QList<ReplicaEndpoint> m_endpoints;
     NodeId m_leader;
     QElapsedTimer m_waitTime;  ///< Valid until a long wait of repeatCall() has been explained.
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -8,7 +8,7 @@
 #include "app/cluster/files/cluster.h"
 #include "engine/simulation/scenario/selection.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 struct NamedCluster {
     QString name;
@@ -16,7 +16,7 @@ struct NamedCluster {
 
 struct RunOptions {
     /// The simulator, a temporary cluster or a named one. A scenario's `ensemble` line overrides the first two.
-    std::variant<SimulatorBackendOptions, ClusterPlan, NamedCluster> ensemble;
+    std::variant<backend::SimulatorBackendOptions, cluster::ClusterPlan, NamedCluster> ensemble;
     QString scenarioPath;            ///< "-" selects the statements on standard input.
     scenario::Selection selection;   ///< The branch and the parameters of the scenario.
     QStringList program;             ///< The program under test with its arguments, or empty.
@@ -35,4 +35,4 @@ struct RunOptions {
     bool isTest() const { return !readsStatements() || hasProgram() || !failureTraceFile.isEmpty(); }
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -6,7 +6,7 @@
 #include "engine/base/enum_names.h"
 #include "engine/simulation/scenario/report.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 using namespace Qt::StringLiterals;
 
@@ -54,4 +54,4 @@ std::optional<RunOutcome> RunOutcome::fromJson(const QJsonObject& object) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -1,5 +1,5 @@
-// How a run has ended, and its form in the output of `quorumscope run --json`. resources/docs/guide/en/headless.md specifies
-// that form.
+// How a run has ended, and its form in the output of `quorumscope run --json`. resources/docs/guide/en/headless.md
+// specifies that form.
 #pragma once
 
 #include <QJsonObject>
@@ -7,7 +7,7 @@
 #include "app/testing/run/verdict.h"
 #include "engine/simulation/scenario/scenario.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 struct RunOutcome {
     int exitCode = 0;
@@ -26,4 +26,4 @@ struct RunOutcome {
     static std::optional<RunOutcome> fromJson(const QJsonObject& object);
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

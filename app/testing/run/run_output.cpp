@@ -4,7 +4,7 @@
 #include "app/process/diagnostic.h"
 #include "engine/base/format.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 using namespace Qt::StringLiterals;
 
@@ -32,14 +32,15 @@ void RunOutput::printFault(VirtualTime time, const std::string& command, bool pr
 
 void RunOutput::printOutcome(const RunOutcome& outcome, const std::optional<scenario::ScenarioResult>& result) {
     if (!outcome.areInvariantsChecked)
-        printDiagnostic(u"warning: the invariants were not checked, because the cluster's trace is incomplete"_s);
+        process::printDiagnostic(
+            u"warning: the invariants were not checked, because the cluster's trace is incomplete"_s);
     if (m_options.printsJson) return print("verdict", outcome.toJson());
 
     const bool hasRecording = !outcome.recording.isEmpty();
     const QString hint = u"To see what happened, run: quorumscope "_s + shellCommand({outcome.recording});
     if (!result) {  // Standard output has exactly one line for each statement.
-        if (!outcome.verdict.message.empty()) printError(outcome.verdict.message);
-        if (hasRecording) printDiagnostic(hint);
+        if (!outcome.verdict.message.empty()) process::printError(outcome.verdict.message);
+        if (hasRecording) process::printDiagnostic(hint);
         return;
     }
 
@@ -53,4 +54,4 @@ void RunOutput::printOutcome(const RunOutcome& outcome, const std::optional<scen
     if (hasRecording) print(hint.toStdString());
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -9,7 +9,7 @@
 #include "app/testing/run/run_outcome.h"
 #include "engine/simulation/scenario/report.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 class RunOutput : public ReportOutput {
 public:
@@ -28,4 +28,4 @@ private:
     const RunOptions& m_options;
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -7,15 +7,15 @@
 #include "app/testing/run/local_scenario_runner.h"
 #include "engine/base/format.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 namespace {
 
 /// Returns true if no other program can know the ports of the ensemble.
 bool hasPrivatePorts(const RunOptions& options) {
-    if (const auto* simulator = std::get_if<SimulatorBackendOptions>(&options.ensemble))
+    if (const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&options.ensemble))
         return simulator->prefersFreePorts;
-    const auto* plan = std::get_if<ClusterPlan>(&options.ensemble);
+    const auto* plan = std::get_if<cluster::ClusterPlan>(&options.ensemble);
     return plan && plan->clientPort == 0;
 }
 
@@ -55,22 +55,22 @@ Result<void> checkForSimulator(const std::string& file, const Branches& branches
                  fmt::format("only server processes have a log{}", canUseProcesses ? "; use --backend local" : "")};
 }
 
-Result<ServerSet> serversOf(const Result<Cluster>& cluster) {
+Result<backend::ServerSet> serversOf(const Result<cluster::Cluster>& cluster) {
     QS_TRY(cluster);
     return cluster->servers();
 }
 
 trace::Coverage coverageOf(const RunOptions& options) {
-    if (const auto* plan = std::get_if<ClusterPlan>(&options.ensemble))
+    if (const auto* plan = std::get_if<cluster::ClusterPlan>(&options.ensemble))
         return plan->apacheHome.isEmpty() ? trace::Coverage() : trace::ProxyCoverage;
 
     // prepareBackend() reports a cluster that cannot be opened.
-    const auto servers = serversOf(Cluster::open(std::get<NamedCluster>(options.ensemble).name));
+    const auto servers = serversOf(cluster::Cluster::open(std::get<NamedCluster>(options.ensemble).name));
     return servers ? servers->coverage() : trace::Coverage();
 }
 
 Result<void> checkForProcesses(const RunOptions& options, const Branches& branches) {
-    const auto* plan = std::get_if<ClusterPlan>(&options.ensemble);
+    const auto* plan = std::get_if<cluster::ClusterPlan>(&options.ensemble);
     const bool couldUseSimulator = plan && plan->apacheHome.isEmpty() && plan->settings.isEmpty();
     // A run with a program uses processes by default, so the user may not know of the alternative.
     const char* hint = couldUseSimulator && !options.program.isEmpty() ? " (--backend sim selects the simulator)" : "";
@@ -112,7 +112,8 @@ bool hasQuorumsOf(const simulator::SimulatorConfig& config, const Membership& me
     return true;
 }
 
-Result<void> checkFitsCluster(const scenario::Scenario& play, const std::string& cluster, const ServerSet& servers) {
+Result<void> checkFitsCluster(const scenario::Scenario& play, const std::string& cluster,
+                              const backend::ServerSet& servers) {
     const Membership& members = servers.membership;
     const bool hasSameSize =
         play.config.voterCount == members.voters.size() && play.config.observerCount == members.observers.size();
@@ -130,16 +131,19 @@ Result<void> checkFitsCluster(const scenario::Scenario& play, const std::string&
                     cluster)};
 }
 
-Result<AnyBackendOptions> openNamedCluster(const QString& name, const std::optional<scenario::Scenario>& play) {
-    const auto cluster = Cluster::open(name);
+Result<backend_factory::AnyBackendOptions> openNamedCluster(const QString& name,
+                                                            const std::optional<scenario::Scenario>& play) {
+    const auto cluster = cluster::Cluster::open(name);
     const auto servers = serversOf(cluster);
     QS_TRY(servers);
     if (play) QS_TRY(checkFitsCluster(*play, cluster->name().toStdString(), *servers));
-    return AnyBackendOptions(DaemonBackendOptions{.cluster = *cluster, .servers = *servers, .readsHistory = false});
+    return backend_factory::AnyBackendOptions(
+        cluster::DaemonBackendOptions{.cluster = *cluster, .servers = *servers, .readsHistory = false});
 }
 
-Result<AnyBackendOptions> createTemporaryCluster(ClusterPlan plan, const std::optional<scenario::Scenario>& play,
-                                                 const QString& directory) {
+Result<backend_factory::AnyBackendOptions> createTemporaryCluster(cluster::ClusterPlan plan,
+                                                                  const std::optional<scenario::Scenario>& play,
+                                                                  const QString& directory) {
     plan.isTemporary = true;
     if (play) {
         plan.voters = play->config.voterCount;
@@ -152,20 +156,20 @@ Result<AnyBackendOptions> createTemporaryCluster(ClusterPlan plan, const std::op
             return Error{play->file, "Apache ZooKeeper supports only ZAB"};
     }
 
-    const auto cluster = Cluster::create(QStringLiteral("run"), plan, directory);
+    const auto cluster = cluster::Cluster::create(QStringLiteral("run"), plan, directory);
     const auto servers = serversOf(cluster);
     QS_TRY(servers);
-    return AnyBackendOptions(LocalBackendOptions{*servers});
+    return backend_factory::AnyBackendOptions(backend::LocalBackendOptions{*servers});
 }
 
 }  // namespace
 
 ProgramUnderTest programUnderTest(const RunOptions& options) {
-    const qint64 self = processKeyOf(QCoreApplication::applicationPid());
+    const qint64 self = net::processKeyOf(QCoreApplication::applicationPid());
     if (!options.hasProgram()) return {.run = self};
 
     const bool hasOwner = options.ownerPid != 0;
-    return {.root = hasOwner ? processKeyOf(options.ownerPid) : self,
+    return {.root = hasOwner ? net::processKeyOf(options.ownerPid) : self,
             .run = self,
             .hasPrivatePorts = hasPrivatePorts(options),
             .isTestRunner = hasOwner};
@@ -182,22 +186,23 @@ Result<void> checkBranches(const RunOptions& options, const std::vector<scenario
     QS_TRY(checkProbe(file, branches, Ready, "ready", options.readyCommand));
     QS_TRY(checkProbe(file, branches, Check, "check", options.checkCommand));
 
-    if (isOneOf<SimulatorBackendOptions>(options.ensemble)) return checkForSimulator(file, branches);
+    if (isOneOf<backend::SimulatorBackendOptions>(options.ensemble)) return checkForSimulator(file, branches);
     return checkForProcesses(options, branches);
 }
 
-Result<AnyBackendOptions> prepareBackend(const RunOptions& options, const std::optional<scenario::Scenario>& play,
-                                         const QString& directory) {
+Result<backend_factory::AnyBackendOptions> prepareBackend(const RunOptions& options,
+                                                          const std::optional<scenario::Scenario>& play,
+                                                          const QString& directory) {
     if (const auto* named = std::get_if<NamedCluster>(&options.ensemble)) return openNamedCluster(named->name, play);
-    if (const auto* plan = std::get_if<ClusterPlan>(&options.ensemble))
+    if (const auto* plan = std::get_if<cluster::ClusterPlan>(&options.ensemble))
         return createTemporaryCluster(*plan, play, directory);
 
-    SimulatorBackendOptions simulator = std::get<SimulatorBackendOptions>(options.ensemble);
+    backend::SimulatorBackendOptions simulator = std::get<backend::SimulatorBackendOptions>(options.ensemble);
     simulator.scenario = play;
     simulator.program = programUnderTest(options);
     simulator.acceptsSteps = !play;
     simulator.logsFailedStep = !play;
-    return AnyBackendOptions(simulator);
+    return backend_factory::AnyBackendOptions(simulator);
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

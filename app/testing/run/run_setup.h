@@ -4,7 +4,7 @@
 #include "app/backend_factory/any_backend_options.h"
 #include "app/testing/run/run_options.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 /// Returns the processes whose sessions a run with these options calls `program`.
 ProgramUnderTest programUnderTest(const RunOptions& options);
@@ -13,7 +13,8 @@ ProgramUnderTest programUnderTest(const RunOptions& options);
 Result<void> checkBranches(const RunOptions& options, const std::vector<scenario::Scenario>& branches);
 
 /// Returns the options of the backend. For a temporary cluster, creates its files in `directory`.
-Result<AnyBackendOptions> prepareBackend(const RunOptions& options, const std::optional<scenario::Scenario>& play,
-                                         const QString& directory);
+Result<backend_factory::AnyBackendOptions> prepareBackend(const RunOptions& options,
+                                                          const std::optional<scenario::Scenario>& play,
+                                                          const QString& directory);
 
-}  // namespace qs::app
+}  // namespace qs::testing

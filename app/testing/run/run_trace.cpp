@@ -10,7 +10,7 @@
 #include "app/recording/recording_files.h"
 #include "engine/base/format.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 namespace {
 
@@ -20,8 +20,8 @@ constexpr std::uint64_t RecentTraceBytes = std::uint64_t{64} << 20U;
 
 }  // namespace
 
-RunTrace::RunTrace(const Options& options, BackendHandle& backend, CommandDispatcher& dispatcher,
-                   std::unique_ptr<TraceFile> file)
+RunTrace::RunTrace(const Options& options, backend::BackendHandle& backend, backend::CommandDispatcher& dispatcher,
+                   std::unique_ptr<recording::TraceFile> file)
     : m_keepsRecentTrace(options.keepsRecentTrace),
       m_backend(backend),
       m_dispatcher(dispatcher),
@@ -31,13 +31,14 @@ RunTrace::RunTrace(const Options& options, BackendHandle& backend, CommandDispat
         m_recorder.emplace(*m_recording, trace::Recorder::LongSegmentRecords, trace::Recorder::Checkpoints::Rare);
     }
 
-    const Backend* source = &backend.backend();
-    connect(source, &Backend::batchReady, this, &RunTrace::onBatch);
-    connect(source, &Backend::blockReceived, this, &RunTrace::onBlock);
-    connect(source, &Backend::recordingOpened, this, [this](const std::shared_ptr<trace::Recording>& recording) {
-        startRecording(recording);
-        onProgress(recording->progress());
-    });
+    const backend::Backend* source = &backend.backend();
+    connect(source, &backend::Backend::batchReady, this, &RunTrace::onBatch);
+    connect(source, &backend::Backend::blockReceived, this, &RunTrace::onBlock);
+    connect(source, &backend::Backend::recordingOpened, this,
+            [this](const std::shared_ptr<trace::Recording>& recording) {
+                startRecording(recording);
+                onProgress(recording->progress());
+            });
 }
 
 VirtualTime RunTrace::now() const {
@@ -62,14 +63,14 @@ bool RunTrace::areInvariantsChecked() const {
 }
 
 Result<void> RunTrace::closeFile() {
-    const std::unique_ptr<TraceFile> file = std::move(m_file);
+    const std::unique_ptr<recording::TraceFile> file = std::move(m_file);
     if (!file || !file->hasStarted() || file->close(*m_recording)) return {};
     return Error{{}, file->error()};
 }
 
 void RunTrace::startRecording(const std::shared_ptr<trace::Recording>& recording) {
     m_recording = recording;
-    recording->setFileFactory(temporaryRecordingFiles(findScratchDirectory()));
+    recording->setFileFactory(recording::temporaryRecordingFiles(findScratchDirectory()));
     const std::uint64_t recentBytes = m_keepsRecentTrace ? RecentTraceBytes : 0;
     recording->setMaxDiskBytes(m_file ? m_file->retainedBytes() : recentBytes);
 }
@@ -95,7 +96,7 @@ void RunTrace::onProgress(const trace::Batch& batch) {
     for (const trace::Violation& each : batch.violations) {
         const std::string message =
             fmt::format("invariant {} violated at record {}: {}", each.checkerId, each.recordSeq, each.text.english);
-        printDiagnostic(QString::fromStdString(message));
+        process::printDiagnostic(QString::fromStdString(message));
         if (!m_firstViolation) m_firstViolation = {m_endTime, message};
     }
     emit grown();
@@ -109,6 +110,6 @@ void RunTrace::onProgress(const trace::Batch& batch) {
     emit processed();
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing
 
 #include "moc_run_trace.cpp"

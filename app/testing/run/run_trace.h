@@ -10,7 +10,7 @@
 #include "app/recording/trace_file.h"
 #include "engine/trace/recording/recorder.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 class RunTrace : public QObject {
     Q_OBJECT
@@ -22,8 +22,8 @@ public:
     };
 
     /// `backend` and `dispatcher` must outlive this object, and `file` may be null.
-    RunTrace(const Options& options, BackendHandle& backend, CommandDispatcher& dispatcher,
-             std::unique_ptr<TraceFile> file);
+    RunTrace(const Options& options, backend::BackendHandle& backend, backend::CommandDispatcher& dispatcher,
+             std::unique_ptr<recording::TraceFile> file);
 
     /// Returns the present in the trace's clock. For the simulator, that is the end of the trace so far.
     VirtualTime now() const;
@@ -61,9 +61,9 @@ private:
     void onProgress(const trace::Batch& batch);
 
     const bool m_keepsRecentTrace;
-    BackendHandle& m_backend;
-    CommandDispatcher& m_dispatcher;
-    std::unique_ptr<TraceFile> m_file;
+    backend::BackendHandle& m_backend;
+    backend::CommandDispatcher& m_dispatcher;
+    std::unique_ptr<recording::TraceFile> m_file;
     std::shared_ptr<trace::Recording> m_recording;
     std::optional<trace::Recorder> m_recorder;  ///< Unset if a daemon records the trace.
     VirtualTime m_endTime;
@@ -73,4 +73,4 @@ private:
     bool m_isStopped = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -9,7 +9,7 @@
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/trace/command/tokens.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 using namespace Qt::StringLiterals;
 
@@ -69,13 +69,14 @@ std::string withProgramName(const std::string& statement, const QString& program
            statement.substr(static_cast<std::size_t>(match.capturedEnd()));
 }
 
-StatementReader::StatementReader(simulator::SimulatorConfig ensemble, CommandDispatcher& dispatcher, QString program)
+StatementReader::StatementReader(simulator::SimulatorConfig ensemble, backend::CommandDispatcher& dispatcher,
+                                 QString program)
     : m_ensemble(std::move(ensemble)), m_dispatcher(dispatcher), m_program(std::move(program)), m_input(STDIN_FILENO) {
-    connect(&m_input, &AsyncLineReader::lineRead, this, &StatementReader::enqueue);
-    connect(&m_input, &AsyncLineReader::lineTooLong, this,
-            [this] { enqueue(QByteArray(AsyncLineReader::MaxLineBytes + 1, '.')); });
-    connect(&m_input, &AsyncLineReader::readFailed, this, &StatementReader::readFailed);
-    connect(&m_input, &AsyncLineReader::inputEnded, this, [this] {
+    connect(&m_input, &process::AsyncLineReader::lineRead, this, &StatementReader::enqueue);
+    connect(&m_input, &process::AsyncLineReader::lineTooLong, this,
+            [this] { enqueue(QByteArray(process::AsyncLineReader::MaxLineBytes + 1, '.')); });
+    connect(&m_input, &process::AsyncLineReader::readFailed, this, &StatementReader::readFailed);
+    connect(&m_input, &process::AsyncLineReader::inputEnded, this, [this] {
         m_hasInputEnded = true;
         proceed();
     });
@@ -92,7 +93,7 @@ void StatementReader::stop() {
 }
 
 int StatementReader::exitCode() const {
-    return std::ranges::includes(m_expectedViolations, m_violated) ? m_exitCode : ExitViolation;
+    return std::ranges::includes(m_expectedViolations, m_violated) ? m_exitCode : process::ExitViolation;
 }
 
 void StatementReader::enqueue(const QByteArray& line) {
@@ -158,7 +159,7 @@ void StatementReader::proceed() {
         if (handleDirectly(m_lines.head().trimmed())) continue;
         if (const auto error = play({length}).failure()) {
             m_lines.remove(0, length);
-            respond(ExitBadInput, QString::fromStdString(error->text.english));
+            respond(process::ExitBadInput, QString::fromStdString(error->text.english));
         }
     }
     if (!m_isRunning) return;
@@ -171,12 +172,13 @@ void StatementReader::proceed() {
 
 bool StatementReader::handleDirectly(const QByteArray& line) {
     const auto command = command::parse(line.toStdString());
-    const bool isTooLong = line.size() > AsyncLineReader::MaxLineBytes;
+    const bool isTooLong = line.size() > process::AsyncLineReader::MaxLineBytes;
     if (!command && !isTooLong && !isReaderCommand(line)) return false;
     m_lines.dequeue();
 
     if (isTooLong) {
-        respond(ExitBadInput, u"command too long (limit: %1 bytes)"_s.arg(AsyncLineReader::MaxLineBytes));
+        respond(process::ExitBadInput,
+                u"command too long (limit: %1 bytes)"_s.arg(process::AsyncLineReader::MaxLineBytes));
     } else if (isReaderCommand(line)) {
         handleReaderCommand(line);
     } else {
@@ -215,12 +217,12 @@ void StatementReader::checkEnsembleLine(const QByteArray& line) {
     const auto wanted = scenario::parseEnsembleLine(line.toStdString());
     const std::string running = scenario::formatEnsembleLine(m_ensemble);
     if (wanted && scenario::formatEnsembleLine(*wanted) == running) return respond(0, {});
-    respond(ExitBadInput, QString::fromStdString("this run has " + running));
+    respond(process::ExitBadInput, QString::fromStdString("this run has " + running));
 }
 
 void StatementReader::onBackendResponse(bool ok, const Text& text) {
     m_isBusy = false;
-    respond(ok ? 0 : ExitRefused, QString::fromStdString(text.english));
+    respond(ok ? 0 : process::ExitRefused, QString::fromStdString(text.english));
     proceed();
 }
 
@@ -277,7 +279,7 @@ void StatementReader::onStepsEnded(const scenario::ScenarioReport& report) {
         const QByteArrayList lines = m_lines.mid(0, statement.lineCount);
         m_lines.remove(0, statement.lineCount);
         if (report.failure && report.completedStepCount < statement.endStep) {
-            respond(ExitRefused, QString::fromStdString(report.failure->text.english));
+            respond(process::ExitRefused, QString::fromStdString(report.failure->text.english));
             break;
         }
         for (const QByteArray& line : lines)
@@ -292,7 +294,7 @@ void StatementReader::onStepsEnded(const scenario::ScenarioReport& report) {
 
 void StatementReader::respondToQuery(bool ok, const QString& text, const QJsonObject& details) {
     m_isBusy = false;
-    respond(ok ? 0 : ExitRefused, text, details);
+    respond(ok ? 0 : process::ExitRefused, text, details);
     QMetaObject::invokeMethod(this, &StatementReader::proceed, Qt::QueuedConnection);
 }
 
@@ -301,6 +303,6 @@ void StatementReader::respond(int exitCode, const QString& text, const QJsonObje
     emit responseReady(exitCode == 0, text, details);
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing
 
 #include "moc_statement_reader.cpp"

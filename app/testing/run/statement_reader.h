@@ -11,7 +11,7 @@
 #include "app/backend/api/command_dispatcher.h"
 #include "app/process/async_line_reader.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 /// Returns the one-line summary of the commands.
 QString commandHelp();
@@ -26,7 +26,7 @@ public:
     enum class Query { Sessions, Audit, Fail };
 
     /// `ensemble` describes the running ensemble. `dispatcher` must outlive this object. See withProgramName().
-    StatementReader(simulator::SimulatorConfig ensemble, CommandDispatcher& dispatcher, QString program);
+    StatementReader(simulator::SimulatorConfig ensemble, backend::CommandDispatcher& dispatcher, QString program);
 
     /// Input is queued until this is called.
     void start();
@@ -42,7 +42,7 @@ public:
 
 signals:
     void responseReady(bool ok, const QString& text, const QJsonObject& details);
-    void queryReceived(qs::app::StatementReader::Query query, const std::string& argument);
+    void queryReceived(qs::testing::StatementReader::Query query, const std::string& argument);
     /// Requests that the steps be played. Commands on their own go to the dispatcher instead.
     void stepsRequested(const qs::scenario::Scenario& steps);
     /// A command that is not part of any steps has succeeded.
@@ -74,9 +74,9 @@ private:
     void respond(int exitCode, const QString& text, const QJsonObject& details = {});
 
     const simulator::SimulatorConfig m_ensemble;
-    CommandDispatcher& m_dispatcher;
+    backend::CommandDispatcher& m_dispatcher;
     const QString m_program;
-    AsyncLineReader m_input;
+    process::AsyncLineReader m_input;
     QQueue<QByteArray> m_lines;
     /// The earlier statements that define names or parameters. They are parsed again, but not executed again.
     QByteArrayList m_definitions;
@@ -90,4 +90,4 @@ private:
     bool m_hasInputEnded = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

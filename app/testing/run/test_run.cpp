@@ -14,7 +14,7 @@
 #include "app/testing/run/run_setup.h"
 #include "engine/base/format.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 using namespace Qt::StringLiterals;
 
@@ -25,10 +25,10 @@ constexpr int LeaderTimeoutMs = 5'000;   ///< How long to wait for a leader in a
 constexpr int ExitHintDelayMs = 10'000;  ///< After this time, the run says that it is waiting for the program.
 constexpr int OwnerCheckIntervalMs = 100;
 
-simulator::SimulatorConfig ensembleOf(const AnyBackendOptions& kind) {
-    if (const auto* simulator = std::get_if<SimulatorBackendOptions>(&kind)) return simulator->config;
+simulator::SimulatorConfig ensembleOf(const backend_factory::AnyBackendOptions& kind) {
+    if (const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&kind)) return simulator->config;
 
-    const trace::EnsembleSettings settings = settingsOf(kind);
+    const trace::EnsembleSettings settings = backend_factory::settingsOf(kind);
     simulator::SimulatorConfig out;
     out.protocol = settings.protocol;
     out.voterCount = settings.membership.voters.size();
@@ -36,20 +36,21 @@ simulator::SimulatorConfig ensembleOf(const AnyBackendOptions& kind) {
     return out;
 }
 
-RunScope scopeOf(const RunOptions& options, const AnyBackendOptions& kind) {
+backend::RunScope scopeOf(const RunOptions& options, const backend_factory::AnyBackendOptions& kind) {
     return {.program = programUnderTest(options),
             .isTest = options.isTest(),
-            .needsAllServers = !capabilitiesOf(kind).runsInBackground};
+            .needsAllServers = !backend_factory::capabilitiesOf(kind).runsInBackground};
 }
 
-RunTrace::Options traceOptionsOf(const RunOptions& options, const AnyBackendOptions& kind, const Backend& backend) {
-    const Capabilities capabilities = capabilitiesOf(kind);
+RunTrace::Options traceOptionsOf(const RunOptions& options, const backend_factory::AnyBackendOptions& kind,
+                                 const backend::Backend& backend) {
+    const Capabilities capabilities = backend_factory::capabilitiesOf(kind);
     // A LocalScenarioRunner reads the recording.
     RunTrace::Options out{.header = {}, .keepsRecentTrace = options.isTest() || !capabilities.canPlayScenarios};
     if (capabilities.runsInBackground) return out;
 
     const auto origin = backend.clockOrigin();
-    out.header = {.settings = settingsOf(kind),
+    out.header = {.settings = backend_factory::settingsOf(kind),
                   .startUnixMs = origin ? unixMsAt(*origin) : 0,
                   .tracesAllReads = capabilities.tracesAllReads || options.isTest()};
     return out;
@@ -74,8 +75,8 @@ QJsonValue idOrNull(NodeId node) {
 
 }  // namespace
 
-TestRun::TestRun(const RunOptions& options, const AnyBackendOptions& kind, std::unique_ptr<TraceFile> traceFile,
-                 const std::optional<scenario::Scenario>& play)
+TestRun::TestRun(const RunOptions& options, const backend_factory::AnyBackendOptions& kind,
+                 std::unique_ptr<recording::TraceFile> traceFile, const std::optional<scenario::Scenario>& play)
     : m_options(options),
       m_scenario(play),
       m_processes(programUnderTest(options)),
@@ -95,9 +96,10 @@ TestRun::TestRun(const RunOptions& options, const AnyBackendOptions& kind, std::
     connect(&m_trace, &RunTrace::grown, this, &TestRun::onTraceGrown);
     connect(&m_trace, &RunTrace::processed, this, &TestRun::advance);
     connect(&m_trace, &RunTrace::sourceFailed, this, &TestRun::failEnsemble);
-    connect(&m_trace, &RunTrace::fileFailed, this, [this](const std::string& message) { abort(failWith(message)); });
+    connect(&m_trace, &RunTrace::fileFailed, this,
+            [this](const std::string& message) { abort(process::failWith(message)); });
     connect(&m_program, &TestedProgram::stateChanged, this, &TestRun::advance);
-    connect(&m_quit, &QuitSignals::quitRequested, this, &TestRun::onSignal);
+    connect(&m_quit, &process::QuitSignals::quitRequested, this, &TestRun::onSignal);
 }
 
 TestRun::~TestRun() = default;
@@ -106,33 +108,34 @@ void TestRun::connectEnsemble() {
     connect(&m_ensemble, &RunEnsemble::serving, this, &TestRun::enter);
     connect(&m_ensemble, &RunEnsemble::refused, this, &TestRun::failEnsemble);
 
-    Backend* backend = &m_ensemble.backend().backend();
-    connect(&backend->scenarioSignals, &ScenarioSignals::scenarioEnded, this, &TestRun::onStepsEnded);
-    connect(backend, &Backend::messageLogged, this, [](const Text& line) {
-        if (QuitSignals::lastSignalNumber() != 0) return;  // Ctrl+C also stops the servers.
-        printDiagnostic(QString::fromStdString(line.english));
+    backend::Backend* backend = &m_ensemble.backend().backend();
+    connect(&backend->scenarioSignals, &backend::ScenarioSignals::scenarioEnded, this, &TestRun::onStepsEnded);
+    connect(backend, &backend::Backend::messageLogged, this, [](const Text& line) {
+        if (process::QuitSignals::lastSignalNumber() != 0) return;  // Ctrl+C also stops the servers.
+        process::printDiagnostic(QString::fromStdString(line.english));
     });
-    connect(backend, &Backend::startFailed, this, [this](const Text& text) { abort(failWith(text.english)); });
-    connect(backend, &Backend::failed, this, [this](const Text& text) {
+    connect(backend, &backend::Backend::startFailed, this,
+            [this](const Text& text) { abort(process::failWith(text.english)); });
+    connect(backend, &backend::Backend::failed, this, [this](const Text& text) {
         // End from the event loop, so that the response to the command that caused the failure is printed first.
         m_hasEnsembleFailed = true;
         QTimer::singleShot(0, this, [this, text] { failEnsemble("the ensemble stopped: " + text.english); });
     });
 }
 
-void TestRun::connectLocalRunner(const AnyBackendOptions& kind) {
+void TestRun::connectLocalRunner(const backend_factory::AnyBackendOptions& kind) {
     m_localRunner = std::make_unique<LocalScenarioRunner>(
-        settingsOf(kind), m_ensemble.backend(), m_ensemble.dispatcher(), std::bind_front(&TestRun::probeProgram, this),
-        std::bind_front(&TestRun::onStepsEnded, this));
-    if (const auto* local = std::get_if<LocalBackendOptions>(&kind)) m_localRunner->watchLogs(local->servers);
-    if (const auto* named = std::get_if<DaemonBackendOptions>(&kind)) m_localRunner->watchLogs(named->servers);
+        backend_factory::settingsOf(kind), m_ensemble.backend(), m_ensemble.dispatcher(),
+        std::bind_front(&TestRun::probeProgram, this), std::bind_front(&TestRun::onStepsEnded, this));
+    if (const auto* local = std::get_if<backend::LocalBackendOptions>(&kind)) m_localRunner->watchLogs(local->servers);
+    if (const auto* named = std::get_if<cluster::DaemonBackendOptions>(&kind)) m_localRunner->watchLogs(named->servers);
 
-    const ServerSignals* servers = &m_ensemble.backend().backend().serverSignals;
-    connect(servers, &ServerSignals::clientResponseReceived, this,
+    const backend::ServerSignals* servers = &m_ensemble.backend().backend().serverSignals;
+    connect(servers, &backend::ServerSignals::clientResponseReceived, this,
             [this](const client::ResponseWithClientName& response) {
                 if (m_stage < Stage::Judging) m_localRunner->observe(response);
             });
-    connect(servers, &ServerSignals::serverPaused, this, [this](NodeId server, VirtualTime time) {
+    connect(servers, &backend::ServerSignals::serverPaused, this, [this](NodeId server, VirtualTime time) {
         if (m_stage < Stage::Judging) m_localRunner->onServerPaused(server, time);
     });
 }
@@ -146,7 +149,7 @@ void TestRun::connectStatements() {
                 if (!ok && !hasOwner && !m_steps.failure) m_steps.failure = {m_trace.now(), text.toStdString()};
                 details.insert(u"leader", idOrNull(m_ensemble.leader()));
                 m_output.printResponse(ok, text, details);
-                if (m_output.hasFailed()) abort(ExitBadInput);
+                if (m_output.hasFailed()) abort(process::ExitBadInput);
             });
     connect(reader, &StatementReader::stepsRequested, this, &TestRun::playSteps);
     connect(reader, &StatementReader::queryReceived, this,
@@ -162,7 +165,8 @@ void TestRun::connectStatements() {
     connect(reader, &StatementReader::readFailed, this,
             [this](int error) { m_output.fail(fmt::format("cannot read standard input: {}", std::strerror(error))); });
     connect(reader, &StatementReader::ended, this, [this, hasOwner](bool hasQuit) {
-        if (hasOwner && !hasQuit) return abort(ExitBadInput);  // The owner has crashed, or has discarded the run.
+        if (hasOwner && !hasQuit)
+            return abort(process::ExitBadInput);  // The owner has crashed, or has discarded the run.
         onAllStepsEnded();
     });
 }
@@ -170,30 +174,31 @@ void TestRun::connectStatements() {
 int TestRun::exec() {
     QTimer ownerTimer;
     connect(&ownerTimer, &QTimer::timeout, this, [this] {
-        if (m_processes.root == 0 || !isProcessRunning(m_processes.root)) abort(ExitBadInput);
+        if (m_processes.root == 0 || !net::isProcessRunning(m_processes.root)) abort(process::ExitBadInput);
     });
     if (m_options.ownerPid != 0) ownerTimer.start(OwnerCheckIntervalMs);
 
     m_ensemble.start();
-    const bool startsServers = isOneOf<ClusterPlan>(m_options.ensemble);
+    const bool startsServers = isOneOf<cluster::ClusterPlan>(m_options.ensemble);
     QTimer::singleShot(startsServers ? StartTimeoutMs : LeaderTimeoutMs, this, &TestRun::onStartTimeout);
     QCoreApplication::exec();
 
     m_program.terminate();
     m_ensemble.backend().stop();
     closeTraceFile();
-    return m_exitCode == 0 && m_output.hasFailed() ? ExitBadInput : m_exitCode;
+    return m_exitCode == 0 && m_output.hasFailed() ? process::ExitBadInput : m_exitCode;
 }
 
 // --- Starting
 
 void TestRun::onStartTimeout() {
-    if (m_stage < Stage::Playing && isOneOf<ClusterPlan>(m_options.ensemble))
+    if (m_stage < Stage::Playing && isOneOf<cluster::ClusterPlan>(m_options.ensemble))
         return failEnsemble(fmt::format("the servers did not start within {} s", StartTimeoutMs / 1000));
     if (m_stage != Stage::Starting) return;
 
     if (m_options.program.isEmpty())
-        printDiagnostic(u"no leader elected within %1 s; running commands anyway"_s.arg(LeaderTimeoutMs / 1000));
+        process::printDiagnostic(
+            u"no leader elected within %1 s; running commands anyway"_s.arg(LeaderTimeoutMs / 1000));
     enter();
 }
 
@@ -228,10 +233,10 @@ void TestRun::announce() {
     const QString hosts = m_ensemble.hosts();
     if (!hosts.isEmpty()) m_output.printServing(hosts);
     // A scenario continues after a write error, because its exit code still reports the result.
-    if (m_statements && m_output.hasFailed()) return abort(ExitBadInput);
+    if (m_statements && m_output.hasFailed()) return abort(process::ExitBadInput);
     if (m_steps.failure) return;
 
-    if (const auto started = m_program.start(hosts, *m_audit); !started.ok()) abort(exitCodeOf(started));
+    if (const auto started = m_program.start(hosts, *m_audit); !started.ok()) abort(process::exitCodeOf(started));
 }
 
 // --- Steps
@@ -254,7 +259,7 @@ void TestRun::onTraceGrown() {
 void TestRun::playSteps(const scenario::Scenario& steps) {
     for (const scenario::ScenarioStep& step : steps.steps)
         trackUnawaitedFault(step.action);
-    if (!m_localRunner) return m_ensemble.backend().call(&ScenarioControl::playSteps, steps);
+    if (!m_localRunner) return m_ensemble.backend().call(&backend::ScenarioControl::playSteps, steps);
 
     if (const auto problem = LocalScenarioRunner::validate(steps, m_localRunner->coverage()).failure())
         return m_statements->refuseSteps(QString::fromStdString(problem->text.english));
@@ -333,7 +338,8 @@ void TestRun::onAllStepsEnded() {
     if (m_options.terminatesProgram || m_options.printsJson) return;
     QTimer::singleShot(ExitHintDelayMs, this, [this] {
         if (m_audit && isProgramActive(state(), *m_audit))
-            printDiagnostic(u"waiting for the program to exit; for a service that never exits, use --terminate"_s);
+            process::printDiagnostic(
+                u"waiting for the program to exit; for a service that never exits, use --terminate"_s);
     });
 }
 
@@ -372,8 +378,8 @@ void TestRun::listSessions() {
 // --- Ending
 
 RunState TestRun::state() const {
-    const bool isViolated =
-        m_statements ? m_statements->exitCode() == ExitViolation : countUnexpected(*m_scenario, m_trace.checks()) > 0;
+    const bool isViolated = m_statements ? m_statements->exitCode() == process::ExitViolation
+                                         : countUnexpected(*m_scenario, m_trace.checks()) > 0;
     return {.now = m_trace.endTime(),
             .startTime = m_startTime,
             .startsProgram = !m_options.program.isEmpty(),
@@ -387,7 +393,7 @@ RunState TestRun::state() const {
 
 void TestRun::advance() {
     // Ctrl+C also reaches the program, whose death is then no failure.
-    if (m_stage != Stage::Playing || QuitSignals::lastSignalNumber() != 0) return;
+    if (m_stage != Stage::Playing || process::QuitSignals::lastSignalNumber() != 0) return;
     if (!canEndRun(state(), *m_audit)) return;
 
     m_stage = Stage::Judging;
@@ -403,7 +409,7 @@ void TestRun::conclude() {
 
     const bool hadPassed = judgeRun(state(), *m_audit).hasPassed();
     RunOutcome outcome = judgeAndTerminate();
-    if (const int signal = QuitSignals::lastSignalNumber(); signal != 0 && hadPassed && m_options.isTest()) {
+    if (const int signal = process::QuitSignals::lastSignalNumber(); signal != 0 && hadPassed && m_options.isTest()) {
         m_result.reset();
         m_exitCode = 128 + signal;
         return QCoreApplication::exit();
@@ -427,7 +433,8 @@ RunOutcome TestRun::judgeAndTerminate() {
     const bool hasExitedEarly = m_options.terminatesProgram && !before.program.hasProcesses;
     const bool hasOnlyHelpers = before.program.hasProcesses && !before.program.isRunning;
     if (hasOnlyHelpers && !m_options.terminatesProgram && out.verdict.hasPassed())
-        printDiagnostic(u"warning: stopping the program's background processes, which are not using the cluster"_s);
+        process::printDiagnostic(
+            u"warning: stopping the program's background processes, which are not using the cluster"_s);
 
     m_program.terminate();
 
@@ -474,15 +481,15 @@ void TestRun::report(RunOutcome outcome) {
         outcome.recording = m_options.traceFile;
     } else if (keepsRecording) {
         const QString name = m_scenario ? QFileInfo(m_options.scenarioPath).completeBaseName() : u"run"_s;
-        if (const auto saved = saveFailedRun(*m_trace.recording(), m_options.failureTraceFile, name)) {
+        if (const auto saved = recording::saveFailedRun(*m_trace.recording(), m_options.failureTraceFile, name)) {
             outcome.recording = *saved;
         } else {
-            printError("cannot keep the recording: " + saved.error().message() +
-                       "; choose another place with --failure-trace");
+            process::printError("cannot keep the recording: " + saved.error().message() +
+                                "; choose another place with --failure-trace");
         }
     }
 
-    if (outcome.exitCode == 0 && m_output.hasFailed()) outcome.exitCode = ExitBadInput;
+    if (outcome.exitCode == 0 && m_output.hasFailed()) outcome.exitCode = process::ExitBadInput;
     m_exitCode = outcome.exitCode;
     m_output.printOutcome(outcome, m_result);
 }
@@ -493,7 +500,7 @@ void TestRun::closeTraceFile() {
 
 /// A CI system sends SIGTERM to a test that hangs, and the recording shows what the program was waiting for.
 void TestRun::onSignal() {
-    const int signal = QuitSignals::lastSignalNumber();
+    const int signal = process::QuitSignals::lastSignalNumber();
     const bool hasStartedProgram = m_stage == Stage::Playing && !m_options.program.isEmpty();
     abort(m_options.isTest() ? 128 + signal : m_statements->exitCode());
     if (signal != SIGTERM || !hasStartedProgram || !m_trace.recording()) return;
@@ -505,8 +512,8 @@ void TestRun::onSignal() {
 
 void TestRun::failEnsemble(const std::string& message) {
     m_hasEnsembleFailed = true;
-    if (m_stage != Stage::Leaving) printError(message);
-    abort(ExitBadInput);
+    if (m_stage != Stage::Leaving) process::printError(message);
+    abort(process::ExitBadInput);
 }
 
 void TestRun::abort(int exitCode) {
@@ -524,6 +531,6 @@ void TestRun::leave() {
     m_trace.stop();
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing
 
 #include "moc_test_run.cpp"

@@ -13,15 +13,15 @@
 #include "app/testing/run/statement_reader.h"
 #include "app/testing/run/tested_program.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 class TestRun : public QObject {
     Q_OBJECT
 public:
     /// `options` must outlive this object, and `traceFile` may be null. If `play` is set, that scenario is played
     /// instead of reading statements. It must have no branches, and the simulator's options must also contain it.
-    TestRun(const RunOptions& options, const AnyBackendOptions& kind, std::unique_ptr<TraceFile> traceFile,
-            const std::optional<scenario::Scenario>& play);
+    TestRun(const RunOptions& options, const backend_factory::AnyBackendOptions& kind,
+            std::unique_ptr<recording::TraceFile> traceFile, const std::optional<scenario::Scenario>& play);
     ~TestRun() override;
 
     /// Runs the event loop until the run has ended, stops the program and the backend, and returns the exit code.
@@ -45,7 +45,7 @@ private:
     };
 
     void connectEnsemble();
-    void connectLocalRunner(const AnyBackendOptions& kind);
+    void connectLocalRunner(const backend_factory::AnyBackendOptions& kind);
     void connectStatements();
 
     void onStartTimeout();
@@ -91,7 +91,7 @@ private:
     TestedProgram m_program;
     std::unique_ptr<LocalScenarioRunner> m_localRunner;  ///< Null if the simulator plays the steps itself.
     std::unique_ptr<StatementReader> m_statements;       ///< Null if there is a scenario.
-    QuitSignals m_quit;
+    process::QuitSignals m_quit;
 
     Stage m_stage = Stage::Starting;
     VirtualTime m_startTime;  ///< See RunState::startTime.
@@ -102,4 +102,4 @@ private:
     int m_exitCode = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -1,9 +1,9 @@
 #include "app/testing/run/tested_program.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 TestedProgram::TestedProgram(const RunOptions& options, RunTrace& trace) : m_options(options), m_trace(trace) {
-    connect(&m_process, &ProgramProcess::exited, this, &TestedProgram::onProcessExited);
+    connect(&m_process, &process::ProgramProcess::exited, this, &TestedProgram::onProcessExited);
 }
 
 Result<void> TestedProgram::start(const QString& hosts, FaultAudit& audit) {
@@ -11,7 +11,7 @@ Result<void> TestedProgram::start(const QString& hosts, FaultAudit& audit) {
     m_audit = &audit;
     if (m_options.program.isEmpty()) return {};
 
-    using enum ProgramProcess::Output;
+    using enum process::ProgramProcess::Output;
     return m_process.start({.arguments = m_options.program,
                             .variables = {{"ZOOKEEPER_HOSTS", hosts}},
                             .readsInput = !m_options.readsStatements(),
@@ -40,7 +40,7 @@ void TestedProgram::onProcessExited() {
     if (m_process.hasProcesses()) return emit stateChanged();
 
     // The simulator's present is known only once its trace has arrived.
-    const bool runsInRealTime = !isOneOf<SimulatorBackendOptions>(m_options.ensemble);
+    const bool runsInRealTime = !isOneOf<backend::SimulatorBackendOptions>(m_options.ensemble);
     if (runsInRealTime) m_audit->setExitTime(m_trace.now());
     m_trace.await([this] {
         m_audit->setExitTime(std::min(m_audit->exitTime(), m_trace.now()));
@@ -48,6 +48,6 @@ void TestedProgram::onProcessExited() {
     });
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing
 
 #include "moc_tested_program.cpp"

@@ -6,7 +6,7 @@
 #include "app/testing/run/run_trace.h"
 #include "app/testing/run/verdict.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 class TestedProgram : public QObject {
     Q_OBJECT
@@ -36,11 +36,11 @@ private:
     RunTrace& m_trace;
     FaultAudit* m_audit = nullptr;  ///< Set by start().
     QString m_hosts;
-    ProgramProcess m_process;
+    process::ProgramProcess m_process;
     CheckCommand m_ready{"--ready", m_options.readyCommand};
     CheckCommand m_check{"--check", m_options.checkCommand};
     VirtualTime m_firstProcessEnd = VirtualTime::never();
-    std::optional<ProcessFailure> m_daemonFailure;
+    std::optional<process::ProcessFailure> m_daemonFailure;
 };
 
-}  // namespace qs::app
+}  // namespace qs::testing

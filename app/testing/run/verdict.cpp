@@ -4,7 +4,7 @@
 #include "engine/base/enum_names.h"
 #include "engine/base/format.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 namespace {
 
@@ -118,10 +118,10 @@ std::string_view toString(VerdictKind kind) {
 
 int exitCodeOf(VerdictKind kind) {
     if (kind == VerdictKind::Passed) return 0;
-    return kind == VerdictKind::InvariantViolated ? ExitViolation : ExitRefused;
+    return kind == VerdictKind::InvariantViolated ? process::ExitViolation : process::ExitRefused;
 }
 
-std::optional<ProcessFailure> programFailure(const RunState& run, const FaultAudit& audit) {
+std::optional<process::ProcessFailure> programFailure(const RunState& run, const FaultAudit& audit) {
     const ProgramState& program = run.program;
     if (program.daemonFailure) return program.daemonFailure;
     if (program.failure) return program.failure;
@@ -155,4 +155,4 @@ Verdict judgeRun(const RunState& run, const FaultAudit& audit) {
     return {.kind = kind, .time = explanation.time, .message = explanation.message};
 }
 
-}  // namespace qs::app
+}  // namespace qs::testing

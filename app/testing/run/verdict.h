@@ -7,7 +7,7 @@
 #include "app/process/process_failure.h"
 #include "app/testing/run/fault_audit.h"
 
-namespace qs::app {
+namespace qs::testing {
 
 /// If several kinds of failure apply, the first one in this list is the verdict.
 enum class VerdictKind : std::uint8_t {
@@ -40,9 +40,10 @@ struct ProgramState {
     bool isRunning = false;     ///< The first process is running.
     bool hasProcesses = false;  ///< Any of its processes is running.
     VirtualTime firstProcessEnd = VirtualTime::never();
-    std::optional<ProcessFailure> failure = {};        ///< How the first process has failed.
-    std::optional<ProcessFailure> lateFailure = {};    ///< How a process that has outlived the first one has failed.
-    std::optional<ProcessFailure> daemonFailure = {};  ///< How a daemon that took a client with it has failed.
+    std::optional<process::ProcessFailure> failure = {};  ///< How the first process has failed.
+    std::optional<process::ProcessFailure> lateFailure =
+        {};  ///< How a process that has outlived the first one has failed.
+    std::optional<process::ProcessFailure> daemonFailure = {};  ///< How a daemon that took a client with it has failed.
 };
 
 /// What the steps or statements of a run have done.
@@ -68,7 +69,7 @@ struct RunState {
 };
 
 /// Returns the failure that counts as that of the program, or nullopt if there is none.
-std::optional<ProcessFailure> programFailure(const RunState& run, const FaultAudit& audit);
+std::optional<process::ProcessFailure> programFailure(const RunState& run, const FaultAudit& audit);
 /// Returns true while the program is running. A background process that does not use the cluster does not count,
 /// because it may never exit. The daemon of a build tool is an example.
 bool isProgramActive(const RunState& run, const FaultAudit& audit);
@@ -77,4 +78,4 @@ bool canEndRun(const RunState& run, const FaultAudit& audit);
 
 Verdict judgeRun(const RunState& run, const FaultAudit& audit);
 
-}  // namespace qs::app
+}  // namespace qs::testing

@@ -8,7 +8,7 @@
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/large_button.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 ButtonRow::ButtonRow(QWidget* parent)
     : QWidget(parent), m_row(new QHBoxLayout(this)), m_statusLabel(muted(new ElidedLabel(this))) {
@@ -52,6 +52,6 @@ void ButtonRow::setStatusText(const QString& text) {
     if (m_statusLabel->text() != text) m_statusLabel->setText(text);
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_button_row.cpp"

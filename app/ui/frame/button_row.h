@@ -8,7 +8,7 @@
 class QHBoxLayout;
 class QLabel;
 
-namespace qs::app {
+namespace qs::ui {
 
 class LargeButton;
 
@@ -37,4 +37,4 @@ private:
     QLabel* m_statusLabel;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

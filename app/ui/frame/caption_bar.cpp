@@ -13,7 +13,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/tooltip_refresh.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 using namespace Qt::StringLiterals;
 
@@ -208,6 +208,6 @@ bool CaptionBar::event(QEvent* event) {
     return true;
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_caption_bar.cpp"

@@ -8,7 +8,7 @@ class QAction;
 class QAbstractButton;
 class QToolButton;
 
-namespace qs::app {
+namespace qs::ui {
 
 struct CaptionContent {
     QString title;  ///< Short summary of the event. May be empty.
@@ -68,4 +68,4 @@ private:
     QWidget* m_textArea;  ///< Placeholder that reserves the space for the painted text.
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

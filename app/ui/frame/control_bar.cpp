@@ -8,7 +8,7 @@
 #include "app/ui/frame/button_row.h"
 #include "app/ui/style/fonts.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 ControlBar::ControlBar(QWidget* playbackControls, QWidget* actions, QWidget* parent)
     : QWidget(parent),
@@ -45,4 +45,4 @@ void ControlBar::paintEvent(QPaintEvent*) {
     QPainter(this).fillRect(0, 0, width(), 1, palette().color(QPalette::Mid));
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

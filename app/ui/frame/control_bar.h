@@ -6,7 +6,7 @@
 
 class QBoxLayout;
 
-namespace qs::app {
+namespace qs::ui {
 
 class ControlBar : public QWidget {
 public:
@@ -27,4 +27,4 @@ private:
     QWidget* m_actions;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

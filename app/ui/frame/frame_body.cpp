@@ -6,7 +6,7 @@
 #include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -105,6 +105,6 @@ void FrameBody::updateLayout() {
     if (m_view) m_view->setGeometry(0, 0, beside ? available - panels : available, height());
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_frame_body.cpp"

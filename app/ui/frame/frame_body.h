@@ -8,7 +8,7 @@
 #include "app/ui/frame/panel_column.h"
 #include "app/ui/frame/resize_grip.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 class FrameBody : public QWidget {
     Q_OBJECT
@@ -53,4 +53,4 @@ private:
     int m_panelWidth = DefaultPanelWidth;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

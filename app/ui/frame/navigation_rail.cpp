@@ -10,7 +10,7 @@
 #include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -155,6 +155,6 @@ void NavigationRail::paintEvent(QPaintEvent*) {
     p.fillRect(0, 0, 1, height(), palette().color(QPalette::Mid));
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_navigation_rail.cpp"

@@ -9,7 +9,7 @@
 
 class QButtonGroup;
 
-namespace qs::app {
+namespace qs::ui {
 
 class RailButton;
 
@@ -46,4 +46,4 @@ private:
     bool m_showLabels = true;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -15,7 +15,7 @@
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 using namespace Qt::StringLiterals;
 
@@ -128,6 +128,6 @@ bool NoticeBar::event(QEvent* event) {
     return true;
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_notice_bar.cpp"

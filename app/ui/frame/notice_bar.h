@@ -6,7 +6,7 @@
 
 class QToolButton;
 
-namespace qs::app {
+namespace qs::ui {
 
 class NoticeBar : public QWidget {
     Q_OBJECT
@@ -40,4 +40,4 @@ private:
     QToolButton* m_close;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

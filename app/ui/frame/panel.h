@@ -8,7 +8,7 @@
 
 class QWidget;
 
-namespace qs::app {
+namespace qs::ui {
 
 struct Panel {
     QString name;  ///< Identifier used in settings and in code, such as "faults".
@@ -21,4 +21,4 @@ struct Panel {
     bool isAvailable = true;                 ///< False if the protocol has nothing to show in this panel.
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -7,7 +7,7 @@
 #include "app/ui/frame/panel_frame.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 PanelColumn::PanelColumn(QWidget* parent) : QWidget(parent), m_split(new QSplitter(Qt::Vertical, this)) {
     setObjectName(QStringLiteral("panelColumn"));
@@ -163,6 +163,6 @@ void PanelColumn::paintEvent(QPaintEvent*) {
     QPainter(this).fillRect(rect(), palette().color(QPalette::Window));
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_panel_column.cpp"

@@ -9,7 +9,7 @@
 
 class QSplitter;
 
-namespace qs::app {
+namespace qs::ui {
 
 class PanelFrame;
 
@@ -65,4 +65,4 @@ private:
     QSplitter* m_split;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

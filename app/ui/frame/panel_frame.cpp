@@ -11,7 +11,7 @@
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/window_placement.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 using namespace Qt::StringLiterals;
 
@@ -103,6 +103,6 @@ void PanelFrame::closeEvent(QCloseEvent* event) {
     emit closeRequested();
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_panel_frame.cpp"

@@ -6,7 +6,7 @@
 class QAbstractButton;
 class QScrollArea;
 
-namespace qs::app {
+namespace qs::ui {
 
 class PanelFrame : public QWidget {
     Q_OBJECT
@@ -49,4 +49,4 @@ private:
     QWidget* m_content;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

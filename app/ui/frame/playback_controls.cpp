@@ -8,7 +8,7 @@
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/label.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 using namespace Qt::StringLiterals;
 
@@ -74,6 +74,6 @@ void PlaybackControls::updateSizes() {
     m_clock->setFixedWidth(scaled(80));
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_playback_controls.cpp"

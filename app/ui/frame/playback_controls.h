@@ -9,7 +9,7 @@ class QHBoxLayout;
 class QLabel;
 class QPushButton;
 
-namespace qs::app {
+namespace qs::ui {
 
 /// The action that pauses and resumes virtual time. Its shortcut is Space.
 class PauseAction : public QAction {
@@ -54,4 +54,4 @@ private:
     QLabel* m_clock;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

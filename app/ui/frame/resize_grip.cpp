@@ -3,7 +3,7 @@
 #include <QMouseEvent>
 #include <QPainter>
 
-namespace qs::app {
+namespace qs::ui {
 
 ResizeGrip::ResizeGrip(QWidget* parent) : QWidget(parent) {
     setCursor(Qt::SplitHCursor);
@@ -29,6 +29,6 @@ void ResizeGrip::mouseDoubleClickEvent(QMouseEvent*) {
     emit resetRequested();
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_resize_grip.cpp"

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-namespace qs::app {
+namespace qs::ui {
 
 class ResizeGrip : public QWidget {
     Q_OBJECT
@@ -27,4 +27,4 @@ private:
     int m_lastPosition = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

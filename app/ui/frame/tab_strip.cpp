@@ -12,7 +12,7 @@
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -129,6 +129,6 @@ void TabStrip::paintEvent(QPaintEvent*) {
     p.fillRect(0, height() - 1, width(), 1, palette().color(QPalette::Mid));
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_tab_strip.cpp"

@@ -8,7 +8,7 @@ class QHBoxLayout;
 class QMenuBar;
 class QPushButton;
 
-namespace qs::app {
+namespace qs::ui {
 
 class NoticeBar;
 
@@ -47,4 +47,4 @@ private:
     QMenuBar* m_menuBar = nullptr;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

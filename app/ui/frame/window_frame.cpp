@@ -10,7 +10,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -223,6 +223,6 @@ bool WindowFrame::event(QEvent* event) {
     return QWidget::event(event);
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_window_frame.cpp"

@@ -13,7 +13,7 @@
 
 class QMenuBar;
 
-namespace qs::app {
+namespace qs::ui {
 
 class TabStrip;
 
@@ -62,7 +62,7 @@ public:
     void setNotice(const QString& message);
 
 signals:
-    void workspaceOpened(const qs::app::Workspace& workspace);
+    void workspaceOpened(const qs::ui::Workspace& workspace);
     void exitPresenterModeRequested();
     void noticeCloseRequested();
 
@@ -98,4 +98,4 @@ private:
     bool m_presenterMode = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -6,7 +6,7 @@
 
 class QWidget;
 
-namespace qs::app {
+namespace qs::ui {
 
 /// Creates a view and its row of large buttons for a workspace that embeds them.
 struct ViewFactory {
@@ -30,4 +30,4 @@ struct Workspace {
     bool allowsOverlays = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -5,7 +5,7 @@
 #include <QObject>
 #include <functional>
 
-namespace qs::app {
+namespace qs::ui {
 
 class EventWatcher : public QObject {
 public:
@@ -27,4 +27,4 @@ inline void onEvent(QObject* object, QEvent::Type type, std::function<void()> ha
     object->installEventFilter(new EventWatcher(object, type, std::move(handler)));
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -18,7 +18,7 @@
 #include "app/ui/style/icons.h"
 #include "app/ui/style/painting.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -531,6 +531,6 @@ int FlatStyle::pixelMetric(PixelMetric metric, const QStyleOption* option, const
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_flat_style.cpp"

@@ -7,7 +7,7 @@
 
 #include <QProxyStyle>
 
-namespace qs::app {
+namespace qs::ui {
 
 /// The property of a button in a segmented control. It holds the Qt::Edges at which the button has a neighbor.
 inline constexpr char JoinedEdgesProperty[] = "joinedEdges";
@@ -40,4 +40,4 @@ public:
 /// Paints a button background: a rounded rectangle with a thin outline.
 void paintRoundedBox(QPainter& painter, const QRect& rect, const QColor& fill, const QColor& line, qreal width = 1);
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -14,7 +14,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -131,4 +131,4 @@ ScopedFontScale::~ScopedFontScale() {
     QApplication::setFont(m_originalFont);
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

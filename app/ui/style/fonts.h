@@ -9,7 +9,7 @@
 class QPainter;
 class QWidget;
 
-namespace qs::app {
+namespace qs::ui {
 
 /// Font sizes in pixels.
 enum class FontSize : int {
@@ -56,4 +56,4 @@ private:
     const QFont m_originalFont;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <array>
 
-namespace qs::app {
+namespace qs::ui {
 
 using namespace Qt::StringLiterals;
 
@@ -79,4 +79,4 @@ QIcon lineIcon(Icon icon) {
     return QIcon(new LineIconEngine(icon));
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -5,7 +5,7 @@
 #include <QIcon>
 #include <QPainter>
 
-namespace qs::app {
+namespace qs::ui {
 
 enum class Icon {
     Znodes,
@@ -58,4 +58,4 @@ void paintIcon(QPainter& painter, Icon icon, const QRectF& box, const QColor& co
 /// Returns an icon for buttons and menus that follows the text colors of the application palette.
 QIcon lineIcon(Icon icon);
 
-}  // namespace qs::app
+}  // namespace qs::ui

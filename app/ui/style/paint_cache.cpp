@@ -5,7 +5,7 @@
 #include <QPaintEngine>
 #include <QtMath>
 
-namespace qs::app {
+namespace qs::ui {
 
 void paintCached(QPainter& painter, const QRectF& box, std::size_t key,
                  const std::function<void(QPainter&, const QRectF&)>& paint) {
@@ -43,4 +43,4 @@ void paintCached(QPainter& painter, const QRectF& box, std::size_t key,
     painter.drawImage(toDevice.inverted().map(QPointF(corner)), *image);
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -5,7 +5,7 @@
 #include <QPainter>
 #include <functional>
 
-namespace qs::app {
+namespace qs::ui {
 
 /// Calls `paint` to draw inside `box`, or copies the result of an earlier call with the same `key` and size. `key` must
 /// be a hash of everything else that affects the drawing. The drawing may extend up to two pixels beyond the box that
@@ -13,4 +13,4 @@ namespace qs::app {
 void paintCached(QPainter& painter, const QRectF& box, std::size_t key,
                  const std::function<void(QPainter&, const QRectF&)>& paint);
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -4,7 +4,7 @@
 
 #include <QPainter>
 
-namespace qs::app {
+namespace qs::ui {
 
 inline void drawText(QPainter& p, const QFont& font, const QColor& color, const QRectF& box, int flags,
                      const QString& text) {
@@ -35,4 +35,4 @@ inline void drawPolygon(QPainter& p, const QPen& outline, const QBrush& fill, co
     p.drawPolygon(corners);
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

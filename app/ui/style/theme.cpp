@@ -7,7 +7,7 @@
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -77,4 +77,4 @@ QFont monospaceFont(const QFont& base) {
     return font;
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -7,7 +7,7 @@
 
 class QPalette;
 
-namespace qs::app {
+namespace qs::ui {
 
 /// Returns the theme that matches the palette. Used by custom-painted widgets.
 Theme themeOf(const QPalette& palette);
@@ -20,4 +20,4 @@ void applyTheme(const Theme& theme);
 /// Returns a monospace variant of `base`.
 QFont monospaceFont(const QFont& base);
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -6,7 +6,7 @@
 
 #include "app/ui/style/painting.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -84,4 +84,4 @@ void PaxosValueLabel::paint(QPainter& p, QPointF left) const {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

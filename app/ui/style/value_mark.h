@@ -9,7 +9,7 @@
 
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 /// A value and its index among the run's values. The index determines the shape and the color.
 struct IndexedPaxosValue {
@@ -52,4 +52,4 @@ private:
     std::vector<Segment> m_segments;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

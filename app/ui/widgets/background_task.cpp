@@ -4,7 +4,7 @@
 
 #include "app/common/handoff.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -56,6 +56,6 @@ void BackgroundTask::finish() {
     if (!m_isCanceled) present();
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_background_task.cpp"

@@ -12,7 +12,7 @@
 class QProgressDialog;
 class QWidget;
 
-namespace qs::app {
+namespace qs::ui {
 
 class BackgroundTask : public QObject {
     Q_OBJECT
@@ -41,4 +41,4 @@ private:
     std::unique_ptr<QThread> m_thread;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

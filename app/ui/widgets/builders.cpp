@@ -14,7 +14,7 @@
 #include "app/ui/style/fonts.h"
 #include "engine/base/check.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -176,4 +176,4 @@ void keepSpaceWhenHidden(QWidget& widget) {
     widget.setSizePolicy(policy);
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

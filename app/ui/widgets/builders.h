@@ -18,7 +18,7 @@ class QSplitter;
 class QTableView;
 class QToolButton;
 
-namespace qs::app {
+namespace qs::ui {
 
 /// Sets the object name, which tests use to find the object. Returns `object`.
 template <class T>
@@ -93,4 +93,4 @@ QVBoxLayout* vbox(QWidget* owner, std::initializer_list<BoxItem> items);
 /// Adds widgets to `splitter` as panes that cannot be collapsed.
 void addPanes(QSplitter& splitter, std::initializer_list<BoxItem> panes);
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -13,7 +13,7 @@
 
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 using namespace Qt::StringLiterals;
 
@@ -112,6 +112,6 @@ QPushButton* CodeSnippetBox::makeCopyButton(const QString& tip) {
     return copy;
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_code_snippet_box.cpp"

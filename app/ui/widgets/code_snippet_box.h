@@ -5,7 +5,7 @@
 
 class QPushButton;
 
-namespace qs::app {
+namespace qs::ui {
 
 /// Highlights the Python, Java or C code in `editor`, and scrolls long lines instead of wrapping them.
 void showAsCode(QPlainTextEdit& editor);
@@ -27,4 +27,4 @@ private:
     void updateHeight();
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

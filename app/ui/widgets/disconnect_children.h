@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-namespace qs::app {
+namespace qs::ui {
 
 /// Call this in the destructor of a widget that contains an editable combo box, or a spin box without keyboard
 /// tracking. ~QWidget() takes the focus from such a child, which then commits its text. The connections still exist at
@@ -13,4 +13,4 @@ inline void disconnectChildren(const QWidget& parent) {
         child->disconnect(&parent);
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

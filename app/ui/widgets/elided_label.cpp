@@ -1,6 +1,6 @@
 #include "app/ui/widgets/elided_label.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 ElidedLabel::ElidedLabel(QWidget* parent) : Label(parent) {
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
@@ -12,4 +12,4 @@ QSize ElidedLabel::minimumSizeHint() const {
             Label::minimumSizeHint().height()};
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -3,7 +3,7 @@
 
 #include "app/ui/widgets/label.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 class ElidedLabel : public Label {
 public:
@@ -12,4 +12,4 @@ public:
     QSize minimumSizeHint() const override;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -9,7 +9,7 @@
 #include <QPlainTextEdit>
 #include <QToolButton>
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -49,6 +49,6 @@ bool EnterKeyFilter::eventFilter(QObject* watched, QEvent* event) {
     return true;
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_enter_key_filter.cpp"

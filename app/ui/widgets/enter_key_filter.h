@@ -5,7 +5,7 @@
 
 #include <QObject>
 
-namespace qs::app {
+namespace qs::ui {
 
 class EnterKeyFilter : public QObject {
     Q_OBJECT
@@ -17,4 +17,4 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -9,7 +9,7 @@
 #include "app/common/built_in_scenarios.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 using namespace Qt::StringLiterals;
 
@@ -60,4 +60,4 @@ bool canReopenChosenFiles() {
     return customFileChooser == nullptr;
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

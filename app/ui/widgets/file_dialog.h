@@ -6,7 +6,7 @@
 
 class QWidget;
 
-namespace qs::app {
+namespace qs::ui {
 
 struct FileRequest {
     enum Kind { Open, Save, Directory };
@@ -33,4 +33,4 @@ QString lastUsedFolder();
 /// not save there.
 void rememberFolderOf(const QString& file);
 
-}  // namespace qs::app
+}  // namespace qs::ui

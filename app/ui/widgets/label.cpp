@@ -9,7 +9,7 @@
 #include "app/common/plain_text.h"
 #include "app/ui/style/fonts.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -105,4 +105,4 @@ void Label::paintEvent(QPaintEvent* event) {
     style()->drawItemText(&painter, inside, flags, palette(), isEnabled(), shown, foregroundRole());
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

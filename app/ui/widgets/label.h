@@ -6,7 +6,7 @@
 
 #include <QLabel>
 
-namespace qs::app {
+namespace qs::ui {
 
 class Label : public QLabel {
 public:
@@ -38,4 +38,4 @@ private:
     mutable QString m_shown;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -10,7 +10,7 @@
 #include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -115,6 +115,6 @@ void LargeButton::changeEvent(QEvent* event) {
     if (event->type() == QEvent::FontChange || event->type() == QEvent::ApplicationFontChange) updateGeometry();
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_large_button.cpp"

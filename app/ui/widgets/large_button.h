@@ -8,7 +8,7 @@
 
 class QMenu;
 
-namespace qs::app {
+namespace qs::ui {
 
 class LargeButton : public QAbstractButton {
     Q_OBJECT
@@ -47,4 +47,4 @@ private:
     QString m_alternativeText;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -7,7 +7,7 @@
 #include <QStringTokenizer>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::ui {
 
 using namespace Qt::StringLiterals;
 
@@ -251,6 +251,6 @@ void LongLineEdit::paintEvent(QPaintEvent* event) {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_long_line_edit.cpp"

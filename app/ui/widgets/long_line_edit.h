@@ -12,7 +12,7 @@
 
 #include "app/common/plain_text.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 class LongLineEdit : public QPlainTextEdit {
     Q_OBJECT
@@ -53,4 +53,4 @@ private:
     void stepBeforeMark();
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -9,7 +9,7 @@
 #include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 using namespace Qt::StringLiterals;
 
@@ -139,6 +139,6 @@ void PageButton::paintEvent(QPaintEvent*) {
     drawText(painter, labelFont(), ink, inside, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, shown);
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_page_button.cpp"

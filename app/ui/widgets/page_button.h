@@ -8,7 +8,7 @@
 
 #include "app/ui/style/icons.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 class PageButton : public QPushButton {
     Q_OBJECT
@@ -47,4 +47,4 @@ private:
     bool m_compact = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

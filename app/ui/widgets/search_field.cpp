@@ -12,7 +12,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -55,6 +55,6 @@ void SearchField::paintEvent(QPaintEvent*) {
     paintIcon(painter, Icon::Search, QRect(scaled(FieldPadding), (height() - side) / 2, side, side), theme.mutedText);
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_search_field.cpp"

@@ -6,7 +6,7 @@
 class QLabel;
 class QLineEdit;
 
-namespace qs::app {
+namespace qs::ui {
 
 class SearchField : public QWidget {
     Q_OBJECT
@@ -24,4 +24,4 @@ private:
     QLabel* m_shortcutLabel;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

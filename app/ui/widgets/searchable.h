@@ -1,7 +1,7 @@
 // Interface for a view that handles Ctrl+F while the focus is inside it.
 #pragma once
 
-namespace qs::app {
+namespace qs::ui {
 
 class Searchable {
 public:
@@ -10,4 +10,4 @@ public:
     virtual void focusSearchField() = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -5,7 +5,7 @@
 #include <QMouseEvent>
 #include <QTimer>
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -31,4 +31,4 @@ void ignoreSecondClick() {
     QTimer::singleShot(QApplication::doubleClickInterval(), filter, &QObject::deleteLater);
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -2,9 +2,9 @@
 // where it would receive the second click.
 #pragma once
 
-namespace qs::app {
+namespace qs::ui {
 
 /// Ignores mouse presses at the current mouse position, in any window, for the duration of the double-click interval.
 void ignoreSecondClick();
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -3,7 +3,7 @@
 #include "app/ui/style/flat_style.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 SegmentedControl::SegmentedControl(QWidget* parent) : QWidget(parent) {
     hbox(this, NoMargins, {})->setSpacing(0);
@@ -28,6 +28,6 @@ QPushButton* SegmentedControl::addSegment(const QString& name, const QString& te
     return button;
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui
 
 #include "moc_segmented_control.cpp"

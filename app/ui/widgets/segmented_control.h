@@ -4,7 +4,7 @@
 #include <QButtonGroup>
 #include <QPushButton>
 
-namespace qs::app {
+namespace qs::ui {
 
 class SegmentedControl : public QWidget {
     Q_OBJECT
@@ -25,4 +25,4 @@ private:
     QButtonGroup m_group;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -3,7 +3,7 @@
 
 #include <QTimer>
 
-namespace qs::app {
+namespace qs::ui {
 
 class SingleShotTimer : public QTimer {
 public:
@@ -19,4 +19,4 @@ public:
     }
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

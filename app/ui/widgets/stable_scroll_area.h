@@ -6,7 +6,7 @@
 #include <QScrollArea>
 #include <QScrollBar>
 
-namespace qs::app {
+namespace qs::ui {
 
 class StableScrollArea : public QScrollArea {
 public:
@@ -36,4 +36,4 @@ private:
     bool m_inEventFilter = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -5,7 +5,7 @@
 #include <QStringList>
 #include <utility>
 
-namespace qs::app {
+namespace qs::ui {
 
 class TableModel : public QAbstractTableModel {
 public:
@@ -26,4 +26,4 @@ private:
     const QStringList m_titles;
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -6,7 +6,7 @@
 
 #include "app/ui/style/painting.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 void TimeStrip::mousePressEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton) return event->ignore();
@@ -37,4 +37,4 @@ void paintBarLabel(QPainter& p, const QStringList& labels, const std::vector<QRe
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -5,7 +5,7 @@
 #include <QWidget>
 #include <vector>
 
-namespace qs::app {
+namespace qs::ui {
 
 class TimeStrip : public QWidget {
 public:
@@ -33,4 +33,4 @@ QRectF paintBar(QPainter& p, const QRectF& span, const BarStyle& style);
 /// Paints the first label that fits in any of the areas, using the first area that is wide enough.
 void paintBarLabel(QPainter& p, const QStringList& labels, const std::vector<QRectF>& areas);
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -5,7 +5,7 @@
 #include <QHelpEvent>
 #include <QToolTip>
 
-namespace qs::app {
+namespace qs::ui {
 
 void refreshToolTip(QWidget& widget) {
     if (!QToolTip::isVisible() || QApplication::widgetAt(QCursor::pos()) != &widget) return;
@@ -13,4 +13,4 @@ void refreshToolTip(QWidget& widget) {
     QApplication::sendEvent(&widget, &again);
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

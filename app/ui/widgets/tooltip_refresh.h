@@ -3,10 +3,10 @@
 
 class QWidget;
 
-namespace qs::app {
+namespace qs::ui {
 
 /// Requests the tooltip of `widget` again if a tooltip is visible and the mouse is over the widget. Use it for widgets
 /// whose content changes while the user hovers.
 void refreshToolTip(QWidget& widget);
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -6,7 +6,7 @@
 #include "app/ui/widgets/page_button.h"
 #include "app/ui/widgets/wrapped_label.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 namespace {
 
@@ -35,4 +35,4 @@ QWidget* makeUnavailablePage(const UnavailablePageContent& reason, const std::fu
     return page;
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

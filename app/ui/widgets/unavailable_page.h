@@ -7,7 +7,7 @@
 
 class QWidget;
 
-namespace qs::app {
+namespace qs::ui {
 
 struct UnavailablePageContent {
     QString title;
@@ -19,4 +19,4 @@ struct UnavailablePageContent {
 /// Creates the page. Its button calls `startEnsemble`.
 QWidget* makeUnavailablePage(const UnavailablePageContent& reason, const std::function<void()>& startEnsemble);
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -6,7 +6,7 @@
 #include <QWidget>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::ui {
 
 /// Returns the largest size at which `window`, including its title bar, fits on its screen.
 inline QSize maxSizeOnScreen(const QWidget& window) {
@@ -46,4 +46,4 @@ inline void ensureOnScreen(QWidget& window) {
               size));
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::ui {
 
 WrappedLabel::WrappedLabel(QWidget* parent) : Label(parent) {
     setWordWrap(true);
@@ -25,4 +25,4 @@ void WrappedLabel::updateMinimumHeight() {
     setMinimumHeight(std::max(0, heightForWidth(width())));  // heightForWidth() returns -1 until text is set.
 }
 
-}  // namespace qs::app
+}  // namespace qs::ui

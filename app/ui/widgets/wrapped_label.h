@@ -4,7 +4,7 @@
 
 #include "app/ui/widgets/label.h"
 
-namespace qs::app {
+namespace qs::ui {
 
 class WrappedLabel : public Label {
 public:
@@ -19,4 +19,4 @@ private:
     void updateMinimumHeight();
 };
 
-}  // namespace qs::app
+}  // namespace qs::ui

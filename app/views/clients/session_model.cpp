@@ -6,10 +6,10 @@
 #include "app/model/store/text.h"
 #include "engine/analysis/program_name.h"
 
-namespace qs::app {
+namespace qs::views {
 
-SessionModel::SessionModel(const TraceIndex& index, const ClientInfo& clientState, QObject* parent)
-    : TableModel({tr("Client"), tr("State"), tr("Server", "a node"), tr("Ephemerals"), tr("Watches")}, parent),
+SessionModel::SessionModel(const model::TraceIndex& index, const model::ClientInfo& clientState, QObject* parent)
+    : ui::TableModel({tr("Client"), tr("State"), tr("Server", "a node"), tr("Ephemerals"), tr("Watches")}, parent),
       m_index(index),
       m_clientState(clientState) {}
 
@@ -17,24 +17,24 @@ SessionModel::Session SessionModel::makeSession(SessionId id, std::int32_t timeo
                                                 const Connections& connections) const {
     Session out;
     out.id = id;
-    out.name = clientListName(id, m_clientState.requests);
+    out.name = model::clientListName(id, m_clientState.requests);
     out.timeoutMs = timeoutMs;
-    out.lifetime = sessionLifetime(id, timeoutMs, m_index, m_clientState);
+    out.lifetime = model::sessionLifetime(id, timeoutMs, m_index, m_clientState);
     const std::string client =
         m_clientState.requests.nameAt(m_clientState.requests.clientNameOf(id), m_index.shownState().seq());
     const VirtualTime now = m_index.now();
     for (auto [each, end] = connections.equal_range(id); each != end; ++each) {
-        const ClientConnectionState& connection = m_index.clients().at(each->second);
+        const model::ClientConnectionState& connection = m_index.clients().at(each->second);
         out.node = connection.node;
-        out.linkState = linkStateOf(m_index.shownState(), client, connection.node);
+        out.linkState = model::linkStateOf(m_index.shownState(), client, connection.node);
         if (connection.isExternal && !out.externalConnection) out.externalConnection = each->second;
     }
-    out.ephemerals = toStringList(tree.ephemeralsOf(id));
+    out.ephemerals = model::toStringList(tree.ephemeralsOf(id));
 
     const analysis::ConnectionSpan* span = m_clientState.sessions.connectionOf(id, now);
     if (!span || !span->isOpenAt(now)) return out;
     for (const analysis::WatchSpan& watch : span->watches) {
-        if (watch.isSetAt(now)) out.watches << toQString(m_index.tables().text(watch.path));
+        if (watch.isSetAt(now)) out.watches << model::toQString(m_index.tables().text(watch.path));
     }
     return out;
 }
@@ -50,8 +50,8 @@ void SessionModel::addIsolatedClients(std::vector<Session>& sessions) const {
         for (const auto& [session, at] : m_clientState.sessions.expiredSessions())
             if (at <= m_index.now() && belongsToClient(session)) last = std::max(last, {at, session});
         if (!last.second) continue;
-        const SessionLifetime life{SessionLifetime::State::Expired, {}, true};
-        sessions.push_back({last.second, clientListName(client), 0, life, ClientLinkState::Cut});
+        const model::SessionLifetime life{model::SessionLifetime::State::Expired, {}, true};
+        sessions.push_back({last.second, model::clientListName(client), 0, life, model::ClientLinkState::Cut});
     }
 }
 
@@ -82,7 +82,7 @@ void SessionModel::refresh(NodeId replica) {
     std::vector<Session> fresh;
     const auto node = m_index.nodes().find(replica);
     if (node != m_index.nodes().end()) {
-        const tree::Tree tree = effectiveTreeOf(m_index, node->second);
+        const tree::Tree tree = model::effectiveTreeOf(m_index, node->second);
         Connections connections;
         for (const auto& [connection, view] : m_index.clients())
             connections.emplace(view.session, connection);
@@ -119,7 +119,8 @@ SessionId SessionModel::sessionAt(const QModelIndex& index) const {
 }
 
 bool SessionModel::hasExpired(const QModelIndex& index) const {
-    return index.isValid() && m_sessions.at(rowOf(sessionAt(index))).lifetime.state == SessionLifetime::State::Expired;
+    return index.isValid() &&
+           m_sessions.at(rowOf(sessionAt(index))).lifetime.state == model::SessionLifetime::State::Expired;
 }
 
 ConnectionId SessionModel::externalConnectionOf(SessionId session) const {
@@ -155,7 +156,7 @@ QStringList SessionModel::pathsOf(const Session& session, int column) {
 }
 
 QVariant SessionModel::sessionData(const Session& session, int column, int role) const {
-    const bool isExpiring = session.lifetime.state == SessionLifetime::State::Expiring;
+    const bool isExpiring = session.lifetime.state == model::SessionLifetime::State::Expiring;
     if (role == TimeoutFractionRole && column == StateColumn && isExpiring && session.timeoutMs > 0) {
         return static_cast<double>(session.lifetime.remaining.us) / 1000.0 / session.timeoutMs;
     }
@@ -170,16 +171,16 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
         const auto more = static_cast<int>(paths.size()) - 1;
         return more > 0 ? tr("%1 and %n more", nullptr, more).arg(paths.first()) : paths.value(0);
     }
-    const bool isConnected = session.lifetime.state == SessionLifetime::State::Renewed;
-    if (column == StateColumn && isConnected && session.linkState == ClientLinkState::Delayed)
+    const bool isConnected = session.lifetime.state == model::SessionLifetime::State::Renewed;
+    if (column == StateColumn && isConnected && session.linkState == model::ClientLinkState::Delayed)
         return tr("delayed", "a client");
-    if (column == StateColumn) return lifetimeText(session.lifetime);
+    if (column == StateColumn) return model::lifetimeText(session.lifetime);
     if (role == Qt::DisplayRole) return session.name;
     if (session.timeoutMs == 0)
         return tr("%1: the session has expired. No server can notify the client while it is isolated.")
-            .arg(sessionName(session.id, m_clientState.requests));
+            .arg(model::sessionName(session.id, m_clientState.requests));
     return tr("%1, timeout %2 ms. The leader expires the session at the first tick after the timeout.")
-        .arg(sessionName(session.id, m_clientState.requests), QString::number(session.timeoutMs));
+        .arg(model::sessionName(session.id, m_clientState.requests), QString::number(session.timeoutMs));
 }
 
 QVariant SessionModel::data(const QModelIndex& index, int role) const {
@@ -188,7 +189,7 @@ QVariant SessionModel::data(const QModelIndex& index, int role) const {
 }
 
 Qt::ItemFlags SessionModel::flags(const QModelIndex& index) const {
-    const Qt::ItemFlags usual = TableModel::flags(index);
+    const Qt::ItemFlags usual = ui::TableModel::flags(index);
     const bool named = index.isValid() && index.column() == NameColumn;
     return named && externalConnectionOf(sessionAt(index)) ? usual | Qt::ItemIsEditable : usual;
 }
@@ -201,6 +202,6 @@ bool SessionModel::setData(const QModelIndex& index, const QVariant& value, int 
     return true;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_session_model.cpp"

@@ -10,9 +10,9 @@
 #include "app/model/clients/placed_clients.h"
 #include "app/ui/widgets/table_model.h"
 
-namespace qs::app {
+namespace qs::views {
 
-class SessionModel : public TableModel {
+class SessionModel : public ui::TableModel {
     Q_OBJECT
 public:
     enum Column { NameColumn, StateColumn, ServerColumn, EphemeralsColumn, WatchesColumn, ColumnCount };
@@ -21,7 +21,7 @@ public:
     /// Watches cell.
     enum SessionRole { TimeoutFractionRole = Qt::UserRole, PathsRole };
 
-    SessionModel(const TraceIndex& index, const ClientInfo& clientState, QObject* parent = nullptr);
+    SessionModel(const model::TraceIndex& index, const model::ClientInfo& clientState, QObject* parent = nullptr);
 
     /// Loads the sessions of `replica` at the displayed time.
     void refresh(NodeId replica);
@@ -51,10 +51,11 @@ private:
         SessionId id;
         QString name;
         std::int32_t timeoutMs = 0;  ///< 0 if the replica no longer has the session.
-        SessionLifetime lifetime;
-        ClientLinkState linkState = ClientLinkState::Good;  ///< State of the link between the client and its node.
-        NodeId node = {};                                   ///< The node of the newest connection, or a null ID.
-        ConnectionId externalConnection = {};               ///< Null unless an external client is connected.
+        model::SessionLifetime lifetime;
+        model::ClientLinkState linkState =
+            model::ClientLinkState::Good;      ///< State of the link between the client and its node.
+        NodeId node = {};                      ///< The node of the newest connection, or a null ID.
+        ConnectionId externalConnection = {};  ///< Null unless an external client is connected.
         QStringList ephemerals = {};
         QStringList watches = {};
         /// The ID of the client's first session. Rows are sorted by this ID so that a reconnecting client keeps its
@@ -74,9 +75,9 @@ private:
     static QStringList pathsOf(const Session& session, int column);
     QVariant sessionData(const Session& session, int column, int role) const;
 
-    const TraceIndex& m_index;
-    const ClientInfo& m_clientState;
+    const model::TraceIndex& m_index;
+    const model::ClientInfo& m_clientState;
     std::vector<Session> m_sessions;  ///< Sorted by sortKey().
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -15,7 +15,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/views/common/client_actions.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -76,20 +76,20 @@ public:
 
 }  // namespace
 
-SessionView::SessionView(const TraceIndex& index, const ClientInfo& clientState, ViewState& state, GuiClient& client,
-                         QWidget* parent)
+SessionView::SessionView(const model::TraceIndex& index, const model::ClientInfo& clientState, model::ViewState& state,
+                         model::GuiClient& client, QWidget* parent)
     : QWidget(parent),
       m_index(index),
       m_clientState(clientState),
       m_state(state),
       m_client(client),
       m_model(new SessionModel(index, clientState, this)),
-      m_placeholder(named(wrappingLabel(this), u"sessionCount"_s)),
-      m_view(named(new QTreeView(this), u"sessionTree"_s)),
-      m_rename(named(new QAction(tr("&Rename"), this), u"sessionRename"_s)),
-      m_reset(named(new QAction(tr("&Break connection"), this), u"sessionReset"_s)),
-      m_close(named(new QAction(tr("&Close session"), this), u"sessionClose"_s)),
-      m_expire(named(new QAction(tr("&Expire session"), this), u"sessionExpire"_s)) {
+      m_placeholder(ui::named(ui::wrappingLabel(this), u"sessionCount"_s)),
+      m_view(ui::named(new QTreeView(this), u"sessionTree"_s)),
+      m_rename(ui::named(new QAction(tr("&Rename"), this), u"sessionRename"_s)),
+      m_reset(ui::named(new QAction(tr("&Break connection"), this), u"sessionReset"_s)),
+      m_close(ui::named(new QAction(tr("&Close session"), this), u"sessionClose"_s)),
+      m_expire(ui::named(new QAction(tr("&Expire session"), this), u"sessionExpire"_s)) {
     m_view->setAccessibleName(tr("Sessions"));
     m_view->setModel(m_model);
     m_view->setUniformRowHeights(true);
@@ -103,8 +103,8 @@ SessionView::SessionView(const TraceIndex& index, const ClientInfo& clientState,
     createActions();
     m_placeholder->setContentsMargins(6, 0, 16, 0);
     m_placeholder->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    vbox(this, {10, 0, 0, 0},
-         {muted(m_placeholder), {m_view, 1}});  // The margin aligns the first column with the title.
+    ui::vbox(this, {10, 0, 0, 0},
+             {ui::muted(m_placeholder), {m_view, 1}});  // The margin aligns the first column with the title.
     connect(m_model, &SessionModel::renameRequested, this, [this](ConnectionId connection, const std::string& name) {
         m_client.submit(command::NameClient{connection, name});
     });
@@ -114,19 +114,19 @@ SessionView::SessionView(const TraceIndex& index, const ClientInfo& clientState,
         refreshActions();
         if (!m_refreshing && now.isValid()) m_state.selectClient(currentClientName());
     });
-    connect(&m_state, &ViewState::selectionChanged, this, &SessionView::syncWithViewState);
+    connect(&m_state, &model::ViewState::selectionChanged, this, &SessionView::syncWithViewState);
     refreshActions();
 }
 
 /// Sizes the State column to fit the longest possible text, so that the column width stays constant.
 void SessionView::fitColumns() {
-    using enum SessionLifetime::State;
+    using enum model::SessionLifetime::State;
     constexpr VirtualTime Long = VirtualTime::ofMs(39'900);
     const QFontMetrics metrics = fontMetrics();
     int widest = 0;
-    for (const SessionLifetime& life : std::initializer_list<SessionLifetime>{
+    for (const model::SessionLifetime& life : std::initializer_list<model::SessionLifetime>{
              {Expiring, Long}, {Expiring, Long, true}, {Expiring, {}}, {NoLeader, {}}, {Expired, {}, true}})
-        widest = std::max(widest, metrics.horizontalAdvance(lifetimeText(life)));
+        widest = std::max(widest, metrics.horizontalAdvance(model::lifetimeText(life)));
     QHeaderView& header = *m_view->header();
     header.resizeSection(SessionModel::StateColumn, widest + 16);
     header.resizeSection(SessionModel::NameColumn, 14 * metrics.averageCharWidth());
@@ -145,7 +145,7 @@ void SessionView::createActions() {
     connect(m_reset, &QAction::triggered, this, [this] {
         if (const auto wanted = disconnectCommand()) m_client.submit(*wanted);
     });
-    connect(m_close, &QAction::triggered, this, [this] { m_client.submit(closeRequest(currentClient())); });
+    connect(m_close, &QAction::triggered, this, [this] { m_client.submit(model::closeRequest(currentClient())); });
     connect(m_expire, &QAction::triggered, this, [this] { m_client.submit(expireCommand()); });
     m_view->addActions({m_rename, m_reset, m_close, m_expire});
 }
@@ -218,7 +218,7 @@ void SessionView::openMenu(QPoint pos) {
         if (std::holds_alternative<command::ExpireSession>(item.command) || &item == &clientItems.front()) continue;
         QAction* action = menu.addAction(item.text, this, [this, item] { m_client.submit(item.command); });
         action->setEnabled(m_readOnlyReason.isEmpty());
-        action->setToolTip(m_readOnlyReason.isEmpty() ? commandText(item.command) : m_readOnlyReason);
+        action->setToolTip(m_readOnlyReason.isEmpty() ? model::commandText(item.command) : m_readOnlyReason);
     }
     addPathActions(menu);
     menu.popup(m_view->viewport()->mapToGlobal(pos));
@@ -241,7 +241,7 @@ void SessionView::addPathActions(QMenu& menu) {
 std::optional<command::Command> SessionView::disconnectCommand() const {
     const ConnectionId external = m_model->externalConnectionOf(currentSession());
     const std::string client = external ? currentClientName() : currentClient();
-    return client.empty() && !external ? std::nullopt : std::optional(resetConnectionCommand(client, external));
+    return client.empty() && !external ? std::nullopt : std::optional(model::resetConnectionCommand(client, external));
 }
 
 SessionId SessionView::currentSession() const {
@@ -266,16 +266,16 @@ void SessionView::refreshActions() {
                                        ? tr("This session has no connected client.")
                                        : m_readOnlyReason;
     m_reset->setEnabled(disabledReason.isEmpty());
-    m_reset->setToolTip(disabledReason.isEmpty() ? commandText(*disconnectCommand()) : disabledReason);
+    m_reset->setToolTip(disabledReason.isEmpty() ? model::commandText(*disconnectCommand()) : disabledReason);
     const std::string client = currentClient();
     const bool external = client.empty() || m_model->externalConnectionOf(currentSession());
     m_close->setEnabled(m_readOnlyReason.isEmpty() && !external);
     const QString refusal =
         m_readOnlyReason.isEmpty() ? tr("Only the client that opened the session can close it.") : m_readOnlyReason;
-    m_close->setToolTip(m_close->isEnabled() ? commandText(closeRequest(client)) : refusal);
+    m_close->setToolTip(m_close->isEnabled() ? model::commandText(model::closeRequest(client)) : refusal);
     m_expire->setEnabled(m_readOnlyReason.isEmpty() && expireCommand().session &&
                          !m_model->hasExpired(m_view->currentIndex()));
-    m_expire->setToolTip(m_readOnlyReason.isEmpty() ? commandText(expireCommand()) : m_readOnlyReason);
+    m_expire->setToolTip(m_readOnlyReason.isEmpty() ? model::commandText(expireCommand()) : m_readOnlyReason);
 }
 
 void SessionView::activate(const QModelIndex& index) {
@@ -284,6 +284,6 @@ void SessionView::activate(const QModelIndex& index) {
     if (!owned.isEmpty()) emit znodeSelected(owned.first().toStdString());
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_session_view.cpp"

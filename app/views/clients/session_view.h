@@ -13,13 +13,13 @@ class QLabel;
 class QMenu;
 class QTreeView;
 
-namespace qs::app {
+namespace qs::views {
 
 class SessionView : public QWidget {
     Q_OBJECT
 public:
-    SessionView(const TraceIndex& index, const ClientInfo& clientState, ViewState& state, GuiClient& client,
-                QWidget* parent = nullptr);
+    SessionView(const model::TraceIndex& index, const model::ClientInfo& clientState, model::ViewState& state,
+                model::GuiClient& client, QWidget* parent = nullptr);
 
     /// Sets the text that is shown while there are no sessions.
     void setPlaceholderText(const QString& text);
@@ -50,10 +50,10 @@ private:
     void openMenu(QPoint pos);
     std::optional<command::Command> disconnectCommand() const;
 
-    const TraceIndex& m_index;
-    const ClientInfo& m_clientState;
-    ViewState& m_state;
-    GuiClient& m_client;
+    const model::TraceIndex& m_index;
+    const model::ClientInfo& m_clientState;
+    model::ViewState& m_state;
+    model::GuiClient& m_client;
     SessionModel* m_model;
     QLabel* m_placeholder;
     QTreeView* m_view;
@@ -65,4 +65,4 @@ private:
     bool m_refreshing = false;  ///< True while the current row changes programmatically.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

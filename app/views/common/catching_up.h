@@ -7,7 +7,7 @@
 
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// A view that is more records than this behind the cursor shows the placeholder instead of outdated content.
 inline constexpr std::uint64_t MaxRecordsBehind = 20'000;
@@ -18,4 +18,4 @@ inline void paintCatchingUp(QPainter& p, const QRect& area, const Theme& theme) 
     p.drawText(area, Qt::AlignCenter, QCoreApplication::translate("CatchingUp", "Catching up..."));
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -6,7 +6,7 @@
 #include "app/model/clients/gui_client.h"
 #include "app/model/store/text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -17,49 +17,50 @@ struct ClientActions {
 };
 
 ClientMenuItem reconnectAction(const std::string& client, NodeSet cutFrom) {
-    return {Icon::Heal, ClientActions::tr("Reconnect"), command::clearOnClient(FaultKind::ClientCut, client),
-            ClientActions::tr("cut off from %1").arg(nodeListText(cutFrom))};
+    return {ui::Icon::Heal, ClientActions::tr("Reconnect"), command::clearOnClient(FaultKind::ClientCut, client),
+            ClientActions::tr("cut off from %1").arg(model::nodeListText(cutFrom))};
 }
 
 }  // namespace
 
 std::vector<ClientMenuItem> clientMenuItems(const std::string& client, ConnectionId external,
-                                            const ClusterState& state) {
-    std::vector<ClientMenuItem> out{{Icon::Partition, ClientActions::tr("Break connection"),
-                                     resetConnectionCommand(client, external), ClientActions::tr("will reconnect")}};
+                                            const model::ClusterState& state) {
+    std::vector<ClientMenuItem> out{{ui::Icon::Partition, ClientActions::tr("Break connection"),
+                                     model::resetConnectionCommand(client, external),
+                                     ClientActions::tr("will reconnect")}};
     if (!command::isValidClientName(client)) return out;
     const ClientFault fault = state.faults().ofClient(client);
     out.push_back(!fault.unreachableNodes.empty() ? reconnectAction(client, fault.unreachableNodes)
                                                   : isolateClientMenuItem(client, state));
     const bool isDelayed = fault.delay.us != 0;
     const VirtualTime delay = isDelayed ? fault.delay : DefaultDelay;
-    out.push_back({Icon::Slow, isDelayed ? ClientActions::tr("Remove delay") : ClientActions::tr("Delay messages"),
+    out.push_back({ui::Icon::Slow, isDelayed ? ClientActions::tr("Remove delay") : ClientActions::tr("Delay messages"),
                    command::injectOnClient(FaultKind::ClientDelay, client).withAmount(isDelayed ? 0 : DefaultDelay.us),
-                   ClientActions::tr("by %1").arg(toQString(formatDuration(delay)))});
-    out.push_back({Icon::Clock, ClientActions::tr("Expire session"), command::ExpireSession{client, {}},
+                   ClientActions::tr("by %1").arg(model::toQString(formatDuration(delay)))});
+    out.push_back({ui::Icon::Clock, ClientActions::tr("Expire session"), command::ExpireSession{client, {}},
                    ClientActions::tr("releases locks")});
     return out;
 }
 
-bool isClientIsolated(const std::string& client, const ClusterState& state) {
+bool isClientIsolated(const std::string& client, const model::ClusterState& state) {
     const NodeSet cutFrom = state.faults().ofClient(client).unreachableNodes;
     return std::ranges::all_of(state.nodes(), [cutFrom](const auto& node) { return cutFrom.contains(node.first); });
 }
 
-ClientMenuItem isolateClientMenuItem(const std::string& client, const ClusterState& state) {
+ClientMenuItem isolateClientMenuItem(const std::string& client, const model::ClusterState& state) {
     if (isClientIsolated(client, state))
         return reconnectAction(client, state.faults().ofClient(client).unreachableNodes);
-    return {Icon::Partition, ClientActions::tr("Isolate from all servers"),
+    return {ui::Icon::Partition, ClientActions::tr("Isolate from all servers"),
             command::injectOnClient(FaultKind::ClientCut, client),
             ClientActions::tr("will expire", "the session of a client")};
 }
 
-ClientMenuItem cutClientMenuItem(const std::string& client, NodeId node, const ClusterState& state) {
+ClientMenuItem cutClientMenuItem(const std::string& client, NodeId node, const model::ClusterState& state) {
     const NodeSet cutFrom = state.faults().ofClient(client).unreachableNodes;
     if (!cutFrom.empty() && !isClientIsolated(client, state)) return reconnectAction(client, cutFrom);
-    return {Icon::Partition, ClientActions::tr("Cut off from node %1").arg(node.value),
+    return {ui::Icon::Partition, ClientActions::tr("Cut off from node %1").arg(node.value),
             command::injectOnClient(FaultKind::ClientCut, client, command::selectNode(node)),
             ClientActions::tr("fails over")};
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -6,15 +6,17 @@
 
 #include "app/model/run/live_status.h"
 
-namespace qs::app {
-
+namespace qs::ui {
 class CodeSnippetBox;
+}
+
+namespace qs::views {
 
 class ConnectStringField : public QWidget {
     Q_DECLARE_TR_FUNCTIONS(ConnectStringField)
 public:
     /// `host` is the ensemble's listen address. `name` becomes the object name of the text box.
-    ConnectStringField(const LiveStatus& live, QString host, const QString& name);
+    ConnectStringField(const model::LiveStatus& live, QString host, const QString& name);
 
     /// Returns the connect string, which is empty if no node has listened yet.
     QString text() const { return connectString(m_endpoints, m_host); }
@@ -22,11 +24,11 @@ public:
 private:
     void refresh();
 
-    const LiveStatus& m_live;
+    const model::LiveStatus& m_live;
     const QString m_host;
     QList<ReplicaEndpoint> m_endpoints;  ///< An endpoint's port is 0 if its node has never opened a client port.
-    CodeSnippetBox* m_address;
+    ui::CodeSnippetBox* m_address;
     QWidget* m_copy;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

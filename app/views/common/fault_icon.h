@@ -4,11 +4,12 @@
 #include "app/ui/style/icons.h"
 #include "engine/base/fault.h"
 
-namespace qs::app {
+namespace qs::views {
 
-inline Icon iconOf(FaultCategory category) {
-    constexpr Icon Icons[] = {Icon::Partition, Icon::Fault, Icon::Freeze, Icon::Slow, Icon::Disk, Icon::Clock};
+inline ui::Icon iconOf(FaultCategory category) {
+    constexpr ui::Icon Icons[] = {ui::Icon::Partition, ui::Icon::Fault, ui::Icon::Freeze,
+                                  ui::Icon::Slow,      ui::Icon::Disk,  ui::Icon::Clock};
     return Icons[static_cast<std::size_t>(category)];
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

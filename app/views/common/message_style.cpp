@@ -8,12 +8,12 @@
 #include "app/ui/style/paint_cache.h"
 #include "app/ui/style/painting.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
 QString slotMessageLabel(const MessageType& type, const QString& name, const trace::SentSlot& content) {
-    if (type.subject == MessageSubject::Ballot) return name + u' ' + toQString(content.ballot);
+    if (type.subject == MessageSubject::Ballot) return name + u' ' + model::toQString(content.ballot);
 
     if (type.subject == MessageSubject::Entries && content.count == 0)
         return QCoreApplication::translate("MessageLabel", "%1 (empty)").arg(name);
@@ -85,14 +85,14 @@ QString messageName(const trace::MessageSent& message) {
 }
 
 QString messageName(MessageKind kind) {
-    return typeOf(kind).payload == MessagePayload::Vote ? QStringLiteral("VOTE") : toQString(kind);
+    return typeOf(kind).payload == MessagePayload::Vote ? QStringLiteral("VOTE") : model::toQString(kind);
 }
 
 QString messageLabel(const trace::MessageSent& message) {
     const MessageType& type = typeOf(message.kind);
     QString name = messageName(message.kind);
     if (const trace::SentBallot* ballot = message.ballot())
-        return ballot->ballot ? name + u' ' + toQString(ballot->ballot) : name;
+        return ballot->ballot ? name + u' ' + model::toQString(ballot->ballot) : name;
     if (const trace::SentSlot* content = message.slot()) return slotMessageLabel(type, name, *content);
 
     if (const trace::SentVote* vote = message.vote()) {
@@ -103,7 +103,7 @@ QString messageLabel(const trace::MessageSent& message) {
     }
 
     const bool namesZxid = type.subject == MessageSubject::Position || type.subject == MessageSubject::LastZxid;
-    return namesZxid && message.zxid() != Zxid{} ? name + u' ' + toQString(message.zxid()) : name;
+    return namesZxid && message.zxid() != Zxid{} ? name + u' ' + model::toQString(message.zxid()) : name;
 }
 
 QString moreMessagesSuffix(int count) {
@@ -113,17 +113,17 @@ QString moreMessagesSuffix(int count) {
 void paintArrowhead(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& color) {
     const QPointF ahead = QPointF(std::cos(angle), std::sin(angle)) * length / 2;
     const QPointF aside = QPointF(-ahead.y(), ahead.x()) * 1.2;
-    drawPolygon(p, Qt::NoPen, color, QPolygonF{middle + ahead, middle - ahead + aside, middle - ahead - aside});
+    ui::drawPolygon(p, Qt::NoPen, color, QPolygonF{middle + ahead, middle - ahead + aside, middle - ahead - aside});
 }
 
 void paintNodeBadge(QPainter& p, const QRectF& box, const QString& name, const QColor& color, const Theme& theme) {
-    QFont font = uiFont(FontSize::Small, true);
+    QFont font = ui::uiFont(ui::FontSize::Small, true);
     font.setPixelSize(std::max(font.pixelSize(), qRound(box.height() * 0.42)));
-    paintCached(p, box, qHashMulti(0, name, font, color.rgba(), theme.surface.rgba()),
-                [&](QPainter& cache, const QRectF& at) {
-                    drawEllipse(cache, Qt::NoPen, color, at);
-                    drawText(cache, font, theme.surface, at, Qt::AlignCenter | Qt::TextDontClip, name);
-                });
+    ui::paintCached(p, box, qHashMulti(0, name, font, color.rgba(), theme.surface.rgba()),
+                    [&](QPainter& cache, const QRectF& at) {
+                        ui::drawEllipse(cache, Qt::NoPen, color, at);
+                        ui::drawText(cache, font, theme.surface, at, Qt::AlignCenter | Qt::TextDontClip, name);
+                    });
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,7 +8,7 @@
 
 class QPainter;
 
-namespace qs::app {
+namespace qs::views {
 
 QColor colorOf(MessagePurpose purpose, const Theme& theme);
 QColor colorOf(trace::Role role, const Theme& theme);
@@ -34,4 +34,4 @@ void paintArrowhead(QPainter& p, QPointF middle, qreal angle, qreal length, cons
 /// Paints a filled circle with a node's name.
 void paintNodeBadge(QPainter& p, const QRectF& box, const QString& name, const QColor& color, const Theme& theme);
 
-}  // namespace qs::app
+}  // namespace qs::views

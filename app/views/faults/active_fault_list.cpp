@@ -6,7 +6,7 @@
 
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -45,7 +45,7 @@ std::vector<command::Command> recoveryCommandsFor(const QList<ActiveFault>& faul
     return out;
 }
 
-void clearAllFaults(const ViewContext& context) {
+void clearAllFaults(const model::ViewContext& context) {
     if (!context.live.armedTriggerText().isEmpty()) emit context.live.disarmTriggerRequested();
     const auto recover = [context] {
         const auto recovery = recoveryCommandsFor(activeFaults(context.run.index));
@@ -56,29 +56,30 @@ void clearAllFaults(const ViewContext& context) {
     recover();
 }
 
-ActiveFaultList::ActiveFaultList(CommandSink& sink, QWidget* parent)
+ActiveFaultList::ActiveFaultList(model::CommandSink& sink, QWidget* parent)
     : QWidget(parent),
       m_sink(sink),
       m_rows(new QVBoxLayout),
-      m_triggerRow(named(new QWidget(this), u"trap"_s)),
-      m_triggerLabel(wrappingLabel(m_triggerRow)),
-      m_placeholder(named(wrappingLabel(this), u"noFaults"_s)),
-      m_healAll(named(new QPushButton(tr("Heal all links"), this), u"healAll"_s)),
-      m_restartAll(named(new QPushButton(tr("Restart crashed nodes"), this), u"restartAll"_s)) {
+      m_triggerRow(ui::named(new QWidget(this), u"trap"_s)),
+      m_triggerLabel(ui::wrappingLabel(m_triggerRow)),
+      m_placeholder(ui::named(ui::wrappingLabel(this), u"noFaults"_s)),
+      m_healAll(ui::named(new QPushButton(tr("Heal all links"), this), u"healAll"_s)),
+      m_restartAll(ui::named(new QPushButton(tr("Restart crashed nodes"), this), u"restartAll"_s)) {
     m_placeholder->setText(tr("No active faults. Select one below, or click a node or link in the topology view."));
-    m_healAll->setToolTip(commandText(command::HealAll{}));
+    m_healAll->setToolTip(model::commandText(command::HealAll{}));
     const command::Command restartAll = command::Restart{{command::NodeSelector::all()}};
-    m_restartAll->setToolTip(commandText(restartAll));
+    m_restartAll->setToolTip(model::commandText(restartAll));
     m_rows->setSpacing(8);
     setMinimumHeight(LinesPerFault * fontMetrics().lineSpacing());
 
     auto* disarm = new QPushButton(tr("Disarm"), m_triggerRow);
     disarm->setFocusPolicy(Qt::TabFocus);
-    hbox(m_triggerRow, NoMargins, {{m_triggerLabel, 1}, disarm});
+    ui::hbox(m_triggerRow, ui::NoMargins, {{m_triggerLabel, 1}, disarm});
     m_triggerRow->hide();
     connect(disarm, &QPushButton::clicked, this, &ActiveFaultList::disarmRequested);
 
-    vbox(this, NoMargins, {m_placeholder, m_triggerRow, m_rows, hbox({m_healAll, m_restartAll, Spacer{}})})
+    ui::vbox(this, ui::NoMargins,
+             {m_placeholder, m_triggerRow, m_rows, ui::hbox({m_healAll, m_restartAll, ui::Spacer{}})})
         ->setSpacing(8);
     connect(m_healAll, &QPushButton::clicked, this, [this] { m_sink.submit(command::HealAll{}); });
     connect(m_restartAll, &QPushButton::clicked, this, [this, restartAll] { m_sink.submit(restartAll); });
@@ -99,13 +100,13 @@ void ActiveFaultList::updatePlaceholder() {
 }
 
 QWidget* ActiveFaultList::makeRow(const ActiveFault& fault) {
-    auto* row = named(new QWidget(this), u"fault"_s);
-    auto* label = wrappingLabel(fault.label, row);
+    auto* row = ui::named(new QWidget(this), u"fault"_s);
+    auto* label = ui::wrappingLabel(fault.label, row);
     auto* end = new QPushButton(fault.buttonLabel, row);
     end->setFocusPolicy(Qt::TabFocus);
-    end->setToolTip(commandText(fault.recoveryCommand));
+    end->setToolTip(model::commandText(fault.recoveryCommand));
     end->setAccessibleName(tr("%1: %2").arg(fault.buttonLabel, fault.label));
-    hbox(row, NoMargins, {{label, 1}, end});
+    ui::hbox(row, ui::NoMargins, {{label, 1}, end});
     m_labels.append(label);
     connect(end, &QPushButton::clicked, this,
             [this, recoveryCommand = fault.recoveryCommand] { m_sink.submit(recoveryCommand); });
@@ -141,6 +142,6 @@ void ActiveFaultList::setFaults(const QList<ActiveFault>& faults) {
     m_restartAll->setVisible(several && std::ranges::any_of(faults, isCrash));
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_active_fault_list.cpp"

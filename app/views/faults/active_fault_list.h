@@ -10,7 +10,7 @@ class QLabel;
 class QPushButton;
 class QVBoxLayout;
 
-namespace qs::app {
+namespace qs::views {
 
 struct ActiveFault {
     QString label;                     ///< For example, "Node 2 is frozen".
@@ -21,16 +21,16 @@ struct ActiveFault {
 };
 /// Returns the active faults, with node faults first and link faults last. Cut links that together form a partition,
 /// ring or chain are reported as one fault. All cut links between two groups of nodes are also reported as one fault.
-QList<ActiveFault> activeFaults(const TraceIndex& index);
+QList<ActiveFault> activeFaults(const model::TraceIndex& index);
 /// Returns a minimal list of commands that clears all of `faults`.
 std::vector<command::Command> recoveryCommandsFor(const QList<ActiveFault>& faults);
 /// Clears all active faults and disarms the fault trigger.
-void clearAllFaults(const ViewContext& context);
+void clearAllFaults(const model::ViewContext& context);
 
 class ActiveFaultList : public QWidget {
     Q_OBJECT
 public:
-    explicit ActiveFaultList(CommandSink& sink, QWidget* parent = nullptr);
+    explicit ActiveFaultList(model::CommandSink& sink, QWidget* parent = nullptr);
 
     void setFaults(const QList<ActiveFault>& faults);
     /// Shows `text` as the description of the armed fault trigger. An empty string hides the row.
@@ -43,7 +43,7 @@ private:
     void updatePlaceholder();
     QWidget* makeRow(const ActiveFault& fault);
 
-    CommandSink& m_sink;
+    model::CommandSink& m_sink;
     QList<ActiveFault> m_faults;
     QList<QLabel*> m_labels;  ///< One label per fault.
     QVBoxLayout* m_rows;
@@ -54,4 +54,4 @@ private:
     QPushButton* m_restartAll;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -6,7 +6,7 @@
 #include "app/views/faults/network_shapes.h"
 #include "app/views/messages/inbox.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -48,10 +48,10 @@ QString cutPattern(const CutSets& sets, bool bothWays) {
     return ActiveFaultList::tr("Link between %1 and %2 is cut: messages are queued");
 }
 
-ActiveFault cutFault(const CutSets& sets, bool bothWays, const TraceIndex& index) {
+ActiveFault cutFault(const CutSets& sets, bool bothWays, const model::TraceIndex& index) {
     const QString text = cutPattern(sets, bothWays);
     return {
-        text.arg(nodeNameListText(sets.from, index.tables()), nodeNameListText(sets.to, index.tables())),
+        text.arg(model::nodeNameListText(sets.from, index.tables()), model::nodeNameListText(sets.to, index.tables())),
         ActiveFaultList::tr("Heal"),
         command::clear(FaultKind::Cut, toNodeSelection(sets.from.nodes()), toNodeSelection(sets.to.nodes()), bothWays)};
 }
@@ -69,14 +69,14 @@ ActiveFault shapeFault(const DetectedNetworkShape& found) {
 }
 
 /// Describes the cuts that partition the ensemble into `sides` as a single fault.
-ActiveFault partitionFault(const std::vector<PartitionSide>& sides, const TraceIndex& index) {
+ActiveFault partitionFault(const std::vector<model::PartitionSide>& sides, const model::TraceIndex& index) {
     const command::NodeSelection all{command::NodeSelector::all()};
     const auto isRunning = [&index](NodeId id) { return index.node(id).isAlive && !index.node(id).isFrozen; };
     QStringList sizes;
     QStringList members;
-    for (const PartitionSide& side : sides) {
+    for (const model::PartitionSide& side : sides) {
         sizes << QString::number(std::ranges::count_if(side.nodes.nodes(), isRunning));
-        members << nodeListText(side.nodes);
+        members << model::nodeListText(side.nodes);
     }
     const QString brief = ActiveFaultList::tr("Partition %1").arg(sizes.join(QStringLiteral(" | ")));
     if (sides.size() == 2) {
@@ -89,8 +89,8 @@ ActiveFault partitionFault(const std::vector<PartitionSide>& sides, const TraceI
             ActiveFaultList::tr("Heal"), command::clear(FaultKind::Cut, all, all, true), brief};
 }
 
-void addCuts(const TraceIndex& index, QList<ActiveFault>& faults) {
-    const std::vector<PartitionSide> sides = partitionSides(index.shownState());
+void addCuts(const model::TraceIndex& index, QList<ActiveFault>& faults) {
+    const std::vector<model::PartitionSide> sides = model::partitionSides(index.shownState());
     if (!sides.empty()) {
         faults.append(partitionFault(sides, index));
         return;
@@ -109,25 +109,25 @@ void addCuts(const TraceIndex& index, QList<ActiveFault>& faults) {
 }
 
 /// Adds the faults of the table that `isListed` accepts. Faults with the same recovery command share an entry.
-void addTableFaults(const TraceIndex& index, const std::function<bool(const Fault&)>& isListed,
+void addTableFaults(const model::TraceIndex& index, const std::function<bool(const Fault&)>& isListed,
                     QList<ActiveFault>& faults) {
     for (const trace::ActiveFault& fault : index.shownState().faults().all()) {
-        if (*fault.type().texts.active == 0 || isForPresentation(fault) || !isListed(fault)) continue;
+        if (*fault.type().texts.active == 0 || model::isForPresentation(fault) || !isListed(fault)) continue;
         const command::SetFault recovery = command::recoveryFrom(fault);
         const char* button = recovery.fault.type().texts.clearButton;
         const auto shared = std::ranges::find(faults, command::Command(recovery), &ActiveFault::recoveryCommand);
         if (shared != faults.end()) {
-            shared->label += u'\n' + activeFaultText(fault, index);
+            shared->label += u'\n' + model::activeFaultText(fault, index);
         } else {
-            faults.append({activeFaultText(fault, index),
-                           *button == 0 ? ActiveFaultList::tr("Clear") : faultTableText(button), recovery});
+            faults.append({model::activeFaultText(fault, index),
+                           *button == 0 ? ActiveFaultList::tr("Clear") : model::faultTableText(button), recovery});
         }
     }
 }
 
 }  // namespace
 
-QList<ActiveFault> activeFaults(const TraceIndex& index) {
+QList<ActiveFault> activeFaults(const model::TraceIndex& index) {
     QList<ActiveFault> faults;
     const bool manual = isManualDelivery(index);
     // Do not report a replica that has not started yet as crashed. A replica may not have started at the very beginning
@@ -137,15 +137,15 @@ QList<ActiveFault> activeFaults(const TraceIndex& index) {
         if (node.isAlive || (mayNotHaveStarted && !node.hasStarted)) continue;
         faults.append(
             {(node.wasShutDown ? ActiveFaultList::tr("Node %1 is stopped") : ActiveFaultList::tr("Node %1 crashed"))
-                 .arg(nodeDisplayName(id, index.tables())),
+                 .arg(model::nodeDisplayName(id, index.tables())),
              ActiveFaultList::tr("Restart"), command::Restart{command::selectNode(id)}});
     }
     addTableFaults(
         index, [manual](const Fault& each) { return !each.to && !(manual && each.kind == FaultKind::Timers); }, faults);
     for (const auto& [name, client] : index.shownState().recipes().clients()) {
         if (client.state != trace::ClientProcessState::Frozen) continue;
-        faults.append({ActiveFaultList::tr("Client %1 is frozen").arg(toQString(name)), ActiveFaultList::tr("Thaw"),
-                       command::ClientAction{command::ClientAction::Kind::Thaw, name}});
+        faults.append({ActiveFaultList::tr("Client %1 is frozen").arg(model::toQString(name)),
+                       ActiveFaultList::tr("Thaw"), command::ClientAction{command::ClientAction::Kind::Thaw, name}});
     }
     if (manual) {
         faults.append({ActiveFaultList::tr("Manual delivery: all messages and timers are held"),
@@ -157,4 +157,4 @@ QList<ActiveFault> activeFaults(const TraceIndex& index) {
     return faults;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -19,7 +19,7 @@
 #include "app/views/common/fault_icon.h"
 #include "engine/base/result.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -41,7 +41,8 @@ void setNodes(QComboBox* box, const QString& word) {
 
 }  // namespace
 
-FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, CommandSink& sink, QWidget* parent)
+FaultPalette::FaultPalette(const model::TraceIndex& index, const model::ViewState& view, model::CommandSink& sink,
+                           QWidget* parent)
     : QWidget(parent),
       m_index(index),
       m_view(view),
@@ -51,24 +52,24 @@ FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, Comma
       m_nodes(makeNodeComboBox(u"faultNodes"_s, tr("Nodes"), u"leader"_s)),
       m_from(makeNodeComboBox(u"faultFrom"_s, tr("From"), u"leader"_s)),
       m_to(makeNodeComboBox(u"faultTo"_s, tr("To"), u"followers"_s)),
-      m_bothWays(named(new QCheckBox(tr("&Both ways"), this), u"faultBothWays"_s)),
-      m_distribution(named(new QComboBox(this), u"faultSpread"_s)),
-      m_preview(named(wrappingLabel(this), u"faultText"_s)),
-      m_apply(named(new QPushButton(this), u"faultApply"_s)) {
+      m_bothWays(ui::named(new QCheckBox(tr("&Both ways"), this), u"faultBothWays"_s)),
+      m_distribution(ui::named(new QComboBox(this), u"faultSpread"_s)),
+      m_preview(ui::named(ui::wrappingLabel(this), u"faultText"_s)),
+      m_apply(ui::named(new QPushButton(this), u"faultApply"_s)) {
     setObjectName(u"faultPalette"_s);
     m_preview->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_preview->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_apply->setFocusPolicy(Qt::TabFocus);
     makeForm();
     m_form->setVerticalSpacing(8);
-    vbox(this, NoMargins, {makeTools(), m_form, m_preview, m_apply})->setSpacing(8);
+    ui::vbox(this, ui::NoMargins, {makeTools(), m_form, m_preview, m_apply})->setSpacing(8);
     connect(m_apply, &QPushButton::clicked, this, &FaultPalette::apply);
-    connect(&m_view, &ViewState::selectionChanged, this, &FaultPalette::syncSelection);
+    connect(&m_view, &model::ViewState::selectionChanged, this, &FaultPalette::syncSelection);
     selectTool(FaultCategory::Cut);
 }
 
 FaultPalette::~FaultPalette() {
-    disconnectChildren(*this);
+    ui::disconnectChildren(*this);
 }
 
 // --- Tools ---------------------------------------------------------------------------------------------------------
@@ -93,8 +94,8 @@ QWidget* FaultPalette::makeTools() {
 }
 
 QToolButton* FaultPalette::addTool(FaultCategory tool, const QString& name, const QString& toolTipText) {
-    auto* button = makeToolButton(u"faultTool"_s, name, toolTipText, this);
-    button->setIcon(lineIcon(iconOf(tool)));
+    auto* button = ui::makeToolButton(u"faultTool"_s, name, toolTipText, this);
+    button->setIcon(ui::lineIcon(iconOf(tool)));
     button->setIconSize({20, 20});
     button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     button->setCheckable(true);
@@ -114,7 +115,7 @@ void FaultPalette::selectTool(FaultCategory tool) {
 // --- Arguments -----------------------------------------------------------------------------------------------------
 
 QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& accessible, const QString& first) {
-    auto* box = named(new QComboBox(this), name);
+    auto* box = ui::named(new QComboBox(this), name);
     box->setAccessibleName(accessible);
     box->setEditable(true);
     box->setInsertPolicy(QComboBox::NoInsert);
@@ -138,12 +139,12 @@ QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& ac
         const QString text = box->currentText();
         box->model()->removeRows(roleCount, box->count() - roleCount);
         for (const auto& [id, node] : m_index.nodes())
-            box->addItem(nodeDisplayName(id, m_index.tables()), nodeDisplayName(id, m_index.tables()));
+            box->addItem(model::nodeDisplayName(id, m_index.tables()), model::nodeDisplayName(id, m_index.tables()));
         box->setCurrentText(text);
     };
     listNodes();
-    connect(&m_index, &TraceIndex::membershipChanged, box, listNodes);
-    const QString firstNode = nodeDisplayName(m_index.nodes().begin()->first, m_index.tables());
+    connect(&m_index, &model::TraceIndex::membershipChanged, box, listNodes);
+    const QString firstNode = model::nodeDisplayName(m_index.nodes().begin()->first, m_index.tables());
     const QString withoutLeader = first == u"leader" ? firstNode : u"all"_s;
     setNodes(box, hasRoles ? withoutLeader : first);
     connect(box, &QComboBox::currentTextChanged, this, &FaultPalette::refresh);
@@ -158,8 +159,8 @@ std::vector<FaultPalette::Choice> FaultPalette::makeChoices() {
     for (const FaultScope scope : {FaultScope::Link, FaultScope::Node})
         for (const FaultType& type : allFaultTypes())
             if (type.scope == scope && *type.texts.choice != 0)
-                out.push_back(
-                    {faultTableText(type.texts.choice), type.category, type.syntax.keyword, type.syntax.word, &type});
+                out.push_back({model::faultTableText(type.texts.choice), type.category, type.syntax.keyword,
+                               type.syntax.word, &type});
     out.push_back({tr("complete the held sync"), FaultCategory::Disk, "disk", "sync"});
     out.push_back({tr("healthy"), FaultCategory::Disk, "disk", "ok"});
     return out;
@@ -176,7 +177,7 @@ void FaultPalette::addRow(const QString& label, QWidget* field) {
 
 void FaultPalette::addChoices(FaultCategory tool, const QString& name, const QString& label,
                               const QString& accessibleName) {
-    QComboBox* box = m_choiceLists[tool] = named(new QComboBox(this), name);
+    QComboBox* box = m_choiceLists[tool] = ui::named(new QComboBox(this), name);
     box->setAccessibleName(accessibleName);
     box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     for (uint i = 0; i < m_choices.size(); ++i)
@@ -193,18 +194,19 @@ void FaultPalette::addEditor(const FaultType& type) {
     if (parameter.type == Number || parameter.type == PerMille) {
         auto* box = new QSpinBox(this);
         box->setRange(static_cast<int>(parameter.min), static_cast<int>(parameter.max));
-        box->setValue(toQString(parameter.example).toInt());
+        box->setValue(model::toQString(parameter.example).toInt());
         connect(box, &QSpinBox::valueChanged, this, &FaultPalette::refresh);
         editor = box;
     } else {
-        auto* line = new QLineEdit(toQString(parameter.example), this);
+        auto* line = new QLineEdit(model::toQString(parameter.example), this);
         line->setToolTip(parameter.type == Offset ? tr("3s sets the clock ahead, -3s sets it back, 0ms resets it")
                                                   : tr("For example 40us, 200ms or 3s"));
         connect(line, &QLineEdit::textChanged, this, &FaultPalette::refresh);
         connect(line, &QLineEdit::returnPressed, this, &FaultPalette::apply);
         editor = line;
     }
-    addRow(faultTableText(parameter.label), named(editor, u"faultArgument-"_s + toQString(type.name)));
+    addRow(model::faultTableText(parameter.label),
+           ui::named(editor, u"faultArgument-"_s + model::toQString(type.name)));
 }
 
 void FaultPalette::makeForm() {
@@ -253,7 +255,7 @@ void FaultPalette::updateVisibleRows() {
 /// Uses the selected replica as the target node and as the source of the link. Skips fields that the user is editing.
 void FaultPalette::syncSelection() {
     const NodeId node = m_view.selectedNode();
-    const QString number = node ? nodeDisplayName(node, m_index.tables()) : QString();
+    const QString number = node ? model::nodeDisplayName(node, m_index.tables()) : QString();
     if (!node || nodeSelectorOf(m_nodes) == number) return;
     if (!m_nodes->lineEdit()->hasFocus()) setNodes(m_nodes, number);
     if (m_from->lineEdit()->hasFocus() || m_to->lineEdit()->hasFocus()) return;
@@ -264,7 +266,8 @@ void FaultPalette::syncSelection() {
 std::string FaultPalette::commandLine(const Choice& choice) const {
     const QString link = nodeSelectorOf(m_from) + (m_bothWays->isChecked() ? u"<->"_s : u"->"_s) + nodeSelectorOf(m_to);
     const bool isLink = choice.type && choice.type->scope == FaultScope::Link;
-    QStringList words{toQString(choice.keyword), isLink ? link : nodeSelectorOf(m_nodes), toQString(choice.word)};
+    QStringList words{model::toQString(choice.keyword), isLink ? link : nodeSelectorOf(m_nodes),
+                      model::toQString(choice.word)};
     if (const auto editor = m_editors.find(choice.type ? choice.type->parameter.label : "");
         editor != m_editors.end()) {
         const auto* box = qobject_cast<QSpinBox*>(editor->second);
@@ -281,7 +284,7 @@ void FaultPalette::refresh() {
     const auto parsed = command::parse(commandLine(currentChoice()));
     m_preview->setText(QString::fromStdString(parsed ? command::format(*parsed) : commandLine(currentChoice())));
     m_apply->setText(m_tools->button(static_cast<int>(m_tool))->text());
-    const QString disabledReason = parsed ? m_sink.disabledReason(*parsed) : translated(parsed.error());
+    const QString disabledReason = parsed ? m_sink.disabledReason(*parsed) : model::translated(parsed.error());
     m_apply->setEnabled(disabledReason.isEmpty());
     m_apply->setToolTip(disabledReason.isEmpty() ? m_preview->text() : disabledReason);
 }
@@ -313,6 +316,6 @@ void FaultPalette::refreshNow() {
     refresh();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_fault_palette.cpp"

@@ -16,12 +16,13 @@ class QLabel;
 class QPushButton;
 class QToolButton;
 
-namespace qs::app {
+namespace qs::views {
 
 class FaultPalette : public QWidget {
     Q_OBJECT
 public:
-    FaultPalette(const TraceIndex& index, const ViewState& view, CommandSink& sink, QWidget* parent = nullptr);
+    FaultPalette(const model::TraceIndex& index, const model::ViewState& view, model::CommandSink& sink,
+                 QWidget* parent = nullptr);
     ~FaultPalette() override;
 
     void selectTool(FaultCategory tool);
@@ -56,9 +57,9 @@ private:
     void removeUnsupportedChoices();
     std::string commandLine(const Choice& choice) const;
 
-    const TraceIndex& m_index;
-    const ViewState& m_view;
-    CommandSink& m_sink;
+    const model::TraceIndex& m_index;
+    const model::ViewState& m_view;
+    model::CommandSink& m_sink;
     FaultCategory m_tool = FaultCategory::Cut;
     bool m_hasCheckedSupport = false;
     QButtonGroup* m_tools;
@@ -76,4 +77,4 @@ private:
     QPushButton* m_apply;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

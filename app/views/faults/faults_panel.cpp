@@ -5,31 +5,31 @@
 #include "app/views/faults/active_fault_list.h"
 #include "app/views/faults/fault_palette.h"
 
-namespace qs::app {
+namespace qs::views {
 
-FaultsPanel::FaultsPanel(const ViewContext& context, QWidget* parent)
-    : StableScrollArea(parent),
+FaultsPanel::FaultsPanel(const model::ViewContext& context, QWidget* parent)
+    : ui::StableScrollArea(parent),
       m_index(context.run.index),
       m_live(context.live),
       m_palette(new FaultPalette(context.run.index, context.run.viewState, context.sink)),
       m_active(new ActiveFaultList(context.sink)) {
     auto* both = new QWidget;
-    vbox(both, panelMargins(), {m_active, m_palette, Spacer{}})->setSpacing(16);
+    ui::vbox(both, panelMargins(), {m_active, m_palette, ui::Spacer{}})->setSpacing(16);
     setWidget(both);
     const auto refresh = [this] {
         if (isVisible()) refreshNow();
     };
-    connect(&m_index, &TraceIndex::updated, this, refresh);
-    connect(&m_index, &TraceIndex::cursorChanged, this, refresh);
-    connect(&m_live, &LiveStatus::ensembleFailed, this, refresh);
+    connect(&m_index, &model::TraceIndex::updated, this, refresh);
+    connect(&m_index, &model::TraceIndex::cursorChanged, this, refresh);
+    connect(&m_live, &model::LiveStatus::ensembleFailed, this, refresh);
     const auto refreshTrigger = [this, &live = context.live] {
         m_active->setArmedTriggerText(live.armedTriggerText());
     };
-    connect(&context.live, &LiveStatus::armedTriggerChanged, m_active, refreshTrigger);
-    connect(m_active, &ActiveFaultList::disarmRequested, &context.live, &LiveStatus::disarmTriggerRequested);
+    connect(&context.live, &model::LiveStatus::armedTriggerChanged, m_active, refreshTrigger);
+    connect(m_active, &ActiveFaultList::disarmRequested, &context.live, &model::LiveStatus::disarmTriggerRequested);
     refreshTrigger();
     refreshNow();
-    onEvent(this, QEvent::Show, [this] { refreshNow(); });
+    ui::onEvent(this, QEvent::Show, [this] { refreshNow(); });
 }
 
 void FaultsPanel::refreshNow() {
@@ -39,6 +39,6 @@ void FaultsPanel::refreshNow() {
     m_palette->refreshNow();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_faults_panel.cpp"

@@ -4,23 +4,23 @@
 #include "app/model/run/view_context.h"
 #include "app/ui/widgets/stable_scroll_area.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class FaultPalette;
 class ActiveFaultList;
 
-class FaultsPanel : public StableScrollArea {
+class FaultsPanel : public ui::StableScrollArea {
     Q_OBJECT
 public:
-    explicit FaultsPanel(const ViewContext& context, QWidget* parent = nullptr);
+    explicit FaultsPanel(const model::ViewContext& context, QWidget* parent = nullptr);
 
 private:
     void refreshNow();
 
-    const TraceIndex& m_index;
-    const LiveStatus& m_live;
+    const model::TraceIndex& m_index;
+    const model::LiveStatus& m_live;
     FaultPalette* m_palette;
     ActiveFaultList* m_active;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -2,7 +2,7 @@
 
 #include <QCoreApplication>
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -16,7 +16,7 @@ command::SetFault cutBetween(const command::NodeSelection& a, const command::Nod
     return command::inject(FaultKind::Cut, a, b, true);
 }
 
-std::vector<NodeId> nodesOf(const ClusterState& state) {
+std::vector<NodeId> nodesOf(const model::ClusterState& state) {
     std::vector<NodeId> out;
     for (const auto& [id, node] : state.nodes())
         out.push_back(id);
@@ -82,7 +82,8 @@ NetworkShapeText networkShapeText(NetworkShape shape) {
     return {};
 }
 
-NetworkShapePlan planNetworkShape(NetworkShape shape, const ClusterState& state, const CommandSink& sink) {
+NetworkShapePlan planNetworkShape(NetworkShape shape, const model::ClusterState& state,
+                                  const model::CommandSink& sink) {
     const std::vector<NodeId> nodes = nodesOf(state);
     const std::size_t n = nodes.size();
     const std::size_t minNodes = minNodeCountOf(shape);
@@ -119,7 +120,7 @@ NetworkShapePlan planNetworkShape(NetworkShape shape, const ClusterState& state,
     return refusal.isEmpty() ? out : NetworkShapePlan{{}, refusal};
 }
 
-std::optional<DetectedNetworkShape> detectRingOrChain(const TraceIndex& index) {
+std::optional<DetectedNetworkShape> detectRingOrChain(const model::TraceIndex& index) {
     const std::vector<NodeId> nodes = nodesOf(index.shownState());
     const std::size_t n = nodes.size();
     const auto find = [&](NetworkShape shape) -> std::optional<DetectedNetworkShape> {
@@ -140,4 +141,4 @@ std::optional<DetectedNetworkShape> detectRingOrChain(const TraceIndex& index) {
     return n > 3 ? find(NetworkShape::Ring) : std::nullopt;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

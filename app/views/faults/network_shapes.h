@@ -10,7 +10,7 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/store/command_sink.h"
 
-namespace qs::app {
+namespace qs::views {
 
 enum class NetworkShape { IsolatedLeader, Partition, Bridge, Ring, Chain };
 inline constexpr std::array NetworkShapes{NetworkShape::IsolatedLeader, NetworkShape::Partition, NetworkShape::Bridge,
@@ -30,12 +30,12 @@ struct NetworkShapePlan {
     QString disabledReason;  ///< Why the shape is unavailable.
 };
 /// Returns the commands for `shape`. `sink` decides whether the backend can currently run them.
-NetworkShapePlan planNetworkShape(NetworkShape shape, const ClusterState& state, const CommandSink& sink);
+NetworkShapePlan planNetworkShape(NetworkShape shape, const model::ClusterState& state, const model::CommandSink& sink);
 struct DetectedNetworkShape {
     NetworkShape shape = NetworkShape::Ring;
     int additionalCutLinkCount = 0;  ///< Number of additional links that are cut in one or both directions.
 };
 /// Returns the ring or chain that the cut links form, or nullopt if they form neither.
-std::optional<DetectedNetworkShape> detectRingOrChain(const TraceIndex& index);
+std::optional<DetectedNetworkShape> detectRingOrChain(const model::TraceIndex& index);
 
-}  // namespace qs::app
+}  // namespace qs::views

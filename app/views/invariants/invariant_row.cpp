@@ -11,7 +11,7 @@
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -82,12 +82,12 @@ private:
 };
 
 void InvariantIcon::paintEvent(QPaintEvent*) {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF disc = QRectF(rect()).adjusted(1.5, 1.5, -1.5, -1.5);
     const QColor color = stateColor(m_state, theme);
-    drawEllipse(painter, QPen(color, 1.5), isChecked(m_state) ? QBrush(color) : QBrush(Qt::NoBrush), disc);
+    ui::drawEllipse(painter, QPen(color, 1.5), isChecked(m_state) ? QBrush(color) : QBrush(Qt::NoBrush), disc);
     const QPointF c = disc.center();
     if (m_state == InvariantState::NotObservable) painter.drawLine(c - QPointF(3.5, 0), c + QPointF(3.5, 0));
     painter.setPen(QPen(theme.surface, 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
@@ -102,22 +102,22 @@ void InvariantIcon::paintEvent(QPaintEvent*) {
 InvariantRow::InvariantRow(QWidget* parent)
     : QWidget(parent),
       m_icon(new InvariantIcon(this)),
-      m_name(new WrappedLabel(this)),
-      m_stateLabel(named(new Label(this), u"invariantState"_s)),
-      m_messageLabel(muted(named(new WrappedLabel(this), u"invariantMessage"_s))),
-      m_jump(named(new QPushButton(tr("Show"), this), u"invariantJump"_s)) {
+      m_name(new ui::WrappedLabel(this)),
+      m_stateLabel(ui::named(new ui::Label(this), u"invariantState"_s)),
+      m_messageLabel(ui::muted(ui::named(new ui::WrappedLabel(this), u"invariantMessage"_s))),
+      m_jump(ui::named(new QPushButton(tr("Show"), this), u"invariantJump"_s)) {
     m_jump->setToolTip(tr("Select the violating record in the Events panel"));
 
-    auto* heading = hbox({{m_name, 1}, {m_stateLabel, 0, Qt::AlignTop}});
+    auto* heading = ui::hbox({{m_name, 1}, {m_stateLabel, 0, Qt::AlignTop}});
     heading->setSpacing(6);
-    auto* textColumn = vbox(nullptr, {heading, m_messageLabel, {m_jump, 0, Qt::AlignLeft}});
+    auto* textColumn = ui::vbox(nullptr, {heading, m_messageLabel, {m_jump, 0, Qt::AlignLeft}});
     textColumn->setSpacing(2);
-    hbox(this, NoMargins, {{m_icon, 0, Qt::AlignTop}, {textColumn, 1}})->setSpacing(8);
+    ui::hbox(this, ui::NoMargins, {{m_icon, 0, Qt::AlignTop}, {textColumn, 1}})->setSpacing(8);
     connect(m_jump, &QPushButton::clicked, this, [this] {
         if (m_violation) emit jumpToRecordRequested(m_violation->recordSeq);
     });
     refresh();
-    onEvent(this, QEvent::PaletteChange, [this] { refresh(); });
+    ui::onEvent(this, QEvent::PaletteChange, [this] { refresh(); });
 }
 
 void InvariantRow::setStatus(const trace::CheckerStatus& status) {
@@ -132,7 +132,7 @@ void InvariantRow::setViolation(const trace::Violation& violation) {
 }
 
 void InvariantRow::refresh() {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     m_icon->setState(state());
     QFont font = m_name->font();
     font.setBold(state() == InvariantState::Violated);
@@ -143,7 +143,7 @@ void InvariantRow::refresh() {
     colored.setColor(QPalette::WindowText, isChecked(state()) ? stateColor(state(), theme) : theme.mutedText);
     m_stateLabel->setPalette(colored);
     const QString description = tr("%1 %2").arg(translateInvariant(m_status.description), checkCountText(m_status));
-    const QString sentence = m_violation ? translated(m_violation->text) : description;
+    const QString sentence = m_violation ? model::translated(m_violation->text) : description;
     m_messageLabel->setWrappedText(sentence);
     // The tooltip describes the invariant. The message below the name appears only for a violation.
     m_messageLabel->setVisible(m_violation.has_value());
@@ -158,6 +158,6 @@ void InvariantRow::refresh() {
     setToolTip(description + u"\n\n"_s + counts);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_invariant_row.cpp"

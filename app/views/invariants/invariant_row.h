@@ -10,10 +10,13 @@
 class QLabel;
 class QPushButton;
 
-namespace qs::app {
+namespace qs::ui {
+class WrappedLabel;
+}
+
+namespace qs::views {
 
 class InvariantIcon;
-class WrappedLabel;
 
 enum class InvariantState { NotExercised, NotObservable, Holds, Violated };
 InvariantState invariantState(const trace::CheckerStatus& status);
@@ -41,10 +44,10 @@ private:
     trace::CheckerStatus m_status;
     std::optional<trace::Violation> m_violation;
     InvariantIcon* m_icon;
-    WrappedLabel* m_name;
+    ui::WrappedLabel* m_name;
     QLabel* m_stateLabel;
-    WrappedLabel* m_messageLabel;
+    ui::WrappedLabel* m_messageLabel;
     QPushButton* m_jump;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -10,17 +10,17 @@
 #include "app/ui/widgets/stable_scroll_area.h"
 #include "app/views/invariants/invariant_row.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
 InvariantsPanel::InvariantsPanel(QWidget* parent)
     : QWidget(parent),
-      m_summary(named(wrappingLabel(this), u"invariantSummary"_s)),
-      m_scroll(new StableScrollArea(this)),
-      m_empty(wrappingLabel(tr("Invariants appear here once the ensemble is running."), nullptr)),
-      m_untested(makeToolButton(u"invariantsUntested"_s, {}, {}, nullptr)),
-      m_column(vbox(new QWidget, m_scroll->panelMargins(), {m_empty, m_untested, Spacer{}})) {
+      m_summary(ui::named(ui::wrappingLabel(this), u"invariantSummary"_s)),
+      m_scroll(new ui::StableScrollArea(this)),
+      m_empty(ui::wrappingLabel(tr("Invariants appear here once the ensemble is running."), nullptr)),
+      m_untested(ui::makeToolButton(u"invariantsUntested"_s, {}, {}, nullptr)),
+      m_column(ui::vbox(new QWidget, m_scroll->panelMargins(), {m_empty, m_untested, ui::Spacer{}})) {
     m_summary->setContentsMargins(16, 0, 16, 8);
     m_summary->setTextFormat(Qt::RichText);
     m_summary->hide();
@@ -28,30 +28,30 @@ InvariantsPanel::InvariantsPanel(QWidget* parent)
     m_column->setSizeConstraint(QLayout::SetMinimumSize);
     m_untested->setCheckable(true);
     m_untested->setAutoRaise(true);
-    m_untested->setIcon(lineIcon(Icon::Forward));
+    m_untested->setIcon(ui::lineIcon(ui::Icon::Forward));
     m_untested->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_untested->hide();
     connect(m_untested, &QToolButton::toggled, this, [this](bool on) {
-        m_untested->setIcon(lineIcon(on ? Icon::DropDown : Icon::Forward));
+        m_untested->setIcon(ui::lineIcon(on ? ui::Icon::DropDown : ui::Icon::Forward));
         for (const auto& [id, row] : m_rows)
             positionRow(*row);
     });
     m_scroll->setWidget(m_column->parentWidget());
-    vbox(this, NoMargins, {m_summary, m_scroll})->setSpacing(0);
-    onEvent(this, QEvent::PaletteChange, [this] {
+    ui::vbox(this, ui::NoMargins, {m_summary, m_scroll})->setSpacing(0);
+    ui::onEvent(this, QEvent::PaletteChange, [this] {
         if (!m_rows.empty()) updateSummary();
     });
-    onEvent(this, QEvent::Show, [this] {
+    ui::onEvent(this, QEvent::Show, [this] {
         if (m_index) updateFromIndex();
     });
 }
 
-void InvariantsPanel::setTraceIndex(const TraceIndex& index) {
+void InvariantsPanel::setTraceIndex(const model::TraceIndex& index) {
     m_index = &index;
-    connect(&index, &TraceIndex::updated, this, [this] {
+    connect(&index, &model::TraceIndex::updated, this, [this] {
         if (isVisible()) updateFromIndex();
     });
-    connect(&index, &TraceIndex::cursorChanged, this, [this] { setViewingHistory(!m_index->isLive()); });
+    connect(&index, &model::TraceIndex::cursorChanged, this, [this] { setViewingHistory(!m_index->isLive()); });
     updateFromIndex();
     setViewingHistory(!index.isLive());
 }
@@ -119,7 +119,7 @@ void InvariantsPanel::addViolations(const std::vector<trace::Violation>& violati
 }
 
 void InvariantsPanel::updateSummary() {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     const auto countOf = [this](InvariantState state) {
         return static_cast<int>(
             std::ranges::count_if(m_rows, [state](const auto& row) { return row.second->state() == state; }));
@@ -149,6 +149,6 @@ void InvariantsPanel::updateSummary() {
     m_untested->setVisible(waiting + unobservable > 0);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_invariants_panel.cpp"

@@ -13,10 +13,13 @@ class QLabel;
 class QToolButton;
 class QVBoxLayout;
 
-namespace qs::app {
+namespace qs::ui {
+class StableScrollArea;
+}
+
+namespace qs::views {
 
 class InvariantRow;
-class StableScrollArea;
 
 class InvariantsPanel : public QWidget {
     Q_OBJECT
@@ -24,7 +27,7 @@ public:
     explicit InvariantsPanel(QWidget* parent = nullptr);
 
     /// Shows the invariants and violations in `index`, and keeps them up to date.
-    void setTraceIndex(const TraceIndex& index);
+    void setTraceIndex(const model::TraceIndex& index);
     void setCheckerStatuses(const std::vector<trace::CheckerStatus>& checks);
     /// Marks each affected invariant as violated and moves its row to the top. The row's button jumps to the first
     /// violation.
@@ -44,15 +47,15 @@ private:
     void updateSummary();
 
     QLabel* m_summary;
-    StableScrollArea* m_scroll;
+    ui::StableScrollArea* m_scroll;
     QLabel* m_empty;
     QToolButton* m_untested;  ///< Expands and collapses the untested rows.
     QVBoxLayout* m_column;
     /// The source of the invariants and violations. Null until setTraceIndex() is called.
-    const TraceIndex* m_index = nullptr;
+    const model::TraceIndex* m_index = nullptr;
     std::map<std::string, InvariantRow*> m_rows;
     bool m_viewingHistory = false;
     std::size_t m_violationsRead = 0;  ///< Number of violations already read from the index.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -12,7 +12,7 @@
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/slot_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -21,18 +21,18 @@ class Inbox {
     Q_DECLARE_TR_FUNCTIONS(Inbox)
 };
 
-bool carriesTxnAbout(const trace::MessageSent& message, const std::string& pattern, const TraceIndex& index) {
+bool carriesTxnAbout(const trace::MessageSent& message, const std::string& pattern, const model::TraceIndex& index) {
     return message.txn() && tree::affectsPath(index.tables().txn(message.txn())->body, pattern);
 }
 
-bool holdMatches(const Fault& hold, const InboxItem& item, const TraceIndex& index) {
+bool holdMatches(const Fault& hold, const InboxItem& item, const model::TraceIndex& index) {
     if (hold.from != item.sender || hold.to != item.node) return false;
     if (hold.messageKind() && hold.messageKind() != item.message.kind) return false;
     if (hold.zxid() && hold.zxid() != item.message.zxid()) return false;
     return hold.text.empty() || carriesTxnAbout(item.message, hold.text, index);
 }
 
-const Fault* holdOf(const InboxItem& item, const TraceIndex& index) {
+const Fault* holdOf(const InboxItem& item, const model::TraceIndex& index) {
     const auto holds = index.shownState().faults().of(FaultKind::Hold);
     const auto it = std::ranges::find_if(holds, [&](const Fault& hold) { return holdMatches(hold, item, index); });
     return it == holds.end() ? nullptr : &*it;
@@ -61,10 +61,10 @@ bool isRepeated(MessageKind kind) {
 
 /// Returns a selector that matches only the message in `item`. If another message could have the same sender, receiver,
 /// kind and zxid, the selector also names the item's MessageSent record.
-command::MessageSelector uniqueSelector(const InboxItem& item, const TraceIndex& index) {
+command::MessageSelector uniqueSelector(const InboxItem& item, const model::TraceIndex& index) {
     command::MessageSelector out = selectorByContent(item);
     const auto isIdentical = [&item](const auto& f) {
-        const InFlightMessage& flight = f.second;
+        const model::InFlightMessage& flight = f.second;
         return f.first != item.sentSeq && flight.from == item.sender && flight.message.to == item.node &&
                flight.message.kind == item.message.kind && flight.message.zxid() == item.message.zxid();
     };
@@ -78,11 +78,11 @@ command::MessageSelector uniqueSelector(const InboxItem& item, const TraceIndex&
 
 /// Returns a selector for the message in `item`, which is first in its connection's queue. If a message of the same
 /// kind is held on another connection of the same link, the selector also names the item's MessageSent record.
-command::MessageSelector queueHeadSelector(const InboxItem& item, const TraceIndex& index) {
+command::MessageSelector queueHeadSelector(const InboxItem& item, const model::TraceIndex& index) {
     command::MessageSelector out = selectorOf(item);
     const bool isAmbiguous =
         std::any_of(index.inFlightMessages().begin(), index.inFlightMessages().end(), [&item](const auto& f) {
-            const InFlightMessage& flight = f.second;
+            const model::InFlightMessage& flight = f.second;
             return flight.isBlocked && flight.from == item.sender && flight.message.to == item.node &&
                    flight.message.kind == item.message.kind && flight.message.connection != item.message.connection;
         });
@@ -106,20 +106,21 @@ using Lane = std::tuple<NodeId, trace::Channel, std::uint64_t>;
 
 /// Returns true if a Paxos timer appears to be canceled. The trace does not record cancellations, so a timer counts as
 /// canceled if it is overdue or if a quorum has already accepted the ballot that it would resend.
-bool wasCancelled(TimerKind kind, const TimerState& timer, NodeId node, const TraceIndex& index) {
+bool wasCancelled(TimerKind kind, const model::TimerState& timer, NodeId node, const model::TraceIndex& index) {
     const TimerPurpose purpose = typeOf(kind).purpose;
     if (purpose != TimerPurpose::Retransmission && purpose != TimerPurpose::Retry) return false;
     if (timer.dueAt < index.now()) return true;
     if (purpose != TimerPurpose::Retransmission || !traitsOf(index.settings().protocol).hasRoles) return false;
 
-    const PaxosState& paxos = index.shownState().paxos();
-    const PaxosNodeState& view = paxos.node(node);
+    const model::PaxosState& paxos = index.shownState().paxos();
+    const model::PaxosNodeState& view = paxos.node(node);
     const auto ballot = paxos.ballots().find(view.ballot);
     return view.learnedValue.index != 0 && ballot != paxos.ballots().end() &&
            paxos.rules().isQuorum(ballot->second.acceptedBy);
 }
 
-InboxItem::State stateOf(const InFlightMessage& flight, const InboxItem& item, bool first, const TraceIndex& index) {
+InboxItem::State stateOf(const model::InFlightMessage& flight, const InboxItem& item, bool first,
+                         const model::TraceIndex& index) {
     using enum InboxItem::State;
     if (!flight.isBlocked) {
         if (index.node(item.node).isFrozen && flight.endAt <= index.now()) return ArrivedAtFrozenNode;
@@ -131,7 +132,7 @@ InboxItem::State stateOf(const InFlightMessage& flight, const InboxItem& item, b
 
 }  // namespace
 
-std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewState& view) {
+std::vector<InboxItem> inboxOf(const model::TraceIndex& index, NodeId node, const model::ViewState& view) {
     std::vector<InboxItem> out;
     std::set<Lane> begun;
     for (const auto& [sent, flight] : index.inFlightMessages()) {
@@ -148,9 +149,9 @@ std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewS
         item.state = stateOf(flight, item, first, index);
         if (view.isMessageKindShown(item.message.kind) || flight.isBlocked) out.push_back(item);
     }
-    const NodeState& self = index.node(node);
+    const model::NodeState& self = index.node(node);
     for (const auto& [kind, timer] : self.timers) {
-        if (!isTimerActiveInRole(kind, self) || wasCancelled(kind, timer, node, index)) continue;
+        if (!model::isTimerActiveInRole(kind, self) || wasCancelled(kind, timer, node, index)) continue;
         InboxItem item;
         item.node = node;
         item.timerKind = kind;
@@ -164,13 +165,13 @@ std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewS
 
 // --- Actions -------------------------------------------------------------------------------------------------------
 
-InboxAction deliverAction(const InboxItem& item, const TraceIndex& index) {
+InboxAction deliverAction(const InboxItem& item, const model::TraceIndex& index) {
     using enum InboxItem::State;
     switch (item.state) {
         case Held:
             return {command::Deliver{queueHeadSelector(item, index)}};
         case InFlight:
-            return {deliverCommand(item.sender, item.message, item.sentSeq)};
+            return {model::deliverCommand(item.sender, item.message, item.sentSeq)};
         case ArrivedAtFrozenNode:
             return {{}, Inbox::tr("The message has arrived, but the frozen process cannot read it.")};
         case QueuedInFlight:
@@ -197,7 +198,7 @@ InboxAction holdAction(const InboxItem& item) {
     return {command::hold(selectorByContent(item))};
 }
 
-InboxAction releaseAction(const InboxItem& item, const TraceIndex& index) {
+InboxAction releaseAction(const InboxItem& item, const model::TraceIndex& index) {
     using enum InboxItem::State;
     if (item.state == TimerHeld) return {command::clear(FaultKind::Timers, command::selectNode(item.node))};
     if (item.state == OnCutLink)
@@ -214,7 +215,7 @@ bool isLossOutsideFaultModel(const InboxItem& item) {
     return !trace::isLossy(item.message.channel);
 }
 
-InboxAction dropAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel) {
+InboxAction dropAction(const InboxItem& item, const model::TraceIndex& index, bool allowOutOfModel) {
     if (item.isTimer()) return {{}, messagesOnlyReason()};
     if (item.state == InboxItem::State::ArrivedAtFrozenNode)
         return {{}, Inbox::tr("The message has already arrived and cannot be dropped.")};
@@ -222,45 +223,46 @@ InboxAction dropAction(const InboxItem& item, const TraceIndex& index, bool allo
     return {command::Drop{uniqueSelector(item, index)}};
 }
 
-InboxAction duplicateAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel) {
+InboxAction duplicateAction(const InboxItem& item, const model::TraceIndex& index, bool allowOutOfModel) {
     if (item.isTimer()) return {{}, messagesOnlyReason()};
     if (item.state == InboxItem::State::ArrivedAtFrozenNode) return {{}, Inbox::tr("The message has already arrived.")};
     if (isLossOutsideFaultModel(item) && !allowOutOfModel) return {{}, outOfModelReason()};
     return {command::Duplicate{uniqueSelector(item, index)}};
 }
 
-InboxAction disableIfNotPermitted(const InboxAction& action, const CommandSink& sink) {
+InboxAction disableIfNotPermitted(const InboxAction& action, const model::CommandSink& sink) {
     const QString reason = action.command ? sink.disabledReason(*action.command) : QString();
     return reason.isEmpty() ? action : InboxAction{{}, reason};
 }
 
 // --- Text ----------------------------------------------------------------------------------------------------------
 
-QString inboxItemText(const InboxItem& item, const TraceIndex& index) {
+QString inboxItemText(const InboxItem& item, const model::TraceIndex& index) {
     if (item.isTimer()) {
         if (typeOf(item.timerKind).purpose == TimerPurpose::Retransmission) return Inbox::tr("timer: resend");
-        return Inbox::tr("timer %1").arg(toQString(item.timerKind));
+        return Inbox::tr("timer %1").arg(model::toQString(item.timerKind));
     }
 
     const trace::MessageSent& m = item.message;
     if (const auto* vote = m.vote()) {
         if (vote->senderRole != trace::Role::Looking)
             return Inbox::tr("node %1 already leads").arg(vote->voteFor.value);
-        return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(toQString(vote->voteFor)).arg(vote->round)
+        return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(model::toQString(vote->voteFor)).arg(vote->round)
                              : Inbox::tr("leader query");
     }
-    if (const auto* ballot = m.ballot()) return ballotMessageText(m.kind, *ballot, index.tables());
-    QString out = toQString(m.kind);
-    if (m.slot()) return (out + u' ' + slotMessageDetail(m.kind, *m.slot(), index.tables())).trimmed();
-    if (m.zxid() != Zxid{}) out += u' ' + toQString(m.zxid());
-    if (m.txn()) out += u' ' + TxnText::describe(index.tables().txn(m.txn())->body);
+    if (const auto* ballot = m.ballot()) return model::ballotMessageText(m.kind, *ballot, index.tables());
+    QString out = model::toQString(m.kind);
+    if (m.slot()) return (out + u' ' + model::slotMessageDetail(m.kind, *m.slot(), index.tables())).trimmed();
+    if (m.zxid() != Zxid{}) out += u' ' + model::toQString(m.zxid());
+    if (m.txn()) out += u' ' + model::TxnText::describe(index.tables().txn(m.txn())->body);
     return out;
 }
 
-QString inboxRouteText(const InboxItem& item, const TraceIndex& index) {
-    const QString node = nodePhrase(item.node, index.tables());
-    return item.isTimer() ? node
-                          : Inbox::tr("%1 to %2", "a message").arg(nodePhrase(item.sender, index.tables()), node);
+QString inboxRouteText(const InboxItem& item, const model::TraceIndex& index) {
+    const QString node = model::nodePhrase(item.node, index.tables());
+    return item.isTimer()
+               ? node
+               : Inbox::tr("%1 to %2", "a message").arg(model::nodePhrase(item.sender, index.tables()), node);
 }
 
 QString inboxStateText(const InboxItem& item, VirtualTime now) {
@@ -269,7 +271,7 @@ QString inboxStateText(const InboxItem& item, VirtualTime now) {
     switch (item.state) {
         case InFlight:
         case QueuedInFlight:
-            return Inbox::tr("%1 left").arg(toQString(left));
+            return Inbox::tr("%1 left").arg(model::toQString(left));
         case ArrivedAtFrozenNode:
             return Inbox::tr("unread: frozen");
         case Held:
@@ -279,9 +281,9 @@ QString inboxStateText(const InboxItem& item, VirtualTime now) {
         case OnCutLink:
             return Inbox::tr("link is cut");
         case TimerRunning:
-            return left.us > 0 ? Inbox::tr("%1 left").arg(toQString(left)) : Inbox::tr("reset");
+            return left.us > 0 ? Inbox::tr("%1 left").arg(model::toQString(left)) : Inbox::tr("reset");
         case TimerHeld:
-            return left.us > 0 ? Inbox::tr("held, %1 left").arg(toQString(left)) : Inbox::tr("held");
+            return left.us > 0 ? Inbox::tr("held, %1 left").arg(model::toQString(left)) : Inbox::tr("held");
     }
     return {};
 }
@@ -292,11 +294,11 @@ bool holdsAllMessages(const Fault& fault) {
     return fault.kind == FaultKind::Hold && !fault.messageKind() && !fault.zxid() && fault.text.empty();
 }
 
-bool isManualDelivery(const TraceIndex& index) {
+bool isManualDelivery(const model::TraceIndex& index) {
     const trace::ActiveFaults& faults = index.shownState().faults();
     const std::size_t nodes = index.nodes().size();
     return std::cmp_equal(std::ranges::count_if(faults.all(), holdsAllMessages), nodes * (nodes - 1)) &&
            faults.of(FaultKind::Timers).size() == nodes;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -12,7 +12,7 @@
 #include "app/model/store/view_state.h"
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::views {
 
 struct InboxItem {
     enum class State {
@@ -39,27 +39,27 @@ struct InboxItem {
 
 /// Returns the messages to `node` in the order they were sent, followed by the node's timers. Messages of a kind that
 /// the view filters out are included only if they are held or queued on a cut link.
-std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewState& view);
+std::vector<InboxItem> inboxOf(const model::TraceIndex& index, NodeId node, const model::ViewState& view);
 
 /// An action on an inbox item: either a command or the reason why the action is unavailable.
 struct InboxAction {
     std::optional<command::Command> command = {};
     QString disabledReason = {};  ///< Empty if `command` is set.
 };
-InboxAction deliverAction(const InboxItem& item, const TraceIndex& index);
+InboxAction deliverAction(const InboxItem& item, const model::TraceIndex& index);
 InboxAction holdAction(const InboxItem& item);
-InboxAction releaseAction(const InboxItem& item, const TraceIndex& index);
+InboxAction releaseAction(const InboxItem& item, const model::TraceIndex& index);
 /// Returns the action that drops the message. `allowOutOfModel` permits the drop even if it is outside the fault model.
-InboxAction dropAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel);
-InboxAction duplicateAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel);
+InboxAction dropAction(const InboxItem& item, const model::TraceIndex& index, bool allowOutOfModel);
+InboxAction duplicateAction(const InboxItem& item, const model::TraceIndex& index, bool allowOutOfModel);
 bool isLossOutsideFaultModel(const InboxItem& item);
 /// Returns `action`, or a disabled action if `sink` rejects the command.
-InboxAction disableIfNotPermitted(const InboxAction& action, const CommandSink& sink);
+InboxAction disableIfNotPermitted(const InboxAction& action, const model::CommandSink& sink);
 
 /// Describes the item, such as "PROPOSAL 1:5 create /a", "vote for 3, round 2" or "timer syncLimit".
-QString inboxItemText(const InboxItem& item, const TraceIndex& index);
+QString inboxItemText(const InboxItem& item, const model::TraceIndex& index);
 /// Returns the sender and receiver of a message, such as "P2 to A2", or the node of a timer.
-QString inboxRouteText(const InboxItem& item, const TraceIndex& index);
+QString inboxRouteText(const InboxItem& item, const model::TraceIndex& index);
 /// Describes the item's state, such as "0.006 s left".
 QString inboxStateText(const InboxItem& item, VirtualTime now);
 
@@ -67,6 +67,6 @@ QString inboxStateText(const InboxItem& item, VirtualTime now);
 /// zxid or path.
 bool holdsAllMessages(const Fault& fault);
 /// Returns true if all messages and timers are held.
-bool isManualDelivery(const TraceIndex& index);
+bool isManualDelivery(const model::TraceIndex& index);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,9 +8,9 @@
 #include "app/model/text/protocol_presenter.h"
 #include "app/views/common/message_style.h"
 
-namespace qs::app {
+namespace qs::views {
 
-InboxModel::InboxModel(const TraceIndex& index, const ViewState& view, Grouping grouping)
+InboxModel::InboxModel(const model::TraceIndex& index, const model::ViewState& view, Grouping grouping)
     : m_index(index), m_view(view), m_grouping(grouping) {
     refresh();
 }
@@ -118,7 +118,7 @@ int InboxModel::rowCount(const QModelIndex& parent) const {
 }
 
 QString InboxModel::nodeSummary(const QModelIndex& index) const {
-    const QString node = nodeDisplayName(nodeAt(index), m_index.tables());
+    const QString node = model::nodeDisplayName(nodeAt(index), m_index.tables());
     if (!m_index.node(nodeAt(index)).isAlive) return tr("Node %1: crashed").arg(node);
     const int messages = messageCount(index);
     const auto timers =
@@ -137,32 +137,33 @@ QVariant InboxModel::data(const QModelIndex& index, int role) const {
     if (index.column() == StateColumn) return inboxStateText(*item, m_index.now());
     if (item->isTimer()) {
         if (index.column() == TypeColumn) return tr("timer");
-        return index.column() == DetailColumn ? toQString(item->timerKind) : QString();
+        return index.column() == DetailColumn ? model::toQString(item->timerKind) : QString();
     }
     const trace::MessageSent& message = item->message;
     switch (index.column()) {
         case TypeColumn:
-            return role == Qt::ToolTipRole ? toQString(message.kind) : messageName(message);
+            return role == Qt::ToolTipRole ? model::toQString(message.kind) : messageName(message);
         case FromColumn:
-            return nodeDisplayName(item->sender, m_index.tables());
+            return model::nodeDisplayName(item->sender, m_index.tables());
         case ZxidColumn:
-            return message.zxid() == Zxid{} ? QString()
-                                            : toQString(formatPosition(m_index.settings().protocol, message.zxid()));
+            return message.zxid() == Zxid{}
+                       ? QString()
+                       : model::toQString(formatPosition(m_index.settings().protocol, message.zxid()));
         default:
             break;
     }
     if (rowCount(index.siblingAtColumn(0)) > 0)
         return tr("%n message(s)", nullptr, rowCount(index.siblingAtColumn(0)) + 1);
-    if (message.txn()) return TxnText::describe(m_index.tables().txn(message.txn())->body);
+    if (message.txn()) return model::TxnText::describe(m_index.tables().txn(message.txn())->body);
     return message.vote() ? inboxItemText(*item, m_index) : QString();
 }
 
 QVariant InboxModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    const QString position = txnIdTitle(presenterOf(m_index).txnNotation());
+    const QString position = model::txnIdTitle(model::presenterOf(m_index).txnNotation());
     return QStringList{tr("Type"), tr("From"), position, tr("Time"), tr("Detail")}.value(section);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_inbox_model.cpp"

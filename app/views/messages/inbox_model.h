@@ -7,7 +7,7 @@
 
 #include "app/views/messages/inbox.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class InboxModel : public QAbstractItemModel {
     Q_OBJECT
@@ -19,7 +19,7 @@ public:
         None,  ///< A flat list with one column: all messages in the order they were sent, then all timers.
     };
 
-    InboxModel(const TraceIndex& index, const ViewState& view, Grouping grouping = Grouping::ByNode);
+    InboxModel(const model::TraceIndex& index, const model::ViewState& view, Grouping grouping = Grouping::ByNode);
 
     /// Updates the rows to the displayed time. Rows that still exist keep their selection and focus.
     void refresh() { merge(m_root, {}, currentRows()); }
@@ -59,10 +59,10 @@ private:
     const Row& rowAt(const QModelIndex& index) const;
     QString nodeSummary(const QModelIndex& index) const;
 
-    const TraceIndex& m_index;
-    const ViewState& m_view;
+    const model::TraceIndex& m_index;
+    const model::ViewState& m_view;
     const Grouping m_grouping;
     Row m_root;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

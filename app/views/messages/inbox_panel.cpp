@@ -5,25 +5,25 @@
 #include "app/ui/style/event_watcher.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::views {
 
-InboxPanel::InboxPanel(const TraceIndex& index, const ViewState& view, LiveStatus& live, InboxModel::Grouping grouping,
-                       QWidget* parent)
+InboxPanel::InboxPanel(const model::TraceIndex& index, const model::ViewState& view, model::LiveStatus& live,
+                       InboxModel::Grouping grouping, QWidget* parent)
     : QWidget(parent),
       m_model(index, view, grouping),
       m_manualDelivery(
-          named(new QCheckBox(tr("&Manual delivery: hold every message"), this), QStringLiteral("inboxByHand"))),
-      m_column(vbox(this, {16, 8, 16, 8}, {m_manualDelivery})) {
+          ui::named(new QCheckBox(tr("&Manual delivery: hold every message"), this), QStringLiteral("inboxByHand"))),
+      m_column(ui::vbox(this, {16, 8, 16, 8}, {m_manualDelivery})) {
     constexpr int RefreshIntervalMs = 100;
-    connect(&index, &TraceIndex::updated, this, [this] {
+    connect(&index, &model::TraceIndex::updated, this, [this] {
         if (isVisible()) m_refreshTimer.startIfIdle(RefreshIntervalMs);
     });
-    connect(&index, &TraceIndex::cursorChanged, this, &InboxPanel::refreshNow);
-    connect(&view, &ViewState::messageFilterChanged, this, &InboxPanel::refreshNow);
-    connect(&live, &LiveStatus::refreshRequested, this, &InboxPanel::refreshNow);
-    connect(&live, &LiveStatus::playbackChanged, this, &InboxPanel::refreshControls);
-    connect(m_manualDelivery, &QCheckBox::clicked, &live, &LiveStatus::manualDeliveryRequested);
-    onEvent(this, QEvent::Show, [this] { refreshNow(); });
+    connect(&index, &model::TraceIndex::cursorChanged, this, &InboxPanel::refreshNow);
+    connect(&view, &model::ViewState::messageFilterChanged, this, &InboxPanel::refreshNow);
+    connect(&live, &model::LiveStatus::refreshRequested, this, &InboxPanel::refreshNow);
+    connect(&live, &model::LiveStatus::playbackChanged, this, &InboxPanel::refreshControls);
+    connect(m_manualDelivery, &QCheckBox::clicked, &live, &model::LiveStatus::manualDeliveryRequested);
+    ui::onEvent(this, QEvent::Show, [this] { refreshNow(); });
 }
 
 void InboxPanel::refreshNow() {
@@ -31,6 +31,6 @@ void InboxPanel::refreshNow() {
     refreshControls();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_inbox_panel.cpp"

@@ -12,7 +12,7 @@
 class QCheckBox;
 class QVBoxLayout;
 
-namespace qs::app {
+namespace qs::views {
 
 class InboxPanel : public QWidget {
     Q_OBJECT
@@ -20,8 +20,8 @@ public:
     void refreshNow();
 
 protected:
-    InboxPanel(const TraceIndex& index, const ViewState& view, LiveStatus& live, InboxModel::Grouping grouping,
-               QWidget* parent);
+    InboxPanel(const model::TraceIndex& index, const model::ViewState& view, model::LiveStatus& live,
+               InboxModel::Grouping grouping, QWidget* parent);
 
     /// Called after the model or the playback state has changed.
     virtual void refreshControls() = 0;
@@ -31,7 +31,7 @@ protected:
     QVBoxLayout* const m_column;
 
 private:
-    SingleShotTimer m_refreshTimer{this, &InboxPanel::refreshNow};
+    ui::SingleShotTimer m_refreshTimer{this, &InboxPanel::refreshNow};
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -14,30 +14,31 @@
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-NodeInboxPanel::NodeInboxPanel(const TraceIndex& index, ViewState& view, CommandSink& sink, LiveStatus& live,
-                               QWidget* parent)
+NodeInboxPanel::NodeInboxPanel(const model::TraceIndex& index, model::ViewState& view, model::CommandSink& sink,
+                               model::LiveStatus& live, QWidget* parent)
     : InboxPanel(index, view, live, InboxModel::Grouping::ByNode, parent),
       m_index(index),
       m_view(view),
       m_sink(sink),
       m_live(live),
-      m_outOfModel(named(new QCheckBox(tr("Allow dr&ops and duplicates (outside model)"), this), u"inboxOutside"_s)),
-      m_hint(named(wrappingLabel(this), u"inboxHint"_s)),
-      m_tree(named(new QTreeView(this), u"inbox"_s)) {
+      m_outOfModel(
+          ui::named(new QCheckBox(tr("Allow dr&ops and duplicates (outside model)"), this), u"inboxOutside"_s)),
+      m_hint(ui::named(ui::wrappingLabel(this), u"inboxHint"_s)),
+      m_tree(ui::named(new QTreeView(this), u"inbox"_s)) {
     m_outOfModel->setToolTip(
         tr("ZAB assumes reliable FIFO connections. Dropping or duplicating a single message breaks this assumption, so "
            "later violations are marked as outside the fault model."));
     m_column->addWidget(m_outOfModel);
-    if (!presenterOf(index).hasOrderedLinks()) m_outOfModel->hide();
+    if (!model::presenterOf(index).hasOrderedLinks()) m_outOfModel->hide();
     m_column->addWidget(m_hint);
     m_column->addWidget(m_tree, 1);
     setUpTree();
     addButtons();
-    connect(&m_view, &ViewState::selectionChanged, this, [this, known = quint64{0}]() mutable {
+    connect(&m_view, &model::ViewState::selectionChanged, this, [this, known = quint64{0}]() mutable {
         if (known == m_view.selectedRecord() || !isVisible()) return;
         known = m_view.selectedRecord();
         const QModelIndex row = m_model.indexOf(known);
@@ -68,9 +69,9 @@ void NodeInboxPanel::setUpTree() {
     for (int node = 0; node < m_model.rowCount(); ++node)
         m_tree->setFirstColumnSpanned(node, {}, true);
     m_tree->installEventFilter(this);
-    onEvent(this, QEvent::Resize, [this] {
+    ui::onEvent(this, QEvent::Resize, [this] {
         constexpr int MinWidthForDetails = 560;
-        m_tree->setColumnHidden(InboxModel::DetailColumn, width() < scaled(MinWidthForDetails));
+        m_tree->setColumnHidden(InboxModel::DetailColumn, width() < ui::scaled(MinWidthForDetails));
     });
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this, &NodeInboxPanel::onCurrentChanged);
     connect(m_tree, &QTreeView::doubleClicked, this, [this](const QModelIndex& row) {
@@ -126,7 +127,7 @@ void NodeInboxPanel::refreshControls() {
     const bool outOfModel = m_outOfModel->isChecked();
     const bool badge = outOfModel && !item->isTimer() && isLossOutsideFaultModel(*item);
     for (const Action action : {Drop, Duplicate})
-        m_buttons[action]->setIcon(badge ? lineIcon(Icon::Warning) : QIcon());
+        m_buttons[action]->setIcon(badge ? ui::lineIcon(ui::Icon::Warning) : QIcon());
     setButtonAction(Deliver, deliverAction(*item, m_index));
     setButtonAction(Hold, holdAction(*item));
     setButtonAction(Release, releaseAction(*item, m_index));
@@ -137,7 +138,7 @@ void NodeInboxPanel::refreshControls() {
 void NodeInboxPanel::setButtonAction(std::size_t action, const InboxAction& inboxAction) {
     const InboxAction& allowed = m_buttonActions[action] = disableIfNotPermitted(inboxAction, m_sink);
     m_buttons[action]->setEnabled(allowed.command.has_value());
-    m_buttons[action]->setToolTip(allowed.command ? commandText(*allowed.command) : allowed.disabledReason);
+    m_buttons[action]->setToolTip(allowed.command ? model::commandText(*allowed.command) : allowed.disabledReason);
 }
 
 void NodeInboxPanel::submit(std::size_t action) {
@@ -165,6 +166,6 @@ bool NodeInboxPanel::eventFilter(QObject*, QEvent* event) {
     return true;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_node_inbox_panel.cpp"

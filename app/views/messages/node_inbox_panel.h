@@ -10,13 +10,13 @@ class QLabel;
 class QPushButton;
 class QTreeView;
 
-namespace qs::app {
+namespace qs::views {
 
 class NodeInboxPanel : public InboxPanel {
     Q_OBJECT
 public:
-    NodeInboxPanel(const TraceIndex& index, ViewState& view, CommandSink& sink, LiveStatus& live,
-                   QWidget* parent = nullptr);
+    NodeInboxPanel(const model::TraceIndex& index, model::ViewState& view, model::CommandSink& sink,
+                   model::LiveStatus& live, QWidget* parent = nullptr);
 
 protected:
     void refreshControls() override;
@@ -32,10 +32,10 @@ private:
     void submit(std::size_t action);
     void openMenu(QPoint position);
 
-    const TraceIndex& m_index;
-    ViewState& m_view;
-    CommandSink& m_sink;
-    const LiveStatus& m_live;
+    const model::TraceIndex& m_index;
+    model::ViewState& m_view;
+    model::CommandSink& m_sink;
+    const model::LiveStatus& m_live;
     QCheckBox* m_outOfModel;
     QLabel* m_hint;
     QTreeView* m_tree;
@@ -43,4 +43,4 @@ private:
     std::array<InboxAction, ActionCount> m_buttonActions;  ///< What each button does with the current item.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

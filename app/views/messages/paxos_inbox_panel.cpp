@@ -6,7 +6,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -17,10 +17,10 @@ constexpr int CompactBelowHeight = 560;
 
 }  // namespace
 
-PaxosInboxPanel::PaxosInboxPanel(const ViewContext& context, QWidget* parent)
+PaxosInboxPanel::PaxosInboxPanel(const model::ViewContext& context, QWidget* parent)
     : InboxPanel(context.run.index, context.run.viewState, context.live, InboxModel::Grouping::None, parent),
       m_live(context.live),
-      m_count(muted(named(new Label(this), u"inboxCount"_s))),
+      m_count(ui::muted(ui::named(new ui::Label(this), u"inboxCount"_s))),
       m_list(new PaxosMessageList(context, m_model, this)) {
     m_column->addWidget(m_count);
     m_column->addWidget(m_list, 1);
@@ -56,10 +56,10 @@ void PaxosInboxPanel::hideManualDeliverySwitch() {
 }
 
 void PaxosInboxPanel::resizeEvent(QResizeEvent* event) {
-    m_list->setCompactRows(m_hasFooter && height() < scaled(CompactBelowHeight));
+    m_list->setCompactRows(m_hasFooter && height() < ui::scaled(CompactBelowHeight));
     QWidget::resizeEvent(event);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_paxos_inbox_panel.cpp"

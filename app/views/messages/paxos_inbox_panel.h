@@ -8,12 +8,12 @@
 
 class QLabel;
 
-namespace qs::app {
+namespace qs::views {
 
 class PaxosInboxPanel : public InboxPanel {
     Q_OBJECT
 public:
-    explicit PaxosInboxPanel(const ViewContext& context, QWidget* parent = nullptr);
+    explicit PaxosInboxPanel(const model::ViewContext& context, QWidget* parent = nullptr);
 
     void addFooter(QWidget* footer);
     /// Shows or hides the message list. The footer expands to fill the space of a hidden list.
@@ -26,11 +26,11 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    const LiveStatus& m_live;
+    const model::LiveStatus& m_live;
     bool m_hasFooter = false;
     bool m_isAutoPlay = false;  ///< True during automatic playback, when the manual delivery switch is hidden.
     QLabel* m_count;
     PaxosMessageList* m_list;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

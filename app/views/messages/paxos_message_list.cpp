@@ -16,7 +16,7 @@
 #include "app/ui/style/painting.h"
 #include "app/ui/style/value_mark.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -26,24 +26,24 @@ constexpr int RowHeight = 44;
 constexpr int CompactRowHeight = 28;
 constexpr int ButtonSize = 28;
 
-InboxAction permittedDeliver(const InboxItem& item, const ViewContext& context) {
+InboxAction permittedDeliver(const InboxItem& item, const model::ViewContext& context) {
     return disableIfNotPermitted(deliverAction(item, context.run.index), context.sink);
 }
 
-InboxAction permittedDrop(const InboxItem& item, const ViewContext& context) {
+InboxAction permittedDrop(const InboxItem& item, const model::ViewContext& context) {
     return disableIfNotPermitted(dropAction(item, context.run.index, false), context.sink);
 }
 
 /// Paints a message, its route and its two buttons. The route is below the message, or beside it in a compact row.
 class MessageDelegate : public QStyledItemDelegate {
 public:
-    MessageDelegate(const ViewContext& context, PaxosMessageList& list)
+    MessageDelegate(const model::ViewContext& context, PaxosMessageList& list)
         : QStyledItemDelegate(&list), m_context(context), m_list(list) {}
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override { return {0, m_list.rowHeight()}; }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        const Theme theme = themeOf(option.palette);
+        const Theme theme = ui::themeOf(option.palette);
         const bool isSelected = (option.state & QStyle::State_Selected) != 0;
         const InboxItem& item = *m_list.inboxModel().itemAt(index);
         const PaxosMessageList::ButtonRects buttons = PaxosMessageList::buttonRects(option.rect);
@@ -53,37 +53,39 @@ public:
         painter->setPen(theme.border);
         painter->drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
         const bool isCompact = m_list.hasCompactRows();
-        const QPointF left(option.rect.left() + scaled(isCompact ? 6 : 12), option.rect.top());
-        PaxosValueLabel title = titleOf(item, theme);
+        const QPointF left(option.rect.left() + ui::scaled(isCompact ? 6 : 12), option.rect.top());
+        ui::PaxosValueLabel title = titleOf(item, theme);
         title.paint(*painter, left + QPointF(0, option.rect.height() * (isCompact ? 0.5 : 0.32)));
         if (!isCompact)
-            PaxosValueLabel(theme)
-                .add(inboxRouteText(item, m_context.run.index), uiFont(FontSize::Small), theme.mutedText)
+            ui::PaxosValueLabel(theme)
+                .add(inboxRouteText(item, m_context.run.index), ui::uiFont(ui::FontSize::Small), theme.mutedText)
                 .paint(*painter, left + QPointF(0, option.rect.height() * 0.7));
         paintDeliverButton(*painter, buttons.deliverButton, item, isSelected, theme);
         if (permittedDrop(item, m_context).command)
-            paintIcon(*painter, Icon::Close, QRectF(buttons.dropButton).adjusted(7, 7, -7, -7), theme.text);
+            ui::paintIcon(*painter, ui::Icon::Close, QRectF(buttons.dropButton).adjusted(7, 7, -7, -7), theme.text);
         painter->restore();
     }
 
 private:
     /// Returns the first line of a row: the message type, ballot and value, plus the route in a compact row.
-    PaxosValueLabel titleOf(const InboxItem& item, const Theme& theme) const {
-        const TraceIndex& index = m_context.run.index;
+    ui::PaxosValueLabel titleOf(const InboxItem& item, const Theme& theme) const {
+        const model::TraceIndex& index = m_context.run.index;
         const trace::Tables& tables = index.tables();
         const trace::SentBallot* ballot = item.isTimer() ? nullptr : item.message.ballot();
-        const QString name = ballot && ballot->ballot ? toQString(item.message.kind) + u' ' + toQString(ballot->ballot)
-                                                      : inboxItemText(item, index);
-        PaxosValueLabel title(theme);
-        title.add(name, uiFont(FontSize::Table, true), theme.text);
+        const QString name = ballot && ballot->ballot
+                                 ? model::toQString(item.message.kind) + u' ' + model::toQString(ballot->ballot)
+                                 : inboxItemText(item, index);
+        ui::PaxosValueLabel title(theme);
+        title.add(name, ui::uiFont(ui::FontSize::Table, true), theme.text);
         if (ballot && ballot->value.index != 0) {
-            const IndexedPaxosValue value{toQString(tables.text(ballot->value)),
-                                          index.shownState().paxos().indexOf(ballot->value)};
-            if (value) title.add(value, uiFont(FontSize::Table));
+            const ui::IndexedPaxosValue value{model::toQString(tables.text(ballot->value)),
+                                              index.shownState().paxos().indexOf(ballot->value)};
+            if (value) title.add(value, ui::uiFont(ui::FontSize::Table));
         }
-        const QString sender = item.isTimer() ? QString() : nodeDisplayName(item.sender, tables) + u'→';
+        const QString sender = item.isTimer() ? QString() : model::nodeDisplayName(item.sender, tables) + u'→';
         if (m_list.hasCompactRows())
-            title.add(sender + nodeDisplayName(item.node, tables), uiFont(FontSize::Small), theme.mutedText);
+            title.add(sender + model::nodeDisplayName(item.node, tables), ui::uiFont(ui::FontSize::Small),
+                      theme.mutedText);
         return title;
     }
 
@@ -92,8 +94,8 @@ private:
     bool isHighlighted(const InboxItem& item, bool isSelected) const {
         if (!m_context.live.speedSetting().manualDelivery || !m_context.live.hintedCommand().isEmpty())
             return isSelected;
-        const InFlightMessage* next =
-            nextToDeliver(m_context.run.index.shownState(), m_context.run.viewState.selectedRecord());
+        const model::InFlightMessage* next =
+            model::nextToDeliver(m_context.run.index.shownState(), m_context.run.viewState.selectedRecord());
         return next && next->sentSeq == item.sentSeq;
     }
 
@@ -101,14 +103,14 @@ private:
                             const Theme& theme) const {
         const bool isPossible = permittedDeliver(item, m_context).command.has_value();
         const bool isFilled = isPossible && isHighlighted(item, isSelected);
-        drawRoundedRect(painter, QPen(isFilled ? theme.accent : theme.controlBorder, 1),
-                        isFilled ? theme.accent : theme.surface, QRectF(box).adjusted(0.5, 0.5, -0.5, -0.5), 6);
+        ui::drawRoundedRect(painter, QPen(isFilled ? theme.accent : theme.controlBorder, 1),
+                            isFilled ? theme.accent : theme.surface, QRectF(box).adjusted(0.5, 0.5, -0.5, -0.5), 6);
         const QColor& enabledColor = isFilled ? theme.textOnAccent : theme.text;
-        drawText(painter, uiFont(FontSize::Table), isPossible ? enabledColor : theme.downNode, box, Qt::AlignCenter,
-                 item.isTimer() ? PaxosMessageList::tr("Fire") : PaxosMessageList::tr("Deliver"));
+        ui::drawText(painter, ui::uiFont(ui::FontSize::Table), isPossible ? enabledColor : theme.downNode, box,
+                     Qt::AlignCenter, item.isTimer() ? PaxosMessageList::tr("Fire") : PaxosMessageList::tr("Deliver"));
     }
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     const PaxosMessageList& m_list;
 };
 
@@ -117,7 +119,7 @@ constexpr int RepeatClickMs = 1000;
 
 }  // namespace
 
-PaxosMessageList::PaxosMessageList(const ViewContext& context, InboxModel& model, QWidget* parent)
+PaxosMessageList::PaxosMessageList(const model::ViewContext& context, InboxModel& model, QWidget* parent)
     : QListView(parent), m_context(context), m_model(model) {
     setObjectName(u"inbox"_s);
     setAccessibleName(tr("Pending messages and timers"));
@@ -130,10 +132,10 @@ PaxosMessageList::PaxosMessageList(const ViewContext& context, InboxModel& model
     setUniformItemSizes(true);
     setVerticalScrollMode(ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setMinimumHeight(scaled(RowHeight));
+    setMinimumHeight(ui::scaled(RowHeight));
     connect(selectionModel(), &QItemSelectionModel::currentChanged, this, &PaxosMessageList::select);
-    connect(&context.run.viewState, &ViewState::selectionChanged, this, &PaxosMessageList::syncSelection);
-    connect(&context.live, &LiveStatus::hintChanged, viewport(), qOverload<>(&QWidget::update));
+    connect(&context.run.viewState, &model::ViewState::selectionChanged, this, &PaxosMessageList::syncSelection);
+    connect(&context.live, &model::LiveStatus::hintChanged, viewport(), qOverload<>(&QWidget::update));
 }
 
 void PaxosMessageList::syncSelection() {
@@ -148,14 +150,14 @@ void PaxosMessageList::setCompactRows(bool compact) {
 }
 
 int PaxosMessageList::rowHeight() const {
-    return scaled(m_isCompact ? CompactRowHeight : RowHeight);
+    return ui::scaled(m_isCompact ? CompactRowHeight : RowHeight);
 }
 
 PaxosMessageList::ButtonRects PaxosMessageList::buttonRects(const QRect& row) {
-    const int side = std::min(scaled(ButtonSize), row.height() - 4);
+    const int side = std::min(ui::scaled(ButtonSize), row.height() - 4);
     const int top = row.center().y() - side / 2;
     const QRect drop(row.right() - side, top, side, side);
-    return {QRect(drop.left() - scaled(76), top, scaled(70), side), drop};
+    return {QRect(drop.left() - ui::scaled(76), top, ui::scaled(70), side), drop};
 }
 
 void PaxosMessageList::select(const QModelIndex& row) {
@@ -213,7 +215,7 @@ void PaxosMessageList::contextMenuEvent(QContextMenuEvent* event) {
     } else {
         add(tr("Deliver"), permittedDeliver(item, m_context));
         add(tr("Drop"), permittedDrop(item, m_context));
-        const TraceIndex& index = m_context.run.index;
+        const model::TraceIndex& index = m_context.run.index;
         add(tr("Duplicate"), disableIfNotPermitted(duplicateAction(item, index, false), m_context.sink));
     }
     menu->popup(event->reason() == QContextMenuEvent::Mouse ? event->globalPos()
@@ -251,6 +253,6 @@ bool PaxosMessageList::viewportEvent(QEvent* event) {
     return true;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_paxos_message_list.cpp"

@@ -9,13 +9,13 @@
 #include "app/model/run/view_context.h"
 #include "app/views/messages/inbox_model.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class PaxosMessageList : public QListView {
     Q_OBJECT
 public:
     /// `model` must be a flat list (InboxModel::Grouping::None).
-    PaxosMessageList(const ViewContext& context, InboxModel& model, QWidget* parent = nullptr);
+    PaxosMessageList(const model::ViewContext& context, InboxModel& model, QWidget* parent = nullptr);
 
     const InboxModel& inboxModel() const { return m_model; }
     /// Compact rows show each message on a single line, so that more messages fit.
@@ -46,7 +46,7 @@ private:
     void select(const QModelIndex& row);
     void syncSelection();
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     const InboxModel& m_model;
     bool m_isCompact = false;
     QTimer m_clickTimer{this};  ///< Runs after a click on a message's button, while another click may be a repeat.
@@ -55,4 +55,4 @@ private:
     QPoint m_clickPos;  ///< Position of the last button click, in viewport coordinates.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -4,7 +4,7 @@
 
 #include "engine/analysis/request_tracker.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -18,7 +18,8 @@ bool changesOutcomeOfElections(const trace::Record& record) {
 
 }  // namespace
 
-AutoReplay::AutoReplay(const TraceIndex& index, ViewState& state, const LiveStatus& live, HistoryPlayer& player)
+AutoReplay::AutoReplay(const model::TraceIndex& index, model::ViewState& state, const model::LiveStatus& live,
+                       HistoryPlayer& player)
     : QObject(&player),
       m_index(index),
       m_state(state),
@@ -26,8 +27,8 @@ AutoReplay::AutoReplay(const TraceIndex& index, ViewState& state, const LiveStat
       m_player(player),
       m_readSeq(index.records().lastSeq()),
       m_shownSeq(m_readSeq) {
-    connect(&index, &TraceIndex::updated, this, &AutoReplay::readNewRecords);
-    connect(&state, &ViewState::cursorChanged, this, &AutoReplay::onCursorChanged);
+    connect(&index, &model::TraceIndex::updated, this, &AutoReplay::readNewRecords);
+    connect(&state, &model::ViewState::cursorChanged, this, &AutoReplay::onCursorChanged);
     connect(&player, &HistoryPlayer::replayEnding, this, &AutoReplay::startWaitingSubject);
 }
 
@@ -45,7 +46,7 @@ bool AutoReplay::isEnabled() const {
 }
 
 void AutoReplay::readNewRecords() {
-    const RecordStore& records = m_index.records();
+    const model::RecordStore& records = m_index.records();
     if (!isEnabled()) {
         m_waiting.reset();
         m_readSeq = m_shownSeq = std::max(records.lastSeq(), m_index.extent().lastSeq);
@@ -59,7 +60,7 @@ void AutoReplay::readNewRecords() {
 }
 
 void AutoReplay::noteSubjectOf(const trace::Record& record) {
-    const RecordStore& records = m_index.records();
+    const model::RecordStore& records = m_index.records();
     const trace::Record& waiting = records.at(m_waiting ? m_waiting->seq : 0);
     const bool isElectionWaiting = trace::as<trace::RoleChanged>(waiting) != nullptr;
     if (changesOutcomeOfElections(record)) m_hasReplayedElection = false;
@@ -68,10 +69,10 @@ void AutoReplay::noteSubjectOf(const trace::Record& record) {
         if (changed->role == m_index.intervals().roles().spanAt(record.node, record.seq - 1).role) return;
         if (isElectionWaiting && record.at - waiting.at < ReplayQuietPeriod) return;
 
-        const Replay* current = m_state.replay();
-        const bool isInCurrentReplay =
-            current && current->kind == Replay::Kind::Change && record.seq <= current->stops.back().cursor.recordSeq;
-        if (!isInCurrentReplay) m_waiting = {.kind = Replay::Kind::Change, .seq = record.seq};
+        const model::Replay* current = m_state.replay();
+        const bool isInCurrentReplay = current && current->kind == model::Replay::Kind::Change &&
+                                       record.seq <= current->stops.back().cursor.recordSeq;
+        if (!isInCurrentReplay) m_waiting = {.kind = model::Replay::Kind::Change, .seq = record.seq};
         return;
     }
 
@@ -80,12 +81,12 @@ void AutoReplay::noteSubjectOf(const trace::Record& record) {
 
     const auto* issued = trace::as<trace::CommandIssued>(record);
     if (isUserRequest(record)) {
-        m_waiting = {.kind = Replay::Kind::Request, .seq = record.seq};
+        m_waiting = {.kind = model::Replay::Kind::Request, .seq = record.seq};
     } else if (issued && issued->source == trace::CommandSource::User) {
         // A client's command is replayed when its request reaches a node.
         if (records.tables().text(issued->text).starts_with("client ")) return;
 
-        m_waiting = {.kind = Replay::Kind::Change, .seq = record.seq};
+        m_waiting = {.kind = model::Replay::Kind::Change, .seq = record.seq};
         m_shownSeq = std::max(m_shownSeq, record.seq);
     }
 }
@@ -122,7 +123,7 @@ void AutoReplay::startWaitingSubject() {
     }
 
     m_waiting->earliestSeq = m_shownSeq + 1;
-    const Replay replay = planReplay(*m_waiting, m_index);
+    const model::Replay replay = planReplay(*m_waiting, m_index);
     if (replay.hasMotion()) {
         m_hasReplayedElection = m_hasReplayedElection || isElection;
         m_player.replay(*m_waiting);
@@ -130,4 +131,4 @@ void AutoReplay::startWaitingSubject() {
     if (replay.hasMotion() || replay.isComplete || replay.stops.empty()) m_waiting.reset();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -7,12 +7,13 @@
 
 #include "app/views/playback/history_player.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class AutoReplay : public QObject {
 public:
     /// Create this object before the views, so that it moves the cursor back before they draw an outcome.
-    AutoReplay(const TraceIndex& index, ViewState& state, const LiveStatus& live, HistoryPlayer& player);
+    AutoReplay(const model::TraceIndex& index, model::ViewState& state, const model::LiveStatus& live,
+               HistoryPlayer& player);
 
     /// Sets whether the window shows a view that animates messages. Other views stay in the present.
     void setAnimationVisible(bool isVisible);
@@ -25,9 +26,9 @@ private:
     void onCursorChanged();
     void startWaitingSubject();
 
-    const TraceIndex& m_index;
-    ViewState& m_state;
-    const LiveStatus& m_live;
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
+    const model::LiveStatus& m_live;
     HistoryPlayer& m_player;
     bool m_isAnimationVisible = false;
     bool m_hasReplayedElection = false;      ///< Since the last fault or new leader.
@@ -36,4 +37,4 @@ private:
     std::optional<ReplaySubject> m_waiting;  ///< It waits for its first message, or for the current replay to end.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -20,7 +20,7 @@
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -35,9 +35,10 @@ constexpr int NoticeMsPerChar = 100;
 constexpr int SameActionMs = 500;  ///< Responses to commands that were submitted together arrive within this time.
 
 /// Returns the recipe whose client the caption is about, or nullopt if there is none.
-std::optional<command::Recipe> recipeOf(const Caption& caption, const TraceIndex& index) {
-    const RecipeTracker& recipes = index.shownState().recipes();
-    const RecipeClient* client = caption.sessions.empty() ? nullptr : recipes.clientOf(*caption.sessions.begin());
+std::optional<command::Recipe> recipeOf(const model::Caption& caption, const model::TraceIndex& index) {
+    const model::RecipeTracker& recipes = index.shownState().recipes();
+    const model::RecipeClient* client =
+        caption.sessions.empty() ? nullptr : recipes.clientOf(*caption.sessions.begin());
     const auto nameIn = []<class E>(const E& event) {
         if constexpr (requires { event.client.index; }) return event.client;
         if constexpr (std::is_same_v<E, trace::FaultChanged>) return event.text;
@@ -50,7 +51,7 @@ std::optional<command::Recipe> recipeOf(const Caption& caption, const TraceIndex
 
 }  // namespace
 
-CaptionController::CaptionController(const ViewContext& context, QObject* parent, Scope scope)
+CaptionController::CaptionController(const model::ViewContext& context, QObject* parent, Scope scope)
     : QObject(parent),
       m_index(context.run.index),
       m_requests(context.run.clients.requests),
@@ -69,9 +70,9 @@ CaptionController::CaptionController(const ViewContext& context, QObject* parent
     // Presentation remotes send these keys.
     m_backAction->setShortcuts({m_backAction->shortcut(), Qt::Key_PageUp});
     m_forwardAction->setShortcuts({m_forwardAction->shortcut(), Qt::Key_PageDown});
-    m_backAction->setIcon(lineIcon(Icon::Back));
-    m_forwardAction->setIcon(lineIcon(Icon::Forward));
-    m_whyAction->setIcon(lineIcon(Icon::Cause));
+    m_backAction->setIcon(ui::lineIcon(ui::Icon::Back));
+    m_forwardAction->setIcon(ui::lineIcon(ui::Icon::Forward));
+    m_whyAction->setIcon(ui::lineIcon(ui::Icon::Cause));
     m_backAction->setToolTip(tr("Go to the previous caption (Alt+Left)"));
     m_goToLiveAction->setToolTip(tr("Return to the live view and follow new events (Ctrl+End)"));
     m_sameActionTimer.setObjectName(u"sameActionTimer"_s);
@@ -81,22 +82,22 @@ CaptionController::CaptionController(const ViewContext& context, QObject* parent
     connect(&m_timer, &QTimer::timeout, this, [this] {
         if (m_isStale) refreshThrottled();
     });
-    connect(&m_index, &TraceIndex::updated, this, &CaptionController::refreshThrottled);
-    connect(&m_state, &ViewState::selectionChanged, this, &CaptionController::refreshNow);
-    connect(&m_index, &TraceIndex::cursorChanged, this, &CaptionController::refreshNow);
-    connect(&context.live, &LiveStatus::noticePosted, this, &CaptionController::showNotice);
-    connect(&context.live, &LiveStatus::commandFinished, this, &CaptionController::dismissStaleNotice);
-    connect(&context.live, &LiveStatus::playbackChanged, this, &CaptionController::dismissOnPauseChange);
-    connect(&context.live, &LiveStatus::playbackChanged, this, &CaptionController::refreshForward);
-    connect(&context.live, &LiveStatus::ensembleFailed, this, &CaptionController::refreshNow);
-    connect(&context.live, &LiveStatus::refreshRequested, this, &CaptionController::refreshNow);
-    connect(&m_live.branches(), &BranchState::comparisonChanged, this, &CaptionController::followComparison);
+    connect(&m_index, &model::TraceIndex::updated, this, &CaptionController::refreshThrottled);
+    connect(&m_state, &model::ViewState::selectionChanged, this, &CaptionController::refreshNow);
+    connect(&m_index, &model::TraceIndex::cursorChanged, this, &CaptionController::refreshNow);
+    connect(&context.live, &model::LiveStatus::noticePosted, this, &CaptionController::showNotice);
+    connect(&context.live, &model::LiveStatus::commandFinished, this, &CaptionController::dismissStaleNotice);
+    connect(&context.live, &model::LiveStatus::playbackChanged, this, &CaptionController::dismissOnPauseChange);
+    connect(&context.live, &model::LiveStatus::playbackChanged, this, &CaptionController::refreshForward);
+    connect(&context.live, &model::LiveStatus::ensembleFailed, this, &CaptionController::refreshNow);
+    connect(&context.live, &model::LiveStatus::refreshRequested, this, &CaptionController::refreshNow);
+    connect(&m_live.branches(), &model::BranchState::comparisonChanged, this, &CaptionController::followComparison);
     followComparison();
 }
 
 void CaptionController::followComparison() {
-    if (const BranchComparison* comparison = m_live.branches().comparison())
-        connect(comparison, &BranchComparison::changed, this, [this] {
+    if (const model::BranchComparison* comparison = m_live.branches().comparison())
+        connect(comparison, &model::BranchComparison::changed, this, [this] {
             stopAtCaptionOfOtherRun();
             if (m_index.isLive()) {
                 refreshThrottled();
@@ -111,7 +112,7 @@ void CaptionController::followComparison() {
 void CaptionController::stopAtCaptionOfOtherRun() {
     const std::optional<VirtualTime> from = std::exchange(m_runningFrom, std::nullopt);
     if (!from || !m_index.isLive()) return;
-    const TraceIndex& other = m_live.branches().comparison()->context().run.index;
+    const model::TraceIndex& other = m_live.branches().comparison()->context().run.index;
     const auto next = other.captions().nextCaptionCursor(other.records().lastSeqAt(*from));
     if (next && next->time < m_index.now()) return goTo({next->time});
     if (!m_live.speedSetting().paused || other.liveState().now() < m_index.now()) m_runningFrom = from;
@@ -136,9 +137,9 @@ void CaptionController::refreshThrottled() {
 
 void CaptionController::refreshNow() {
     m_isStale = false;
-    const CaptionLog& log = m_index.captions();
+    const model::CaptionLog& log = m_index.captions();
     const quint64 seq = m_index.shownState().seq();
-    const Caption* caption = log.captionAt(seq);
+    const model::Caption* caption = log.captionAt(seq);
     const bool isNewCaption = caption && caption->record.seq != m_noticeCaptionSeq;
     if (isNewCaption && !m_noticeTimer.isActive()) dismissNotice();
     m_backAction->setEnabled(log.previousCaptionCursor(seq).has_value());
@@ -167,10 +168,10 @@ void CaptionController::refreshForward() {
                                      : tr("Go to the next caption, or go live after the last caption (Alt+Right)"));
 }
 
-const Caption* CaptionController::shownCaption(quint64 seq) const {
+const model::Caption* CaptionController::shownCaption(quint64 seq) const {
     constexpr int MaxSkipped = 200;
     if (m_state.isReplayingAction()) seq = m_state.replay()->stopAt(m_state.replayPosition()).captionSeq;
-    const Caption* caption = m_index.captions().unmergedCaptionAt(seq);
+    const model::Caption* caption = m_index.captions().unmergedCaptionAt(seq);
     for (int i = 0; caption && m_state.shownRecipe() && i < MaxSkipped; ++i) {
         const std::optional<command::Recipe> recipe = recipeOf(*caption, m_index);
         if (!recipe || recipe == m_state.shownRecipe()) break;
@@ -182,26 +183,26 @@ const Caption* CaptionController::shownCaption(quint64 seq) const {
 CaptionController::CaptionParts CaptionController::currentText() const {
     const quint64 seq = m_index.shownState().seq();
     if (m_index.isLive() && !m_live.failureReason().isEmpty())
-        return {tr("The ensemble has stopped."), asSentence(m_live.failureReason()), {}};
+        return {tr("The ensemble has stopped."), model::asSentence(m_live.failureReason()), {}};
     if (m_state.isReplayingAction()) return replayText(*m_state.replay());
     if (m_scope == Scope::Pane) return eventText(seq);
-    const BranchComparison* comparison = m_live.branches().comparison();
+    const model::BranchComparison* comparison = m_live.branches().comparison();
     CaptionParts event = comparison ? CaptionParts{{}, comparison->outcome(), comparison->summary()} : eventText(seq);
     const QString brief = joinSentences({event.title, event.description}).trimmed();
     if (const trace::Narration* narration = m_index.captions().narrationAt(seq))
-        return {{}, tr("\u201c%1\u201d").arg(translated(narration->message)), brief};
+        return {{}, tr("\u201c%1\u201d").arg(model::translated(narration->message)), brief};
     return event;
 }
 
 CaptionController::CaptionParts CaptionController::eventText(quint64 seq) const {
     if (const auto* command = displayedCommand()) return describeCommand(*command);
-    const Caption* caption = shownCaption(seq);
+    const model::Caption* caption = shownCaption(seq);
     if (!caption)
         return {{},
-                m_index.records().firstSeq() > 1 ? presenterOf(m_index).statusText(m_index)
+                m_index.records().firstSeq() > 1 ? model::presenterOf(m_index).statusText(m_index)
                                                  : tr("Nothing has happened yet."),
                 {}};
-    const CaptionText text = app::captionText(*caption, m_index, m_requests);
+    const model::CaptionText text = model::captionText(*caption, m_index, m_requests);
     const QString violationText = latestViolationText(seq);
     const QString title = tr("%1.", "a title before its sentence").arg(text.title);
     if (CaptionParts step = stepText(*caption); !step.title.isEmpty()) {
@@ -209,18 +210,18 @@ CaptionController::CaptionParts CaptionController::eventText(quint64 seq) const 
         return step;
     }
     // Omit the explanation if the Paxos view already shows the same text as its headline.
-    const bool isHeadline =
-        traitsOf(m_index.settings().protocol).hasRoles && text.explanation == presenterOf(m_index).statusText(m_index);
+    const bool isHeadline = traitsOf(m_index.settings().protocol).hasRoles &&
+                            text.explanation == model::presenterOf(m_index).statusText(m_index);
     const QString why = isHeadline || m_state.isAwaitingPrediction() ? QString() : text.explanation;
     return {title, text.summary, violationText.isEmpty() ? why : violationText};
 }
 
-CaptionController::CaptionParts CaptionController::stepText(const Caption& latest) const {
-    const RecordStore& records = m_index.records();
+CaptionController::CaptionParts CaptionController::stepText(const model::Caption& latest) const {
+    const model::RecordStore& records = m_index.records();
     const quint64 last = m_index.shownState().seq();
     bool isStopped =
         m_index.isLive() ? m_live.speedSetting().paused : m_state.cursor().value_or(Cursor()).recordSeq != 0;
-    if (const Replay* replay = m_state.replay())
+    if (const model::Replay* replay = m_state.replay())
         isStopped = replay->stopAt(m_state.replayPosition()).position == m_state.replayPosition();
     if (!isStopped || records.at(last).at != m_index.now() || m_state.shownRecipe() ||
         traitsOf(m_index.settings().protocol).hasRoles)
@@ -231,20 +232,21 @@ CaptionController::CaptionParts CaptionController::stepText(const Caption& lates
 }
 
 CaptionController::CaptionParts CaptionController::describeStep() const {
-    const RecordStore& records = m_index.records();
+    const model::RecordStore& records = m_index.records();
     const quint64 last = m_index.shownState().seq();
     quint64 first = records.startOfStep(last);
     // Under load, the inputs of a real server can share a timestamp, and then look like one step.
-    if (const Replay* replay = m_state.replay(); replay && first < replay->callSeq && replay->callSeq <= last)
+    if (const model::Replay* replay = m_state.replay(); replay && first < replay->callSeq && replay->callSeq <= last)
         first = replay->callSeq;
     const trace::Record& input = records.at(first);
 
     CaptionParts out;
-    const QString node = toQString(input.node);
+    const QString node = model::toQString(input.node);
     if (const auto* received = trace::as<trace::MessageReceived>(input)) {
         const auto* sent = trace::as<trace::MessageSent>(records.at(received->sent));
-        out.title = tr("Node %1 receives %2 from node %3.")
-                        .arg(node, sent ? messageLabel(*sent) : messageName(received->kind), toQString(received->from));
+        out.title =
+            tr("Node %1 receives %2 from node %3.")
+                .arg(node, sent ? messageLabel(*sent) : messageName(received->kind), model::toQString(received->from));
     } else if (isOneOf<trace::Persisted, trace::SlotAccepted, trace::VoteSaved, trace::VersionStored>(input.event)) {
         out.title = tr("Node %1 finishes a disk write.").arg(node);
     } else if (trace::as<trace::ClientCall>(input)) {
@@ -263,7 +265,7 @@ CaptionController::CaptionParts CaptionController::describeStep() const {
     return out;
 }
 
-CaptionController::CaptionParts CaptionController::replayText(const Replay& replay) const {
+CaptionController::CaptionParts CaptionController::replayText(const model::Replay& replay) const {
     const quint64 seq = m_index.shownState().seq();
     CaptionParts out;
     if (shownCaption(seq)) {
@@ -274,8 +276,9 @@ CaptionController::CaptionParts CaptionController::replayText(const Replay& repl
 
     const trace::Record& request = m_index.records().at(replay.callSeq);
     if (const auto* call = trace::as<trace::ClientCall>(request); call && out.title.isEmpty()) {
-        out.title = tr("A request is sent to node %1.").arg(toQString(request.node));
-        out.description = elidedCommandText(toQString(trace::opcodeName(call->opcode) + ' ' + replay.path));
+        out.title = tr("A request is sent to node %1.").arg(model::toQString(request.node));
+        out.description =
+            model::elidedCommandText(model::toQString(trace::opcodeName(call->opcode) + ' ' + replay.path));
     }
 
     out.explanation = latestViolationText(seq);
@@ -283,14 +286,14 @@ CaptionController::CaptionParts CaptionController::replayText(const Replay& repl
     return out;
 }
 
-QString CaptionController::replayNote(const Replay& replay) const {
-    const QString duration = millisecondsText(replay.realDuration);
+QString CaptionController::replayNote(const model::Replay& replay) const {
+    const QString duration = model::millisecondsText(replay.realDuration);
     QString what = tr("This is a slow replay of events that took %1 ms.").arg(duration);
     if (replay.realDuration.isNever()) {
         what = tr("This is a slow replay of a request. No response arrives during the replay.");
     } else if (replay.realDuration < VirtualTime{100}) {
         what = tr("This is a slow replay of a request that took less than 0.1 ms.");
-    } else if (replay.kind == Replay::Kind::Request) {
+    } else if (replay.kind == model::Replay::Kind::Request) {
         what = tr("This is a slow replay of a request that took %1 ms.").arg(duration);
     }
 
@@ -308,8 +311,8 @@ QString CaptionController::latestViolationText(quint64 seq) const {
     if (newest == all.rend()) return {};
     // Paxos lessons refer to the invariants as safety rules.
     const bool hasRoles = traitsOf(m_index.settings().protocol).hasRoles;
-    return asSentence(
-        (hasRoles ? tr("Safety violated: %1") : tr("Invariant violated: %1")).arg(translated(newest->text)));
+    return model::asSentence(
+        (hasRoles ? tr("Safety violated: %1") : tr("Invariant violated: %1")).arg(model::translated(newest->text)));
 }
 
 /// Describes a command. Commands are the root cause of most events.
@@ -329,7 +332,7 @@ CaptionController::CaptionParts CaptionController::describeCommand(const trace::
     };
     const std::string& text = m_index.tables().text(command.text);
     const QString effect = effectOf(text);
-    const QString brief = elidedCommandText(toQString(text));
+    const QString brief = model::elidedCommandText(model::toQString(text));
     if (text.starts_with("inject ") && command.source == trace::CommandSource::ExternalClient)
         return {tr("Fault injected."), brief, {}};
     if (effect.isEmpty()) return {title(), brief, tr("No event in the ensemble caused this command.")};
@@ -341,20 +344,20 @@ CaptionController::CaptionParts CaptionController::describeCommand(const trace::
 QString CaptionController::effectOf(const std::string& text) const {
     const Result<command::Command> parsed = command::parse(text);
     const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
-    if (request) return tr("%1 sent this request.").arg(capitalizedClientName(request->client));
+    if (request) return tr("%1 sent this request.").arg(model::capitalizedClientName(request->client));
     constexpr int MaxLookahead = 8;  // a command takes effect within a few captions
-    const CaptionLog& log = m_index.captions();
+    const model::CaptionLog& log = m_index.captions();
     const quint64 seq = m_index.shownState().seq();
-    auto each = std::ranges::upper_bound(log.captions(), seq, {}, [](const Caption& c) { return c.record.seq; });
+    auto each = std::ranges::upper_bound(log.captions(), seq, {}, [](const model::Caption& c) { return c.record.seq; });
     for (int i = 0; i < MaxLookahead && each != log.captions().end(); ++i, ++each)
-        if (causeSeqOf(*each, log, m_index.records()) == seq)
-            return asSentence(app::captionText(*each, m_index, m_requests).title);
+        if (model::causeSeqOf(*each, log, m_index.records()) == seq)
+            return model::asSentence(model::captionText(*each, m_index, m_requests).title);
     return {};
 }
 
 void CaptionController::showNotice(const QString& notice) {
-    const Caption* caption = m_index.captions().captionAt(m_index.shownState().seq());
-    m_notice = asSentence(notice);
+    const model::Caption* caption = m_index.captions().captionAt(m_index.shownState().seq());
+    m_notice = model::asSentence(notice);
     m_noticeCaptionSeq = caption ? caption->record.seq : 0;
     m_noticeTimer.start(MinNoticeMs + NoticeMsPerChar * static_cast<int>(m_notice.size()));
     m_sameActionTimer.start(SameActionMs);
@@ -392,12 +395,12 @@ const trace::CommandIssued* CaptionController::displayedCommand() const {
 }
 
 quint64 CaptionController::displayedCause() const {
-    const Caption* shown = displayedCommand() ? nullptr : shownCaption(m_index.shownState().seq());
-    const RecordStore& records = m_index.records();
+    const model::Caption* shown = displayedCommand() ? nullptr : shownCaption(m_index.shownState().seq());
+    const model::RecordStore& records = m_index.records();
     while (shown) {
         // A caption in the same step has no position of its own, so continue with its cause.
-        const quint64 cause = causeSeqOf(*shown, m_index.captions(), records);
-        const Caption* earlier = m_index.captions().unmergedCaptionAt(cause);
+        const quint64 cause = model::causeSeqOf(*shown, m_index.captions(), records);
+        const model::Caption* earlier = m_index.captions().unmergedCaptionAt(cause);
         if (!earlier || earlier == shown || earlier->record.seq != cause ||
             records.endOfStep(cause) < shown->record.seq)
             return cause;
@@ -410,7 +413,7 @@ quint64 CaptionController::displayedCause() const {
 /// event.
 void CaptionController::goTo(const Cursor& cursor) {
     dismissNotice();
-    const Caption* caption = m_index.captions().captionAt(cursor.recordSeq);
+    const model::Caption* caption = m_index.captions().captionAt(cursor.recordSeq);
     const bool isAtCaption = caption && m_index.captions().cursorFor(*caption) == cursor;
     const std::uint64_t seq = isAtCaption ? caption->record.seq : cursor.recordSeq;
     m_state.selectRecord(m_state.isPresenting() ? 0 : seq);
@@ -419,9 +422,9 @@ void CaptionController::goTo(const Cursor& cursor) {
 
 void CaptionController::goBack() {
     std::optional<Cursor> cursor = m_index.captions().previousCaptionCursor(m_index.shownState().seq());
-    if (BranchComparison* comparison = m_live.branches().comparison(); comparison && cursor) {
+    if (model::BranchComparison* comparison = m_live.branches().comparison(); comparison && cursor) {
         // Two runs share only the time, so go to the latest caption of either one before the playhead.
-        for (const TraceIndex* index : {&m_index, &std::as_const(comparison->context().run.index)}) {
+        for (const model::TraceIndex* index : {&m_index, &std::as_const(comparison->context().run.index)}) {
             const auto stop = index->captions().lastStop(index->records().lastSeqAt(m_index.now() - VirtualTime{1}));
             if (stop && stop->time > cursor->time && stop->time < m_index.now())
                 cursor = index == &m_index ? *stop : Cursor{stop->time};
@@ -437,8 +440,8 @@ void CaptionController::goForward() {
         return emit m_live.nextCaptionRequested();
     }
     std::optional<Cursor> cursor = m_index.captions().nextCaptionCursor(m_index.shownState().seq());
-    if (BranchComparison* comparison = m_live.branches().comparison()) {
-        const TraceIndex& other = comparison->context().run.index;
+    if (model::BranchComparison* comparison = m_live.branches().comparison()) {
+        const model::TraceIndex& other = comparison->context().run.index;
         const auto next = other.captions().nextCaptionCursor(other.records().lastSeqAt(m_index.now()));
         if (next && next->time < (cursor ? cursor->time : m_index.liveState().now())) cursor = Cursor{next->time};
         // The live state is only slightly ahead of the other run's last caption, so do not stop there.
@@ -455,7 +458,7 @@ void CaptionController::goForward() {
 void CaptionController::goToCause() {
     const quint64 cause = displayedCause();
     if (cause == 0) return;
-    const Caption* caption = m_index.captions().captionAt(cause);
+    const model::Caption* caption = m_index.captions().captionAt(cause);
     const bool hasCaption = caption && caption->record.seq == cause;
     goTo(hasCaption ? m_index.captions().cursorFor(*caption) : Cursor{m_index.records().at(cause).at, cause});
 }
@@ -465,6 +468,6 @@ void CaptionController::goToLive() {
     m_state.setCursor({});
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_caption_controller.cpp"

@@ -14,7 +14,7 @@
 
 class QAction;
 
-namespace qs::app {
+namespace qs::views {
 
 class CaptionController : public QObject {
     Q_OBJECT
@@ -30,7 +30,8 @@ public:
     /// While two runs are shown side by side, the caption of the window compares them, and each pane has its own.
     enum class Scope { Window, Pane };
 
-    explicit CaptionController(const ViewContext& context, QObject* parent = nullptr, Scope scope = Scope::Window);
+    explicit CaptionController(const model::ViewContext& context, QObject* parent = nullptr,
+                               Scope scope = Scope::Window);
 
     const CaptionParts& captionText() const { return m_captionText; }
     /// Returns the current notice (a status message that is not tied to an event), or an empty string if there is none.
@@ -58,17 +59,17 @@ private:
     void refreshThrottled();
     void refreshForward();
     /// Returns the latest caption up to record `seq` that is not about a hidden recipe, or null.
-    const Caption* shownCaption(quint64 seq) const;
+    const model::Caption* shownCaption(quint64 seq) const;
     CaptionParts currentText() const;
     CaptionParts eventText(quint64 seq) const;
     /// Describes the step at which the user has stopped, if it follows the caption `latest`. Otherwise the title is
     /// empty.
-    CaptionParts stepText(const Caption& latest) const;
+    CaptionParts stepText(const model::Caption& latest) const;
     /// Describes the step that ends at the cursor. The title is empty if the step is not notable.
     CaptionParts describeStep() const;
     /// Describes the latest event of the replayed action, and says that this is a replay.
-    CaptionParts replayText(const Replay& replay) const;
-    QString replayNote(const Replay& replay) const;
+    CaptionParts replayText(const model::Replay& replay) const;
+    QString replayNote(const model::Replay& replay) const;
     QString latestViolationText(quint64 seq) const;
     CaptionParts describeCommand(const trace::CommandIssued& command) const;
     QString effectOf(const std::string& text) const;
@@ -86,10 +87,10 @@ private:
     void goToCause();
     void goToLive();
 
-    const TraceIndex& m_index;
+    const model::TraceIndex& m_index;
     const analysis::RequestTracker& m_requests;
-    ViewState& m_state;
-    LiveStatus& m_live;
+    model::ViewState& m_state;
+    model::LiveStatus& m_live;
     const Scope m_scope;
     QAction* m_backAction;
     QAction* m_forwardAction;
@@ -100,7 +101,7 @@ private:
     /// The sequence number of the caption that was displayed when the current notice appeared.
     quint64 m_noticeCaptionSeq = 0;
     /// Measures the notice's minimum display time, during which only the user can dismiss the notice.
-    SingleShotTimer m_noticeTimer{this, &CaptionController::refreshNow};
+    ui::SingleShotTimer m_noticeTimer{this, &CaptionController::refreshNow};
     QTimer m_sameActionTimer{this};  ///< Runs while events may still belong to the action that caused the notice.
     bool m_wasPaused;
     std::optional<VirtualTime> m_runningFrom;  ///< Set while Forward runs two live runs to their next caption.
@@ -108,4 +109,4 @@ private:
     bool m_isStale = false;                    ///< Records have arrived since the last refresh.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

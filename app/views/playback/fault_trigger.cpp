@@ -6,25 +6,25 @@
 #include "app/model/store/text.h"
 #include "app/model/text/protocol_presenter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using command::NodeSelector;
 
-FaultTrigger::FaultTrigger(PlaybackController& playback, CommandSink& sink, const TraceIndex& index, LiveStatus& live,
-                           QObject* parent)
+FaultTrigger::FaultTrigger(PlaybackController& playback, model::CommandSink& sink, const model::TraceIndex& index,
+                           model::LiveStatus& live, QObject* parent)
     : QObject(parent), m_playback(playback), m_sink(sink), m_index(index), m_live(live) {
-    connect(&live, &LiveStatus::disarmTriggerRequested, this, &FaultTrigger::disarm);
+    connect(&live, &model::LiveStatus::disarmTriggerRequested, this, &FaultTrigger::disarm);
     // The trigger and its cleanup belong to the branch that is being left.
-    connect(&live.branches(), &BranchState::replayStarted, this, [this] {
+    connect(&live.branches(), &model::BranchState::replayStarted, this, [this] {
         m_cleanup.clear();
         m_resumeAfterGoal = false;
         disarm();
     });
     // If the write of isolateLeaderDuringWrite() is refused, the trigger must not wait for some other write.
-    connect(&live, &LiveStatus::commandFinished, this, [this](const QString&, bool ok) {
+    connect(&live, &model::LiveStatus::commandFinished, this, [this](const QString&, bool ok) {
         if (!ok && m_goal.kind == StopCondition::Kind::BlockedProposal) disarm();
     });
-    connect(&index, &TraceIndex::updated, this, &FaultTrigger::checkGoal);
+    connect(&index, &model::TraceIndex::updated, this, &FaultTrigger::checkGoal);
     connect(&playback, &PlaybackController::runUntilRequested, this,
             [this](const StopCondition& goal) { m_isRunningToGoal = goal == m_goal; });
     connect(&playback, &PlaybackController::goalReached, this, [this] {
@@ -58,7 +58,8 @@ void FaultTrigger::killLeaderAtNextAck() {
     disarm();
     const QString message =
         tr("Node %1, the leader, will crash when it receives the next %2.")
-            .arg(toQString(leader), toQString(leaderPresenterOf(m_index.settings().protocol).vocabulary().ack));
+            .arg(model::toQString(leader),
+                 model::toQString(model::leaderPresenterOf(m_index.settings().protocol).vocabulary().ack));
     emit m_live.noticePosted(message);
     arm(stopAtNextEvent<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, message);
 }
@@ -74,7 +75,7 @@ void FaultTrigger::holdBestCandidateVotes() {
     votes.from = {NodeSelector::of(best)};
     votes.to = {NodeSelector::all()};
     const bool isMesh = traitsOf(m_index.settings().protocol).hasRequestLog;
-    votes.kind = leaderPresenterOf(m_index.settings().protocol).vocabulary().vote;
+    votes.kind = model::leaderPresenterOf(m_index.settings().protocol).vocabulary().vote;
     const NodeId leader = m_index.liveState().leader();
     std::vector<command::Command> now{command::hold(votes)};
     // Servers with a request log reconnect at once, so a reset may not depose their leader.
@@ -85,10 +86,12 @@ void FaultTrigger::holdBestCandidateVotes() {
     emit m_live.noticePosted(
         leader
             ? tr("Leader %1 is disconnected. Votes from the best candidate, node %2, are held until another node wins.")
-                  .arg(toQString(leader), toQString(best))
-            : tr("Votes from the best candidate, node %1, are held until another node wins.").arg(toQString(best)));
+                  .arg(model::toQString(leader), model::toQString(best))
+            : tr("Votes from the best candidate, node %1, are held until another node wins.")
+                  .arg(model::toQString(best)));
     arm(stopAtNextEvent<trace::EpochProposed>(), {command::release(votes)},
-        tr("Votes from node %1 are held until another node wins.").arg(toQString(best)), {command::release(votes)});
+        tr("Votes from node %1 are held until another node wins.").arg(model::toQString(best)),
+        {command::release(votes)});
 }
 
 void FaultTrigger::isolateLeaderDuringWrite(const std::string& path, const std::function<void(NodeId)>& write) {
@@ -100,10 +103,10 @@ void FaultTrigger::isolateLeaderDuringWrite(const std::string& path, const std::
     command::MessageSelector proposals;
     proposals.from = {NodeSelector::of(leader)};
     proposals.to = {NodeSelector::all()};
-    proposals.kind = leaderPresenterOf(m_index.settings().protocol).vocabulary().proposal;
+    proposals.kind = model::leaderPresenterOf(m_index.settings().protocol).vocabulary().proposal;
     proposals.path = path;
     const QString message =
-        tr("Node %1, the leader, will be isolated when it proposes the write.").arg(toQString(leader));
+        tr("Node %1, the leader, will be isolated when it proposes the write.").arg(model::toQString(leader));
     m_sink.submit(command::hold(proposals));
     arm({.kind = StopCondition::Kind::BlockedProposal, .node = leader},
         {command::inject(FaultKind::Cut, proposals.from, proposals.to, true), command::release(proposals)}, message,
@@ -136,7 +139,7 @@ void FaultTrigger::disarm() {
 
 void FaultTrigger::checkGoal() {
     if (!isArmed()) return;
-    const RecordStore& records = m_index.records();
+    const model::RecordStore& records = m_index.records();
     m_lastCheckedSeq = std::max(m_lastCheckedSeq, records.firstSeq() - 1);
     while (m_lastCheckedSeq < records.lastSeq()) {
         if (!m_goal.isMetBy(records.at(++m_lastCheckedSeq))) continue;
@@ -149,10 +152,10 @@ void FaultTrigger::checkGoal() {
 /// Returns the running voter that would win an election by epoch, last zxid and ID, or a null ID if fewer than two
 /// voters can lead.
 NodeId FaultTrigger::bestCandidate() const {
-    const auto rank = [](const NodeState& n) {
+    const auto rank = [](const model::NodeState& n) {
         return std::tuple(n.term, std::max(n.lastLoggedZxid, n.lastAppliedZxid), n.id);
     };
-    const NodeState* best = nullptr;
+    const model::NodeState* best = nullptr;
     int candidates = 0;
     for (const auto& [id, node] : m_index.liveState().nodes()) {
         if (!node.isVoter || !node.isAlive || m_index.membership().weightOf(id) == 0) continue;
@@ -162,6 +165,6 @@ NodeId FaultTrigger::bestCandidate() const {
     return candidates < 2 ? NodeId{} : best->id;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_fault_trigger.cpp"

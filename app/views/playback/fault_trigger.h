@@ -10,13 +10,13 @@
 #include "app/model/store/command_sink.h"
 #include "app/views/playback/playback_controller.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class FaultTrigger : public QObject {
     Q_OBJECT
 public:
-    FaultTrigger(PlaybackController& playback, CommandSink& sink, const TraceIndex& index, LiveStatus& live,
-                 QObject* parent = nullptr);
+    FaultTrigger(PlaybackController& playback, model::CommandSink& sink, const model::TraceIndex& index,
+                 model::LiveStatus& live, QObject* parent = nullptr);
 
     /// Kills the leader as soon as it receives the next ACK. The proposal's outcome is undecided unless a quorum has
     /// acknowledged it by then.
@@ -44,9 +44,9 @@ private:
     NodeId bestCandidate() const;
 
     PlaybackController& m_playback;
-    CommandSink& m_sink;
-    const TraceIndex& m_index;
-    LiveStatus& m_live;
+    model::CommandSink& m_sink;
+    const model::TraceIndex& m_index;
+    model::LiveStatus& m_live;
     StopCondition m_goal;
     std::vector<command::Command> m_commands;  ///< The commands to submit when the trigger fires.
     std::vector<command::Command> m_cleanup;   ///< The commands to submit if the trigger is canceled.
@@ -56,4 +56,4 @@ private:
     bool m_resumeAfterGoal = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

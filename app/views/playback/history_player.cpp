@@ -5,7 +5,7 @@
 
 #include "app/common/slow_motion.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -16,19 +16,20 @@ constexpr double MaxBacklogUs = 100'000;
 
 }  // namespace
 
-HistoryPlayer::HistoryPlayer(const TraceIndex& index, ViewState& state, const LiveStatus& live, QObject* parent)
+HistoryPlayer::HistoryPlayer(const model::TraceIndex& index, model::ViewState& state, const model::LiveStatus& live,
+                             QObject* parent)
     : QObject(parent), m_index(index), m_state(state), m_live(live) {
-    connect(&state, &ViewState::cursorChanged, this, [this] {
+    connect(&state, &model::ViewState::cursorChanged, this, [this] {
         if (m_replay && m_state.replay() != m_replay.get()) {
             m_replay.reset();
-            if (m_subject.kind != Replay::Kind::History) stop();
+            if (m_subject.kind != model::Replay::Kind::History) stop();
         }
 
         // Outside a replay, the player moves only by time. A cursor on a record means that the user has jumped there.
         const bool isOnRecord = m_state.cursor() && m_state.cursor()->recordSeq != 0;
         if (isOnRecord && !m_replay && !m_index.hasLaterHistory()) stop();
     });
-    connect(&index, &TraceIndex::updated, this, &HistoryPlayer::extendReplay);
+    connect(&index, &model::TraceIndex::updated, this, &HistoryPlayer::extendReplay);
     m_frameTimer.setInterval(FrameMs);
     m_frameTimer.setTimerType(Qt::PreciseTimer);
     connect(&m_frameTimer, &QTimer::timeout, this, [this] { advance(m_wallClock.nsecsElapsed() / 1000); });
@@ -48,11 +49,11 @@ void HistoryPlayer::replay(const ReplaySubject& subject) {
 }
 
 bool HistoryPlayer::beginReplay(const ReplaySubject& subject) {
-    Replay planned = planReplay(subject, m_index);
+    model::Replay planned = planReplay(subject, m_index);
     if (planned.stops.empty()) return false;
 
     m_subject = subject;
-    m_replay = std::make_shared<const Replay>(std::move(planned));
+    m_replay = std::make_shared<const model::Replay>(std::move(planned));
     m_state.showReplay(m_replay, {});
     return true;
 }
@@ -62,9 +63,9 @@ void HistoryPlayer::extendReplay() {
     // After a restart of the index, the records that the replay began with may be missing.
     if (m_replay->stops.front().cursor.recordSeq + 1 < m_index.records().firstSeq()) return;
 
-    Replay planned = planReplay(m_subject, m_index);
+    model::Replay planned = planReplay(m_subject, m_index);
     if (planned.stops.size() < m_replay->stops.size()) return;
-    m_replay = std::make_shared<const Replay>(std::move(planned));
+    m_replay = std::make_shared<const model::Replay>(std::move(planned));
     m_state.showReplay(m_replay, m_state.replayPosition());
 }
 
@@ -77,7 +78,7 @@ void HistoryPlayer::advanceReplay(qint64 wallUs) {
 
     if (m_live.speedSetting().pausesAtCaptions) {
         const std::uint64_t caption = m_replay->stopAt(before).captionSeq;
-        const auto next = std::ranges::upper_bound(m_replay->stops, caption, {}, &Replay::Stop::captionSeq);
+        const auto next = std::ranges::upper_bound(m_replay->stops, caption, {}, &model::Replay::Stop::captionSeq);
         if (next != m_replay->stops.end() && next->position <= position) {
             m_state.showReplay(m_replay, next->position);
             return stop();
@@ -89,9 +90,9 @@ void HistoryPlayer::advanceReplay(qint64 wallUs) {
 }
 
 void HistoryPlayer::finishReplay() {
-    const std::shared_ptr<const Replay> finished = m_replay;
+    const std::shared_ptr<const model::Replay> finished = m_replay;
     const Cursor end = finished->stops.back().cursor;
-    if (finished->kind == Replay::Kind::History) {
+    if (finished->kind == model::Replay::Kind::History) {
         if (!beginReplay({.seq = end.recordSeq})) passLastRecord();
         return;
     }
@@ -118,7 +119,7 @@ void HistoryPlayer::stop() {
 }
 
 quint64 HistoryPlayer::nextNotableRecord(quint64 seq) const {
-    const RecordStore& records = m_index.records();
+    const model::RecordStore& records = m_index.records();
     for (++seq; records.contains(seq); ++seq)
         if (!slow_motion::isHeartbeatOrTimerRecord(records.at(seq))) return seq;
     return 0;
@@ -127,12 +128,12 @@ quint64 HistoryPlayer::nextNotableRecord(quint64 seq) const {
 void HistoryPlayer::step() {
     stop();
     if (m_replay && m_state.isReplayingAction()) {
-        const Replay::Stop* next = m_replay->stopAfter(m_state.replayPosition());
+        const model::Replay::Stop* next = m_replay->stopAfter(m_state.replayPosition());
         if (!next) return finishReplay();
         return m_state.showReplay(m_replay, next->position);
     }
 
-    const RecordStore& records = m_index.records();
+    const model::RecordStore& records = m_index.records();
     quint64 next = records.endOfStep(nextNotableRecord(m_index.shownState().seq()));
     // On real processes, a fault takes effect after its command. The caption of the command already describes it.
     while (trace::as<trace::CommandIssued>(records.at(next)) && m_index.extent().startUnixMs != 0)
@@ -204,12 +205,12 @@ void HistoryPlayer::advanceTime(qint64 wallUs) {
         const trace::Record& r = m_index.records().at(i);
         if (slow_motion::isValueAdopted(r)) m_holdUs = slow_motion::ValueAdoptedPauseUs;
         const auto* committed = trace::as<trace::Committed>(r);
-        if (hasLeader && committed && !opensSession(committed->txn, m_index.tables()) &&
+        if (hasLeader && committed && !model::opensSession(committed->txn, m_index.tables()) &&
             slow_motion::isEarlyCommit(r, m_index.membership().voters.size()))
             m_holdUs = slow_motion::CommitPauseUs;
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_history_player.cpp"

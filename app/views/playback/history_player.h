@@ -15,12 +15,13 @@
 #include "app/model/run/live_status.h"
 #include "app/views/playback/replay_planner.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class HistoryPlayer : public QObject {
     Q_OBJECT
 public:
-    HistoryPlayer(const TraceIndex& index, ViewState& state, const LiveStatus& live, QObject* parent);
+    HistoryPlayer(const model::TraceIndex& index, model::ViewState& state, const model::LiveStatus& live,
+                  QObject* parent);
 
     bool isPlaying() const { return m_frameTimer.isActive(); }
     /// Starts the replay. The user must be viewing history.
@@ -53,11 +54,11 @@ private:
     /// Returns the seq of the first non-routine record after `seq`, or 0 if there is none.
     quint64 nextNotableRecord(quint64 seq) const;
 
-    const TraceIndex& m_index;
-    ViewState& m_state;
-    const LiveStatus& m_live;
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
+    const model::LiveStatus& m_live;
     ReplaySubject m_subject;
-    std::shared_ptr<const Replay> m_replay;  ///< The replay of m_subject, for as long as the views show it.
+    std::shared_ptr<const model::Replay> m_replay;  ///< The replay of m_subject, for as long as the views show it.
     QTimer m_frameTimer;
     QElapsedTimer m_wallClock;
     double m_backlogUs = 0;  ///< Wall-clock time that has elapsed but by which the replay has not advanced yet.
@@ -67,4 +68,4 @@ private:
     double m_waitSpeed = 1;  ///< Playback speed for the idle period before the event m_awaited.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

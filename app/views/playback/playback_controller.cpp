@@ -17,7 +17,7 @@
 #include "app/views/playback/run_until_dialog.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -35,10 +35,10 @@ void makeExclusive(QMenu& menu) {
 }
 
 /// Whether a heartbeat of the leader is certain to arrive at another voter.
-bool exchangesHeartbeats(const ClusterState& state) {
+bool exchangesHeartbeats(const model::ClusterState& state) {
     const NodeId leader = state.leader();
     if (!leader || state.node(leader).isFrozen) return false;
-    if (reachableVoters(leader, state).size() <= 1) return false;
+    if (model::reachableVoters(leader, state).size() <= 1) return false;
     return state.faults().of(FaultKind::Hold).empty() && state.faults().of(FaultKind::Timers).empty();
 }
 
@@ -59,7 +59,8 @@ QString speedLabel(const SpeedSettings& setting) {
     return setting.factor == 1 ? PlaybackController::tr("real time") : speedText(setting.factor);
 }
 
-PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state, LiveStatus& live, QWidget& window)
+PlaybackController::PlaybackController(const model::TraceIndex& index, model::ViewState& state, model::LiveStatus& live,
+                                       QWidget& window)
     : QObject(&window),
       m_index(index),
       m_state(state),
@@ -67,11 +68,13 @@ PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state
       m_window(window),
       m_historyPlayer(new HistoryPlayer(index, state, live, this)),
       m_autoReplay(new AutoReplay(index, state, live, *m_historyPlayer)),
-      m_pause(named(new PauseAction(this), u"transportPause"_s)),
-      m_stepEvent(named(new QAction(lineIcon(Icon::StepEvent), tr("Step e&vent"), this), u"transportStepEvent"_s)),
-      m_stepMessage(named(new QAction(lineIcon(Icon::StepMessage), tr("&Step"), this), u"transportStepMessage"_s)),
-      m_untilMenu(named(new QMenu(tr("Run &until"), &window), u"transportUntilMenu"_s)),
-      m_speedMenu(named(new QMenu(tr("Sp&eed"), &window), u"transportPaceMenu"_s)) {
+      m_pause(ui::named(new ui::PauseAction(this), u"transportPause"_s)),
+      m_stepEvent(
+          ui::named(new QAction(ui::lineIcon(ui::Icon::StepEvent), tr("Step e&vent"), this), u"transportStepEvent"_s)),
+      m_stepMessage(
+          ui::named(new QAction(ui::lineIcon(ui::Icon::StepMessage), tr("&Step"), this), u"transportStepMessage"_s)),
+      m_untilMenu(ui::named(new QMenu(tr("Run &until"), &window), u"transportUntilMenu"_s)),
+      m_speedMenu(ui::named(new QMenu(tr("Sp&eed"), &window), u"transportPaceMenu"_s)) {
     m_stepEvent->setShortcut(Qt::Key_F10);
     m_stepEvent->setToolTip(tr("Pause, or process the next event if already paused (F10)"));
     m_stepMessage->setIconText(tr("Step"));
@@ -89,13 +92,13 @@ PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state
         emit stepEventRequested();
     });
     connect(m_stepMessage, &QAction::triggered, this, &PlaybackController::step);
-    connect(&m_live, &LiveStatus::playbackChanged, this, &PlaybackController::refresh);
-    connect(&m_live, &LiveStatus::ensembleFailed, this, &PlaybackController::refresh);
-    connect(&m_live, &LiveStatus::manualDeliveryRequested, this, &PlaybackController::setManualDelivery);
-    connect(&m_live, &LiveStatus::nextCaptionRequested, this, &PlaybackController::runToNextCaption);
-    connect(&m_index, &TraceIndex::updated, this, &PlaybackController::pauseIfNewCaption);
-    connect(&m_index, &TraceIndex::cursorChanged, this, &PlaybackController::onCursorChanged);
-    connect(&m_index, &TraceIndex::cursorChanged, this, &PlaybackController::refreshPause);
+    connect(&m_live, &model::LiveStatus::playbackChanged, this, &PlaybackController::refresh);
+    connect(&m_live, &model::LiveStatus::ensembleFailed, this, &PlaybackController::refresh);
+    connect(&m_live, &model::LiveStatus::manualDeliveryRequested, this, &PlaybackController::setManualDelivery);
+    connect(&m_live, &model::LiveStatus::nextCaptionRequested, this, &PlaybackController::runToNextCaption);
+    connect(&m_index, &model::TraceIndex::updated, this, &PlaybackController::pauseIfNewCaption);
+    connect(&m_index, &model::TraceIndex::cursorChanged, this, &PlaybackController::onCursorChanged);
+    connect(&m_index, &model::TraceIndex::cursorChanged, this, &PlaybackController::refreshPause);
     followBranches();
     refresh();
 }
@@ -112,7 +115,7 @@ void PlaybackController::setAnimationVisible(bool isVisible) {
 }
 
 void PlaybackController::replayRequest(quint64 callSeq) {
-    m_historyPlayer->replay({.kind = Replay::Kind::Request, .seq = callSeq});
+    m_historyPlayer->replay({.kind = model::Replay::Kind::Request, .seq = callSeq});
 }
 
 void PlaybackController::makeUntilMenu() {
@@ -153,7 +156,7 @@ QAction* PlaybackController::addSpeedAction(QMenu& menu, const QString& title, c
             now.autoSlowMotion == setting.autoSlowMotion && (setting.autoSlowMotion || now.factor == setting.factor);
         action->setChecked(same && !now.manualDelivery);
     };
-    connect(&m_live, &LiveStatus::playbackChanged, action, show);
+    connect(&m_live, &model::LiveStatus::playbackChanged, action, show);
     connect(action, &QAction::triggered, action, show);  // clicking the current speed must not uncheck it
     show();
     return action;
@@ -164,7 +167,7 @@ QAction* PlaybackController::addToggleAction(const QString& title, bool SpeedSet
     QAction* action = m_speedMenu->addAction(title);
     action->setCheckable(true);
     connect(action, &QAction::triggered, this, set);
-    connect(&m_live, &LiveStatus::playbackChanged, action,
+    connect(&m_live, &model::LiveStatus::playbackChanged, action,
             [this, action, field] { action->setChecked(m_live.speedSetting().*field); });
     action->setChecked(m_live.speedSetting().*field);
     return action;
@@ -180,7 +183,7 @@ void PlaybackController::makeSpeedMenu() {
     m_speedMenu->addSeparator();
     m_pauseAtCaptions = addToggleAction(tr("Pau&se at each caption"), &SpeedSettings::pausesAtCaptions,
                                         &PlaybackController::setPauseAtCaptions);
-    m_pauseAtCaptions->setIcon(lineIcon(Icon::Caption));
+    m_pauseAtCaptions->setIcon(ui::lineIcon(ui::Icon::Caption));
     m_pauseAtCaptions->setIconVisibleInMenu(false);
     m_replayActions = addToggleAction(tr("Repla&y my actions"), &SpeedSettings::replaysActions,
                                       &PlaybackController::setReplaysActions);
@@ -242,17 +245,17 @@ void PlaybackController::onCursorChanged() {
 
 /// Pauses the run while a branch is replayed. If an action started the branch, a run that was playing continues.
 void PlaybackController::followBranches() {
-    const BranchState& branches = m_live.branches();
-    connect(&branches, &BranchState::replayStarted, this, [this] {
+    const model::BranchState& branches = m_live.branches();
+    connect(&branches, &model::BranchState::replayStarted, this, [this] {
         m_wasRunningBeforeReplay = std::exchange(m_isPausedForHistory, false) || !speedSetting().paused;
         m_historyPlayer->stop();
         m_speedAfterGoal.reset();
         setPaused(true);
     });
-    connect(&branches, &BranchState::runReplaced, this, [this] { m_latestCaptionSeq = 0; });
+    connect(&branches, &model::BranchState::runReplaced, this, [this] { m_latestCaptionSeq = 0; });
     // Queued, so that the action reaches the backend first.
     connect(
-        &branches, &BranchState::replayFinished, this,
+        &branches, &model::BranchState::replayFinished, this,
         [this](bool isActionPending) {
             if (isActionPending && m_wasRunningBeforeReplay) setPaused(false);
         },
@@ -303,7 +306,7 @@ void PlaybackController::runToNextCaption() {
 /// Returns the caption's first record, so that extending a caption (for example, when another follower joins) does not
 /// count as a new caption.
 quint64 PlaybackController::latestCaptionSeq() const {
-    const CaptionLog& log = m_index.captions();
+    const model::CaptionLog& log = m_index.captions();
     const quint64 caption = log.captions().empty() ? 0 : log.captions().back().firstSeq;
     const trace::Narration* narration = log.narrationAt(m_index.liveState().seq());
     return std::max<quint64>(caption, narration ? narration->precedingSeq + 1 : 0);
@@ -333,7 +336,7 @@ void PlaybackController::step() {
 }
 
 void PlaybackController::stepManually() {
-    const auto next = nextManualStepCommand(m_index.liveState(), m_state.selectedRecord(), m_live);
+    const auto next = model::nextManualStepCommand(m_index.liveState(), m_state.selectedRecord(), m_live);
     if (next) return emit manualStepRequested(*next);
     emit m_live.noticePosted(tr("No messages are in flight. Propose a value."));
 }
@@ -373,8 +376,8 @@ void PlaybackController::cancelGoal() {
 
 void PlaybackController::showRunUntilDialog() {
     auto* dialog = new RunUntilDialog(m_index.membership().allMembers(), m_index.liveState().now(),
-                                      presenterOf(m_index).txnNotation(), &m_window);
-    openDialog(dialog, [this, dialog] {
+                                      model::presenterOf(m_index).txnNotation(), &m_window);
+    ui::openDialog(dialog, [this, dialog] {
         if (dialog->goal()) runUntil(*dialog->goal());
     });
 }
@@ -397,7 +400,7 @@ void PlaybackController::stepSpeed(int direction) {
 }
 
 void PlaybackController::refreshPause() {
-    using enum PauseAction::State;
+    using enum ui::PauseAction::State;
     const bool isRecording = m_live.capabilities().isReadOnly;
     const bool canPlay = canControlTime() ? m_live.failureReason().isEmpty() : !m_index.isLive();
     m_pause->setEnabled(canPlay || isRecording);
@@ -432,6 +435,6 @@ void PlaybackController::refresh() {
     m_replayActions->setVisible(!canControlTime() && !m_live.capabilities().isReadOnly);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_playback_controller.cpp"

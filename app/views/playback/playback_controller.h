@@ -16,7 +16,7 @@
 
 class QMenu;
 
-namespace qs::app {
+namespace qs::views {
 
 class AutoReplay;
 class HistoryPlayer;
@@ -25,7 +25,8 @@ class PlaybackController : public QObject {
     Q_OBJECT
 public:
     /// `window` becomes the parent of this object, its menus and its dialogs.
-    PlaybackController(const TraceIndex& index, ViewState& state, LiveStatus& live, QWidget& window);
+    PlaybackController(const model::TraceIndex& index, model::ViewState& state, model::LiveStatus& live,
+                       QWidget& window);
 
     const SpeedSettings& speedSetting() const { return m_live.speedSetting(); }
     bool canControlTime() const { return m_live.capabilities().hasTimeControl; }
@@ -58,14 +59,14 @@ public slots:
     void step();
     /// Runs until the next caption, then pauses. A second call in the meantime skips the slow motion.
     void runToNextCaption();
-    void requestSpeed(const qs::app::SpeedSettings& setting);
+    void requestSpeed(const qs::SpeedSettings& setting);
     /// Marks the run as paused at its goal, and emits goalReached().
     void handleGoalReached();
     /// Emits runUntilRequested() so that the run continues until it reaches `goal`. Does nothing on a real-time
     /// backend.
-    void runUntil(const qs::app::StopCondition& goal);
+    void runUntil(const qs::StopCondition& goal);
     /// Runs to `goal` at full speed, then continues at the current speed. Does nothing on a real-time backend.
-    void fastForwardTo(const qs::app::StopCondition& goal);
+    void fastForwardTo(const qs::StopCondition& goal);
     /// Cancels the pending run-until condition. The run continues at its current speed.
     void cancelGoal();
     /// Goes to the live state without resuming a paused run. Returns false if the view was already live.
@@ -74,12 +75,12 @@ public slots:
     void stepSpeed(int direction);
 
 signals:
-    void speedRequested(const qs::app::SpeedSettings& setting);
+    void speedRequested(const qs::SpeedSettings& setting);
     void stepEventRequested();
     void stepMessageRequested();
     /// Emitted when the user takes a single manual step, such as delivering one message.
     void manualStepRequested(const qs::command::Command& step);
-    void runUntilRequested(const qs::app::StopCondition& goal);
+    void runUntilRequested(const qs::StopCondition& goal);
     /// Emitted by handleGoalReached() when the run has paused at its goal.
     void goalReached();
 
@@ -102,13 +103,13 @@ private:
     void refreshPause();
     void refresh();
 
-    const TraceIndex& m_index;
-    ViewState& m_state;
-    LiveStatus& m_live;
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
+    model::LiveStatus& m_live;
     QWidget& m_window;
     HistoryPlayer* m_historyPlayer;
     AutoReplay* m_autoReplay;
-    PauseAction* m_pause;
+    ui::PauseAction* m_pause;
     QAction* m_stepEvent;
     QAction* m_stepMessage;
     QMenu* m_untilMenu;
@@ -133,4 +134,4 @@ QString speedText(double speed);
 /// Returns a short label for the speed setting, such as "slow motion" or "10x".
 QString speedLabel(const SpeedSettings& setting);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -7,13 +7,13 @@
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/icons.h"
 
-namespace qs::app {
+namespace qs::views {
 
-ProposalController::ProposalController(const ViewContext& context, QObject* parent)
+ProposalController::ProposalController(const model::ViewContext& context, QObject* parent)
     : QObject(parent), m_context(context) {}
 
 NodeId ProposalController::nextProposer() const {
-    const ClusterState& state = m_context.run.index.shownState();
+    const model::ClusterState& state = m_context.run.index.shownState();
     NodeId out;
     for (const NodeId node : state.paxos().rules().proposers.nodes()) {
         if (!state.node(node).isAlive || state.node(node).isFrozen) continue;
@@ -38,7 +38,8 @@ QString ProposalController::disabledReason() const {
 }
 
 QString ProposalController::labelFor(NodeId node, const std::string& value) const {
-    return tr("Propose %1 at %2").arg(toQString(value), nodeDisplayName(node, m_context.run.index.tables()));
+    return tr("Propose %1 at %2")
+        .arg(model::toQString(value), model::nodeDisplayName(node, m_context.run.index.tables()));
 }
 
 void ProposalController::proposeNextValue() {
@@ -47,19 +48,19 @@ void ProposalController::proposeNextValue() {
 
 void ProposalController::fillMenu(QMenu& menu, NodeId node) {
     constexpr std::size_t MenuValueCount = 3;
-    const TraceIndex& index = m_context.run.index;
-    const NodeState& view = index.shownState().node(node);
+    const model::TraceIndex& index = m_context.run.index;
+    const model::NodeState& view = index.shownState().node(node);
     for (std::size_t i = 0; i < MenuValueCount; ++i) {
         const command::Propose command = makeProposeCommand(node, SampleValues[i]);
         const QString reason =
             view.isAlive && !view.isFrozen ? m_context.sink.disabledReason(command) : tr("The node is not running.");
-        QAction* action = menu.addAction(lineIcon(Icon::Write), labelFor(node, SampleValues[i]), this,
+        QAction* action = menu.addAction(ui::lineIcon(ui::Icon::Write), labelFor(node, SampleValues[i]), this,
                                          [this, command] { m_context.sink.submit(command); });
         action->setEnabled(reason.isEmpty());
         action->setToolTip(reason);
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_proposal_controller.cpp"

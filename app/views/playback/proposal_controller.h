@@ -8,14 +8,14 @@
 
 class QMenu;
 
-namespace qs::app {
+namespace qs::views {
 
 class ProposalController : public QObject {
     Q_OBJECT
 public:
     static constexpr std::array SampleValues{"tea", "coffee", "cocoa", "milk", "juice", "water"};
 
-    ProposalController(const ViewContext& context, QObject* parent);
+    ProposalController(const model::ViewContext& context, QObject* parent);
 
     /// Returns the running proposer with the lowest ballot, or a null ID if no proposer is running.
     NodeId nextProposer() const;
@@ -37,7 +37,7 @@ private:
         return {command::selectNode(node), value};
     }
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -15,7 +15,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/views/common/client_actions.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -43,18 +43,18 @@ std::string pinnedClientName(NodeId node, int count) {
     return out;
 }
 
-QuickWriteController::QuickWriteController(const ViewContext& context, QWidget& window)
+QuickWriteController::QuickWriteController(const model::ViewContext& context, QWidget& window)
     : QObject(&window), m_context(context), m_window(window), m_client(context.sink, context.run.clients.requests) {
-    connect(&context.run.clients, &ClientInfo::responseReceived, this, &QuickWriteController::handleResponse);
+    connect(&context.run.clients, &model::ClientInfo::responseReceived, this, &QuickWriteController::handleResponse);
     const auto forgetWrites = [this] {
         m_lastValue.clear();
         m_created = {};
     };
     // A refused write does not use up its value.
-    connect(&context.live, &LiveStatus::commandFinished, this, [forgetWrites](const QString&, bool ok) {
+    connect(&context.live, &model::LiveStatus::commandFinished, this, [forgetWrites](const QString&, bool ok) {
         if (!ok) forgetWrites();
     });
-    connect(&context.live.branches(), &BranchState::runReplaced, this, forgetWrites);
+    connect(&context.live.branches(), &model::BranchState::runReplaced, this, forgetWrites);
 }
 
 QString QuickWriteController::disabledReason() const {
@@ -69,8 +69,8 @@ void QuickWriteController::handleResponse(const analysis::RequestOutcome& respon
 }
 
 const tree::Znode* QuickWriteController::find(const std::string& path) const {
-    const ClusterState& state = m_context.run.index.shownState();
-    const NodeState* newest = nullptr;
+    const model::ClusterState& state = m_context.run.index.shownState();
+    const model::NodeState* newest = nullptr;
     for (const auto& [id, node] : state.nodes())
         if (!newest || newest->lastAppliedZxid < node.lastAppliedZxid) newest = &node;
     return newest->tree.find(path);
@@ -95,7 +95,7 @@ void QuickWriteController::writeNextValue() {
 
 NodeId QuickWriteController::defaultWriteNode() const {
     const analysis::RequestTracker& requests = m_context.run.clients.requests;
-    return servingNodeOf(guiClientName(requests), m_context.run.index.shownState(), requests);
+    return model::servingNodeOf(model::guiClientName(requests), m_context.run.index.shownState(), requests);
 }
 
 void QuickWriteController::writeNextValueToNode(NodeId node) {
@@ -130,12 +130,14 @@ void QuickWriteController::addPinnedClient(NodeId node) {
 
 void QuickWriteController::write(const WriteRequest& params) {
     std::string client = params.client;
-    if (client.empty()) client = params.node ? clientAt(params.node) : guiClientName(m_context.run.clients.requests);
+    if (client.empty())
+        client = params.node ? clientAt(params.node) : model::guiClientName(m_context.run.clients.requests);
 
     const std::pair created(client, params.path);
     const bool exists = find(params.path) || m_created == created;
-    command::ClientRequest request = exists ? setRequest(params.path, params.data, -1)
-                                            : createRequest(params.path, params.data, CreateMode::Persistent);
+    command::ClientRequest request =
+        exists ? model::setRequest(params.path, params.data, -1)
+               : model::createRequest(params.path, params.data, model::CreateMode::Persistent);
     m_created = created;
     if (!params.client.empty()) {
         request.client = params.client;
@@ -159,7 +161,7 @@ void QuickWriteController::submitAt(NodeId node, command::ClientRequest request)
 }
 
 std::string QuickWriteController::clientAt(NodeId node) const {
-    const std::string existing = pinnedClientOf(node, m_context.run.clients.requests);
+    const std::string existing = model::pinnedClientOf(node, m_context.run.clients.requests);
     return existing.empty() ? newClientAt(node) : existing;
 }
 
@@ -181,24 +183,24 @@ command::StartClient QuickWriteController::startCommand(NodeId node, const std::
 
 void QuickWriteController::fillNodeMenu(QMenu& menu, NodeId node) {
     const QString reason = disabledReason();
-    const auto add = [&](Icon icon, const QString& text, const auto& handler) {
-        QAction* action = menu.addAction(lineIcon(icon), text, this, handler);
+    const auto add = [&](ui::Icon icon, const QString& text, const auto& handler) {
+        QAction* action = menu.addAction(ui::lineIcon(icon), text, this, handler);
         action->setEnabled(reason.isEmpty());
         action->setToolTip(reason);
         return action;
     };
     const QString path = QString::fromLatin1(DefaultPath);
-    QAction* next = add(Icon::Write, tr("Write here"), [this, node] { writeNextValueToNode(node); });
-    QAction* read = add(Icon::Search, tr("Read here"), [this, node] { readFromNode(node); });
-    QAction* watch = add(Icon::Watch, tr("Watch here"), [this, node] { watchAtNode(node); });
+    QAction* next = add(ui::Icon::Write, tr("Write here"), [this, node] { writeNextValueToNode(node); });
+    QAction* read = add(ui::Icon::Search, tr("Read here"), [this, node] { readFromNode(node); });
+    QAction* watch = add(ui::Icon::Watch, tr("Watch here"), [this, node] { watchAtNode(node); });
     watch->setVisible(!m_context.run.index.liveState().isLeaderless());
-    QAction* put = add(Icon::Client, tr("Add a client here"), [this, node] { addPinnedClient(node); });
-    add(Icon::Write, tr("Write custom data here..."), [this, node] { showWriteDialog(node); });
+    QAction* put = add(ui::Icon::Client, tr("Add a client here"), [this, node] { addPinnedClient(node); });
+    add(ui::Icon::Write, tr("Write custom data here..."), [this, node] { showWriteDialog(node); });
     if (!reason.isEmpty()) return;
     next->setToolTip(tr("Write the next value to %1").arg(path));
     read->setToolTip(tr("Read %1 from this node's local copy").arg(path));
     watch->setToolTip(tr("Set a one-time watch on %1").arg(path));
-    put->setToolTip(commandText(startCommand(node, newClientAt(node))));
+    put->setToolTip(model::commandText(startCommand(node, newClientAt(node))));
 }
 
 /// Returns why a built-in client cannot accept requests right now, or an empty string if it can.
@@ -213,28 +215,28 @@ QString QuickWriteController::requestDisabledReason(const std::string& client) c
     return known->second.state == trace::ClientProcessState::Frozen ? tr("This client is frozen.") : QString();
 }
 
-void QuickWriteController::fillClientMenu(QMenu& menu, const SelectedClient& client) {
+void QuickWriteController::fillClientMenu(QMenu& menu, const model::SelectedClient& client) {
     const QString noRequest = client.externalConnection ? QString() : requestDisabledReason(client.name);
-    const auto add = [&](Icon icon, const QString& text, const QString& tip, const command::Command& needed,
+    const auto add = [&](ui::Icon icon, const QString& text, const QString& tip, const command::Command& needed,
                          const auto& handler) {
         QString reason = m_context.sink.disabledReason(needed);
         if (reason.isEmpty() && std::holds_alternative<command::ClientRequest>(needed)) reason = noRequest;
-        QAction* action = menu.addAction(lineIcon(icon), text, this, handler);
+        QAction* action = menu.addAction(ui::lineIcon(icon), text, this, handler);
         action->setEnabled(reason.isEmpty());
         action->setToolTip(reason.isEmpty() ? tip : reason);
     };
-    const auto addCommand = [&](Icon icon, const QString& text, const command::Command& command) {
-        add(icon, text, commandText(command), command, [this, command] { m_context.sink.submit(command); });
+    const auto addCommand = [&](ui::Icon icon, const QString& text, const command::Command& command) {
+        add(icon, text, model::commandText(command), command, [this, command] { m_context.sink.submit(command); });
     };
     if (!client.externalConnection) {
         command::ClientRequest read;
         read.client = client.name;
         read.path = DefaultPath;
-        add(Icon::Write, tr("Write"), tr("Write the next value to %1").arg(QString::fromLatin1(DefaultPath)), read,
+        add(ui::Icon::Write, tr("Write"), tr("Write the next value to %1").arg(QString::fromLatin1(DefaultPath)), read,
             [this, name = client.name] {
                 submitNextValue(WriteRequest{DefaultPath, {}, {}, name});
             });
-        addCommand(Icon::Search, tr("Read"), read);
+        addCommand(ui::Icon::Search, tr("Read"), read);
         menu.addSeparator();
     }
     for (const ClientMenuItem& item :
@@ -245,13 +247,13 @@ void QuickWriteController::fillClientMenu(QMenu& menu, const SelectedClient& cli
     const auto known = clients.find(client.name);
     const bool isFrozen = known != clients.end() && known->second.state == trace::ClientProcessState::Frozen;
     using enum command::ClientAction::Kind;
-    addCommand(Icon::Freeze, isFrozen ? tr("Thaw") : tr("Freeze"),
+    addCommand(ui::Icon::Freeze, isFrozen ? tr("Thaw") : tr("Freeze"),
                command::ClientAction{isFrozen ? Thaw : Freeze, client.name});
-    addCommand(Icon::Close, tr("Close session"), closeRequest(client.name));
+    addCommand(ui::Icon::Close, tr("Close session"), model::closeRequest(client.name));
 }
 
 void QuickWriteController::showWriteDialog(NodeId at) {
-    auto* dialog = named(new QDialog(&m_window), u"write"_s);
+    auto* dialog = ui::named(new QDialog(&m_window), u"write"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Write"));
     auto* path = new QLineEdit(QString::fromLatin1(DefaultPath), dialog);
@@ -280,6 +282,6 @@ void QuickWriteController::showWriteDialog(NodeId at) {
     data->selectAll();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_quick_write_controller.cpp"

@@ -14,7 +14,7 @@
 class QMenu;
 class QWidget;
 
-namespace qs::app {
+namespace qs::views {
 
 /// Returns the next value in the sequence "a", "b", ... "z", "aa". Any other value is followed by "a".
 std::string nextAlphabeticValue(const std::string& value);
@@ -29,7 +29,7 @@ public:
     static constexpr const char* DefaultPath = "/hello";
 
     /// `window` becomes the parent of this object and its dialogs.
-    QuickWriteController(const ViewContext& context, QWidget& window);
+    QuickWriteController(const model::ViewContext& context, QWidget& window);
 
     void writeNextValue();
     /// Returns the node that receives a write by default, or a null ID if any serving node may receive it.
@@ -48,7 +48,7 @@ public:
     /// Adds the client actions for `node` to the menu.
     void fillNodeMenu(QMenu& menu, NodeId node);
     /// Adds the requests and faults for `client` to the menu.
-    void fillClientMenu(QMenu& menu, const SelectedClient& client);
+    void fillClientMenu(QMenu& menu, const model::SelectedClient& client);
     /// Returns why writing is unavailable, or an empty string if it is available.
     QString disabledReason() const;
 
@@ -74,12 +74,12 @@ private:
     /// Returns the znode at `path` on the most up-to-date node, or null if it does not exist.
     const tree::Znode* find(const std::string& path) const;
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     QWidget& m_window;
-    GuiClient m_client;
+    model::GuiClient m_client;
     std::string m_lastValue;  ///< The last value written to DefaultPath, or empty if there is none.
     /// The client and path of the last create, which may not have been applied yet. Empty if the create failed.
     std::pair<std::string, std::string> m_created;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

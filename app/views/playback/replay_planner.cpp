@@ -11,7 +11,7 @@
 #include "engine/base/overload.h"
 #include "engine/trace/record/multi_operations.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -54,9 +54,9 @@ struct RecordSelection {
 
 /// Selects the records from `firstSeq` on that `belongs` accepts, until the subject that began at `start` has ended.
 /// For a message, `belongs` sees only the MessageSent record.
-RecordSelection selectRecords(const TraceIndex& index, std::uint64_t firstSeq, VirtualTime start,
+RecordSelection selectRecords(const model::TraceIndex& index, std::uint64_t firstSeq, VirtualTime start,
                               const std::function<bool(const trace::Record&)>& belongs) {
-    const RecordStore& records = index.records();
+    const model::RecordStore& records = index.records();
     RecordSelection out;
     std::set<std::uint64_t> messages;
     std::set<std::uint64_t> traveling;
@@ -90,7 +90,7 @@ RecordSelection selectRecords(const TraceIndex& index, std::uint64_t firstSeq, V
 /// separate concurrent requests. The request's zxid does.
 class RequestFilter {
 public:
-    RequestFilter(const trace::Record& call, const RecordStore& records)
+    RequestFilter(const trace::Record& call, const model::RecordStore& records)
         : m_records(records), m_record(call), m_call(std::get<trace::ClientCall>(call.event)) {
         findOutcome();
         if (m_zxid != Zxid{}) findCommitMessages();
@@ -189,7 +189,7 @@ private:
         return m_lastApplied[node] == m_zxid || (isFirst && fired.path == m_call.path);
     }
 
-    const RecordStore& m_records;
+    const model::RecordStore& m_records;
     const trace::Record& m_record;
     const trace::ClientCall& m_call;
     const trace::Record* m_response = nullptr;
@@ -202,13 +202,13 @@ private:
 };
 
 /// Returns whether the record changes a fault, or the role or health of a node.
-bool changesEnsemble(const trace::Record& record, const TraceIndex& index) {
+bool changesEnsemble(const trace::Record& record, const model::TraceIndex& index) {
     if (trace::as<trace::FaultChanged>(record)) return true;
     return isOneOf<trace::NodeStarted, trace::NodeKilled, trace::RoleChanged, trace::ServingStarted>(record.event) &&
            index.intervals().roles().spanAt(record.node, record.seq).seq == record.seq;
 }
 
-int countRequests(const RecordStore& records, std::uint64_t firstSeq, std::uint64_t lastSeq) {
+int countRequests(const model::RecordStore& records, std::uint64_t firstSeq, std::uint64_t lastSeq) {
     int count = 0;
     for (std::uint64_t seq = firstSeq; seq <= lastSeq; ++seq)
         if (asProgramRequest(records.at(seq))) ++count;
@@ -218,7 +218,7 @@ int countRequests(const RecordStore& records, std::uint64_t firstSeq, std::uint6
 /// Accepts the records of an election or a synchronization.
 class ChangeFilter {
 public:
-    ChangeFilter(const TraceIndex& index, bool isUnderLoad) : m_index(index), m_isUnderLoad(isUnderLoad) {}
+    ChangeFilter(const model::TraceIndex& index, bool isUnderLoad) : m_index(index), m_isUnderLoad(isUnderLoad) {}
 
     bool operator()(const trace::Record& record) {
         if (asProgramRequest(record)) m_isUnderLoad = true;
@@ -243,12 +243,12 @@ private:
         return purpose != Heartbeat && purpose != Request && !message.opensSession && !m_isUnderLoad;
     }
 
-    const TraceIndex& m_index;
+    const model::TraceIndex& m_index;
     bool m_isUnderLoad;
     std::set<std::tuple<NodeId, NodeId, QString>> m_sentSinceChange;
 };
 
-bool isShownInHistory(const trace::Record& record, const TraceIndex& index) {
+bool isShownInHistory(const trace::Record& record, const model::TraceIndex& index) {
     if (const auto* message = trace::as<trace::MessageSent>(record))
         return !trace::isHeartbeat(message->kind) && !message->opensSession;
     return changesEnsemble(record, index) ||
@@ -263,13 +263,13 @@ bool isShownInHistory(const trace::Record& record, const TraceIndex& index) {
 class ReplayScheduler {
 public:
     /// The replay starts with the state after record `startSeq`.
-    ReplayScheduler(Replay::Kind kind, const TraceIndex& index, std::uint64_t startSeq)
+    ReplayScheduler(model::Replay::Kind kind, const model::TraceIndex& index, std::uint64_t startSeq)
         : m_index(index), m_records(index.records()) {
         m_replay.kind = kind;
         m_replay.stops.push_back({.position = {}, .cursor = {m_records.at(startSeq).at, startSeq}});
     }
 
-    Replay schedule(const RecordSelection& selection) {
+    model::Replay schedule(const RecordSelection& selection) {
         for (auto first = selection.seqs.begin(); first != selection.seqs.end();) {
             const std::uint64_t endSeq = m_records.endOfStep(*first);
             const auto last = std::upper_bound(first, selection.seqs.end(), endSeq);
@@ -278,7 +278,7 @@ public:
         }
 
         m_replay.length = m_replay.stops.back().position + ClientHop;
-        for (const Replay::ClientFlight& flight : m_replay.clientFlights)
+        for (const model::Replay::ClientFlight& flight : m_replay.clientFlights)
             m_replay.length = std::max(m_replay.length, flight.arrival);
         m_replay.isComplete = selection.isComplete;
         return std::move(m_replay);
@@ -286,7 +286,7 @@ public:
 
 private:
     void addStep(std::span<const std::uint64_t> seqs, std::uint64_t endSeq) {
-        Replay::Stop stop = m_replay.stops.back();
+        model::Replay::Stop stop = m_replay.stops.back();
         if (endSeq > stop.cursor.recordSeq) {
             const VirtualTime time = m_records.at(endSeq).at;
             const VirtualTime gap = std::clamp(time - stop.cursor.time, MinStopGap, MaxStopGap);
@@ -303,9 +303,10 @@ private:
         }
 
         // The step of a request may also serve other requests. In any other step, every caption belongs to the replay.
-        const Caption* latest = m_index.captions().unmergedCaptionAt(endSeq);
+        const model::Caption* latest = m_index.captions().unmergedCaptionAt(endSeq);
         const bool isOfStep = latest && latest->record.seq >= m_records.startOfStep(endSeq);
-        if (isOfStep && m_replay.kind != Replay::Kind::Request) m_replay.stops.back().captionSeq = latest->record.seq;
+        if (isOfStep && m_replay.kind != model::Replay::Kind::Request)
+            m_replay.stops.back().captionSeq = latest->record.seq;
     }
 
     VirtualTime earliestPositionOf(const trace::Record& record) {
@@ -333,7 +334,7 @@ private:
                        },
                        [&](const trace::NodeKilled&) { m_pausedUntil = position + ReadingPause; },
                        [&](const trace::Committed& e) {
-                           if (!opensSession(e.txn, m_records.tables())) m_pausedUntil = position + ReadingPause;
+                           if (!model::opensSession(e.txn, m_records.tables())) m_pausedUntil = position + ReadingPause;
                        },
                        [](const auto&) {},
                    },
@@ -342,26 +343,26 @@ private:
 
     /// A caption that counts the commits of many clients does not describe one request.
     bool hasOwnCaption(std::uint64_t seq) const {
-        const Caption* caption = m_index.captions().unmergedCaptionAt(seq);
+        const model::Caption* caption = m_index.captions().unmergedCaptionAt(seq);
         if (!caption || caption->record.seq != seq) return false;
-        return caption->kind != CaptionKind::Committed || caption->recordCount == 1;
+        return caption->kind != model::CaptionKind::Committed || caption->recordCount == 1;
     }
 
-    const TraceIndex& m_index;
-    const RecordStore& m_records;
-    Replay m_replay;
+    const model::TraceIndex& m_index;
+    const model::RecordStore& m_records;
+    model::Replay m_replay;
     VirtualTime m_pausedUntil;
     std::map<NodeId, VirtualTime> m_notifiedUntil;
 };
 
 // --- The three kinds of replay ---------------------------------------------------------------------------------------
 
-void limitLength(Replay& replay, VirtualTime maxLength) {
+void limitLength(model::Replay& replay, VirtualTime maxLength) {
     replay.speed = std::max(1.0, static_cast<double>(replay.length.us) / static_cast<double>(maxLength.us));
 }
 
-Replay planRequestReplay(std::uint64_t callSeq, const TraceIndex& index) {
-    const RecordStore& records = index.records();
+model::Replay planRequestReplay(std::uint64_t callSeq, const model::TraceIndex& index) {
+    const model::RecordStore& records = index.records();
     const trace::Record& record = records.at(callSeq);
     const auto* call = trace::as<trace::ClientCall>(record);
     if (!call) return {};
@@ -370,7 +371,8 @@ Replay planRequestReplay(std::uint64_t callSeq, const TraceIndex& index) {
     // A slow disk can keep a request quiet for long, but the request does not end before its response.
     const VirtualTime start = filter.latency().isNever() ? record.at : record.at + filter.latency();
     const RecordSelection selection = selectRecords(index, callSeq, start, std::ref(filter));
-    Replay out = ReplayScheduler(Replay::Kind::Request, index, records.startOfStep(callSeq) - 1).schedule(selection);
+    model::Replay out =
+        ReplayScheduler(model::Replay::Kind::Request, index, records.startOfStep(callSeq) - 1).schedule(selection);
 
     limitLength(out, MaxRequestLength);
     out.realDuration = filter.latency();
@@ -383,8 +385,8 @@ Replay planRequestReplay(std::uint64_t callSeq, const TraceIndex& index) {
     return out;
 }
 
-Replay planChangeReplay(const ReplaySubject& subject, const TraceIndex& index) {
-    const RecordStore& records = index.records();
+model::Replay planChangeReplay(const ReplaySubject& subject, const model::TraceIndex& index) {
+    const model::RecordStore& records = index.records();
     const VirtualTime start = records.at(subject.seq).at;
     const std::uint64_t recentSeq = records.lastSeqAt(start - ReplayQuietPeriod) + 1;
     const std::uint64_t firstSeq = std::max(recentSeq, subject.earliestSeq);
@@ -397,7 +399,7 @@ Replay planChangeReplay(const ReplaySubject& subject, const TraceIndex& index) {
     const std::uint64_t startSeq = selection.seqs.empty() ? subject.seq : selection.seqs.front();
     const bool startsWithMessage = messageSeqOf(records.at(startSeq)) != 0;
     const std::uint64_t shownSeq = startsWithMessage ? records.startOfStep(startSeq) - 1 : records.endOfStep(startSeq);
-    Replay out = ReplayScheduler(Replay::Kind::Change, index, shownSeq).schedule(selection);
+    model::Replay out = ReplayScheduler(model::Replay::Kind::Change, index, shownSeq).schedule(selection);
 
     const Cursor& end = out.stops.back().cursor;
     const bool isStartup =
@@ -408,25 +410,25 @@ Replay planChangeReplay(const ReplaySubject& subject, const TraceIndex& index) {
     return out;
 }
 
-Replay planHistoryReplay(std::uint64_t cursorSeq, const TraceIndex& index) {
-    const RecordStore& records = index.records();
+model::Replay planHistoryReplay(std::uint64_t cursorSeq, const model::TraceIndex& index) {
+    const model::RecordStore& records = index.records();
     const auto isShown = [&index](const trace::Record& record) { return isShownInHistory(record, index); };
     for (std::uint64_t seq = cursorSeq + 1; seq <= records.lastSeq(); ++seq) {
         const std::uint64_t message = messageSeqOf(records.at(seq));
         if (!isShown(records.at(message != 0 ? message : seq))) continue;
 
         const RecordSelection selection = selectRecords(index, seq, records.at(seq).at, isShown);
-        return ReplayScheduler(Replay::Kind::History, index, cursorSeq).schedule(selection);
+        return ReplayScheduler(model::Replay::Kind::History, index, cursorSeq).schedule(selection);
     }
     return {};
 }
 
 }  // namespace
 
-Replay planReplay(const ReplaySubject& subject, const TraceIndex& index) {
-    if (subject.kind == Replay::Kind::History) return planHistoryReplay(subject.seq, index);
+model::Replay planReplay(const ReplaySubject& subject, const model::TraceIndex& index) {
+    if (subject.kind == model::Replay::Kind::History) return planHistoryReplay(subject.seq, index);
     if (subject.seq < index.records().firstSeq() || subject.seq > index.records().lastSeq()) return {};
-    if (subject.kind == Replay::Kind::Request) return planRequestReplay(subject.seq, index);
+    if (subject.kind == model::Replay::Kind::Request) return planRequestReplay(subject.seq, index);
     return planChangeReplay(subject, index);
 }
 
@@ -435,4 +437,4 @@ const trace::ClientCall* asProgramRequest(const trace::Record& record) {
     return call && analysis::verbForOpcode(call->opcode) ? call : nullptr;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

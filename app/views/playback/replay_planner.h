@@ -5,14 +5,14 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/store/replay.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// A subject has ended when nothing of it has happened for this long. ZooKeeper's election pauses for 200 ms, and a
 /// Raft election for a random part of its timeout.
 inline constexpr VirtualTime ReplayQuietPeriod = VirtualTime::ofMs(1000);
 
 struct ReplaySubject {
-    Replay::Kind kind = Replay::Kind::History;
+    model::Replay::Kind kind = model::Replay::Kind::History;
     /// For a request, its ClientCall record. For a change, one of its records. For history, the record at the cursor.
     std::uint64_t seq = 0;
     /// A change may have begun shortly before `seq`, but its replay includes no record before this one.
@@ -20,10 +20,10 @@ struct ReplaySubject {
 };
 
 /// Returns the replay of the subject. It has no stops if the records in memory have nothing to show.
-Replay planReplay(const ReplaySubject& subject, const TraceIndex& index);
+model::Replay planReplay(const ReplaySubject& subject, const model::TraceIndex& index);
 
 /// Returns the record's event if it is a request that a program has made, and not one that its client library makes on
 /// its own, such as setWatches. Returns null otherwise.
 const trace::ClientCall* asProgramRequest(const trace::Record& record);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -11,7 +11,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -22,9 +22,9 @@ RunUntilEventType goalEvent(const QString& label) {
     return {label, trace::Event(E{}).index()};
 }
 
-QString txnIdHint(TxnNotation notation) {
-    if (notation == TxnNotation::Zxid) return RunUntilDialog::tr("epoch:counter, for example 1:5");
-    if (notation == TxnNotation::Version) return RunUntilDialog::tr("node:counter, for example 1:5");
+QString txnIdHint(model::TxnNotation notation) {
+    if (notation == model::TxnNotation::Zxid) return RunUntilDialog::tr("epoch:counter, for example 1:5");
+    if (notation == model::TxnNotation::Version) return RunUntilDialog::tr("node:counter, for example 1:5");
     return RunUntilDialog::tr("a number, for example 5");
 }
 
@@ -50,18 +50,18 @@ QList<RunUntilEventType> runUntilEventTypes() {
     };
 }
 
-RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, TxnNotation notation, QWidget* parent)
+RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, model::TxnNotation notation, QWidget* parent)
     : QDialog(parent),
-      m_goalKind(named(new QComboBox(this), u"untilWhat"_s)),
+      m_goalKind(ui::named(new QComboBox(this), u"untilWhat"_s)),
       m_pages(new QStackedWidget(this)),
-      m_timeEdit(named(new QLineEdit(this), u"untilMoment"_s)),
-      m_event(named(new QComboBox(this), u"untilEvent"_s)),
+      m_timeEdit(ui::named(new QLineEdit(this), u"untilMoment"_s)),
+      m_event(ui::named(new QComboBox(this), u"untilEvent"_s)),
       m_eventNode(makeNodeComboBox(nodes)),
       m_roleNode(makeNodeComboBox(nodes)),
       m_notation(notation),
-      m_zxid(named(new QLineEdit(this), u"untilZxid"_s)),
-      m_fullSpeed(named(new QCheckBox(tr("As &fast as possible"), this), u"untilFlatOut"_s)),
-      m_errorLabel(named(wrappingLabel(this), u"untilProblem"_s)),
+      m_zxid(ui::named(new QLineEdit(this), u"untilZxid"_s)),
+      m_fullSpeed(ui::named(new QCheckBox(tr("As &fast as possible"), this), u"untilFlatOut"_s)),
+      m_errorLabel(ui::named(ui::wrappingLabel(this), u"untilProblem"_s)),
       m_run(nullptr),
       m_now(now) {
     setWindowTitle(tr("Run until"));
@@ -76,17 +76,17 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, TxnNotation notat
     };
     page(tr("an event occurs"), {{tr("&Event"), m_event}, {tr("&Node"), m_eventNode}});
     page(tr("a role changes"), {{tr("&Node"), m_roleNode}});
-    page(tr("a transaction is committed"), {{txnIdTitle(notation), m_zxid}});
+    page(tr("a transaction is committed"), {{model::txnIdTitle(notation), m_zxid}});
     page(tr("a virtual time is reached"), {{tr("&Time"), m_timeEdit}});
     page(tr("an invariant is violated"), {});
     m_fullSpeed->setChecked(true);
     m_fullSpeed->setToolTip(tr("If unchecked, the simulation runs at the current speed"));
-    auto* buttons = makeDialogButtons(this);
-    m_run = named(buttons->addButton(tr("&Run"), QDialogButtonBox::AcceptRole), u"untilRun"_s);
+    auto* buttons = ui::makeDialogButtons(this);
+    m_run = ui::named(buttons->addButton(tr("&Run"), QDialogButtonBox::AcceptRole), u"untilRun"_s);
     m_run->setDefault(true);
     auto* form = new QFormLayout;
     form->addRow(tr("&Until"), m_goalKind);
-    vbox(this, {form, m_pages, m_fullSpeed, m_errorLabel, buttons});
+    ui::vbox(this, {form, m_pages, m_fullSpeed, m_errorLabel, buttons});
     int widest = 0;  // width of the widest label, used to align the fields of all forms
     const auto labels = findChildren<QLabel*>();
     for (const QLabel* label : labels)
@@ -137,7 +137,7 @@ std::optional<StopCondition> RunUntilDialog::goal() const {
             return out;
         case 2: {
             out.kind = StopCondition::Kind::Committed;
-            const auto zxid = parseTxnId(m_zxid->text().trimmed(), m_notation);
+            const auto zxid = model::parseTxnId(m_zxid->text().trimmed(), m_notation);
             out.zxid = zxid.value_or(Zxid{});
             return zxid ? std::optional(out) : std::nullopt;
         }
@@ -162,6 +162,6 @@ void RunUntilDialog::refresh() {
                                   .arg(QString::fromStdString(toString(m_now))));
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_run_until_dialog.cpp"

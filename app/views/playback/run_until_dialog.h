@@ -15,7 +15,7 @@ class QLineEdit;
 class QPushButton;
 class QStackedWidget;
 
-namespace qs::app {
+namespace qs::views {
 
 /// A kind of event that a run can wait for.
 struct RunUntilEventType {
@@ -27,7 +27,7 @@ QList<RunUntilEventType> runUntilEventTypes();
 class RunUntilDialog : public QDialog {
     Q_OBJECT
 public:
-    RunUntilDialog(NodeSet nodes, VirtualTime now, TxnNotation notation, QWidget* parent = nullptr);
+    RunUntilDialog(NodeSet nodes, VirtualTime now, model::TxnNotation notation, QWidget* parent = nullptr);
 
     /// Returns the goal, or nullopt if the input is missing or invalid. In that case the dialog shows an error.
     std::optional<StopCondition> goal() const;
@@ -43,7 +43,7 @@ private:
     QComboBox* m_event;
     QComboBox* m_eventNode;
     QComboBox* m_roleNode;
-    const TxnNotation m_notation;
+    const model::TxnNotation m_notation;
     QLineEdit* m_zxid;
     QCheckBox* m_fullSpeed;
     QLabel* m_errorLabel;
@@ -51,4 +51,4 @@ private:
     VirtualTime m_now;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -12,7 +12,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/segmented_control.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -25,17 +25,17 @@ constexpr int SpeedWidth = 108;  ///< Fits the widest speed label and the menu a
 
 }  // namespace
 
-TimeControls::TimeControls(const TraceIndex& index, const ViewState& state, const LiveStatus& live,
+TimeControls::TimeControls(const model::TraceIndex& index, const model::ViewState& state, const model::LiveStatus& live,
                            const PlaybackController& playback, QWidget* parent)
-    : PlaybackControls(u"time"_s, playback.pauseAction(), parent),
+    : ui::PlaybackControls(u"time"_s, playback.pauseAction(), parent),
       m_index(index),
       m_state(state),
       m_live(live),
       m_step(addButton(u"timeStep"_s, playback.stepAction(), 1)),
-      m_speedButton(makeToolButton(u"timePace"_s, {}, {}, this)),
+      m_speedButton(ui::makeToolButton(u"timePace"_s, {}, {}, this)),
       m_speedMenu(playback.speedMenu()),
-      m_replaySwitch(new SegmentedControl(this)) {
-    openMenuOnPress(*m_speedButton);
+      m_replaySwitch(new ui::SegmentedControl(this)) {
+    ui::openMenuOnPress(*m_speedButton);
     m_speedButton->setMenu(playback.speedMenu());
     m_row->addWidget(m_speedButton);
 
@@ -44,33 +44,34 @@ TimeControls::TimeControls(const TraceIndex& index, const ViewState& state, cons
         tr("Replay your actions and every election in slow motion. The servers are not slowed down."));
     m_replaySwitch->addSegment(u"showRealTime"_s, tr("Real time"), tr("Always show the present"));
     m_row->addWidget(m_replaySwitch);
-    connect(m_replaySwitch, &SegmentedControl::activated, this, [action = playback.replayActionsAction()](int segment) {
-        if (action->isChecked() != (segment == 0)) action->trigger();
-    });
+    connect(m_replaySwitch, &ui::SegmentedControl::activated, this,
+            [action = playback.replayActionsAction()](int segment) {
+                if (action->isChecked() != (segment == 0)) action->trigger();
+            });
 
     TimeControls::updateSizes();
-    connect(&m_live, &LiveStatus::playbackChanged, this, &TimeControls::refreshSpeed);
+    connect(&m_live, &model::LiveStatus::playbackChanged, this, &TimeControls::refreshSpeed);
     connect(m_speedButton, &QToolButton::clicked, playback.realTimeAction(), &QAction::trigger);
     m_throttleTimer.setObjectName(u"clockTimer"_s);
     m_throttleTimer.setSingleShot(true);
     connect(&m_throttleTimer, &QTimer::timeout, this, [this] {
         if (m_isClockStale) refreshTimeSoon();
     });
-    connect(&m_index, &TraceIndex::updated, this, &TimeControls::refreshTimeSoon);
-    connect(&m_live, &LiveStatus::refreshRequested, this, &TimeControls::refreshTime);
-    connect(&m_index, &TraceIndex::cursorChanged, this, &TimeControls::refreshSpeed);
+    connect(&m_index, &model::TraceIndex::updated, this, &TimeControls::refreshTimeSoon);
+    connect(&m_live, &model::LiveStatus::refreshRequested, this, &TimeControls::refreshTime);
+    connect(&m_index, &model::TraceIndex::cursorChanged, this, &TimeControls::refreshSpeed);
     refreshSpeed();
 }
 
 void TimeControls::updateSizes() {
-    PlaybackControls::updateSizes();
-    m_step->setFixedWidth(scaled(StepWidth));
-    m_speedButton->setFixedWidth(scaled(SpeedWidth));
+    ui::PlaybackControls::updateSizes();
+    m_step->setFixedWidth(ui::scaled(StepWidth));
+    m_speedButton->setFixedWidth(ui::scaled(SpeedWidth));
 }
 
 /// Returns an empty string if the speed button has nothing to say or to offer.
 QString TimeControls::speedButtonText() const {
-    const SpeedStatus& speed = m_live.speed();
+    const model::SpeedStatus& speed = m_live.speed();
     const SpeedSettings& setting = m_live.speedSetting();
     const bool isRealTime = !m_live.capabilities().hasTimeControl;
     // A backend that runs in real time gives a reason only if its trace has become unavailable.
@@ -89,7 +90,7 @@ QString TimeControls::speedButtonText() const {
 }
 
 void TimeControls::refreshSpeed() {
-    const SpeedStatus& speed = m_live.speed();
+    const model::SpeedStatus& speed = m_live.speed();
     const bool waits = m_live.isExternalClientWaiting();
     m_showsCatchingUp = m_index.extent().isCatchingUp;
     offerRealTime(waits);
@@ -104,7 +105,7 @@ void TimeControls::refreshSpeed() {
     if (waits) tip << tr("An external client is waiting for a response. Click to switch to real time.");
     if (m_live.capabilities().hasTimeControl) {
         const QString now = speedText(speed.currentSpeed);
-        tip << (speed.reason.phrase == Phrase{} ? now : tr("%1, %2").arg(now, translated(speed.reason)));
+        tip << (speed.reason.phrase == Phrase{} ? now : tr("%1, %2").arg(now, model::translated(speed.reason)));
     }
     if (speed.currentSpeed > 0) tip << tr("%1 events/s").arg(QLocale().toString(std::llround(speed.recordsPerSecond)));
     m_speedButton->setToolTip(tip.join(u'\n'));
@@ -140,6 +141,6 @@ void TimeControls::refreshTime() {
                                                     : tr("Time since the servers started"));
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_time_controls.cpp"

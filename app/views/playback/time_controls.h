@@ -12,14 +12,16 @@
 class QMenu;
 class QToolButton;
 
-namespace qs::app {
-
+namespace qs::ui {
 class SegmentedControl;
+}
 
-class TimeControls : public PlaybackControls {
+namespace qs::views {
+
+class TimeControls : public ui::PlaybackControls {
     Q_OBJECT
 public:
-    TimeControls(const TraceIndex& index, const ViewState& state, const LiveStatus& live,
+    TimeControls(const model::TraceIndex& index, const model::ViewState& state, const model::LiveStatus& live,
                  const PlaybackController& playback, QWidget* parent = nullptr);
 
 protected:
@@ -32,16 +34,16 @@ private:
     void refreshTimeSoon();
     void offerRealTime(bool offered);
 
-    const TraceIndex& m_index;
-    const ViewState& m_state;
-    const LiveStatus& m_live;
+    const model::TraceIndex& m_index;
+    const model::ViewState& m_state;
+    const model::LiveStatus& m_live;
     QPushButton* m_step;
     QToolButton* m_speedButton;
     QMenu* const m_speedMenu;
-    SegmentedControl* m_replaySwitch;
+    ui::SegmentedControl* m_replaySwitch;
     bool m_showsCatchingUp = false;
     QTimer m_throttleTimer{this};  ///< Runs after each clock update until the next one is due.
     bool m_isClockStale = false;   ///< The time has changed since the last clock update.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

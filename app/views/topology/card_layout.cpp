@@ -7,7 +7,7 @@
 #include "app/views/topology/compact_layout.h"
 #include "app/views/topology/geometry.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -354,4 +354,4 @@ TopologyLayout computeCardLayout(const Membership& membership, const std::vector
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -4,7 +4,7 @@
 
 #include "app/views/topology/topology_layout.h"
 
-namespace qs::app {
+namespace qs::views {
 
 // The following lengths are in pixels at a font scale of 1.
 constexpr qreal NodeCardHeight = 84;
@@ -26,4 +26,4 @@ QRectF usableArea(const PartitionSideRegion& side, QSizeF canvas, qreal scale);
 /// Returns the boxes of the nodes. For circles, this includes the space for crowns and labels.
 std::vector<QRectF> nodeObstacles(const TopologyLayout& layout, NodeSet nodes);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -14,7 +14,7 @@
 #include "app/views/topology/geometry.h"
 #include "app/views/topology/scene_painter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -48,7 +48,7 @@ constexpr qreal StatusIconSize = 13;
 
 /// Returns the width needed to show the whole request.
 qreal preferredWidth(const ClientCard& card, qreal scale) {
-    const qreal textWidth = QFontMetricsF(uiFont(FontSize::Small)).horizontalAdvance(card.requestText) + 2;
+    const qreal textWidth = QFontMetricsF(ui::uiFont(ui::FontSize::Small)).horizontalAdvance(card.requestText) + 2;
     return std::clamp(textWidth + 2 * CardPadding * scale, CardWidths.front() * scale, MaxCardWidth * scale);
 }
 
@@ -169,16 +169,17 @@ QColor statusColor(CardResponseStatus sign, const Theme& theme) {
     return theme.mutedText;
 }
 
-Icon iconOf(const ClientCard& card) {
+ui::Icon iconOf(const ClientCard& card) {
     const bool awaitsConnection = card.status == CardResponseStatus::Pending && !card.symbol.connection;
-    if (awaitsConnection) return Icon::Clock;
+    if (awaitsConnection) return ui::Icon::Clock;
 
     // The eye disappears when a one-time watch fires.
-    if (card.showsWatch) return card.symbol.isWatching ? Icon::Watch : Icon::Messages;
+    if (card.showsWatch) return card.symbol.isWatching ? ui::Icon::Watch : ui::Icon::Messages;
 
     const CardResponseStatus sign = card.status;
-    if (sign == CardResponseStatus::Success) return Icon::Checkmark;
-    return sign == CardResponseStatus::Failure || sign == CardResponseStatus::Outdated ? Icon::Close : Icon::Clock;
+    if (sign == CardResponseStatus::Success) return ui::Icon::Checkmark;
+    return sign == CardResponseStatus::Failure || sign == CardResponseStatus::Outdated ? ui::Icon::Close
+                                                                                       : ui::Icon::Clock;
 }
 
 /// Draws one line of a card.
@@ -186,7 +187,7 @@ void drawCardLine(QPainter& p, const QRectF& line, const QString& text, const QF
                   Qt::TextElideMode elision = Qt::ElideMiddle) {
     p.setFont(font);
     p.setPen(color);
-    drawTextLine(p, line, text, elision);
+    ui::drawTextLine(p, line, text, elision);
 }
 
 /// Wraps the response from `line` onto the line below it.
@@ -209,8 +210,8 @@ void drawWrappedResponse(QPainter& p, const QRectF& line, const ClientCard& card
 
 /// Paints the request and the response in the two rows of `body`. A response that needs both rows replaces the request.
 void paintCardBody(QPainter& p, const ClientCard& card, const QRectF& body, qreal scale, const Theme& theme) {
-    const QFont plain = uiFont(FontSize::Small);
-    const QFont bold = uiFont(FontSize::Small, true);
+    const QFont plain = ui::uiFont(ui::FontSize::Small);
+    const QFont bold = ui::uiFont(ui::FontSize::Small, true);
     const qreal iconSize = StatusIconSize * scale;
     const qreal indent = iconSize + 4 * scale;
     const qreal responseWidth = QFontMetricsF(bold).horizontalAdvance(card.responseText);
@@ -224,7 +225,7 @@ void paintCardBody(QPainter& p, const ClientCard& card, const QRectF& body, qrea
     if (card.responseText.isEmpty()) return;
 
     const QColor color = card.showsWatch ? theme.request : statusColor(card.status, theme);
-    paintIcon(p, iconOf(card), {row.left(), row.center().y() - iconSize / 2, iconSize, iconSize}, color);
+    ui::paintIcon(p, iconOf(card), {row.left(), row.center().y() - iconSize / 2, iconSize, iconSize}, color);
     row.setLeft(row.left() + indent);
     if (wraps) return drawWrappedResponse(p, row, card, bold, color);
     drawCardLine(p, row, card.responseText, bold, color);
@@ -238,11 +239,11 @@ void paintCardBody(QPainter& p, const ClientCard& card, const QRectF& body, qrea
 QString fittingTitle(const ClientCard& card, const QFont& font, qreal width) {
     for (const QString& title : {card.title, card.shortTitle})
         if (QFontMetricsF(font).horizontalAdvance(title) <= width) return title;
-    return toQString(card.clientName);
+    return model::toQString(card.clientName);
 }
 
 void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal scale, const Theme& theme) {
-    drawRoundedRect(p, QPen(theme.request, 1.6), theme.surface, rect, 6);
+    ui::drawRoundedRect(p, QPen(theme.request, 1.6), theme.surface, rect, 6);
     const QRectF inside =
         rect.adjusted(CardPadding * scale, CardPadding * scale * 0.7, -CardPadding * scale, -CardPadding * scale * 0.7);
     const qreal height = inside.height() / 3;
@@ -251,10 +252,11 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal sc
     };
     const qreal plug = PlugSize * scale;
     const QRectF box(inside.left(), line(0, 0).center().y() - plug / 2, plug, plug);
-    drawRoundedRect(p, QPen(theme.request, 1.2), theme.clientTint, box, 4);
-    paintIcon(p, card.symbol.isWatching ? Icon::Watch : Icon::Client, box.adjusted(2, 2, -2, -2), theme.request);
+    ui::drawRoundedRect(p, QPen(theme.request, 1.2), theme.clientTint, box, 4);
+    ui::paintIcon(p, card.symbol.isWatching ? ui::Icon::Watch : ui::Icon::Client, box.adjusted(2, 2, -2, -2),
+                  theme.request);
     const QString more = card.otherClientCount == 0 ? QString() : QStringLiteral("+%1").arg(card.otherClientCount);
-    const QFont small = uiFont(FontSize::Small);
+    const QFont small = ui::uiFont(ui::FontSize::Small);
     const qreal moreWidth = more.isEmpty() ? 0 : QFontMetricsF(small).horizontalAdvance(more) + 6;
     const QRectF titleLine = line(0, plug + 7 * scale).adjusted(0, 0, -moreWidth, 0);
     drawCardLine(p, titleLine, fittingTitle(card, small, titleLine.width()), small, theme.mutedText, Qt::ElideRight);
@@ -370,7 +372,8 @@ void paintClientMessages(QPainter& p, const std::vector<ClientCard>& cards, cons
         const bool isOnLine = !pill.isNull() && distanceToSegment(pill.center(), line) < 1;
         if (!isOnLine && progress >= 1) continue;
 
-        if (!isOnLine) drawCircle(p, Qt::NoPen, theme.request, pathBetween(from, to, {0, 0}).pointAt(progress), 4.5);
+        if (!isOnLine)
+            ui::drawCircle(p, Qt::NoPen, theme.request, pathBetween(from, to, {0, 0}).pointAt(progress), 4.5);
         if (!pill.isNull())
             paintPill(p, pill, message.label, std::atan2(line.dy(), line.dx()), theme.request, false, theme);
     }
@@ -385,4 +388,4 @@ void paintClientCards(QPainter& p, const std::vector<ClientCard>& cards, const C
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -5,7 +5,7 @@
 
 #include "app/views/topology/scene_painter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -119,4 +119,4 @@ const ClientCard* ClientCardLayer::cardAt(QPointF point) const {
     return nullptr;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -5,7 +5,7 @@
 
 #include "app/views/topology/topology_scene.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class ClientCardLayer {
 public:
@@ -34,4 +34,4 @@ private:
     ClientCardPositions m_paintedPositions;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

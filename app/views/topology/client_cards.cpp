@@ -8,7 +8,7 @@
 #include "app/model/store/txn_text.h"
 #include "app/model/store/znode_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -25,7 +25,7 @@ struct CardText {
     Q_DECLARE_TR_FUNCTIONS(CardText)
 };
 
-VirtualTime lastResponseAt(const PlacedClient& client) {
+VirtualTime lastResponseAt(const model::PlacedClient& client) {
     if (client.sessionLostAt) return *client.sessionLostAt;
     if (!client.lastRequest) return VirtualTime{};
     return client.lastRequest->respondedAt.isNever() ? client.lastRequest->requestedAt
@@ -33,22 +33,22 @@ VirtualTime lastResponseAt(const PlacedClient& client) {
 }
 
 /// Returns true if a watch has fired since the client's last request.
-bool wasNotified(const PlacedClient& client) {
+bool wasNotified(const model::PlacedClient& client) {
     return client.watches.lastEvent && client.watches.lastEvent->at >= lastResponseAt(client);
 }
 
 /// Returns true if a watch notification is on the line to the client's card, or has only just arrived.
-bool hasFreshNotification(const PlacedClient& client, VirtualTime now) {
+bool hasFreshNotification(const model::PlacedClient& client, VirtualTime now) {
     return client.watches.lastEvent && now - client.watches.lastEvent->at < NotificationDuration;
 }
 
-VirtualTime lastActivityAt(const PlacedClient& client) {
+VirtualTime lastActivityAt(const model::PlacedClient& client) {
     return wasNotified(client) ? client.watches.lastEvent->at : lastResponseAt(client);
 }
 
 /// Returns the request's command without the client name, such as `set /hello "c"`.
 QString requestText(const analysis::RequestOutcome& response, bool external) {
-    QString text = GuiClient::requestPreviewText(response.request).section(QStringLiteral(": "), 1);
+    QString text = model::GuiClient::requestPreviewText(response.request).section(QStringLiteral(": "), 1);
     // The data written by an external client is not known.
     if (external && text.endsWith(QStringLiteral(" \"\""))) text.chop(3);
     return text;
@@ -88,13 +88,13 @@ bool isWrite(command::ClientVerb verb) {
     return verb == Create || verb == Set || verb == Delete || verb == Multi || verb == SetAcl;
 }
 
-bool hasWrittenRecently(const PlacedClient& client, VirtualTime now) {
+bool hasWrittenRecently(const model::PlacedClient& client, VirtualTime now) {
     const std::optional<analysis::RequestOutcome>& last = client.lastRequest;
     return last && isWrite(last->request.verb) && now - last->respondedAt < RecentDuration;
 }
 
 /// Returns true if the client was refused, and its service has been restored since.
-bool hasRecovered(const PlacedClient& client) {
+bool hasRecovered(const model::PlacedClient& client) {
     return client.lastRequest->cancelReason && client.connectedSince > client.lastRequest->respondedAt;
 }
 
@@ -105,7 +105,7 @@ CardResponseStatus statusOf(const analysis::RequestOutcome& last) {
                                                                   : CardResponseStatus::Success;
 }
 
-QString responseText(const PlacedClient& client, bool isPaused) {
+QString responseText(const model::PlacedClient& client, bool isPaused) {
     const analysis::RequestOutcome& last = *client.lastRequest;
     constexpr tree::ErrorCode NotReadOnly{-119};
     switch (statusOf(last)) {
@@ -116,7 +116,7 @@ QString responseText(const PlacedClient& client, bool isPaused) {
         case CardResponseStatus::Outdated:
         case CardResponseStatus::Failure:
             if (last.cancelReason) return refusalText(*last.cancelReason, hasRecovered(client));
-            return last.error == NotReadOnly ? CardText::tr("refused: read-only") : errorReasonText(last.error);
+            return last.error == NotReadOnly ? CardText::tr("refused: read-only") : model::errorReasonText(last.error);
         case CardResponseStatus::Success:
         case CardResponseStatus::StaleRead:
         case CardResponseStatus::EarlierRead:
@@ -126,9 +126,9 @@ QString responseText(const PlacedClient& client, bool isPaused) {
     return isWrite(last.request.verb) ? CardText::tr("written") : CardText::tr("done");
 }
 
-void setCardTitles(ClientCard& card, const PlacedClient& client) {
-    const bool isYou = !client.isExternal && client.name == GuiClient::ClientName;
-    const QString bareName = isYou ? CardText::tr("you") : toQString(client.name);
+void setCardTitles(ClientCard& card, const model::PlacedClient& client) {
+    const bool isYou = !client.isExternal && client.name == model::GuiClient::ClientName;
+    const QString bareName = isYou ? CardText::tr("you") : model::toQString(client.name);
     const QString name = client.isExternal || isYou ? bareName : CardText::tr("client %1").arg(bareName);
     const QString node = QString::number(client.node.value);
     const bool isConnecting = client.isPinned && !client.sessionLostAt;
@@ -136,10 +136,10 @@ void setCardTitles(ClientCard& card, const PlacedClient& client) {
         const QString text = client.hasCrashed ? CardText::tr("%1, crashed") : CardText::tr("%1, not connected");
         card.title = text.arg(name);
         card.shortTitle = text.arg(bareName);
-    } else if (client.linkState == ClientLinkState::Cut) {
+    } else if (client.linkState == model::ClientLinkState::Cut) {
         card.title = CardText::tr("%1, cut off from node %2").arg(name, node);
         card.shortTitle = CardText::tr("%1, cut off").arg(bareName);
-    } else if (client.linkState == ClientLinkState::Delayed) {
+    } else if (client.linkState == model::ClientLinkState::Delayed) {
         card.title = CardText::tr("%1, on node %2, delayed").arg(name, node);
         card.shortTitle = CardText::tr("%1, delayed").arg(bareName);
     } else {
@@ -148,7 +148,7 @@ void setCardTitles(ClientCard& card, const PlacedClient& client) {
     }
 }
 
-ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) {
+ClientCard cardOf(const model::PlacedClient& client, const ClientCardContext& context) {
     ClientCard out;
     out.node = client.node;
     out.clientName = client.name;
@@ -190,7 +190,7 @@ ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) 
     }
     out.responseText = responseText(client, context.isPaused);
     out.status = hasRecovered(client) ? CardResponseStatus::Outdated : statusOf(*client.lastRequest);
-    if (last.error != tree::ErrorCode::Ok && !last.cancelReason) out.shortResponseText = toQString(last.error);
+    if (last.error != tree::ErrorCode::Ok && !last.cancelReason) out.shortResponseText = model::toQString(last.error);
     if (out.status != CardResponseStatus::Success) return out;
     const VirtualTime start =
         last.receivedAt - last.requestedAt > UsualConnectDuration ? last.requestedAt : last.receivedAt;
@@ -205,7 +205,7 @@ bool hasFoundNoZnode(const analysis::RequestOutcome& outcome) {
 }
 
 /// Returns true if the last request of a built-in client has set a watch.
-bool hasSetWatch(const PlacedClient& client) {
+bool hasSetWatch(const model::PlacedClient& client) {
     const std::optional<analysis::RequestOutcome>& last = client.lastRequest;
     if (client.isExternal || client.hasCrashed || !last) return false;
 
@@ -214,7 +214,7 @@ bool hasSetWatch(const PlacedClient& client) {
 }
 
 /// Keeps an old response from looking like the present state once the card no longer shows a watch.
-void markPastResponse(ClientCard& card, const PlacedClient& client, VirtualTime now) {
+void markPastResponse(ClientCard& card, const model::PlacedClient& client, VirtualTime now) {
     if (card.showsWatch || client.sessionLostAt || client.isFrozen) return;
 
     if (!client.connection && hasSetWatch(client)) {
@@ -235,9 +235,9 @@ void markPastResponse(ClientCard& card, const PlacedClient& client, VirtualTime 
 }
 
 /// Shows the client's watch, or its last notification, in place of a response that needs no attention.
-void showWatches(ClientCard& card, const PlacedClient& client, VirtualTime now) {
-    const ClientWatches& watches = client.watches;
-    const QString type = watches.lastEvent ? toQString(watches.lastEvent->type) : QString();
+void showWatches(ClientCard& card, const model::PlacedClient& client, VirtualTime now) {
+    const model::ClientWatches& watches = client.watches;
+    const QString type = watches.lastEvent ? model::toQString(watches.lastEvent->type) : QString();
     if (client.sessionLostAt || client.isFrozen) return;
     const std::optional<analysis::RequestOutcome>& last = client.lastRequest;
     const bool isMissing = last && hasFoundNoZnode(*last);
@@ -248,9 +248,9 @@ void showWatches(ClientCard& card, const PlacedClient& client, VirtualTime now) 
     if (last && last->getResult && last->getResult->data)
         card.requestText += QStringLiteral(" → ") + readDataText(*last->getResult);
     card.showsWatch = true;
-    const QString path = TxnText::elidedPath(watches.newestPath);
+    const QString path = model::TxnText::elidedPath(watches.newestPath);
     if (wasNotified(client)) {
-        card.responseText = type + u' ' + TxnText::elidedPath(watches.lastEventPath);
+        card.responseText = type + u' ' + model::TxnText::elidedPath(watches.lastEventPath);
     } else if (watches.hasOthers) {
         card.responseText = CardText::tr("watching %1 and more").arg(path);
     } else {
@@ -259,9 +259,9 @@ void showWatches(ClientCard& card, const PlacedClient& client, VirtualTime now) 
 }
 
 /// Returns the request or response of a built-in client that is in flight at `now`, if any.
-std::optional<ClientMessage> messageInFlight(const PlacedClient& client, VirtualTime now) {
+std::optional<ClientMessage> messageInFlight(const model::PlacedClient& client, VirtualTime now) {
     const std::optional<analysis::RequestOutcome>& last = client.lastRequest;
-    const bool hasWorkingLink = client.connection && client.linkState == ClientLinkState::Good;
+    const bool hasWorkingLink = client.connection && client.linkState == model::ClientLinkState::Good;
     const bool hasResponse = last && !last->cancelReason && last->isOutcomeKnown;
     if (client.isExternal || !hasWorkingLink || !hasResponse) return {};
 
@@ -280,19 +280,20 @@ std::optional<ClientMessage> messageInFlight(const PlacedClient& client, Virtual
 }
 
 /// Returns the watch notification on the line to a connected client, if any.
-std::optional<ClientMessage> notificationOf(const PlacedClient& client, VirtualTime now) {
+std::optional<ClientMessage> notificationOf(const model::PlacedClient& client, VirtualTime now) {
     if (!client.connection || !hasFreshNotification(client, now)) return {};
 
     const analysis::WatchEvent& event = *client.watches.lastEvent;
-    return ClientMessage{ClientMessage::Kind::Notification, toQString(event.type), event.at};
+    return ClientMessage{ClientMessage::Kind::Notification, model::toQString(event.type), event.at};
 }
 
 /// Returns true if the client was active recently enough to get a card. An error does not keep an external client's
 /// card open, because external clients handle errors themselves.
-bool hasRecentActivity(const PlacedClient& client, VirtualTime now) {
+bool hasRecentActivity(const model::PlacedClient& client, VirtualTime now) {
     if (client.sessionLostAt)
         return client.connectedSince <= *client.sessionLostAt || now - client.connectedSince < RecentDuration;
-    if (client.isFrozen || client.linkState != ClientLinkState::Good || !client.watches.newestPath.empty()) return true;
+    if (client.isFrozen || client.linkState != model::ClientLinkState::Good || !client.watches.newestPath.empty())
+        return true;
     if (hasSetWatch(client)) return true;
     if (wasNotified(client) && now - lastActivityAt(client) < RecentDuration) return true;
     if (!client.lastRequest) return false;
@@ -306,8 +307,8 @@ bool hasRecentActivity(const PlacedClient& client, VirtualTime now) {
 }
 
 /// Returns true if `a` rather than `b` gets the card of their node.
-bool hasCardPrecedence(const PlacedClient& a, const PlacedClient& b, VirtualTime now) {
-    const auto hasStaleRead = [](const PlacedClient& reader, const PlacedClient& other) {
+bool hasCardPrecedence(const model::PlacedClient& a, const model::PlacedClient& b, VirtualTime now) {
+    const auto hasStaleRead = [](const model::PlacedClient& reader, const model::PlacedClient& other) {
         const std::optional<analysis::RequestOutcome>& last = reader.lastRequest;
         const bool isStale = last && last->getResult && last->getResult->unappliedWriteCount > 0;
         if (!isStale || !other.lastRequest) return false;
@@ -318,8 +319,8 @@ bool hasCardPrecedence(const PlacedClient& a, const PlacedClient& b, VirtualTime
     };
     if (hasStaleRead(a, b) != hasStaleRead(b, a)) return hasStaleRead(a, b);
 
-    const auto outlastsNotification = [now](const PlacedClient& writer, const PlacedClient& watcher) {
-        return isGuiClient(writer.name) && hasWrittenRecently(writer, now) && wasNotified(watcher) &&
+    const auto outlastsNotification = [now](const model::PlacedClient& writer, const model::PlacedClient& watcher) {
+        return model::isGuiClient(writer.name) && hasWrittenRecently(writer, now) && wasNotified(watcher) &&
                !hasFreshNotification(watcher, now);
     };
     if (outlastsNotification(a, b) != outlastsNotification(b, a)) return outlastsNotification(a, b);
@@ -329,12 +330,12 @@ bool hasCardPrecedence(const PlacedClient& a, const PlacedClient& b, VirtualTime
 
 enum class ReplayPart { None, Waiting, HasMessageInFlight };
 
-ReplayPart replayPartOf(const PlacedClient& client, const ClientCardContext& context) {
+ReplayPart replayPartOf(const model::PlacedClient& client, const ClientCardContext& context) {
     if (!context.replayed || !context.replayed->contains(client.connection)) return ReplayPart::None;
     return context.replayed->at(client.connection) ? ReplayPart::HasMessageInFlight : ReplayPart::Waiting;
 }
 
-ClientCard cardWithMessage(PlacedClient client, const ClientCardContext& context) {
+ClientCard cardWithMessage(model::PlacedClient client, const ClientCardContext& context) {
     std::optional<ClientMessage> message;
     if (!context.replayed) message = messageInFlight(client, context.now);
     if (replayPartOf(client, context) != ReplayPart::None) message = context.replayed->at(client.connection);
@@ -365,16 +366,16 @@ ClientCard cardWithMessage(PlacedClient client, const ClientCardContext& context
 
 }  // namespace
 
-ClientSymbol clientSymbolOf(const PlacedClient& client) {
-    return {client.connection, client.isExternal, isGuiClient(client.name), !client.watches.newestPath.empty()};
+ClientSymbol clientSymbolOf(const model::PlacedClient& client) {
+    return {client.connection, client.isExternal, model::isGuiClient(client.name), !client.watches.newestPath.empty()};
 }
 
-std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, const ClientCardContext& context,
+std::vector<ClientCard> extractClientCards(std::vector<model::PlacedClient>& clients, const ClientCardContext& context,
                                            NodeId selected) {
     std::map<NodeId, std::size_t> chosen;  // index of the client that gets each node's card
     std::map<NodeId, int> count;
     for (std::size_t i = 0; i < clients.size(); ++i) {
-        const PlacedClient& client = clients[i];
+        const model::PlacedClient& client = clients[i];
         const ReplayPart part = replayPartOf(client, context);
         const bool isNotable =
             part != ReplayPart::None || hasRecentActivity(client, context.now) || client.node == selected;
@@ -392,8 +393,8 @@ std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, c
         clients[i].name.clear();
         clients[i].node = {};
     }
-    std::erase_if(clients, [](const PlacedClient& client) { return !client.node; });
+    std::erase_if(clients, [](const model::PlacedClient& client) { return !client.node; });
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

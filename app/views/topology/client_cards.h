@@ -12,7 +12,7 @@
 #include "app/ui/style/theme.h"
 #include "app/views/topology/topology_layout.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// The status of the response shown on a client card. A response is Outdated if the request was refused but the client
 /// has since recovered. An EarlierRead says nothing about the current value.
@@ -26,7 +26,7 @@ struct ClientSymbol {
     bool isWatching = false;
     bool operator==(const ClientSymbol&) const = default;
 };
-ClientSymbol clientSymbolOf(const PlacedClient& client);
+ClientSymbol clientSymbolOf(const model::PlacedClient& client);
 
 /// A request, a response or a watch notification on the line between a client and its node.
 struct ClientMessage {
@@ -82,7 +82,7 @@ struct ClientCardContext {
 /// A card normally disappears a few seconds after the response. A refusal stays visible until shortly after the client
 /// is served again. A write with an unknown outcome stays visible until the client's next request. A client that
 /// has a watch keeps its card, as does a built-in client whose last request set one.
-std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, const ClientCardContext& context,
+std::vector<ClientCard> extractClientCards(std::vector<model::PlacedClient>& clients, const ClientCardContext& context,
                                            NodeId selected);
 
 /// The rectangle of each node's card, in scene coordinates.
@@ -109,4 +109,4 @@ void paintClientMessages(QPainter& p, const std::vector<ClientCard>& cards, cons
 /// Returns the bounding box of the card at `rect` and its connector.
 QRectF cardBoundingBox(const QRectF& rect, QPointF node);
 
-}  // namespace qs::app
+}  // namespace qs::views

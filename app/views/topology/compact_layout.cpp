@@ -5,7 +5,7 @@
 
 #include "app/views/topology/geometry.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -108,4 +108,4 @@ TopologyLayout computeCompactLayout(const Membership& membership, const std::vec
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -4,11 +4,11 @@
 
 #include "app/views/topology/topology_layout.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// `sides` lists the partition sides, or is empty if there is no partition. `labelHeight` is the space to leave below
 /// the lowest nodes, in pixels. `scale` is the font scale factor.
 TopologyLayout computeCompactLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size,
                                     qreal labelHeight, qreal scale);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -9,7 +9,7 @@
 #include "app/ui/widgets/label.h"
 #include "app/views/topology/topology_commands.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -19,40 +19,41 @@ class FaultActions {
 
 }  // namespace
 
-bool isIsolated(NodeId node, const ClusterState& state) {
+bool isIsolated(NodeId node, const model::ClusterState& state) {
     const auto& cuts = state.cutLinks();
     return state.nodes().size() > 1 && std::ranges::all_of(state.nodes(), [&](const auto& other) {
                return other.first == node || (cuts.contains({node, other.first}) && cuts.contains({other.first, node}));
            });
 }
 
-std::vector<FaultMenuItem> faultMenuItems(const NodeState& node, const ClusterState& state) {
+std::vector<FaultMenuItem> faultMenuItems(const model::NodeState& node, const model::ClusterState& state) {
     const command::NodeSelection it = command::selectNode(node.id);
     std::vector<FaultMenuItem> out;
     if (isIsolated(node.id, state)) {
-        out.push_back({Icon::Heal, FaultActions::tr("Reconnect"), healCommand({node.id, {}})});
+        out.push_back({ui::Icon::Heal, FaultActions::tr("Reconnect"), healCommand({node.id, {}})});
     } else {
-        out.push_back({Icon::Partition, FaultActions::tr("Isolate"), cutCommand({node.id, {}})});
+        out.push_back({ui::Icon::Partition, FaultActions::tr("Isolate"), cutCommand({node.id, {}})});
     }
     if (node.isAlive) {
-        out.push_back({Icon::Fault, FaultActions::tr("Crash"), command::Kill{it}});
+        out.push_back({ui::Icon::Fault, FaultActions::tr("Crash"), command::Kill{it}});
     } else {
-        out.push_back({Icon::Resume, FaultActions::tr("Restart"), command::Restart{it}});
+        out.push_back({ui::Icon::Resume, FaultActions::tr("Restart"), command::Restart{it}});
     }
     if (node.isFrozen) {
-        out.push_back({Icon::Freeze, FaultActions::tr("Thaw"), command::clear(FaultKind::Frozen, it)});
+        out.push_back({ui::Icon::Freeze, FaultActions::tr("Thaw"), command::clear(FaultKind::Frozen, it)});
     } else {
-        out.push_back({Icon::Freeze, FaultActions::tr("Freeze"), command::inject(FaultKind::Frozen, it), node.isAlive});
+        out.push_back(
+            {ui::Icon::Freeze, FaultActions::tr("Freeze"), command::inject(FaultKind::Frozen, it), node.isAlive});
     }
     const bool slow = state.faults().has(FaultKind::Slow, node.id);
-    out.push_back({Icon::Slow, slow ? FaultActions::tr("Restore speed") : FaultActions::tr("Slow down"),
+    out.push_back({ui::Icon::Slow, slow ? FaultActions::tr("Restore speed") : FaultActions::tr("Slow down"),
                    command::inject(FaultKind::Slow, it).withAmount(VirtualTime::ofMs(slow ? 0 : 20).us)});
     return out;
 }
 
 void addMenuTitle(QMenu& menu, const QString& title) {
-    auto* label = new Label(title);
-    label->setFont(uiFont(FontSize::Table, true));
+    auto* label = new ui::Label(title);
+    label->setFont(ui::uiFont(ui::FontSize::Table, true));
     label->setContentsMargins(10, 6, 10, 4);
     auto* action = new QWidgetAction(&menu);
     action->setDefaultWidget(label);
@@ -61,4 +62,4 @@ void addMenuTitle(QMenu& menu, const QString& title) {
     menu.addAction(action);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

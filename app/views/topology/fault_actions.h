@@ -10,23 +10,23 @@
 
 class QMenu;
 
-namespace qs::app {
+namespace qs::views {
 
 /// A menu item that injects a fault or clears an active one.
 struct FaultMenuItem {
-    Icon icon;
+    ui::Icon icon;
     QString text;
     command::Command command;
     bool isEnabled = true;
 };
 
 /// Returns true if the node is cut off from all other nodes in both directions.
-bool isIsolated(NodeId node, const ClusterState& state);
+bool isIsolated(NodeId node, const model::ClusterState& state);
 
 /// Returns the actions for the four most common faults. The action for an active fault clears that fault.
-std::vector<FaultMenuItem> faultMenuItems(const NodeState& node, const ClusterState& state);
+std::vector<FaultMenuItem> faultMenuItems(const model::NodeState& node, const model::ClusterState& state);
 
 /// Adds a title row that names the menu's target.
 void addMenuTitle(QMenu& menu, const QString& title);
 
-}  // namespace qs::app
+}  // namespace qs::views

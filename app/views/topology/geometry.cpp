@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -198,4 +198,4 @@ std::vector<DirectedLink> linksCrossedBy(const TopologyLayout& layout, const QLi
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

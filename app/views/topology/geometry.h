@@ -10,7 +10,7 @@
 
 #include "app/views/topology/topology_layout.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// A directed link: sender, receiver.
 using DirectedLink = std::pair<NodeId, NodeId>;
@@ -70,4 +70,4 @@ std::optional<DirectedLink> linkAt(const TopologyLayout& layout, QPointF point, 
 /// Returns the links that `stroke` crosses, each from its lower to its higher node ID.
 std::vector<DirectedLink> linksCrossedBy(const TopologyLayout& layout, const QLineF& stroke);
 
-}  // namespace qs::app
+}  // namespace qs::views

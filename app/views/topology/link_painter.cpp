@@ -12,7 +12,7 @@
 #include "app/views/topology/geometry.h"
 #include "app/views/topology/scene_painter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -24,7 +24,7 @@ void paintArrow(QPainter& p, const QLineF& line, const QColor& color) {
     const qreal angle = std::atan2(line.dy(), line.dx());
     const QPointF tip = line.p2();
     const auto wing = [&](qreal turn) { return tip - QPointF(std::cos(angle + turn), std::sin(angle + turn)) * 10; };
-    drawPolygon(p, Qt::NoPen, color, QPolygonF{tip, wing(0.42), wing(-0.42)});
+    ui::drawPolygon(p, Qt::NoPen, color, QPolygonF{tip, wing(0.42), wing(-0.42)});
 }
 
 /// Returns the areas that link markers must avoid: the quorum tallies, and the node boxes, because a Paxos link
@@ -55,9 +55,9 @@ void paintCut(QPainter& p, const LinkItem& link, const QLineF& line, QPointF c, 
     p.drawLine(line);
     if (!link.isCutBackward) paintArrow(p, line, theme.statusError);
     if (!link.isCutForward) paintArrow(p, {line.p2(), line.p1()}, theme.statusError);
-    drawCircle(p, Qt::NoPen, theme.surface, c, ScissorsRadius);
+    ui::drawCircle(p, Qt::NoPen, theme.surface, c, ScissorsRadius);
     const qreal half = ScissorsRadius * 0.8;
-    paintIcon(p, Icon::Partition, QRectF(c.x() - half, c.y() - half, 2 * half, 2 * half), theme.statusError);
+    ui::paintIcon(p, ui::Icon::Partition, QRectF(c.x() - half, c.y() - half, 2 * half, 2 * half), theme.statusError);
 }
 
 void paintLine(QPainter& p, const LinkItem& link, const QLineF& line, const Theme& theme) {
@@ -102,7 +102,7 @@ void paintFaultIcon(QPainter& p, FaultKind kind, QPointF c, const QColor& color)
 std::vector<QRectF> preferredFaultBoxes(const LinkItem& link, QPointF middle, bool hasText) {
     constexpr qreal Gap = 2;
     constexpr qreal IconWidth = 24;
-    const QFontMetricsF metrics(uiFont(FontSize::Small));
+    const QFontMetricsF metrics(ui::uiFont(ui::FontSize::Small));
     const qreal height = metrics.height() + 4;
     const qreal all = static_cast<qreal>(link.faults.size()) * (height + Gap) - Gap;
     qreal top = link.isCut() ? middle.y() + ScissorsRadius + Gap : middle.y() - all / 2;
@@ -142,7 +142,7 @@ std::vector<QRectF> faultBoxes(const LinkItem& link, const TopologyLayout& layou
 void paintFault(QPainter& p, const LinkFault& fault, const QRectF& chip, const Theme& theme) {
     if (chip.isNull()) return;
     const QColor color = fault.isScenarioHold ? theme.mutedText : theme.statusError;
-    drawRoundedRect(p, QPen(color, 1.2), theme.surface, chip, 4);
+    ui::drawRoundedRect(p, QPen(color, 1.2), theme.surface, chip, 4);
     paintFaultIcon(p, fault.kind, QPointF(chip.x() + 12, chip.center().y()), color);
     p.setPen(theme.text);
     p.drawText(chip.adjusted(22, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, fault.text);
@@ -153,8 +153,8 @@ void paintPillShape(QPainter& p, const QRectF& box, qreal angle, const QColor& c
                     const Theme& theme) {
     const qreal radius = box.height() / 2;
     const QColor ink = isBlocked ? color : theme.surface;
-    drawRoundedRect(p, isBlocked ? QPen(color, 1.3, Qt::DashLine) : QPen(theme.surface, 1),
-                    isBlocked ? theme.surface : color, box, radius);
+    ui::drawRoundedRect(p, isBlocked ? QPen(color, 1.3, Qt::DashLine) : QPen(theme.surface, 1),
+                        isBlocked ? theme.surface : color, box, radius);
     const QPointF center(box.right() - radius, box.center().y());
     const QPointF reach = QPointF(std::cos(angle), std::sin(angle)) * radius * 0.55;
     p.setPen(QPen(ink, 1.6));
@@ -195,12 +195,12 @@ void paintCuttingStroke(QPainter& p, const QLineF& stroke, const Theme& theme) {
 
     QRectF icon({}, QSizeF(1.6, 1.6) * ScissorsRadius);
     icon.moveBottomLeft(stroke.p2());
-    paintIcon(p, Icon::Partition, icon, theme.statusError);
+    ui::paintIcon(p, ui::Icon::Partition, icon, theme.statusError);
 }
 
 void paintLinkFaults(QPainter& p, const TopologyScene& scene, const std::vector<QRectF>& boxes, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
-    p.setFont(uiFont(FontSize::Small));
+    p.setFont(ui::uiFont(ui::FontSize::Small));
     auto box = boxes.begin();
     for (const LinkItem& link : scene.links)
         for (const LinkFault& fault : link.faults)
@@ -219,7 +219,7 @@ std::vector<QRectF> linkFaultBoxes(const TopologyScene& scene, const TopologyLay
 }
 
 QSizeF pillSize(const QString& text) {
-    const QFontMetricsF metrics(uiFont(FontSize::Small, true));
+    const QFontMetricsF metrics(ui::uiFont(ui::FontSize::Small, true));
     const qreal height = metrics.height() + 5;
     return {metrics.horizontalAdvance(text) + PillPadding + height + 1, height};
 }
@@ -236,10 +236,10 @@ void paintPill(QPainter& p, const QRectF& box, const QString& text, qreal angle,
     const auto shape = [&](QPainter& cache, const QRectF& at) {
         paintPillShape(cache, at, steps * AngleStep, color, isBlocked, theme);
     };
-    paintCached(p, snapped, qHashMulti(0, steps, color.rgba(), isBlocked, theme.surface.rgba()), std::cref(shape));
+    ui::paintCached(p, snapped, qHashMulti(0, steps, color.rgba(), isBlocked, theme.surface.rgba()), std::cref(shape));
     const QColor textColor = isBlocked ? color : theme.surface;
-    paintCached(p, snapped, qHashMulti(0, text, textColor.rgba()), [&](QPainter& cache, const QRectF& at) {
-        cache.setFont(uiFont(FontSize::Small, true));
+    ui::paintCached(p, snapped, qHashMulti(0, text, textColor.rgba()), [&](QPainter& cache, const QRectF& at) {
+        cache.setFont(ui::uiFont(ui::FontSize::Small, true));
         cache.setPen(textColor);
         const QFontMetrics metrics = cache.fontMetrics();
         cache.drawText(QPointF(at.left() + PillPadding, at.center().y() + (metrics.ascent() - metrics.descent()) / 2.0),
@@ -247,4 +247,4 @@ void paintPill(QPainter& p, const QRectF& box, const QString& text, qreal angle,
     });
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -17,7 +17,7 @@
 #include "app/views/topology/geometry.h"
 #include "app/views/topology/scene_painter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -28,25 +28,25 @@ constexpr qreal MessageDotSize = 9;
 constexpr qreal VoteDotSize = 18;
 constexpr qreal MarkWidth = 18;
 
-trace::TextRef valueIn(const InFlightMessage& flight) {
+trace::TextRef valueIn(const model::InFlightMessage& flight) {
     const trace::SentBallot* ballot = flight.message.ballot();
     return ballot ? ballot->value : trace::TextRef{};
 }
 
-QSizeF sizeOf(const QString& text, const InFlightMessage& flight) {
+QSizeF sizeOf(const QString& text, const model::InFlightMessage& flight) {
     return pillSize(text) + QSizeF(valueIn(flight).index == 0 ? 0 : MarkWidth, 0);
 }
 
 /// Returns the fraction of its link that the message has traveled. A replay sets its own pace.
-qreal shownProgress(const InFlightMessage& flight, const ViewState& state, VirtualTime time) {
-    const Replay* replay = state.replay();
+qreal shownProgress(const model::InFlightMessage& flight, const model::ViewState& state, VirtualTime time) {
+    const model::Replay* replay = state.replay();
     if (!replay || flight.isBlocked || !replay->flights.contains(flight.sentSeq)) return flight.progressAt(time);
     return replay->flights.at(flight.sentSeq).progressAt(state.replayPosition());
 }
 
 /// Returns true if two messages on one link are duplicates at nearly the same position, so that their cards would
 /// overlap.
-bool isDuplicate(const InFlightMessage& a, const InFlightMessage& b, VirtualTime time) {
+bool isDuplicate(const model::InFlightMessage& a, const model::InFlightMessage& b, VirtualTime time) {
     constexpr qreal Tolerance = 0.02;
     const trace::SentBallot* one = a.message.ballot();
     const trace::SentBallot* other = b.message.ballot();
@@ -75,7 +75,7 @@ QRectF boxAt(const QLineF& line, QSizeF size, qreal progress) {
 }
 
 /// Returns the box of a pill that has traveled the fraction `progress` of its link.
-QRectF pillAt(const TopologyLayout& layout, const InFlightMessage& flight, QSizeF size, qreal progress) {
+QRectF pillAt(const TopologyLayout& layout, const model::InFlightMessage& flight, QSizeF size, qreal progress) {
     const QSizeF padded = size + QSizeF(2, 2) * FlightCardGap;
     QRectF box({}, size);
     box.moveCenter(
@@ -84,7 +84,7 @@ QRectF pillAt(const TopologyLayout& layout, const InFlightMessage& flight, QSize
 }
 
 /// Returns true if another link passes so close to the card's center that the card could appear to belong to it.
-bool isOnOtherLine(const QRectF& box, const InFlightMessage& flight, const TopologyScene& scene,
+bool isOnOtherLine(const QRectF& box, const model::InFlightMessage& flight, const TopologyScene& scene,
                    const TopologyLayout& layout) {
     return std::ranges::any_of(scene.links, [&](const LinkItem& link) {
         const auto isEnd = [&](NodeId node) { return node == link.from || node == link.to; };
@@ -164,7 +164,7 @@ std::optional<QRectF> MessageCardLayer::shiftVertically(const QRectF& box, const
 
 /// Positions a card at `progress` along its link. Returns false if the card does not fit. A stationary card also avoids
 /// other links, so it tends to end up near the acceptors, where the links are farthest apart.
-bool MessageCardLayer::positionCard(PlacedCard& card, const InFlightMessage& flight, const TopologyScene& scene,
+bool MessageCardLayer::positionCard(PlacedCard& card, const model::InFlightMessage& flight, const TopologyScene& scene,
                                     const TopologyLayout& layout, qreal progress, bool moves) const {
     const QLineF line = linkLine(layout, {flight.from, flight.message.to});
     card.directionAngle = std::atan2(line.dy(), line.dx());
@@ -174,7 +174,7 @@ bool MessageCardLayer::positionCard(PlacedCard& card, const InFlightMessage& fli
         card.box = *own;
         return true;
     }
-    const auto nameOf = [this](NodeId node) { return nodeDisplayName(node, m_index.tables()); };
+    const auto nameOf = [this](NodeId node) { return model::nodeDisplayName(node, m_index.tables()); };
     const QString routeText = QStringLiteral("%1→%2 %3").arg(nameOf(flight.from), nameOf(flight.message.to), card.text);
     const QSizeF size = sizeOf(routeText, flight);
     // Place a stationary card at the acceptor's end of the link, where the links are farthest apart.
@@ -196,8 +196,8 @@ bool MessageCardLayer::positionCard(PlacedCard& card, const InFlightMessage& fli
 }
 
 /// Positions a pill as close to `progress` as possible. The pill may step aside to pass another one.
-void MessageCardLayer::positionPill(PlacedCard& card, const InFlightMessage& flight, const TopologyLayout& layout,
-                                    qreal progress) const {
+void MessageCardLayer::positionPill(PlacedCard& card, const model::InFlightMessage& flight,
+                                    const TopologyLayout& layout, qreal progress) const {
     const QLineF line = linkLine(layout, {flight.from, flight.message.to});
     card.directionAngle = std::atan2(line.dy(), line.dx());
     const QSizeF size = card.preferredBox.size();
@@ -239,16 +239,16 @@ bool MessageCardLayer::keepPosition(PlacedCard& card, const std::vector<PlacedCa
 void MessageCardLayer::updateCaptionMessages() {
     m_captionMessages.clear();
     m_arrived.clear();
-    const Caption* caption =
+    const model::Caption* caption =
         m_index.isLive() || !hasRoles() ? nullptr : m_index.captions().captionAt(m_index.shownState().seq());
     if (!caption) return;
     // If the cursor is on a command, the command has not caused any messages yet, so there is nothing to highlight.
     if (trace::as<trace::CommandIssued>(m_index.records().at(m_index.shownState().seq()))) return;
-    m_captionMessages = paxosMessageSeqsOf(*caption, m_index.records(), m_index.shownState().seq());
+    m_captionMessages = model::paxosMessageSeqsOf(*caption, m_index.records(), m_index.shownState().seq());
     for (const std::uint64_t sent : m_captionMessages) {
         if (m_index.inFlightMessages().contains(sent)) continue;
         const trace::Record& r = m_index.records().at(sent);
-        InFlightMessage& arrived = m_arrived[sent];
+        model::InFlightMessage& arrived = m_arrived[sent];
         arrived.sentSeq = sent;
         arrived.message = std::get<trace::MessageSent>(r.event);
         arrived.from = r.node;
@@ -260,7 +260,7 @@ bool MessageCardLayer::isHighlighted(const PlacedCard& card) const {
     return card.sentSeq == m_highlighted || std::ranges::count(m_captionMessages, card.sentSeq) > 0;
 }
 
-const InFlightMessage* MessageCardLayer::findMessage(std::uint64_t sent) const {
+const model::InFlightMessage* MessageCardLayer::findMessage(std::uint64_t sent) const {
     for (const auto* all : {&m_index.inFlightMessages(), &m_arrived})
         if (const auto found = all->find(sent); found != all->end()) return &found->second;
     return nullptr;
@@ -271,10 +271,10 @@ std::vector<MessageCardLayer::Stack> MessageCardLayer::stackMessages(const Topol
     std::vector<Stack> stacks;
     for (const auto* all : {&m_index.inFlightMessages(), &m_arrived}) {
         for (const auto& each : *all) {
-            const InFlightMessage& flight = each.second;
+            const model::InFlightMessage& flight = each.second;
             if (!scene.visibleLinks.isMessageVisible(flight, m_state)) continue;
             const auto same = std::ranges::find_if(stacks, [&](const Stack& stack) {
-                const InFlightMessage& first = *stack.first;
+                const model::InFlightMessage& first = *stack.first;
                 if (first.from != flight.from || first.message.to != flight.message.to) return false;
                 if (candidateOf(first.message) != candidateOf(flight.message)) return false;
                 return hasRoles() ? isDuplicate(first, flight, time) : first.isBlocked == flight.isBlocked;
@@ -300,11 +300,11 @@ void MessageCardLayer::placeVoteDots(std::vector<Stack>& stacks, const TopologyL
                                      MotionMode motion) {
     constexpr std::size_t MaxLabeledMessages = 6;
     if (stacks.size() <= MaxLabeledMessages) return;
-    const InFlightMessage* next = std::ranges::min(stacks, {}, [](const Stack& each) {
-                                      return std::pair(each.first->isBlocked, each.first->endAt);
-                                  }).first;
+    const model::InFlightMessage* next = std::ranges::min(stacks, {}, [](const Stack& each) {
+                                             return std::pair(each.first->isBlocked, each.first->endAt);
+                                         }).first;
     std::erase_if(stacks, [&](const Stack& stack) {
-        const InFlightMessage& flight = *stack.first;
+        const model::InFlightMessage& flight = *stack.first;
         const NodeId candidate = candidateOf(flight.message);
         const bool isPreVote = typeOf(flight.message.kind).isRepeatedVote && flight.message.slot();
         if (!candidate && !isPreVote) return false;
@@ -319,8 +319,14 @@ void MessageCardLayer::placeVoteDots(std::vector<Stack>& stacks, const TopologyL
         const auto box =
             findFreeBox(line, size, progress, [&layout](const QRectF& each) { return !overlapsAnyNode(layout, each); });
         const QRectF plain = boxAt(line, {MessageDotSize, MessageDotSize}, progress);
-        m_cards.push_back(
-            {flight.sentSeq, box && candidate ? *box : plain, stack.count, toQString(candidate), false, 0, {}, true});
+        m_cards.push_back({flight.sentSeq,
+                           box && candidate ? *box : plain,
+                           stack.count,
+                           model::toQString(candidate),
+                           false,
+                           0,
+                           {},
+                           true});
         return true;
     });
 }
@@ -335,14 +341,14 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
     placeVoteDots(stacks, layout, time, motion);
     m_omittedMessageCount = 0;
     m_corner = layout.tallyArea.topRight() - QPointF(12, 12) * layout.scale;
-    const auto progressOf = [&](const InFlightMessage& flight) {
+    const auto progressOf = [&](const model::InFlightMessage& flight) {
         if (motion != MotionMode::Static) return shownProgress(flight, m_state, time);
         return flight.isBlocked ? 0.0 : 0.5;
     };
-    const auto moves = [motion](const InFlightMessage& flight) {
+    const auto moves = [motion](const model::InFlightMessage& flight) {
         return motion == MotionMode::Moving && !flight.isBlocked;
     };
-    std::vector<std::pair<const InFlightMessage*, PlacedCard>> others;
+    std::vector<std::pair<const model::InFlightMessage*, PlacedCard>> others;
     for (const auto& [flight, count, last] : stacks) {
         // Formatting and measuring are slow, so reuse the pill of the previous frame.
         const auto was = std::ranges::find(before, flight->sentSeq, &PlacedCard::sentSeq);
@@ -355,7 +361,7 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
             const QSizeF size = sizeOf(card.text, *flight);
             card.preferredBox = boxAt(linkLine(layout, {flight->from, flight->message.to}), size, progressOf(*flight));
         } else {
-            const bool keepsSize = isKnown && m_pillScale == fontScale();
+            const bool keepsSize = isKnown && m_pillScale == ui::fontScale();
             const QSizeF size = keepsSize ? was->preferredBox.size() : pillSize(card.text);
             card.preferredBox = pillAt(layout, *flight, size, progressOf(*flight));
         }
@@ -366,7 +372,7 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
             others.emplace_back(flight, std::move(card));
         }
     }
-    m_pillScale = fontScale();
+    m_pillScale = ui::fontScale();
     for (auto& [flight, card] : others) {
         if (!hasRoles()) positionPill(card, *flight, layout, progressOf(*flight));
         if (!hasRoles() || positionCard(card, *flight, scene, layout, progressOf(*flight), moves(*flight))) {
@@ -381,7 +387,7 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
     }
 }
 
-void MessageCardLayer::paintPillOrDot(QPainter& p, const PlacedCard& card, const InFlightMessage& flight,
+void MessageCardLayer::paintPillOrDot(QPainter& p, const PlacedCard& card, const model::InFlightMessage& flight,
                                       const Theme& theme) const {
     const NodeId candidate = candidateOf(flight.message);
     QColor color = flight.message.vote() ? theme.ack : colorOf(typeOf(flight.message.kind).purpose, theme);
@@ -389,7 +395,7 @@ void MessageCardLayer::paintPillOrDot(QPainter& p, const PlacedCard& card, const
     if (color == theme.proposal && !traitsOf(m_index.settings().protocol).hasLeader) color = theme.accent;
     if (isHighlighted(card)) {
         const qreal radius = card.box.height() / 2 + 2;
-        drawRoundedRect(p, QPen(theme.accent, 2), Qt::NoBrush, card.box.adjusted(-2, -2, 2, 2), radius);
+        ui::drawRoundedRect(p, QPen(theme.accent, 2), Qt::NoBrush, card.box.adjusted(-2, -2, 2, 2), radius);
     }
     if (card.isDot && overlapsAny(card.box, m_occupied)) return;  // The dot passes behind the text.
     if (card.isDot)
@@ -398,14 +404,14 @@ void MessageCardLayer::paintPillOrDot(QPainter& p, const PlacedCard& card, const
     if (valueIn(flight).index == 0) return;
     const int number = m_index.shownState().paxos().indexOf(valueIn(flight));
     const QPointF mark(card.box.right() - card.box.height() - MarkWidth / 2 + 3, card.box.center().y());
-    drawCircle(p, Qt::NoPen, theme.surface, mark, 7.5);
-    paintValueMarker(p, number, mark, 4.6, valueColor(number, theme));
+    ui::drawCircle(p, Qt::NoPen, theme.surface, mark, 7.5);
+    ui::paintValueMarker(p, number, mark, 4.6, ui::valueColor(number, theme));
 }
 
 void MessageCardLayer::paint(QPainter& p, const Theme& theme) const {
     if (m_omittedMessageCount > 0) {
-        PaxosValueLabel line(theme);
-        line.add(tr("%n more in the Events panel", nullptr, m_omittedMessageCount), uiFont(FontSize::Small),
+        ui::PaxosValueLabel line(theme);
+        line.add(tr("%n more in the Events panel", nullptr, m_omittedMessageCount), ui::uiFont(ui::FontSize::Small),
                  theme.mutedText);
         line.paint(p, m_corner - QPointF(line.width(), 0));
     }
@@ -413,18 +419,18 @@ void MessageCardLayer::paint(QPainter& p, const Theme& theme) const {
     std::vector<PlacedCard> cards = m_cards;
     std::ranges::stable_sort(cards, {}, [](const PlacedCard& card) { return card.box.width(); });
     for (const PlacedCard& card : cards)
-        if (const InFlightMessage* flight = findMessage(card.sentSeq)) paintPillOrDot(p, card, *flight, theme);
+        if (const model::InFlightMessage* flight = findMessage(card.sentSeq)) paintPillOrDot(p, card, *flight, theme);
 }
 
 void MessageCardLayer::hoverAt(QPointF scene) {
-    const InFlightMessage* message = messageAt(scene);
+    const model::InFlightMessage* message = messageAt(scene);
     if (message && message->sentSeq == m_hovered) return;
     m_hovered =
         message && std::ranges::find(m_cards, message->sentSeq, &PlacedCard::sentSeq)->isDot ? message->sentSeq : 0;
     m_hoveredAt = scene;
 }
 
-const InFlightMessage* MessageCardLayer::messageAt(QPointF scene) const {
+const model::InFlightMessage* MessageCardLayer::messageAt(QPointF scene) const {
     const auto card = std::find_if(m_cards.rbegin(), m_cards.rend(),
                                    [scene](const PlacedCard& each) { return each.box.contains(scene); });
     return card == m_cards.rend() ? nullptr : findMessage(card->sentSeq);
@@ -443,4 +449,4 @@ MessageCardLayer::TrafficSummary MessageCardLayer::trafficSummary(const Topology
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -21,7 +21,7 @@
 #include "app/ui/style/theme.h"
 #include "app/views/topology/topology_scene.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class MessageCardLayer {
     Q_DECLARE_TR_FUNCTIONS(MessageCardLayer)
@@ -43,7 +43,7 @@ public:
         Static,  ///< Cards have fixed positions. The card of a held message is at its sender.
     };
 
-    MessageCardLayer(const TraceIndex& index, const ViewState& state) : m_index(index), m_state(state) {}
+    MessageCardLayer(const model::TraceIndex& index, const model::ViewState& state) : m_index(index), m_state(state) {}
 
     /// Positions a card for each message that `scene` shows. `highlighted` is the seq of the highlighted message's
     /// MessageSent record, or 0. Cards avoid the boxes in `occupied` (scene coordinates) where possible.
@@ -60,7 +60,7 @@ public:
     /// the caption describes are also highlighted.
     bool isHighlighted(const PlacedCard& card) const;
     /// Returns the message whose card contains the point, or null.
-    const InFlightMessage* messageAt(QPointF scene) const;
+    const model::InFlightMessage* messageAt(QPointF scene) const;
 
     /// A summary of the visible messages, which determines whether a frame must be repainted.
     struct TrafficSummary {
@@ -74,20 +74,21 @@ public:
 private:
     /// The messages that share a card.
     struct Stack {
-        const InFlightMessage* first;
+        const model::InFlightMessage* first;
         int count;
-        const InFlightMessage* last = nullptr;  ///< Set if there are several.
+        const model::InFlightMessage* last = nullptr;  ///< Set if there are several.
     };
 
     bool hasRoles() const { return traitsOf(m_index.settings().protocol).hasRoles; }
     std::vector<Stack> stackMessages(const TopologyScene& scene, VirtualTime time) const;
     void placeVoteDots(std::vector<Stack>& stacks, const TopologyLayout& layout, VirtualTime time, MotionMode motion);
-    void positionPill(PlacedCard& card, const InFlightMessage& flight, const TopologyLayout& layout,
+    void positionPill(PlacedCard& card, const model::InFlightMessage& flight, const TopologyLayout& layout,
                       qreal progress) const;
-    void paintPillOrDot(QPainter& p, const PlacedCard& card, const InFlightMessage& flight, const Theme& theme) const;
+    void paintPillOrDot(QPainter& p, const PlacedCard& card, const model::InFlightMessage& flight,
+                        const Theme& theme) const;
     void updateCaptionMessages();
     /// Returns the message if it is in flight or still has a card after arriving. Otherwise returns null.
-    const InFlightMessage* findMessage(std::uint64_t sent) const;
+    const model::InFlightMessage* findMessage(std::uint64_t sent) const;
     bool keepPosition(PlacedCard& card, const std::vector<PlacedCard>& before) const;
     std::vector<PlacedCard>::const_iterator findOverlapping(const QRectF& box) const;
     bool isFree(const QRectF& box) const;
@@ -96,16 +97,16 @@ private:
                                       const BoxPredicate& accepts = {}) const;
     QRectF avoidText(QRectF box) const;
     std::optional<QRectF> shiftVertically(const QRectF& box, const TopologyLayout& layout) const;
-    bool positionCard(PlacedCard& card, const InFlightMessage& flight, const TopologyScene& scene,
+    bool positionCard(PlacedCard& card, const model::InFlightMessage& flight, const TopologyScene& scene,
                       const TopologyLayout& layout, qreal progress, bool moves) const;
 
-    const TraceIndex& m_index;
-    const ViewState& m_state;
+    const model::TraceIndex& m_index;
+    const model::ViewState& m_state;
     std::vector<PlacedCard> m_cards;
     std::vector<std::uint64_t> m_captionMessages;  ///< The messages that the caption describes while viewing history.
     /// The messages that the current caption describes and that have already arrived, keyed by the sequence numbers of
     /// their MessageSent records.
-    std::map<std::uint64_t, InFlightMessage> m_arrived;
+    std::map<std::uint64_t, model::InFlightMessage> m_arrived;
     std::vector<QRectF> m_occupied;  ///< Boxes that cards avoid where possible.
     quint64 m_highlighted = 0;
     quint64 m_hovered = 0;
@@ -115,4 +116,4 @@ private:
     QPointF m_corner;  ///< Right end of the text that reports how many messages have no card.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

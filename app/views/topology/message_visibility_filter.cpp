@@ -2,9 +2,9 @@
 
 #include "app/model/store/replay.h"
 
-namespace qs::app {
+namespace qs::views {
 
-MessageVisibilityFilter::MessageVisibilityFilter(const TraceIndex& index, bool isPartitioned) {
+MessageVisibilityFilter::MessageVisibilityFilter(const model::TraceIndex& index, bool isPartitioned) {
     for (const auto& [from, sender] : index.nodes()) {
         for (const auto& [to, receiver] : index.nodes()) {
             if (from == to || !receiver.isAlive) continue;
@@ -16,7 +16,8 @@ MessageVisibilityFilter::MessageVisibilityFilter(const TraceIndex& index, bool i
     }
 }
 
-bool MessageVisibilityFilter::isMessageVisible(const InFlightMessage& flight, const ViewState& state) const {
+bool MessageVisibilityFilter::isMessageVisible(const model::InFlightMessage& flight,
+                                               const model::ViewState& state) const {
     const MessageKind kind = flight.message.kind;
     const Links& links = typeOf(kind).isRepeatedVote ? m_open : m_visible;
     if (!NodeSet{links[flight.from.value]}.contains(flight.message.to)) return false;
@@ -26,4 +27,4 @@ bool MessageVisibilityFilter::isMessageVisible(const InFlightMessage& flight, co
     return state.isMessageKindShown(kind);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -6,7 +6,7 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/store/view_state.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// Decides which messages the topology view shows. The following messages are hidden:
 /// - heartbeats, unless the user shows them
@@ -19,9 +19,9 @@ class MessageVisibilityFilter {
 public:
     MessageVisibilityFilter() = default;
     /// `isPartitioned` is true if the cut links form a partition.
-    MessageVisibilityFilter(const TraceIndex& index, bool isPartitioned);
+    MessageVisibilityFilter(const model::TraceIndex& index, bool isPartitioned);
 
-    bool isMessageVisible(const InFlightMessage& flight, const ViewState& state) const;
+    bool isMessageVisible(const model::InFlightMessage& flight, const model::ViewState& state) const;
     bool operator==(const MessageVisibilityFilter&) const = default;
 
 private:
@@ -31,4 +31,4 @@ private:
     Links m_visible{};  ///< m_open plus the cut links on which waiting messages are shown.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

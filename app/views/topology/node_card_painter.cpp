@@ -9,7 +9,7 @@
 #include "app/views/common/message_style.h"
 #include "app/views/topology/scene_painter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -56,22 +56,22 @@ private:
                Qt::TextElideMode elision = Qt::ElideRight) {
         m_p.setFont(font);
         m_p.setPen(color);
-        line.setLeft(line.left() + drawTextLine(m_p, line, text, elision));
+        line.setLeft(line.left() + ui::drawTextLine(m_p, line, text, elision));
     }
 
     void paintFrame() {
         if (m_node.isSelected) {
-            drawRoundedRect(m_p, QPen(m_theme.accent, 2), m_theme.selectionBackground, m_box.adjusted(-5, -5, 5, 5),
-                            CornerRadius + 4);
+            ui::drawRoundedRect(m_p, QPen(m_theme.accent, 2), m_theme.selectionBackground, m_box.adjusted(-5, -5, 5, 5),
+                                CornerRadius + 4);
         }
         const QColor tint = m_node.isCrashed ? m_theme.statusError : roleTint(m_node, m_theme);
         const QPen outline = nodeOutlinePen(m_node, 26 * m_scale, m_theme);
         const std::size_t key = qHashMulti(0, tint.rgba(), m_theme.surface.rgba(), m_node.alive, outline.color().rgba(),
                                            outline.widthF(), outline.dashPattern());
         const qreal reach = outline.widthF() / 2;
-        paintCached(m_p, m_box.adjusted(-reach, -reach, reach, reach), key, [&](QPainter& p, const QRectF& outer) {
+        ui::paintCached(m_p, m_box.adjusted(-reach, -reach, reach, reach), key, [&](QPainter& p, const QRectF& outer) {
             const QRectF box = outer.adjusted(reach, reach, -reach, -reach);
-            drawRoundedRect(p, Qt::NoPen, tint, box, CornerRadius);
+            ui::drawRoundedRect(p, Qt::NoPen, tint, box, CornerRadius);
             if (m_node.alive || m_node.isCrashed) {
                 const QRectF body = box.adjusted(0, HeaderHeight * m_scale, 0, 0);
                 p.setBrush(m_theme.surface);
@@ -79,7 +79,7 @@ private:
                 p.fillRect(body.adjusted(0, 0, 0, -CornerRadius), m_theme.surface);
                 if (m_node.isCrashed) paintHatching(p, body.adjusted(1, 0, -1, -1), m_theme);
             }
-            drawRoundedRect(p, outline, Qt::NoBrush, box, CornerRadius);
+            ui::drawRoundedRect(p, outline, Qt::NoBrush, box, CornerRadius);
         });
     }
 
@@ -94,17 +94,17 @@ private:
         };
         const QRectF badge = takeSquare(19);
         paintNodeBadge(m_p, badge, m_node.name, roleColor(m_node, m_theme), m_theme);
-        if (m_node.isCrashed) drawEllipse(m_p, QPen(color, 1.2), Qt::NoBrush, badge);
-        write(line, m_node.roleText, uiFont(FontSize::Small, true), color);
+        if (m_node.isCrashed) ui::drawEllipse(m_p, QPen(color, 1.2), Qt::NoBrush, badge);
+        write(line, m_node.roleText, ui::uiFont(ui::FontSize::Small, true), color);
         line.setLeft(line.left() + 5 * m_scale);
         if (m_node.frozen) {
-            paintIcon(m_p, Icon::Freeze, takeSquare(14), color);
+            ui::paintIcon(m_p, ui::Icon::Freeze, takeSquare(14), color);
         } else if (m_node.isCrashed) {
-            paintIcon(m_p, Icon::Close, takeSquare(14), color);
+            ui::paintIcon(m_p, ui::Icon::Close, takeSquare(14), color);
         } else if (m_node.role == trace::Role::Leading && line.width() >= 14 * m_scale) {
             paintCrown(m_p, takeSquare(14).adjusted(0, 2 * m_scale, 0, -2 * m_scale), color);
         }
-        const QFont font = uiFont(FontSize::Small);
+        const QFont font = ui::uiFont(ui::FontSize::Small);
         QString detail = m_node.detailText;
         if (m_node.candidacy && m_node.role == trace::Role::Looking) {
             const NodeId candidate = m_node.candidacy->votesFor;
@@ -119,7 +119,7 @@ private:
         write(line, detail, font, m_theme.mutedText);
     }
 
-    void paintCandidacy(const Candidacy& candidacy) {
+    void paintCandidacy(const model::Candidacy& candidacy) {
         constexpr std::array Shares{0.3, 0.46, 0.24};
         QRectF column = row(0) | row(1);
         if (m_node.data.path.isEmpty() && m_node.faultDescriptions.isEmpty())
@@ -127,32 +127,32 @@ private:
         for (std::size_t i = 0; i < Shares.size(); ++i) {
             column.setWidth(row(0).width() * Shares[i]);
             if (i == candidacy.decidingField)
-                drawRoundedRect(m_p, QPen(m_theme.accent, 1.4), m_theme.selectionBackground, column, 5);
-            drawText(m_p, uiFont(FontSize::Small), m_theme.mutedText, column.adjusted(0, m_scale, 0, 0),
-                     Qt::AlignHCenter, candidacy.fields[i].label);
-            const QFont font = uiFont(FontSize::Button, true);
-            drawText(m_p, font, m_theme.text, column, Qt::AlignHCenter | Qt::AlignBottom,
-                     QFontMetricsF(font).elidedText(candidacy.fields[i].value, Qt::ElideMiddle, column.width()));
+                ui::drawRoundedRect(m_p, QPen(m_theme.accent, 1.4), m_theme.selectionBackground, column, 5);
+            ui::drawText(m_p, ui::uiFont(ui::FontSize::Small), m_theme.mutedText, column.adjusted(0, m_scale, 0, 0),
+                         Qt::AlignHCenter, candidacy.fields[i].label);
+            const QFont font = ui::uiFont(ui::FontSize::Button, true);
+            ui::drawText(m_p, font, m_theme.text, column, Qt::AlignHCenter | Qt::AlignBottom,
+                         QFontMetricsF(font).elidedText(candidacy.fields[i].value, Qt::ElideMiddle, column.width()));
             column.moveLeft(column.right());
         }
     }
 
     /// Returns the unused part of `line`.
-    QRectF paintField(const NodeCardData::Field& field, QRectF line) {
+    QRectF paintField(const model::NodeCardData::Field& field, QRectF line) {
         QRectF label = line;
-        write(label, field.label, uiFont(FontSize::Small), m_theme.mutedText);
+        write(label, field.label, ui::uiFont(ui::FontSize::Small), m_theme.mutedText);
         qreal labelWidth = FieldLabelWidth * m_scale;
-        for (const NodeCardData::Field& each : m_node.data.fields)
-            labelWidth = std::max(labelWidth, widthOf(each.label, uiFont(FontSize::Small)) + 8 * m_scale);
+        for (const model::NodeCardData::Field& each : m_node.data.fields)
+            labelWidth = std::max(labelWidth, widthOf(each.label, ui::uiFont(ui::FontSize::Small)) + 8 * m_scale);
         line.setLeft(line.left() + labelWidth);
         QColor color = field.isCommitPoint ? m_theme.statusOk : m_theme.text;
         if (!m_node.alive) color = m_theme.mutedText;
-        write(line, field.value, uiFont(FontSize::Small, true), color, Qt::ElideMiddle);
+        write(line, field.value, ui::uiFont(ui::FontSize::Small, true), color, Qt::ElideMiddle);
         return line;
     }
 
     void paintInferredMark(QRectF line) {
-        QFont font = uiFont(FontSize::Small);
+        QFont font = ui::uiFont(ui::FontSize::Small);
         font.setItalic(true);
         const QString mark = tr("inferred");
         const qreal width = widthOf(mark, font);
@@ -164,21 +164,22 @@ private:
 
     void paintFaults(QRectF line) {
         const qreal side = 13 * m_scale;
-        paintIcon(m_p, Icon::Warning, {line.left(), line.center().y() - side / 2, side, side}, m_theme.statusError);
+        ui::paintIcon(m_p, ui::Icon::Warning, {line.left(), line.center().y() - side / 2, side, side},
+                      m_theme.statusError);
         line.setLeft(line.left() + side + 4 * m_scale);
-        write(line, m_node.faultDescriptions.join(u", "), uiFont(FontSize::Small), m_theme.statusError);
+        write(line, m_node.faultDescriptions.join(u", "), ui::uiFont(ui::FontSize::Small), m_theme.statusError);
     }
 
     /// The value takes priority over the path if both do not fit.
     void paintValue(QRectF line) {
-        const NodeCardData& data = m_node.data;
+        const model::NodeCardData& data = m_node.data;
         if (data.path.isEmpty()) return;
         if (data.isValueNew) {
-            drawRoundedRect(m_p, Qt::NoPen, m_theme.okTint, line.adjusted(-4, 0, 4, 1), 3);
+            ui::drawRoundedRect(m_p, Qt::NoPen, m_theme.okTint, line.adjusted(-4, 0, 4, 1), 3);
         }
         const bool exists = !data.value.isEmpty();
-        const QFont plain = uiFont(FontSize::Small);
-        const QFont valueFont = uiFont(FontSize::Small, exists);
+        const QFont plain = ui::uiFont(ui::FontSize::Small);
+        const QFont valueFont = ui::uiFont(ui::FontSize::Small, exists);
         const QString value = exists ? QStringLiteral(" = ") + data.value : u' ' + tr("not found");
         const QColor color = exists && m_node.alive ? m_theme.text : m_theme.mutedText;
         QRectF path = line;
@@ -201,4 +202,4 @@ void paintNodeCard(QPainter& p, const NodeItem& node, const TopologyLayout& layo
     NodeCardPainter(p, node, layout, theme).paint();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,7 +8,7 @@
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -26,7 +26,7 @@ QRectF findNoteBox(const NodeItem& node, const TopologyLayout& layout, const std
     for (const QRectF& part : nodeObstacles(layout, self))
         anchor |= part;
 
-    const QFontMetricsF metrics(uiFont(FontSize::Small));
+    const QFontMetricsF metrics(ui::uiFont(ui::FontSize::Small));
     for (const qreal width : NoteWidths) {
         const QSizeF size = metrics.boundingRect({0, 0, width * layout.scale, 0}, NoteFlags, node.note).size();
         for (const QRectF& box : boxesAround(anchor, size + QSizeF(4, 0), NoteGap * layout.scale)) {
@@ -59,14 +59,14 @@ void paintNodeNotes(QPainter& p, const NodeItem& node, const TopologyLayout& lay
                     const QColor& background) {
     if (const QRectF box = processLabelBox(layout, node.id); !box.isNull() && !node.processText.isEmpty()) {
         p.fillRect(box, background);
-        drawText(p, uiFont(FontSize::Small), theme.mutedText, box, Qt::AlignCenter | Qt::TextDontClip,
-                 node.processText);
+        ui::drawText(p, ui::uiFont(ui::FontSize::Small), theme.mutedText, box, Qt::AlignCenter | Qt::TextDontClip,
+                     node.processText);
     }
 
     if (!node.noteBox.isNull()) {
         p.fillRect(node.noteBox, background);
-        drawText(p, uiFont(FontSize::Small), theme.lookingNode, node.noteBox, NoteFlags, node.note);
+        ui::drawText(p, ui::uiFont(ui::FontSize::Small), theme.lookingNode, node.noteBox, NoteFlags, node.note);
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

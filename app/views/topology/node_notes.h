@@ -3,7 +3,7 @@
 
 #include "app/views/topology/topology_scene.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// Sets NodeItem::noteBox to a free place next to each node that has a note. If there is none, the node's card shows a
 /// short warning instead. Notes never displace the client cards at `cards`.
@@ -12,4 +12,4 @@ void placeNodeNotes(TopologyScene& scene, const TopologyLayout& layout, const Cl
 void paintNodeNotes(QPainter& p, const NodeItem& node, const TopologyLayout& layout, const Theme& theme,
                     const QColor& background);
 
-}  // namespace qs::app
+}  // namespace qs::views

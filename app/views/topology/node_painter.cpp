@@ -13,7 +13,7 @@
 #include "app/views/topology/node_notes.h"
 #include "app/views/topology/scene_painter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -64,14 +64,14 @@ public:
         if (node.candidacy) {
             addCandidacy(*node.candidacy);
         } else {
-            add(node.detailText, uiFont(FontSize::Body), false);
+            add(node.detailText, ui::uiFont(ui::FontSize::Body), false);
         }
         for (const QString& fault : node.faultDescriptions)
-            add(fault, uiFont(FontSize::Small), true);
+            add(fault, ui::uiFont(ui::FontSize::Small), true);
         // Faults take the space of the process.
         if (layout.hasProcessLabels && node.faultDescriptions.isEmpty())
             for (const QString& part : node.processText.split(QStringLiteral(" · ")))
-                add(part, uiFont(FontSize::Small), false);
+                add(part, ui::uiFont(ui::FontSize::Small), false);
 
         place(node, layout);
 
@@ -97,8 +97,8 @@ public:
             if (line.fault) paintWarningIcon(p, line.box, theme);
             QColor color = i < m_details ? roleColor(node, theme) : theme.mutedText;
             if (line.fault) color = theme.statusError;
-            drawText(p, line.font, color, line.box.adjusted(line.fault ? WarningIconWidth : 0, 0, 1, 0),
-                     Qt::AlignLeft | Qt::AlignVCenter, line.text);
+            ui::drawText(p, line.font, color, line.box.adjusted(line.fault ? WarningIconWidth : 0, 0, 1, 0),
+                         Qt::AlignLeft | Qt::AlignVCenter, line.text);
         }
     }
 
@@ -142,10 +142,10 @@ private:
 
     /// Returns the largest font for the first line in which `text` fits `width`, or else the smallest.
     static QFont headingFont(const QString& text, qreal width) {
-        QFont font = uiFont(FontSize::Button, true);
+        QFont font = ui::uiFont(ui::FontSize::Button, true);
         if (qIsInf(width)) return font;
 
-        const int minSize = uiFont(FontSize::Small).pixelSize();
+        const int minSize = ui::uiFont(ui::FontSize::Small).pixelSize();
         while (font.pixelSize() > minSize && QFontMetricsF(font).horizontalAdvance(text) > width)
             font.setPixelSize(font.pixelSize() - 1);
         return font;
@@ -164,16 +164,16 @@ private:
     }
 
     /// A label has space only for the field that has decided, or else for the first two.
-    void addCandidacy(const Candidacy& candidacy) {
-        const NodeCardData::Field& field = candidacy.fields[candidacy.decidingField.value_or(0)];
+    void addCandidacy(const model::Candidacy& candidacy) {
+        const model::NodeCardData::Field& field = candidacy.fields[candidacy.decidingField.value_or(0)];
         const QString rest = candidacy.decidingField ? QString() : QStringLiteral(", ") + candidacy.fields[1].value;
-        add(field.label + u' ' + field.value + rest, uiFont(FontSize::Small, rest.isEmpty()), false);
+        add(field.label + u' ' + field.value + rest, ui::uiFont(ui::FontSize::Small, rest.isEmpty()), false);
     }
 
     /// Adds the only line of a compact view below the node. It ends where the label of a neighbor could begin.
     void addClients(const NodeItem& node, const TopologyLayout& layout) {
         const QPointF c = layout.nodeCenters.at(node.id);
-        const QFont font = uiFont(FontSize::Small, node.hasSelectedClient);
+        const QFont font = ui::uiFont(ui::FontSize::Small, node.hasSelectedClient);
         const QFontMetricsF metrics(font);
         qreal maxWidth = 110 * layout.scale;
         for (const auto& [id, other] : layout.nodeCenters)
@@ -181,7 +181,7 @@ private:
                 maxWidth = std::min(maxWidth, std::abs(other.x() - c.x()) - 2);
         // A name can end in a number that identifies it. A count of clients starts with its number.
         const Qt::TextElideMode mode = node.clientsText.contains(u' ') ? Qt::ElideRight : Qt::ElideMiddle;
-        const QString text = elideWords(node.clientsText, font, maxWidth, mode);
+        const QString text = ui::elideWords(node.clientsText, font, maxWidth, mode);
         const qreal width = metrics.horizontalAdvance(text);
         m_box = QRectF(c.x() - width / 2, c.y() + layout.nodeRadius + 4, width, metrics.height());
         if (!text.isEmpty()) m_lines.push_back({text, font, false, m_box});
@@ -266,8 +266,8 @@ private:
     /// Paints the warning triangle before the text of a fault.
     static void paintWarningIcon(QPainter& p, const QRectF& line, const Theme& theme) {
         const QPointF c(line.left() + 6, line.center().y());
-        drawPolygon(p, QPen(theme.statusError, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin), Qt::NoBrush,
-                    QPolygonF{c + QPointF(0, -5), c + QPointF(5.5, 4.5), c + QPointF(-5.5, 4.5)});
+        ui::drawPolygon(p, QPen(theme.statusError, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin), Qt::NoBrush,
+                        QPolygonF{c + QPointF(0, -5), c + QPointF(5.5, 4.5), c + QPointF(-5.5, 4.5)});
         p.drawLine(c + QPointF(0, -1.5), c + QPointF(0, 2));
     }
 
@@ -291,14 +291,14 @@ void paintClients(QPainter& p, const NodeItem& node, const TopologyLayout& layou
         const bool hasIcon = client.isGuiClient || client.isWatching;
         const qreal half = hasIcon ? 7.5 : 5;
         const QRectF box(at.x() - half, at.y() - half, 2 * half, 2 * half);
-        drawRoundedRect(p, QPen(theme.request, 1.5), client.isExternal ? theme.request : theme.surface, box,
-                        half * 0.4);
+        ui::drawRoundedRect(p, QPen(theme.request, 1.5), client.isExternal ? theme.request : theme.surface, box,
+                            half * 0.4);
         if (hasIcon)
-            paintIcon(p, client.isWatching ? Icon::Watch : Icon::Write, box.adjusted(1.5, 1.5, -1.5, -1.5),
-                      client.isExternal ? theme.surface : theme.request);
+            ui::paintIcon(p, client.isWatching ? ui::Icon::Watch : ui::Icon::Write, box.adjusted(1.5, 1.5, -1.5, -1.5),
+                          client.isExternal ? theme.surface : theme.request);
     }
     if (node.clients.size() == shown) return;
-    p.setFont(uiFont(FontSize::Small));
+    p.setFont(ui::uiFont(ui::FontSize::Small));
     p.setPen(theme.mutedText);
     p.drawText(clientSymbolCenter(layout, node, 0) + QPointF(10, layout.hasCards() ? 12 : 4),
                QStringLiteral("+%1").arg(node.clients.size() - shown));
@@ -310,10 +310,10 @@ void paintCrown(QPainter& p, const QRectF& box, const QColor& color) {
     const QPointF base(box.center().x(), box.bottom());
     const qreal w = box.width() / 2;
     const qreal h = box.height();
-    drawPolygon(p, Qt::NoPen, color,
-                QPolygonF{base + QPointF(-w, 0), base + QPointF(-w, -h * 0.8), base + QPointF(-w * 0.45, -h * 0.42),
-                          base + QPointF(0, -h), base + QPointF(w * 0.45, -h * 0.42), base + QPointF(w, -h * 0.8),
-                          base + QPointF(w, 0)});
+    ui::drawPolygon(p, Qt::NoPen, color,
+                    QPolygonF{base + QPointF(-w, 0), base + QPointF(-w, -h * 0.8), base + QPointF(-w * 0.45, -h * 0.42),
+                              base + QPointF(0, -h), base + QPointF(w * 0.45, -h * 0.42), base + QPointF(w, -h * 0.8),
+                              base + QPointF(w, 0)});
 }
 
 /// A pattern brush would not scale, and a clip would be lost in an SVG file.
@@ -321,7 +321,7 @@ void paintHatching(QPainter& p, const QRectF& box, const Theme& theme) {
     QColor color = theme.statusError;
     color.setAlpha(50);
     p.setPen(QPen(color, 1.2));
-    for (int i = scaled(9); i < box.width() + box.height(); i += scaled(9)) {
+    for (int i = ui::scaled(9); i < box.width() + box.height(); i += ui::scaled(9)) {
         const qreal x = std::min<qreal>(i, box.width());
         const qreal y = std::min<qreal>(i, box.height());
         p.drawLine(box.topLeft() + QPointF(x, i - x), box.topLeft() + QPointF(i - y, y));
@@ -344,9 +344,10 @@ void paintStatusBadge(QPainter& p, const NodeItem& node, QPointF c, qreal r, con
     if (node.alive ? !node.frozen : !node.hasStarted) return;
     const QPointF at = c + QPointF(r, -r) * 0.74;
     const qreal half = r * 0.27;
-    drawCircle(p, Qt::NoPen, background, at, half * 1.2);
+    ui::drawCircle(p, Qt::NoPen, background, at, half * 1.2);
     const QRectF box(at.x() - half, at.y() - half, 2 * half, 2 * half);
-    paintIcon(p, node.alive ? Icon::Freeze : Icon::Close, box, node.alive ? theme.frozenNode : theme.statusError);
+    ui::paintIcon(p, node.alive ? ui::Icon::Freeze : ui::Icon::Close, box,
+                  node.alive ? theme.frozenNode : theme.statusError);
 }
 
 QPen nodeOutlinePen(const NodeItem& node, qreal radius, const Theme& theme) {
@@ -376,10 +377,10 @@ void paintNodeCircle(QPainter& p, const NodeItem& node, const TopologyLayout& la
     paintShape(p, node, c, r);
     paintStatusBadge(p, node, c, r, background, theme);
     const qreal part = node.name.size() > 1 && node.name.front().isLetter() ? NameHeightRatio : NumberHeightRatio;
-    QFont number = uiFont(FontSize::Body, true);
-    number.setPixelSize(std::max(static_cast<int>(FontSize::Small), static_cast<int>(std::lround(r * part))));
-    drawText(p, number, node.alive ? theme.text : theme.downNode, QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r),
-             Qt::AlignCenter, node.name);
+    QFont number = ui::uiFont(ui::FontSize::Body, true);
+    number.setPixelSize(std::max(static_cast<int>(ui::FontSize::Small), static_cast<int>(std::lround(r * part))));
+    ui::drawText(p, number, node.alive ? theme.text : theme.downNode, QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r),
+                 Qt::AlignCenter, node.name);
     if (isCrowned(node)) paintCrown(p, crownBox(c, r), roleColor(node, theme));
 }
 
@@ -412,7 +413,7 @@ QRectF nodeBox(const NodeItem& node, const TopologyLayout& layout) {
                      ? nodeRect(layout, node.id).adjusted(-12, -12, 12, 12)
                      : QRectF(c.x() - reach, c.y() - reach, 2 * reach, 2 * reach) | NodeLabel(node, layout).box();
     if (node.clients.size() > MaxClientSymbols) {
-        const qreal height = QFontMetricsF(uiFont(FontSize::Small)).height();
+        const qreal height = QFontMetricsF(ui::uiFont(ui::FontSize::Small)).height();
         const QPointF more = clientSymbolCenter(layout, node, 0);
         box |= QRectF(more.x(), more.y() - height, 10 + OverflowWidth * height, 3 * height);
     }
@@ -470,4 +471,4 @@ void paintNodes(QPainter& p, const TopologyScene& scene, const TopologyLayout& l
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,7 +8,7 @@
 #include "app/views/topology/geometry.h"
 #include "app/views/topology/scene_painter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -20,41 +20,41 @@ constexpr qreal IconOffset =
 struct SideStyle {
     QColor color;
     QColor background;
-    Icon icon;
+    ui::Icon icon;
 };
 
 /// Returns the style of a partition side. A side that can commit writes has a solid frame and a check mark. Other sides
 /// have a dashed frame and an icon for their state.
-SideStyle styleOf(SideStatus state, const Theme& theme) {
+SideStyle styleOf(model::SideStatus state, const Theme& theme) {
     switch (state) {
-        case SideStatus::HasQuorum:
-            return {theme.statusOk, theme.quorumSideBackground, Icon::Checkmark};
-        case SideStatus::Electing:
-        case SideStatus::LostLeader:
-            return {theme.lookingNode, theme.electingSideBackground, Icon::Clock};
-        case SideStatus::ReadOnly:
-            return {theme.statusWarning, theme.warningTint, Icon::Watch};
-        case SideStatus::CannotCommit:
-        case SideStatus::CannotAcknowledge:
-        case SideStatus::NoQuorum:
+        case model::SideStatus::HasQuorum:
+            return {theme.statusOk, theme.quorumSideBackground, ui::Icon::Checkmark};
+        case model::SideStatus::Electing:
+        case model::SideStatus::LostLeader:
+            return {theme.lookingNode, theme.electingSideBackground, ui::Icon::Clock};
+        case model::SideStatus::ReadOnly:
+            return {theme.statusWarning, theme.warningTint, ui::Icon::Watch};
+        case model::SideStatus::CannotCommit:
+        case model::SideStatus::CannotAcknowledge:
+        case model::SideStatus::NoQuorum:
             break;
     }
-    return {theme.statusError, theme.noQuorumSideBackground, Icon::Close};
+    return {theme.statusError, theme.noQuorumSideBackground, ui::Icon::Close};
 }
 
-void paintStatusIcon(QPainter& p, Icon icon, QPointF at, qreal scale, const SideStyle& style) {
+void paintStatusIcon(QPainter& p, ui::Icon icon, QPointF at, qreal scale, const SideStyle& style) {
     const qreal r = IconRadius * scale;
-    drawCircle(p, Qt::NoPen, style.color, at, r);
-    const qreal half = r * (icon == Icon::Clock ? 0.82 : 0.68);
-    paintIcon(p, icon, QRectF(at.x() - half, at.y() - half, 2 * half, 2 * half), style.background);
+    ui::drawCircle(p, Qt::NoPen, style.color, at, r);
+    const qreal half = r * (icon == ui::Icon::Clock ? 0.82 : 0.68);
+    ui::paintIcon(p, icon, QRectF(at.x() - half, at.y() - half, 2 * half, 2 * half), style.background);
 }
 
 /// Layout of the note at the top left of the canvas, which is shown when links are cut but the network is not
 /// partitioned.
 struct ConnectivityTextLayout {
     explicit ConnectivityTextLayout(qreal scale)
-        : title(uiFont(FontSize::Body, true)), details(uiFont(FontSize::Body)) {
-        title.setPixelSize(scaled(TitlePixels));
+        : title(ui::uiFont(ui::FontSize::Body, true)), details(ui::uiFont(ui::FontSize::Body)) {
+        title.setPixelSize(ui::scaled(TitlePixels));
         titleHeight = QFontMetricsF(title).height();
         detailsHeight = QFontMetricsF(details).height();
         corner = QPointF(16, 6) * scale;
@@ -68,12 +68,12 @@ struct ConnectivityTextLayout {
     qreal indent;  ///< Space for the scissors icon before the text.
 };
 
-void paintConnectivity(QPainter& p, const ConnectivitySummary& reach, const QRectF& box, qreal scale,
+void paintConnectivity(QPainter& p, const model::ConnectivitySummary& reach, const QRectF& box, qreal scale,
                        const Theme& theme) {
     const ConnectivityTextLayout lines(scale);
     const qreal size = lines.indent * 0.75;
-    paintIcon(p, Icon::Partition, {box.left(), box.top() + (lines.titleHeight - size) / 2, size, size},
-              theme.statusError);
+    ui::paintIcon(p, ui::Icon::Partition, {box.left(), box.top() + (lines.titleHeight - size) / 2, size, size},
+                  theme.statusError);
     p.setFont(lines.title);
     p.setPen(theme.statusError);
     p.drawText(QPointF(box.left() + lines.indent, box.top() + QFontMetricsF(lines.title).ascent()), reach.title);
@@ -85,17 +85,17 @@ void paintConnectivity(QPainter& p, const ConnectivitySummary& reach, const QRec
 
 /// Paints the title in the largest font that fits `box`, or wraps it onto two or three lines.
 void paintTitle(QPainter& p, const PartitionSideItem& side, const QRectF& box, const QColor& color) {
-    QFont font = uiFont(FontSize::Body, true);
+    QFont font = ui::uiFont(ui::FontSize::Body, true);
     const int minSize = font.pixelSize();
-    font.setPixelSize(scaled(TitlePixels));
+    font.setPixelSize(ui::scaled(TitlePixels));
     const auto fits = [&] { return QFontMetricsF(font).horizontalAdvance(side.title) <= box.width(); };
     while (font.pixelSize() > minSize && !fits())
         font.setPixelSize(font.pixelSize() - 1);
     const QString& title = fits() ? side.title : side.twoLineTitle;
-    const int minNarrowSize = uiFont(FontSize::Small).pixelSize();
+    const int minNarrowSize = ui::uiFont(ui::FontSize::Small).pixelSize();
     while (font.pixelSize() > minNarrowSize && QFontMetricsF(font).size(0, title).width() > box.width())
         font.setPixelSize(font.pixelSize() - 1);
-    drawText(p, font, color, box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, title);
+    ui::drawText(p, font, color, box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, title);
 }
 
 void paintGap(QPainter& p, const QRectF& gap, qreal scale, const Theme& theme) {
@@ -106,7 +106,7 @@ void paintGap(QPainter& p, const QRectF& gap, qreal scale, const Theme& theme) {
     p.setPen(pen);
     p.drawLine(QPointF(x, gap.top() + 8), QPointF(x, scissors.top() - 22 * scale));
     p.drawLine(QPointF(x, gap.bottom() - 8), QPointF(x, scissors.bottom() + 44 * scale));
-    paintIcon(p, Icon::Partition, scissors, theme.mutedText);
+    ui::paintIcon(p, ui::Icon::Partition, scissors, theme.mutedText);
 }
 
 }  // namespace
@@ -118,8 +118,8 @@ void paintPartitionSides(QPainter& p, const TopologyScene& scene, const Topology
         const SideStyle style = styleOf(scene.sides[i].status, theme);
         const QRectF box = layout.sides[i].box;
         QPen frame(style.color, 1.5);
-        if (scene.sides[i].status != SideStatus::HasQuorum) frame.setDashPattern({6, 4});
-        drawRoundedRect(p, frame, style.background, box, 14);
+        if (scene.sides[i].status != model::SideStatus::HasQuorum) frame.setDashPattern({6, 4});
+        ui::drawRoundedRect(p, frame, style.background, box, 14);
         const qreal middle = IconOffset * scale;
         paintStatusIcon(p, style.icon, box.topLeft() + QPointF(middle, middle), scale, style);
         const qreal left = (IconOffset + IconRadius + 9) * scale;
@@ -163,7 +163,7 @@ QRectF partitionAgeBox(const QRectF& gap, qreal scale) {
 }
 
 void paintPartitionAge(QPainter& p, const QString& age, const TopologyLayout& layout, const Theme& theme) {
-    p.setFont(uiFont(FontSize::Table));
+    p.setFont(ui::uiFont(ui::FontSize::Table));
     p.setPen(theme.mutedText);
     for (const QRectF& gap : partitionGaps(layout))
         p.drawText(partitionAgeBox(gap, layout.scale), Qt::AlignCenter, age);
@@ -175,4 +175,4 @@ QColor nodeBackgroundColor(const TopologyScene& scene, NodeId node, const Theme&
     return theme.surface;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

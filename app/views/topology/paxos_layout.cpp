@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -135,4 +135,4 @@ TopologyLayout computePaxosLayout(const PaxosRules& rules, QSizeF size, qreal sc
     return PaxosPlacer(rules, size, scale).place();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -5,7 +5,7 @@
 #include "app/views/topology/topology_layout.h"
 #include "engine/base/paxos_rules.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// Line height of the small text beside a node, at scale 1.
 constexpr qreal PaxosLineHeight = 18;
@@ -17,4 +17,4 @@ constexpr qreal TwoLinePaxosBoxHeight = 2 * PaxosLineHeight + 4;
 /// Computes the Paxos layout. Acceptors are boxes. Proposers and learners are discs with two lines of text below them.
 TopologyLayout computePaxosLayout(const PaxosRules& rules, QSizeF size, qreal scale);
 
-}  // namespace qs::app
+}  // namespace qs::views

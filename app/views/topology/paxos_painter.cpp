@@ -13,7 +13,7 @@
 #include "app/views/topology/paxos_layout.h"
 #include "app/views/topology/scene_painter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -38,7 +38,7 @@ public:
             out.push_back(nodeRect(m_layout, m_scene.nodes[i].id));
             QPointF at = textAnchor(m_scene.nodes[i]);
             const qreal height = PaxosLineHeight * m_scale;
-            for (const PaxosValueLabel& line : textLinesOf(m_scene.nodes[i], m_paxos.nodes[i])) {
+            for (const ui::PaxosValueLabel& line : textLinesOf(m_scene.nodes[i], m_paxos.nodes[i])) {
                 out.emplace_back(at.x() - line.width() / 2, at.y() - height / 2, line.width(), height);
                 at.ry() += height;
             }
@@ -47,19 +47,19 @@ public:
     }
 
 private:
-    static QFont normalFont(bool bold = false) { return uiFont(FontSize::Body, bold); }
-    static QFont smallFont(bool bold = false) { return uiFont(FontSize::Table, bold); }
+    static QFont normalFont(bool bold = false) { return ui::uiFont(ui::FontSize::Body, bold); }
+    static QFont smallFont(bool bold = false) { return ui::uiFont(ui::FontSize::Table, bold); }
 
     // --- Headline and titles ---------------------------------------------------------------------------------------
 
     void paintHeadline() {
         const QRectF& area = m_layout.headlineArea;
-        const QFont font = uiFont(FontSize::Caption, true);
+        const QFont font = uiFont(ui::FontSize::Caption, true);
         const qreal half = m_paxos.headlineValue ? 8 * m_scale : 0;
         const qreal gap = half > 0 ? 14 * m_scale : 0;
         const qreal edge = 20 * m_scale;
         const QFontMetricsF metrics(font);
-        const QString text = elideWords(m_paxos.headline, font, area.width() - 2 * (edge + half) - gap);
+        const QString text = ui::elideWords(m_paxos.headline, font, area.width() - 2 * (edge + half) - gap);
         const qreal width = metrics.horizontalAdvance(text) + 2 * (edge + half) + gap + 2;
         const QRectF box(area.center().x() - width / 2, area.top(), width, area.height());
         const int number = m_paxos.headlineValue.index;
@@ -67,17 +67,17 @@ private:
             m_p.setPen(QPen(m_theme.statusError, 1.5));
             m_p.setBrush(m_theme.errorTint);
         } else if (m_paxos.headlineValue) {
-            m_p.setPen(QPen(valueColor(number, m_theme), 1.5));
-            m_p.setBrush(valueFill(number, m_theme));
+            m_p.setPen(QPen(ui::valueColor(number, m_theme), 1.5));
+            m_p.setBrush(ui::valueFill(number, m_theme));
         } else {
             m_p.setPen(QPen(m_theme.border, 1.5));
             m_p.setBrush(m_theme.surface);
         }
         m_p.drawRoundedRect(box, 6, 6);
         const QPointF mark(box.left() + edge + half, box.center().y());
-        if (half > 0) paintValueMarker(m_p, number, mark, half, valueColor(number, m_theme));
-        drawText(m_p, font, m_theme.text, box.adjusted(edge + 2 * half + gap, 0, 0, 0),
-                 Qt::AlignLeft | Qt::AlignVCenter, text);
+        if (half > 0) ui::paintValueMarker(m_p, number, mark, half, ui::valueColor(number, m_theme));
+        ui::drawText(m_p, font, m_theme.text, box.adjusted(edge + 2 * half + gap, 0, 0, 0),
+                     Qt::AlignLeft | Qt::AlignVCenter, text);
     }
 
     void paintTitles() {
@@ -85,8 +85,8 @@ private:
         const auto write = [&](const NodeSet& nodes, const QString& text) {
             if (nodes.empty()) return;
             const qreal x = m_layout.nodeCenters.at(nodes.nodes().front()).x();
-            PaxosValueLabel(m_theme)
-                .add(text, uiFont(FontSize::Button, true), m_theme.mutedText)
+            ui::PaxosValueLabel(m_theme)
+                .add(text, uiFont(ui::FontSize::Button, true), m_theme.mutedText)
                 .paintCentered(m_p, {x, y});
         };
         write(m_paxos.rules.proposers, tr("Proposers"));
@@ -113,10 +113,11 @@ private:
             paintNodeCircle(m_p, node, m_layout, m_theme, m_theme.surface);
         }
         if (!node.faultDescriptions.isEmpty())
-            paintIcon(m_p, Icon::Warning, QRectF(shape.topLeft() - QPointF(8, 8), QSizeF(18, 18)), m_theme.statusError);
+            ui::paintIcon(m_p, ui::Icon::Warning, QRectF(shape.topLeft() - QPointF(8, 8), QSizeF(18, 18)),
+                          m_theme.statusError);
         if (node.id == m_scene.focusedNode) paintFrame(shape.adjusted(-6, -6, 6, 6), isBox(node));
         QPointF at = textAnchor(node);
-        for (const PaxosValueLabel& line : textLinesOf(node, info)) {
+        for (const ui::PaxosValueLabel& line : textLinesOf(node, info)) {
             line.paintCentered(m_p, at);
             at.ry() += PaxosLineHeight * m_scale;
         }
@@ -131,10 +132,11 @@ private:
 
     void paintBox(const NodeItem& node, const QRectF& box) {
         if (node.isSelected) {
-            drawRoundedRect(m_p, QPen(m_theme.accent, 2), m_theme.selectionBackground, box.adjusted(-6, -6, 6, 6), 9);
+            ui::drawRoundedRect(m_p, QPen(m_theme.accent, 2), m_theme.selectionBackground, box.adjusted(-6, -6, 6, 6),
+                                9);
         }
         constexpr qreal Rim = 30;  // a node's box gets the same outline width as a round node of this radius
-        drawRoundedRect(m_p, nodeOutlinePen(node, Rim, m_theme), roleTint(node, m_theme), box, 6);
+        ui::drawRoundedRect(m_p, nodeOutlinePen(node, Rim, m_theme), roleTint(node, m_theme), box, 6);
         if (node.isCrashed) paintHatching(m_p, box, m_theme);
         const qreal r = std::min(box.height() / 2, 34 * m_scale);
         paintStatusBadge(m_p, node, box.topRight() - QPointF(r, -r) * 0.74, r, m_theme.surface, m_theme);
@@ -155,15 +157,15 @@ private:
 
         const qreal left = box.left() + 16 * m_scale;
         if (box.height() < FullPaxosBoxHeight * m_scale) {
-            PaxosValueLabel line(m_theme);
-            line.add(info.name, uiFont(FontSize::Button, true), ink).add(promised, smallFont(), pale);
+            ui::PaxosValueLabel line(m_theme);
+            line.add(info.name, uiFont(ui::FontSize::Button, true), ink).add(promised, smallFont(), pale);
             line.add(info.promisedBallot, smallFont(true), ink);
             const qreal half = PaxosLineHeight * m_scale / 2;
             const bool hasTwoLines = info.acceptedValue && box.height() > TwoLinePaxosBoxHeight * m_scale;
             if (info.acceptedValue && !hasTwoLines) line.add(info.acceptedValue, smallFont(true));
             line.paint(m_p, {left, box.center().y() - (hasTwoLines ? half : 0)});
             if (!hasTwoLines) return;
-            return PaxosValueLabel(m_theme)
+            return ui::PaxosValueLabel(m_theme)
                 .add(info.acceptedValue, smallFont(true))
                 .add(tr("in %1", "a ballot").arg(info.acceptedBallot), smallFont(), pale)
                 .paint(m_p, {left, box.center().y() + half});
@@ -172,74 +174,77 @@ private:
         paintNodeBadge(m_p, {left, box.center().y() - side / 2, side, side}, info.name, roleColor(node, m_theme),
                        m_theme);
         QRectF vote = box.adjusted(76 * m_scale, box.height() * 0.53, -14 * m_scale, -box.height() * 0.13);
-        PaxosValueLabel(m_theme)
+        ui::PaxosValueLabel(m_theme)
             .add(promised, smallFont(), pale)
             .add(info.promisedBallot, normalFont(true), ink)
             .paint(m_p, {vote.left() + 6, box.top() + box.height() * 0.31});
-        const QColor color = valueColor(info.acceptedValue.index, m_theme);
+        const QColor color = ui::valueColor(info.acceptedValue.index, m_theme);
         QPen frame(info.acceptedValue ? color : m_theme.controlBorder, 1.5);
         if (info.isValueUnreadable) frame.setColor(m_theme.statusError);
         if (!info.acceptedValue || info.isValueUnreadable) frame.setDashPattern({3, 2.5});
         m_p.setPen(frame);
-        m_p.setBrush(info.acceptedValue && !info.isValueUnreadable ? valueFill(info.acceptedValue.index, m_theme)
+        m_p.setBrush(info.acceptedValue && !info.isValueUnreadable ? ui::valueFill(info.acceptedValue.index, m_theme)
                                                                    : QColor(Qt::transparent));
         m_p.drawRoundedRect(vote, 5, 5);
         if (info.isValueUnreadable || !info.acceptedValue) {
             const QString none = info.isValueUnreadable ? tr("unreadable") : tr("nothing accepted");
-            return PaxosValueLabel(m_theme)
+            return ui::PaxosValueLabel(m_theme)
                 .add(none, smallFont(), info.isValueUnreadable ? m_theme.statusError : pale)
                 .paintCentered(m_p, vote.center());
         }
         const qreal y = vote.center().y();
-        PaxosValueLabel(m_theme).add(info.acceptedValue, normalFont(true)).paint(m_p, {vote.left() + 10 * m_scale, y});
-        PaxosValueLabel in(m_theme);
+        ui::PaxosValueLabel(m_theme)
+            .add(info.acceptedValue, normalFont(true))
+            .paint(m_p, {vote.left() + 10 * m_scale, y});
+        ui::PaxosValueLabel in(m_theme);
         in.add(tr("in %1", "a ballot").arg(info.acceptedBallot), smallFont(), pale);
         in.paint(m_p, {vote.right() - 10 * m_scale - in.width(), y});
     }
 
     /// Returns up to two lines of text to show below the node: its requested and proposed values, or its learned value.
-    std::vector<PaxosValueLabel> textLinesOf(const NodeItem& node, const PaxosNodeItem& info) const {
-        std::vector<PaxosValueLabel> out;
-        const auto next = [&out](const PaxosValueLabel& line) { out.push_back(line); };
+    std::vector<ui::PaxosValueLabel> textLinesOf(const NodeItem& node, const PaxosNodeItem& info) const {
+        std::vector<ui::PaxosValueLabel> out;
+        const auto next = [&out](const ui::PaxosValueLabel& line) { out.push_back(line); };
         const auto state = [&](const QString& text) {
-            next(PaxosValueLabel(m_theme).add(text, normalFont(true), m_theme.mutedText));
+            next(ui::PaxosValueLabel(m_theme).add(text, normalFont(true), m_theme.mutedText));
         };
         if (!node.alive && !m_paxos.hasCombinedRoles() && !m_paxos.rules.acceptors.contains(node.id))
             state(node.hasStarted ? tr("crashed") : tr("not started"));
         if (m_paxos.rules.proposers.contains(node.id)) {
-            const IndexedPaxosValue& outgoing = info.proposedValue ? info.proposedValue : info.requestedValue;
+            const ui::IndexedPaxosValue& outgoing = info.proposedValue ? info.proposedValue : info.requestedValue;
             if (!node.alive && outgoing)
-                next(PaxosValueLabel(m_theme)
+                next(ui::PaxosValueLabel(m_theme)
                          .add(outgoing, smallFont(), m_theme.mutedText)
                          .add(info.ballot, smallFont(), m_theme.mutedText));
             if (!node.alive) return out;
             if (info.requestedValue && !(m_paxos.hasCombinedRoles() && info.proposedValue))
-                next(PaxosValueLabel(m_theme)
+                next(ui::PaxosValueLabel(m_theme)
                          .add(tr("wants"), normalFont(), m_theme.mutedText)
                          .add(info.requestedValue, normalFont(true)));
             if (info.proposedValue) {
-                next(PaxosValueLabel(m_theme)
+                next(ui::PaxosValueLabel(m_theme)
                          .add(tr("proposes"), smallFont(), m_theme.mutedText)
                          .add(info.proposedValue, smallFont(true))
                          .add(info.ballot, smallFont(), m_theme.mutedText));
             } else if (!info.ballot.isEmpty()) {
-                next(PaxosValueLabel(m_theme).add(tr("ballot %1").arg(info.ballot), smallFont(), m_theme.mutedText));
+                next(
+                    ui::PaxosValueLabel(m_theme).add(tr("ballot %1").arg(info.ballot), smallFont(), m_theme.mutedText));
             } else if (!m_paxos.hasCombinedRoles()) {
-                next(PaxosValueLabel(m_theme).add(tr("no value yet"), smallFont(), m_theme.mutedText));
+                next(ui::PaxosValueLabel(m_theme).add(tr("no value yet"), smallFont(), m_theme.mutedText));
             }
         }
         if (!node.alive || !m_paxos.rules.learners.contains(node.id)) return out;
         if (m_paxos.hasCombinedRoles()) {
             if (info.learnedValue)
-                next(PaxosValueLabel(m_theme)
+                next(ui::PaxosValueLabel(m_theme)
                          .add(tr("learned"), smallFont(), m_theme.mutedText)
                          .add(info.learnedValue, smallFont(true)));
             return out;
         }
-        next(PaxosValueLabel(m_theme).add(tr("learned"), normalFont(), m_theme.mutedText));
-        next(info.learnedValue ? PaxosValueLabel(m_theme).add(info.learnedValue, normalFont(true))
-                               : PaxosValueLabel(m_theme).add(tr("nothing", "a learner has not learned a value"),
-                                                              normalFont(true), m_theme.text));
+        next(ui::PaxosValueLabel(m_theme).add(tr("learned"), normalFont(), m_theme.mutedText));
+        next(info.learnedValue ? ui::PaxosValueLabel(m_theme).add(info.learnedValue, normalFont(true))
+                               : ui::PaxosValueLabel(m_theme).add(tr("nothing", "a learner has not learned a value"),
+                                                                  normalFont(true), m_theme.text));
         return out;
     }
 
@@ -249,7 +254,7 @@ private:
         const QRectF& area = m_layout.tallyArea;
         if (m_paxos.tallies.empty()) {
             const QString text = tr("No ballots yet. Vote tallies will appear here.");
-            return PaxosValueLabel(m_theme)
+            return ui::PaxosValueLabel(m_theme)
                 .add(text, normalFont(), m_theme.mutedText)
                 .paintCentered(m_p, area.center());
         }
@@ -267,13 +272,13 @@ private:
     }
 
     void paintTally(const BallotTallyItem& tally, const QRectF& box) {
-        const QColor color = tally.value ? valueColor(tally.value.index, m_theme) : m_theme.followerNode;
-        drawRoundedRect(m_p, QPen(tally.isChosen ? color : m_theme.controlBorder, 1), m_theme.surface, box, 6);
+        const QColor color = tally.value ? ui::valueColor(tally.value.index, m_theme) : m_theme.followerNode;
+        ui::drawRoundedRect(m_p, QPen(tally.isChosen ? color : m_theme.controlBorder, 1), m_theme.surface, box, 6);
 
         const QRectF row = box.adjusted(4, box.height() / 3, -4, -box.height() / 3);
         paintTallyMarks(m_p, tally.acceptors, m_scene, row, color, m_theme);
 
-        PaxosValueLabel title(m_theme);
+        ui::PaxosValueLabel title(m_theme);
         title.add(tally.title, smallFont(true), m_theme.text);
         if (tally.value) {
             title.add(tally.value, smallFont(true));
@@ -282,9 +287,9 @@ private:
         }
         title.paintCentered(m_p, row.center() - QPointF(0, row.height()));
 
-        const QFont font = uiFont(FontSize::Small);
-        drawText(m_p, font, m_theme.text, row.translated(0, row.height()), Qt::AlignCenter,
-                 elideWords(tally.summary, font, row.width()));
+        const QFont font = uiFont(ui::FontSize::Small);
+        ui::drawText(m_p, font, m_theme.text, row.translated(0, row.height()), Qt::AlignCenter,
+                     ui::elideWords(tally.summary, font, row.width()));
     }
 
     QPainter& m_p;
@@ -314,4 +319,4 @@ std::vector<QRectF> paintPaxosScene(QPainter& p, const TopologyScene& scene, con
     return painter.occupiedBoxes();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

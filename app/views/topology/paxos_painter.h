@@ -6,7 +6,7 @@
 #include "app/ui/style/theme.h"
 #include "app/views/topology/topology_scene.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// Selects at most `maxCount` ballot tallies to show. The newest ballot has the highest priority, followed by ballots
 /// that chose a value, then the remaining ballots from newest to oldest. `maxCount` must not be 0.
@@ -17,4 +17,4 @@ std::vector<BallotTallyItem> selectTallies(std::size_t maxCount, std::vector<Bal
 std::vector<QRectF> paintPaxosScene(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout,
                                     const Theme& theme);
 
-}  // namespace qs::app
+}  // namespace qs::views

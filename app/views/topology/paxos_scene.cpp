@@ -6,7 +6,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -16,13 +16,13 @@ constexpr std::size_t MaxTallies = 4;
 class PaxosSceneBuilder {
     Q_DECLARE_TR_FUNCTIONS(PaxosScene)
 public:
-    explicit PaxosSceneBuilder(const TraceIndex& index)
+    explicit PaxosSceneBuilder(const model::TraceIndex& index)
         : m_state(index.shownState()), m_paxos(m_state.paxos()), m_tables(index.tables()), m_rules(m_paxos.rules()) {}
 
-    PaxosScene make(const TraceIndex& index) const {
+    PaxosScene make(const model::TraceIndex& index) const {
         PaxosScene out;
         out.rules = m_rules;
-        const PaxosStatus status = paxosStatus(index.shownState(), m_tables);
+        const model::PaxosStatus status = model::paxosStatus(index.shownState(), m_tables);
         out.headline = status.text;
         out.headlineValue = value(status.value);
         out.headlineReportsViolation = status.isUnsafe;
@@ -34,21 +34,21 @@ public:
     }
 
 private:
-    IndexedPaxosValue value(trace::TextRef ref) const {
-        return ref.index == 0 ? IndexedPaxosValue()
-                              : IndexedPaxosValue{toQString(m_tables.text(ref)), m_paxos.indexOf(ref)};
+    ui::IndexedPaxosValue value(trace::TextRef ref) const {
+        return ref.index == 0 ? ui::IndexedPaxosValue()
+                              : ui::IndexedPaxosValue{model::toQString(m_tables.text(ref)), m_paxos.indexOf(ref)};
     }
-    static QString ballotText(Ballot ballot) { return ballot ? toQString(ballot) : QString(); }
+    static QString ballotText(Ballot ballot) { return ballot ? model::toQString(ballot) : QString(); }
 
     PaxosNodeItem nodeItem(NodeId id) const {
-        const PaxosNodeState& node = m_paxos.node(id);
+        const model::PaxosNodeState& node = m_paxos.node(id);
         PaxosNodeItem out;
         out.id = id;
-        out.name = nodeDisplayName(id, m_tables);
+        out.name = model::nodeDisplayName(id, m_tables);
         out.requestedValue = value(node.requestedValue);
         out.proposedValue = value(node.proposedValue);
         out.ballot = ballotText(node.ballot);
-        out.promisedBallot = ballotText(effectivePromise(m_state, id));
+        out.promisedBallot = ballotText(model::effectivePromise(m_state, id));
         out.isPersistingPromise = bool(node.pendingPromise);
         out.acceptedValue = value(node.acceptedValue);
         out.acceptedBallot = ballotText(node.acceptedBallot);
@@ -60,7 +60,7 @@ private:
     /// Returns the most recent ballots and those that chose a value.
     std::vector<Ballot> shownBallots() const {
         std::vector<Ballot> out;
-        for (const ChosenValue& chosen : m_paxos.chosenValues())
+        for (const model::ChosenValue& chosen : m_paxos.chosenValues())
             if (m_paxos.ballots().contains(chosen.ballot) && out.size() < MaxTallies) out.push_back(chosen.ballot);
         const auto& all = m_paxos.ballots();
         for (auto it = all.rbegin(); it != all.rend() && out.size() < MaxTallies; ++it)
@@ -69,12 +69,12 @@ private:
         return out;
     }
 
-    BallotTallyItem tally(Ballot ballot, const BallotState& view) const {
+    BallotTallyItem tally(Ballot ballot, const model::BallotState& view) const {
         BallotTallyItem out;
-        out.title = tr("Ballot %1").arg(toQString(ballot));
+        out.title = tr("Ballot %1").arg(model::toQString(ballot));
         out.value = value(view.value);
         // A ballot also counts as chosen if a quorum accepts a value that an earlier ballot already chose.
-        out.isChosen = std::ranges::any_of(m_paxos.chosenValues(), [&](const ChosenValue& chosen) {
+        out.isChosen = std::ranges::any_of(m_paxos.chosenValues(), [&](const model::ChosenValue& chosen) {
             return chosen.ballot == ballot || (chosen.value == view.value && m_rules.isQuorum(view.acceptedBy));
         });
         const NodeSet counted = out.value ? view.acceptedBy : view.promisedBy;
@@ -87,19 +87,19 @@ private:
         return out;
     }
 
-    QString promiseSummary(Ballot ballot, const BallotState& view) const {
+    QString promiseSummary(Ballot ballot, const model::BallotState& view) const {
         if (view.promisedBy.empty()) {
             return m_paxos.canBallotSucceed(ballot) ? tr("no promises yet") : tr("preempted by a higher ballot");
         }
-        const QString who = nodesPhrase(view.promisedBy, m_tables);
+        const QString who = model::nodesPhrase(view.promisedBy, m_tables);
         if (!m_paxos.canBallotSucceed(ballot)) return tr("promised by %1; preempted").arg(who);
         const int missing = m_paxos.acceptorsNeededForQuorum(view.promisedBy);
         return missing == 0 ? tr("promised by %1 (quorum)").arg(who)
                             : tr("promised by %1; %n more needed", nullptr, missing).arg(who);
     }
 
-    QString acceptanceSummary(Ballot ballot, const BallotState& view, bool isChosen) const {
-        const QString who = nodesPhrase(view.acceptedBy, m_tables);
+    QString acceptanceSummary(Ballot ballot, const model::BallotState& view, bool isChosen) const {
+        const QString who = model::nodesPhrase(view.acceptedBy, m_tables);
         const int missing = m_paxos.acceptorsNeededForQuorum(view.acceptedBy);
         if (isChosen && missing > 0)
             return view.acceptedBy.empty() ? tr("chosen, but no acceptor still has it")
@@ -115,16 +115,16 @@ private:
                            : tr("accepted by %1; %n more needed", nullptr, missing).arg(who);
     }
 
-    const ClusterState& m_state;
-    const PaxosState& m_paxos;
+    const model::ClusterState& m_state;
+    const model::PaxosState& m_paxos;
     const trace::Tables& m_tables;
     const PaxosRules& m_rules;
 };
 
 }  // namespace
 
-PaxosScene buildPaxosScene(const TraceIndex& index) {
+PaxosScene buildPaxosScene(const model::TraceIndex& index) {
     return PaxosSceneBuilder(index).make(index);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

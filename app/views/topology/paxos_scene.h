@@ -11,34 +11,34 @@
 #include "app/views/topology/geometry.h"
 #include "engine/base/paxos_rules.h"
 
-namespace qs::app {
+namespace qs::views {
 
 struct PaxosNodeItem {
     NodeId id;
     QString name;  ///< A name such as "A2", or the node's number.
     // Proposer state.
-    IndexedPaxosValue requestedValue;
-    IndexedPaxosValue proposedValue;
+    ui::IndexedPaxosValue requestedValue;
+    ui::IndexedPaxosValue proposedValue;
     QString ballot;  ///< Empty if the proposer has not started a ballot.
     // Acceptor state.
     /// The promised ballot, or empty if there is none. For a crashed acceptor, the ballot on its disk.
     QString promisedBallot;
     bool isPersistingPromise = false;  ///< The promise has not reached the disk yet.
-    IndexedPaxosValue acceptedValue;
+    ui::IndexedPaxosValue acceptedValue;
     QString acceptedBallot;
     bool isValueUnreadable = false;  ///< The acceptor cannot read its accepted value.
     // State that applies to every role.
-    IndexedPaxosValue learnedValue;
+    ui::IndexedPaxosValue learnedValue;
     bool operator==(const PaxosNodeItem&) const = default;
 };
 
 /// The state of one ballot.
 struct BallotTallyItem {
     QString title;  ///< For example, "Ballot 1.2".
-    IndexedPaxosValue value;
+    ui::IndexedPaxosValue value;
     QString summary;  ///< Which acceptors have promised or accepted, and how many more are needed.
     /// An acceptor has acknowledged once it has answered the ballot's current phase. A promise counts as logged.
-    std::vector<TallyVoter> acceptors;
+    std::vector<model::TallyVoter> acceptors;
     bool isChosen = false;
     bool operator==(const BallotTallyItem&) const = default;
 };
@@ -46,7 +46,7 @@ struct BallotTallyItem {
 struct PaxosScene {
     PaxosRules rules;
     QString headline;
-    IndexedPaxosValue headlineValue;
+    ui::IndexedPaxosValue headlineValue;
     bool headlineReportsViolation = false;  ///< The headline reports an invariant violation.
     std::vector<PaxosNodeItem> nodes;       ///< In the order of TopologyScene::nodes.
     std::vector<BallotTallyItem> tallies;   ///< Oldest ballot first.
@@ -54,6 +54,6 @@ struct PaxosScene {
     bool operator==(const PaxosScene&) const = default;
 };
 
-PaxosScene buildPaxosScene(const TraceIndex& index);
+PaxosScene buildPaxosScene(const model::TraceIndex& index);
 
-}  // namespace qs::app
+}  // namespace qs::views

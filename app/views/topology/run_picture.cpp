@@ -4,11 +4,11 @@
 
 #include "app/ui/style/fonts.h"
 
-namespace qs::app {
+namespace qs::views {
 
 QImage RunPicture::draw(QSize sceneSize, qreal width, const Theme& theme) {
     canvas.setTheme(theme);
-    canvas.resize(sceneSize * fontScale());
+    canvas.resize(sceneSize * ui::fontScale());
     const qreal scale = width / canvas.width();
     QImage image(canvas.size() * scale, QImage::Format_RGB32);
     image.fill(theme.surface);
@@ -18,4 +18,4 @@ QImage RunPicture::draw(QSize sceneSize, qreal width, const Theme& theme) {
     return image;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

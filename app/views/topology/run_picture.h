@@ -4,7 +4,7 @@
 #include "app/model/run/run.h"
 #include "app/views/topology/topology_canvas.h"
 
-namespace qs::app {
+namespace qs::views {
 
 struct RunPicture {
     explicit RunPicture(const trace::EnsembleSettings& settings) : run(settings) {}
@@ -12,9 +12,9 @@ struct RunPicture {
     /// wide.
     QImage draw(QSize sceneSize, qreal width, const Theme& theme);
 
-    Run run;
-    ReadOnlySink sink;
+    model::Run run;
+    model::ReadOnlySink sink;
     TopologyCanvas canvas{run.index, run.viewState, sink};
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -5,7 +5,7 @@
 #include "app/views/topology/paxos_painter.h"
 #include "app/views/topology/scene_painter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 void SceneCache::paint(QPainter& p, const TopologyScene& scene, const ClientCardLayer& cards,
                        const TopologyLayout& layout, const Camera& camera, const Theme& theme,
@@ -113,4 +113,4 @@ QRegion SceneCache::dirtyRegion(const TopologyScene& scene, const ClientCardLaye
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

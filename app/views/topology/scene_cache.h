@@ -7,7 +7,7 @@
 #include "app/ui/style/theme.h"
 #include "app/views/topology/client_card_layer.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class SceneCache {
 public:
@@ -39,4 +39,4 @@ private:
     std::vector<QRectF> m_occupied;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -7,7 +7,7 @@
 #include "app/ui/style/theme.h"
 #include "app/views/topology/topology_scene.h"
 
-namespace qs::app {
+namespace qs::views {
 
 // --- partition_painter.cpp -----------------------------------------------------------------------------------------
 
@@ -84,8 +84,8 @@ void paintNodeCard(QPainter& p, const NodeItem& node, const TopologyLayout& layo
 // --- tally_painter.cpp ---------------------------------------------------------------------------------------------
 
 /// Paints one mark for each voter, centered in `row`. The marks are as high as the row if they fit.
-void paintTallyMarks(QPainter& p, const std::vector<TallyVoter>& voters, const TopologyScene& scene, const QRectF& row,
-                     const QColor& color, const Theme& theme);
+void paintTallyMarks(QPainter& p, const std::vector<model::TallyVoter>& voters, const TopologyScene& scene,
+                     const QRectF& row, const QColor& color, const Theme& theme);
 /// Paints the tally of each partition side that has a proposal or an election.
 void paintQuorumTallies(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme);
 /// Returns the box of the tally on the leader's partition side, or a null box if there is no space for it.
@@ -93,4 +93,4 @@ QRectF quorumTallyBox(const TopologyLayout& layout, NodeId leader);
 /// Returns the boxes of the tallies, including those of sides that may soon have one.
 std::vector<QRectF> quorumTallyAreas(const TopologyScene& scene, const TopologyLayout& layout);
 
-}  // namespace qs::app
+}  // namespace qs::views

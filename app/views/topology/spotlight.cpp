@@ -4,7 +4,7 @@
 
 #include "app/ui/style/painting.h"
 
-namespace qs::app {
+namespace qs::views {
 
 void paintSpotlight(QPainter& p, const QRectF& area, const SpotlightCircle& spot, const Theme& theme) {
     QColor dark = theme.isDark() ? QColor(Qt::black) : theme.text;
@@ -17,8 +17,8 @@ void paintSpotlight(QPainter& p, const QRectF& area, const SpotlightCircle& spot
     p.save();
     p.setRenderHint(QPainter::Antialiasing);
     p.fillRect(area, light);
-    drawCircle(p, QPen(theme.accent, 2), Qt::NoBrush, spot.center, spot.radius);
+    ui::drawCircle(p, QPen(theme.accent, 2), Qt::NoBrush, spot.center, spot.radius);
     p.restore();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

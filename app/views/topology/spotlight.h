@@ -5,7 +5,7 @@
 
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// The highlighted circle, in painter coordinates.
 struct SpotlightCircle {
@@ -16,4 +16,4 @@ struct SpotlightCircle {
 /// Dims `area` except for the circle. Both are in painter coordinates.
 void paintSpotlight(QPainter& p, const QRectF& area, const SpotlightCircle& spot, const Theme& theme);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -4,14 +4,14 @@
 
 #include "app/model/state/role_timers.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
 /// Returns true if the timer applies to the node's current role. The container timer is excluded because it runs for a
 /// minute by default, so its arc would appear not to move.
-bool isRelevant(TimerKind kind, const NodeState& node) {
-    return typeOf(kind).purpose != TimerPurpose::Cleanup && isTimerActiveInRole(kind, node);
+bool isRelevant(TimerKind kind, const model::NodeState& node) {
+    return typeOf(kind).purpose != TimerPurpose::Cleanup && model::isTimerActiveInRole(kind, node);
 }
 
 QColor colorOf(TimerPurpose purpose, const Theme& theme) {
@@ -37,7 +37,7 @@ QColor colorOf(TimerPurpose purpose, const Theme& theme) {
 
 }  // namespace
 
-std::vector<TimerArc> timerArcs(const NodeState& node, VirtualTime now) {
+std::vector<TimerArc> timerArcs(const model::NodeState& node, VirtualTime now) {
     std::vector<TimerArc> arcs;
     if (!node.isAlive) return arcs;
     for (const auto& [kind, timer] : node.timers) {
@@ -76,4 +76,4 @@ void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, const Topolo
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -9,7 +9,7 @@
 #include "app/ui/style/theme.h"
 #include "app/views/topology/geometry.h"
 
-namespace qs::app {
+namespace qs::views {
 
 struct TimerArc {
     TimerKind kind;
@@ -20,10 +20,10 @@ struct TimerArc {
 inline constexpr std::size_t MaxTimerArcs = 3;
 /// Returns up to MaxTimerArcs timers that apply to the node's current role, sorted by deadline. Overdue timers are
 /// omitted because the trace does not record the new deadline of a rearmed timer.
-std::vector<TimerArc> timerArcs(const NodeState& node, VirtualTime now);
+std::vector<TimerArc> timerArcs(const model::NodeState& node, VirtualTime now);
 
 /// Paints the arcs from the outline inward, with the first arc outermost.
 void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, const TopologyLayout& layout, NodeId node,
                     const Theme& theme);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -3,7 +3,7 @@
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 QString TimerLayer::partitionAgeText(const TopologyScene& scene, VirtualTime now) const {
     return scene.sides.empty() ? QString() : TopologyText::formatAge(now - m_index.shownState().lastCutTime());
@@ -11,7 +11,7 @@ QString TimerLayer::partitionAgeText(const TopologyScene& scene, VirtualTime now
 
 /// Returns the timer arcs to draw on the node. The selected node shows all its timers. Other nodes show only the timer
 /// that ends a ZAB election, or that starts a Raft election.
-std::vector<TimerArc> TimerLayer::visibleArcs(const TopologyScene& scene, const NodeState& node,
+std::vector<TimerArc> TimerLayer::visibleArcs(const TopologyScene& scene, const model::NodeState& node,
                                               VirtualTime now) const {
     if (scene.paxos) return {};  // For Paxos, only the tooltip lists the timers.
     std::vector<TimerArc> arcs = timerArcs(node, now);
@@ -46,4 +46,4 @@ std::vector<QRectF> TimerLayer::dirtyRects(const TopologyScene& scene, const Top
     return boxes;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -4,11 +4,11 @@
 #include "app/views/topology/timer_arcs.h"
 #include "app/views/topology/topology_scene.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class TimerLayer {
 public:
-    TimerLayer(const TraceIndex& index, const ViewState& state) : m_index(index), m_state(state) {}
+    TimerLayer(const model::TraceIndex& index, const model::ViewState& state) : m_index(index), m_state(state) {}
 
     /// Paints in scene coordinates.
     void paint(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, VirtualTime now,
@@ -20,12 +20,12 @@ public:
     QString partitionAgeText(const TopologyScene& scene, VirtualTime now) const;
 
 private:
-    std::vector<TimerArc> visibleArcs(const TopologyScene& scene, const NodeState& node, VirtualTime now) const;
+    std::vector<TimerArc> visibleArcs(const TopologyScene& scene, const model::NodeState& node, VirtualTime now) const;
 
-    const TraceIndex& m_index;
-    const ViewState& m_state;
+    const model::TraceIndex& m_index;
+    const model::ViewState& m_state;
     QString m_paintedAge;
     NodeSet m_paintedTimers;  ///< The nodes whose timer arcs are currently painted.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

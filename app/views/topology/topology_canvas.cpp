@@ -14,7 +14,7 @@
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -27,8 +27,8 @@ constexpr qreal NodeSpotlightRatio = 2.2;  ///< Spotlight radius as a multiple o
 constexpr VirtualTime ReducedMotionStep = VirtualTime::ofMs(250);
 
 /// Returns the client whose symbol is at a point of the scene, or null.
-const ClientConnectionState* clientAt(const TopologyScene& scene, const TopologyLayout& layout, const TraceIndex& index,
-                                      QPointF point) {
+const model::ClientConnectionState* clientAt(const TopologyScene& scene, const TopologyLayout& layout,
+                                             const model::TraceIndex& index, QPointF point) {
     for (const NodeItem& node : scene.nodes) {
         for (std::size_t i = 0; i < std::min(node.clients.size(), MaxClientSymbols); ++i) {
             const QPointF d = clientSymbolCenter(layout, node, i) - point;
@@ -41,11 +41,11 @@ const ClientConnectionState* clientAt(const TopologyScene& scene, const Topology
 }
 
 /// Returns the proposal whose quorum tally is at a point of the scene, or null.
-const ProposalState* proposalAt(const TopologyScene& scene, const TopologyLayout& layout, const TraceIndex& index,
-                                QPointF point) {
-    for (const ProposalItem& tally : scene.proposals) {
+const model::ProposalState* proposalAt(const TopologyScene& scene, const TopologyLayout& layout,
+                                       const model::TraceIndex& index, QPointF point) {
+    for (const model::ProposalItem& tally : scene.proposals) {
         if (!quorumTallyBox(layout, tally.leader).contains(point)) continue;
-        for (const ProposalState& p : index.shownState().zab().proposals())
+        for (const model::ProposalState& p : index.shownState().zab().proposals())
             if (p.txn == tally.txn) return &p;
     }
     return nullptr;
@@ -53,7 +53,8 @@ const ProposalState* proposalAt(const TopologyScene& scene, const TopologyLayout
 
 }  // namespace
 
-TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, CommandSink& sink, QWidget* parent)
+TopologyCanvas::TopologyCanvas(const model::TraceIndex& index, model::ViewState& state, model::CommandSink& sink,
+                               QWidget* parent)
     : TopologyView(index.membership(), index.settings().paxosRules, parent),
       m_index(index),
       m_state(state),
@@ -67,24 +68,24 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
     setAccessibleDescription(
         tr("Nodes and links. Press Left or Right to select a node, and Up or Down to select one of its links."));
     addViewActions();
-    connect(&index, &TraceIndex::updated, this, [this] {
+    connect(&index, &model::TraceIndex::updated, this, [this] {
         m_time = std::max(m_time, m_index.now());
         m_isSceneStale = true;
         repaintChanges(true);
     });
-    connect(&index, &TraceIndex::restarted, this, &TopologyCanvas::invalidateScene);
-    connect(&index, &TraceIndex::membershipChanged, this, [this] {
+    connect(&index, &model::TraceIndex::restarted, this, &TopologyCanvas::invalidateScene);
+    connect(&index, &model::TraceIndex::membershipChanged, this, [this] {
         invalidateScene();
         refreshScene(isVisible() && m_index.isLive());
     });
-    connect(&index, &TraceIndex::cursorChanged, this, [this] {
+    connect(&index, &model::TraceIndex::cursorChanged, this, [this] {
         m_time = m_index.now();
         invalidateScene();
     });
     connect(&m_controls, &TopologyControls::menuRequested, &m_input, &TopologyInputHandler::openItemMenu);
     connect(&m_input, &TopologyInputHandler::changed, this, &TopologyCanvas::invalidateScene);
-    connect(&state, &ViewState::replayAdvanced, this, &TopologyCanvas::invalidateScene);
-    connect(&state, &ViewState::messageFilterChanged, this, &TopologyCanvas::invalidateScene);
+    connect(&state, &model::ViewState::replayAdvanced, this, &TopologyCanvas::invalidateScene);
+    connect(&state, &model::ViewState::messageFilterChanged, this, &TopologyCanvas::invalidateScene);
 }
 
 void TopologyCanvas::addViewActions() {
@@ -187,7 +188,7 @@ void TopologyCanvas::refreshScene(bool animate) {
                                       m_input.crossedLinks()};
     m_scene = m_requests ? buildScene(m_index, m_state, focus, *m_requests) : buildScene(m_index, m_state, focus);
     if (nodeLayout().isCompact && m_requests)
-        makeCompact(m_scene, clientsAt(m_index.shownState(), *m_requests), m_state.selectedClient());
+        makeCompact(m_scene, model::clientsAt(m_index.shownState(), *m_requests), m_state.selectedClient());
     m_traffic = m_flights.trafficSummary(m_scene);
     const bool movesNodes = animate || m_state.isReplayingAction();
     updateLayout(m_index.membership(), movesNodes && !m_reducedMotion);
@@ -217,7 +218,8 @@ void TopologyCanvas::placeMessages() {
     // During manual delivery in Paxos, the next message is highlighted instead of the selected one.
     quint64 marked = m_state.selectedRecord();
     if (m_manualDelivery && m_highlightNext && m_scene.paxos && m_index.isLive())
-        if (const InFlightMessage* next = nextToDeliver(m_index.liveState(), marked)) marked = next->sentSeq;
+        if (const model::InFlightMessage* next = model::nextToDeliver(m_index.liveState(), marked))
+            marked = next->sentSeq;
     using enum MessageCardLayer::MotionMode;
     auto motion = m_paused || !m_index.isLive() ? Paused : Moving;
     if (m_reducedMotion) motion = Static;
@@ -334,14 +336,15 @@ DirectedLink TopologyCanvas::hoverTargetAt(QPointF point) const {
     return exists ? *link : DirectedLink{};
 }
 
-std::optional<SelectedClient> TopologyCanvas::clientOf(const HitTestResult& hit) const {
+std::optional<model::SelectedClient> TopologyCanvas::clientOf(const HitTestResult& hit) const {
     if (const ClientCard* card = hit.card)
-        return SelectedClient{card->clientName, card->symbol.isExternal ? card->symbol.connection : ConnectionId()};
-    const ClientConnectionState* client = hit.client;
+        return model::SelectedClient{card->clientName,
+                                     card->symbol.isExternal ? card->symbol.connection : ConnectionId()};
+    const model::ClientConnectionState* client = hit.client;
     if (!client || !m_requests) return {};
-    if (client->isExternal) return SelectedClient{m_requests->externalName(client->session), client->connection};
+    if (client->isExternal) return model::SelectedClient{m_requests->externalName(client->session), client->connection};
     const std::string& name = m_requests->builtInClientNameOf(client->session);
-    return name.empty() ? std::nullopt : std::optional(SelectedClient{name, {}});
+    return name.empty() ? std::nullopt : std::optional(model::SelectedClient{name, {}});
 }
 
 QString TopologyCanvas::toolTipFor(DirectedLink item) const {
@@ -381,6 +384,6 @@ QString TopologyCanvas::backgroundToolTip(QPointF scene) const {
     return {};
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_topology_canvas.cpp"

@@ -16,12 +16,13 @@
 #include "app/views/topology/topology_input_handler.h"
 #include "app/views/topology/topology_view.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class TopologyCanvas : public TopologyView {
     Q_OBJECT
 public:
-    TopologyCanvas(const TraceIndex& index, ViewState& state, CommandSink& sink, QWidget* parent = nullptr);
+    TopologyCanvas(const model::TraceIndex& index, model::ViewState& state, model::CommandSink& sink,
+                   QWidget* parent = nullptr);
 
     /// Sets the virtual time to show, which determines the positions of the messages.
     void setTime(VirtualTime time);
@@ -45,7 +46,7 @@ public:
         m_commands.nodeMenuCallback = std::move(fill);
     }
     /// Sets the function that fills a client's context menu.
-    void setClientMenuCallback(std::function<void(QMenu&, const SelectedClient&)> fill) {
+    void setClientMenuCallback(std::function<void(QMenu&, const model::SelectedClient&)> fill) {
         m_commands.clientMenuCallback = std::move(fill);
     }
     /// Sets the function that the Watch button of the selected node calls.
@@ -83,9 +84,9 @@ public:
     /// The topmost item at a point. At most one member is set, except that hitting a card also sets `node`.
     struct HitTestResult {
         const ClientCard* card = nullptr;
-        const InFlightMessage* message = nullptr;
-        const ClientConnectionState* client = nullptr;
-        const ProposalState* proposal = nullptr;
+        const model::InFlightMessage* message = nullptr;
+        const model::ClientConnectionState* client = nullptr;
+        const model::ProposalState* proposal = nullptr;
         std::optional<NodeId> node;
         std::optional<DirectedLink> link;
         std::optional<DirectedLink> nodeOrLink() const { return node ? DirectedLink{*node, {}} : link; }
@@ -93,7 +94,7 @@ public:
     /// Returns the topmost item at `point`, which is in widget coordinates.
     HitTestResult hitTest(QPointF point) const;
     /// Returns the client whose card or symbol was hit, or nullopt if there is none or the client has no name.
-    std::optional<SelectedClient> clientOf(const HitTestResult& hit) const;
+    std::optional<model::SelectedClient> clientOf(const HitTestResult& hit) const;
 
     QSize sizeHint() const override { return {900, 620}; }
     QSize minimumSizeHint() const override { return {320, 200}; }
@@ -112,8 +113,8 @@ private:
     SpotlightCircle spot() const;
     QString backgroundToolTip(QPointF scene) const;
 
-    const TraceIndex& m_index;
-    const ViewState& m_state;
+    const model::TraceIndex& m_index;
+    const model::ViewState& m_state;
     /// The source of the requests shown on client cards. If null, no cards are shown.
     const analysis::RequestTracker* m_requests = nullptr;
     std::map<NodeId, QString> m_notes;
@@ -139,8 +140,8 @@ private:
     TopologyInputHandler m_input;
     TopologyControls m_controls;
     /// Updates the buttons after a frame, because child widgets must not change during a paint event.
-    SingleShotTimer m_controlsTimer{this, &TopologyCanvas::updateControls};
+    ui::SingleShotTimer m_controlsTimer{this, &TopologyCanvas::updateControls};
     QList<QAction*> m_viewActions;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

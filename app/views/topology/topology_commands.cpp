@@ -11,7 +11,7 @@
 #include "app/views/common/message_style.h"
 #include "app/views/topology/fault_actions.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using command::NodeSelector;
 
@@ -52,12 +52,12 @@ void TopologyCommands::cutLinks(const std::vector<DirectedLink>& links) const {
     if (!cuts.empty()) m_sink.submitAll(cuts);
 }
 
-void TopologyCommands::deliverMessage(const InFlightMessage& message) const {
-    const command::Command arrival = deliverCommand(message.from, message.message, message.sentSeq);
+void TopologyCommands::deliverMessage(const model::InFlightMessage& message) const {
+    const command::Command arrival = model::deliverCommand(message.from, message.message, message.sentSeq);
     if (m_sink.disabledReason(arrival).isEmpty()) m_sink.submit(arrival);
 }
 
-void TopologyCommands::fillClientMenu(QMenu& menu, const SelectedClient& client) const {
+void TopologyCommands::fillClientMenu(QMenu& menu, const model::SelectedClient& client) const {
     menu.setToolTipsVisible(true);
     const QString name = QString::fromStdString(client.name);
     addMenuTitle(menu, client.externalConnection ? name : tr("Client %1").arg(name));
@@ -72,7 +72,7 @@ QAction* TopologyCommands::addCommand(QMenu& menu, const QString& text, const co
     // node names instead.
     const bool hasNumbers = !traitsOf(m_index.settings().protocol).hasRoles;
     const bool showsCommand = reason.isEmpty() && hasNumbers;
-    action->setToolTip(showsCommand ? commandText(command) : reason);
+    action->setToolTip(showsCommand ? model::commandText(command) : reason);
     action->setEnabled(enabled && reason.isEmpty());
     QObject::connect(action, &QAction::triggered, action, [this, command] { m_sink.submit(command); });
     return action;
@@ -82,19 +82,19 @@ void TopologyCommands::fillItemMenu(QMenu& menu, DirectedLink item) const {
     menu.setToolTipsVisible(true);
     if (item.second) {
         addMenuTitle(menu, tr("Link %1 → %2")
-                               .arg(nodeDisplayName(item.first, m_index.tables()),
-                                    nodeDisplayName(item.second, m_index.tables())));
+                               .arg(model::nodeDisplayName(item.first, m_index.tables()),
+                                    model::nodeDisplayName(item.second, m_index.tables())));
         fillLinkMenu(menu, item);
         return;
     }
-    addMenuTitle(menu, tr("Node %1").arg(nodeDisplayName(item.first, m_index.tables())));
-    const NodeState& node = m_index.node(item.first);
+    addMenuTitle(menu, tr("Node %1").arg(model::nodeDisplayName(item.first, m_index.tables())));
+    const model::NodeState& node = m_index.node(item.first);
     if (nodeMenuCallback) {
         const auto before = menu.actions().size();
         nodeMenuCallback(menu, node.id);
         if (menu.actions().size() > before) menu.addSeparator();
     }
-    if (node.isVoter && isTimerActiveInRole(TimerKind::Election, node))
+    if (node.isVoter && model::isTimerActiveInRole(TimerKind::Election, node))
         addCommand(menu, tr("Time out now"), command::FireTimer{TimerKind::Election, command::selectNode(node.id)},
                    !node.isFrozen);
     if (traitsOf(node.phase).hasPassiveFollowers) {
@@ -111,10 +111,10 @@ void TopologyCommands::fillItemMenu(QMenu& menu, DirectedLink item) const {
                    followers.excluded.size() < m_index.nodes().size());
     }
     for (const FaultMenuItem& fault : faultMenuItems(node, m_index.shownState()))
-        addCommand(menu, fault.text, fault.command, fault.isEnabled)->setIcon(lineIcon(fault.icon));
+        addCommand(menu, fault.text, fault.command, fault.isEnabled)->setIcon(ui::lineIcon(fault.icon));
     menu.addSeparator();
     if (traitsOf(m_index.settings().protocol).hasLeader && m_state.isLogCollapsed()) {
-        menu.addAction(lineIcon(Icon::TransactionLog), tr("Show transaction log"), &menu, [this, id = node.id] {
+        menu.addAction(ui::lineIcon(ui::Icon::TransactionLog), tr("Show transaction log"), &menu, [this, id = node.id] {
             m_state.selectNode(id);
             m_state.setLogCollapsed(false);
         });
@@ -132,18 +132,18 @@ void TopologyCommands::fillBackgroundMenu(QMenu& menu) const {
     menu.addSeparator();
 }
 
-void TopologyCommands::fillMessageMenu(QMenu& menu, const InFlightMessage& message) const {
+void TopologyCommands::fillMessageMenu(QMenu& menu, const model::InFlightMessage& message) const {
     menu.setToolTipsVisible(true);
     addMenuTitle(menu, QStringLiteral("%1, %2 → %3")
-                           .arg(messageLabel(message.message), nodeDisplayName(message.from, m_index.tables()),
-                                nodeDisplayName(message.message.to, m_index.tables())));
-    const command::Deliver arrival = deliverCommand(message.from, message.message, message.sentSeq);
+                           .arg(messageLabel(message.message), model::nodeDisplayName(message.from, m_index.tables()),
+                                model::nodeDisplayName(message.message.to, m_index.tables())));
+    const command::Deliver arrival = model::deliverCommand(message.from, message.message, message.sentSeq);
     addCommand(menu, tr("Deliver"), arrival, true);
     addCommand(menu, tr("Drop"), command::Drop{arrival.messages}, true);
     addCommand(menu, tr("Duplicate"), command::Duplicate{arrival.messages}, true);
 }
 
-void TopologyCommands::fillMoreFaults(QMenu& menu, const NodeState& node) const {
+void TopologyCommands::fillMoreFaults(QMenu& menu, const model::NodeState& node) const {
     menu.setToolTipsVisible(true);
     const command::NodeSelection it = command::selectNode(node.id);
     addCommand(menu, tr("Shut down"), command::Stop{it}, node.isAlive);
@@ -159,10 +159,10 @@ void TopologyCommands::fillMoreFaults(QMenu& menu, const NodeState& node) const 
 void TopologyCommands::addCutsAndDelays(QMenu& menu, DirectedLink link) const {
     const DirectedLink directions[] = {link, {link.second, link.first}};
     const auto add = [&](const QString& text, DirectedLink ends, const command::Command& command) {
-        addCommand(
-            menu,
-            text.arg(nodeDisplayName(ends.first, m_index.tables()), nodeDisplayName(ends.second, m_index.tables())),
-            command, true);
+        addCommand(menu,
+                   text.arg(model::nodeDisplayName(ends.first, m_index.tables()),
+                            model::nodeDisplayName(ends.second, m_index.tables())),
+                   command, true);
     };
     const auto isCut = [this](DirectedLink each) { return m_index.isLinkCut(each.first, each.second); };
 
@@ -192,8 +192,8 @@ void TopologyCommands::addCutsAndDelays(QMenu& menu, DirectedLink link) const {
 void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     const NodeId a = link.first;
     const NodeId b = link.second;
-    const QString from = nodeDisplayName(a, m_index.tables());
-    const QString to = nodeDisplayName(b, m_index.tables());
+    const QString from = model::nodeDisplayName(a, m_index.tables());
+    const QString to = model::nodeDisplayName(b, m_index.tables());
     addCutsAndDelays(menu, link);
     menu.addSeparator();
     command::MessageSelector messages;
@@ -220,7 +220,7 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
                true);
 }
 
-void TopologyCommands::fillDiskMenu(QMenu& menu, const NodeState& node) const {
+void TopologyCommands::fillDiskMenu(QMenu& menu, const model::NodeState& node) const {
     using What = command::DiskFault::Kind;
     menu.setToolTipsVisible(true);
     const command::NodeSelection it = command::selectNode(node.id);
@@ -242,4 +242,4 @@ void TopologyCommands::fillDiskMenu(QMenu& menu, const NodeState& node) const {
     action(tr("Flip a bit in the log"), What::BitRot, !node.isAlive);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -14,7 +14,7 @@ class QAction;
 class QMenu;
 class QWidget;
 
-namespace qs::app {
+namespace qs::views {
 
 /// Return the command that cuts or heals a link in both directions. If the second node ID is null, the command applies
 /// to all links of the first node.
@@ -26,7 +26,7 @@ command::Command healCommand(DirectedLink item);
 class TopologyCommands {
     Q_DECLARE_TR_FUNCTIONS(TopologyCommands)
 public:
-    TopologyCommands(const TraceIndex& index, ViewState& state, CommandSink& sink)
+    TopologyCommands(const model::TraceIndex& index, model::ViewState& state, model::CommandSink& sink)
         : m_index(index), m_state(state), m_sink(sink) {}
 
     /// Adds keyboard shortcuts to `widget` for crashing, restarting, cutting or healing the item returned by `focused`.
@@ -34,27 +34,27 @@ public:
     void fillItemMenu(QMenu& menu, DirectedLink item) const;
     /// Fills a message's context menu. Used only for Paxos, which tolerates the loss or duplication of any message.
     void fillBackgroundMenu(QMenu& menu) const;
-    void fillMessageMenu(QMenu& menu, const InFlightMessage& message) const;
+    void fillMessageMenu(QMenu& menu, const model::InFlightMessage& message) const;
     /// Fills a client's context menu. `clientMenuCallback` must be set.
-    void fillClientMenu(QMenu& menu, const SelectedClient& client) const;
+    void fillClientMenu(QMenu& menu, const model::SelectedClient& client) const;
     /// Cuts the links in both directions, as one action.
     void cutLinks(const std::vector<DirectedLink>& links) const;
     /// Delivers the message now, if the backend allows that.
-    void deliverMessage(const InFlightMessage& message) const;
+    void deliverMessage(const model::InFlightMessage& message) const;
 
     std::function<void(QMenu&, NodeId)> nodeMenuCallback;  ///< Adds client requests to a node's menu. Optional.
-    std::function<void(QMenu&, const SelectedClient&)> clientMenuCallback;  ///< Fills a client's menu. Optional.
+    std::function<void(QMenu&, const model::SelectedClient&)> clientMenuCallback;  ///< Fills a client's menu. Optional.
 
 private:
-    void fillMoreFaults(QMenu& menu, const NodeState& node) const;
+    void fillMoreFaults(QMenu& menu, const model::NodeState& node) const;
     void fillLinkMenu(QMenu& menu, DirectedLink link) const;
     void addCutsAndDelays(QMenu& menu, DirectedLink link) const;
-    void fillDiskMenu(QMenu& menu, const NodeState& node) const;
+    void fillDiskMenu(QMenu& menu, const model::NodeState& node) const;
     QAction* addCommand(QMenu& menu, const QString& text, const command::Command& command, bool enabled) const;
 
-    const TraceIndex& m_index;
-    ViewState& m_state;
-    CommandSink& m_sink;
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
+    model::CommandSink& m_sink;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -10,7 +10,7 @@
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_commands.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -32,7 +32,7 @@ protected:
 
 /// The buttons are less tall than the style's, so that they fit between nodes.
 QSizeF canvasButtonSize(const QPushButton* button) {
-    const int height = scaled(CanvasButtonHeight);
+    const int height = ui::scaled(CanvasButtonHeight);
     const bool isMenuButton = button->text().isEmpty() || button->icon().isNull();
     return QSize(isMenuButton ? height : button->sizeHint().width(), height);
 }
@@ -42,8 +42,8 @@ QRectF boxCenteredAt(QPointF center, QSizeF size) {
 }
 
 QSizeF buttonRowSize(const QList<QPushButton*>& buttons) {
-    const int gap = scaled(CanvasButtonGap);
-    QSizeF size(-gap, scaled(CanvasButtonHeight));
+    const int gap = ui::scaled(CanvasButtonGap);
+    QSizeF size(-gap, ui::scaled(CanvasButtonHeight));
     for (const QPushButton* button : buttons)
         size.rwidth() += canvasButtonSize(button).width() + gap;
     return size;
@@ -103,30 +103,30 @@ command::NodeSelection selectionOfSide(const PartitionSideRegion& side) {
 
 }  // namespace
 
-TopologyControls::TopologyControls(TopologyView& view, const TraceIndex& index, CommandSink& sink)
+TopologyControls::TopologyControls(TopologyView& view, const model::TraceIndex& index, model::CommandSink& sink)
     : m_view(view),
       m_index(index),
       m_sink(sink),
-      m_crash(addButton(u"crashNode"_s, lineIcon(Icon::Fault), tr("Crash"))),
-      m_restart(addButton(u"restartNode"_s, lineIcon(Icon::Resume), tr("Restart"))),
-      m_isolate(addButton(u"isolateNode"_s, lineIcon(Icon::Partition), tr("Isolate"))),
-      m_reconnect(addButton(u"reconnectNode"_s, lineIcon(Icon::Heal), tr("Reconnect"))),
-      m_watch(addButton(u"watchNode"_s, lineIcon(Icon::Watch), tr("Watch"))),
+      m_crash(addButton(u"crashNode"_s, ui::lineIcon(ui::Icon::Fault), tr("Crash"))),
+      m_restart(addButton(u"restartNode"_s, ui::lineIcon(ui::Icon::Resume), tr("Restart"))),
+      m_isolate(addButton(u"isolateNode"_s, ui::lineIcon(ui::Icon::Partition), tr("Isolate"))),
+      m_reconnect(addButton(u"reconnectNode"_s, ui::lineIcon(ui::Icon::Heal), tr("Reconnect"))),
+      m_watch(addButton(u"watchNode"_s, ui::lineIcon(ui::Icon::Watch), tr("Watch"))),
       m_nodeMenu(addMenuButton(u"nodeMenu"_s, {}, tr("More actions for this node"), m_nodeRow)),
-      m_cut(addButton(u"cutLink"_s, lineIcon(Icon::Partition), tr("Cut link"))),
-      m_heals{addButton(u"healLink"_s, lineIcon(Icon::Heal), tr("Heal link"))},
-      m_linkMenu(addMenuButton(u"linkMenu"_s, lineIcon(Icon::DropDown), tr("Cut one direction, or delay messages"),
-                               m_linkRow)),
+      m_cut(addButton(u"cutLink"_s, ui::lineIcon(ui::Icon::Partition), tr("Cut link"))),
+      m_heals{addButton(u"healLink"_s, ui::lineIcon(ui::Icon::Heal), tr("Heal link"))},
+      m_linkMenu(addMenuButton(u"linkMenu"_s, ui::lineIcon(ui::Icon::DropDown),
+                               tr("Cut one direction, or delay messages"), m_linkRow)),
       m_partitionHeals{addButton(u"healPartition"_s, {}, tr("Heal"))},
-      m_resetZoom(addButton(u"resetZoom"_s, lineIcon(Icon::Search), tr("Reset zoom"))) {
+      m_resetZoom(addButton(u"resetZoom"_s, ui::lineIcon(ui::Icon::Search), tr("Reset zoom"))) {
     m_nodeMenu->setText(u"···"_s);
-    m_linkMenu->setProperty(JoinedEdgesProperty, QVariant::fromValue(Qt::Edges(Qt::LeftEdge)));
+    m_linkMenu->setProperty(ui::JoinedEdgesProperty, QVariant::fromValue(Qt::Edges(Qt::LeftEdge)));
     connect(m_watch, &QPushButton::clicked, this, [this] { watchCallback(m_nodeRow.item.first); });
     connect(m_resetZoom, &QPushButton::clicked, &view, &TopologyView::resetZoom);
 }
 
 QPushButton* TopologyControls::addButton(const QString& name, const QIcon& icon, const QString& text) {
-    auto* button = named(new SingleClickButton(icon, text, &m_view), name);
+    auto* button = ui::named(new SingleClickButton(icon, text, &m_view), name);
     button->setFocusPolicy(Qt::TabFocus);  // After a click, the arrow keys still belong to the view.
     button->hide();
     connect(button, &QPushButton::clicked, this, [this, button] {
@@ -167,7 +167,8 @@ void TopologyControls::showFor(NodeId node, DirectedLink link, std::vector<QRect
     m_placed.clear();
     m_boxes.clear();
 
-    if (m_view.isZoomed()) place(m_resetZoom, {QPointF(2, 2) * scaled(CanvasButtonGap), canvasButtonSize(m_resetZoom)});
+    if (m_view.isZoomed())
+        place(m_resetZoom, {QPointF(2, 2) * ui::scaled(CanvasButtonGap), canvasButtonSize(m_resetZoom)});
     if (!m_view.nodeLayout().isCompact) {
         for (const QRectF& gap : partitionGaps(m_view.nodeLayout()))
             obstacles.push_back(m_view.camera().transform().mapRect(gap));
@@ -237,7 +238,7 @@ void TopologyControls::placeNodeButtons(NodeId node, const std::vector<QRectF>& 
     QPointF corner = m_nodeRow.box.topLeft();
     for (QPushButton* button : buttons) {
         place(button, {corner, canvasButtonSize(button)});
-        corner.rx() += button->width() + scaled(CanvasButtonGap);
+        corner.rx() += button->width() + ui::scaled(CanvasButtonGap);
     }
 }
 
@@ -276,7 +277,7 @@ void TopologyControls::placeLinkButtons(DirectedLink link, const std::vector<QRe
 
     QPushButton* button = drawn->isCut() ? unusedButton(m_heals) : m_cut;
     setCommand(button, drawn->isCut() ? healCommand(ends) : cutCommand(ends));
-    button->setProperty(JoinedEdgesProperty, QVariant::fromValue(Qt::Edges(Qt::RightEdge)));
+    button->setProperty(ui::JoinedEdgesProperty, QVariant::fromValue(Qt::Edges(Qt::RightEdge)));
     place(button, m_linkRow.box.adjusted(0, 0, -menuWidth, 0));
     place(m_linkMenu, m_linkRow.box.adjusted(anchor.width(), 0, 0, 0));
 }
@@ -295,7 +296,7 @@ void TopologyControls::placeOtherHealButtons() {
 
         QPushButton* button = unusedButton(m_heals);
         setCommand(button, healCommand(ends));
-        button->setProperty(JoinedEdgesProperty, {});
+        button->setProperty(ui::JoinedEdgesProperty, {});
         place(button, box);
     }
 }
@@ -319,7 +320,7 @@ void TopologyControls::placePartitionButtons() {
         if (!m_sink.disabledReason(heal).isEmpty()) continue;
 
         QPushButton* button = unusedButton(m_partitionHeals);
-        const QSizeF size(button->sizeHint().width(), scaled(CanvasButtonHeight));
+        const QSizeF size(button->sizeHint().width(), ui::scaled(CanvasButtonHeight));
         const QRectF box = partitionButtonBox(m_view, gap, size);
         if (overlapsAny(box, m_boxes) || !m_view.camera().toScene(box).intersects(gap)) continue;
 
@@ -328,6 +329,6 @@ void TopologyControls::placePartitionButtons() {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_topology_controls.cpp"

@@ -10,14 +10,14 @@
 
 class QPushButton;
 
-namespace qs::app {
+namespace qs::views {
 
 /// All coordinates are widget coordinates of the view.
 class TopologyControls : public QObject {
     Q_OBJECT
 public:
     /// Creates the buttons as hidden children of `view`.
-    TopologyControls(TopologyView& view, const TraceIndex& index, CommandSink& sink);
+    TopologyControls(TopologyView& view, const model::TraceIndex& index, model::CommandSink& sink);
 
     /// Shows the buttons of `node`, of `link`, of the cut links and of a partition, and hides all others. `node` and
     /// `link` may be null. Buttons avoid `obstacles` when they appear, and then stay in place until their node or link
@@ -32,7 +32,7 @@ public:
 
 signals:
     /// `item` is a link, or a node if its second node ID is null.
-    void menuRequested(qs::app::DirectedLink item, QPoint globalPosition);
+    void menuRequested(qs::views::DirectedLink item, QPoint globalPosition);
 
 private:
     /// The place of the buttons of a node or link.
@@ -57,8 +57,8 @@ private:
     void hideUnplacedButtons();
 
     TopologyView& m_view;
-    const TraceIndex& m_index;
-    CommandSink& m_sink;
+    const model::TraceIndex& m_index;
+    model::CommandSink& m_sink;
     Row m_nodeRow;
     Row m_linkRow;
     QList<QPushButton*> m_buttons;
@@ -80,4 +80,4 @@ private:
     QPushButton* m_resetZoom;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -9,7 +9,7 @@
 
 #include "app/views/topology/topology_canvas.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -19,15 +19,15 @@ constexpr int TipRefreshMs = 250;
 
 }  // namespace
 
-TopologyInputHandler::TopologyInputHandler(TopologyCanvas& canvas, const TraceIndex& index, ViewState& state,
-                                           const TopologyCommands& commands)
+TopologyInputHandler::TopologyInputHandler(TopologyCanvas& canvas, const model::TraceIndex& index,
+                                           model::ViewState& state, const TopologyCommands& commands)
     : m_canvas(canvas),
       m_index(index),
       m_state(state),
       m_commands(commands),
       m_focused(index.nodes().begin()->first, NodeId{}) {
     canvas.installEventFilter(this);
-    connect(&index, &TraceIndex::membershipChanged, this, [this] {
+    connect(&index, &model::TraceIndex::membershipChanged, this, [this] {
         const auto isGone = [this](NodeId node) { return node && !m_index.nodes().contains(node); };
         if (isGone(m_focused.first) || isGone(m_focused.second)) m_focused = {m_index.nodes().begin()->first, {}};
         m_hovered = {};
@@ -36,7 +36,7 @@ TopologyInputHandler::TopologyInputHandler(TopologyCanvas& canvas, const TraceIn
     commands.addShortcuts(canvas, [this] { return m_focused; });
     connect(&m_tipTimer, &QTimer::timeout, this, &TopologyInputHandler::refreshTip);
     // When another view selects a node, make that node the target of keyboard commands.
-    connect(&state, &ViewState::selectionChanged, this, [this] {
+    connect(&state, &model::ViewState::selectionChanged, this, [this] {
         if (const NodeId selected = m_state.selectedNode(); m_index.nodes().contains(selected))
             m_focused = {selected, {}};
         emit changed();
@@ -262,6 +262,6 @@ void TopologyInputHandler::openMenu(const QContextMenuEvent& event) {
     menu->popup(event.globalPos());
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_topology_input_handler.cpp"

@@ -12,7 +12,7 @@ class QContextMenuEvent;
 class QKeyEvent;
 class QMouseEvent;
 
-namespace qs::app {
+namespace qs::views {
 
 class TopologyCanvas;
 
@@ -22,7 +22,7 @@ class TopologyInputHandler : public QObject {
     Q_OBJECT
 public:
     /// Installs the controller as an event filter on the canvas.
-    TopologyInputHandler(TopologyCanvas& canvas, const TraceIndex& index, ViewState& state,
+    TopologyInputHandler(TopologyCanvas& canvas, const model::TraceIndex& index, model::ViewState& state,
                          const TopologyCommands& commands);
 
     /// Returns the item on which keyboard commands act.
@@ -73,8 +73,8 @@ private:
     void refreshTip();
 
     TopologyCanvas& m_canvas;
-    const TraceIndex& m_index;
-    ViewState& m_state;
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
     const TopologyCommands& m_commands;
     DirectedLink m_focused;
     DirectedLink m_hovered;
@@ -85,4 +85,4 @@ private:
     QTimer m_tipTimer;  ///< Runs while the tooltip opened with the Enter key is visible.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,7 +8,7 @@
 #include "app/views/topology/geometry.h"
 #include "engine/base/check.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -319,4 +319,4 @@ TopologyLayout interpolateLayouts(const TopologyLayout& from, const TopologyLayo
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

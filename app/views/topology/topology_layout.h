@@ -9,7 +9,7 @@
 
 #include "engine/base/membership.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// The side of a node on which its label appears.
 enum class LabelSide { Right, Left, Below, Above };
@@ -62,4 +62,4 @@ TopologyLayout computeLayout(const Membership& membership, const std::vector<Nod
 /// Interpolates between two layouts. `progress` ranges from 0 to 1.
 TopologyLayout interpolateLayouts(const TopologyLayout& from, const TopologyLayout& to, qreal progress);
 
-}  // namespace qs::app
+}  // namespace qs::views

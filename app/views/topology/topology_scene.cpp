@@ -10,34 +10,34 @@
 #include "app/views/topology/topology_text.h"
 #include "engine/trace/command/keywords.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
 /// With more nodes, the idle links would form a mesh that hides the active ones.
 constexpr std::size_t MaxNodesWithIdleLinks = 5;
 
-NodeItem nodeItem(const NodeState& n, const TraceIndex& index) {
+NodeItem nodeItem(const model::NodeState& n, const model::TraceIndex& index) {
     NodeItem item;
     item.id = n.id;
-    item.name = nodeDisplayName(n.id, index.tables());
+    item.name = model::nodeDisplayName(n.id, index.tables());
     item.role = n.role;
     item.hasStarted = n.hasStarted;
     item.alive = n.isAlive;
     item.frozen = n.isFrozen;
     item.isVoter = n.isVoter;
     item.isCrashed = n.hasStarted && !n.isAlive && !n.wasShutDown;
-    item.candidacy = presenterOf(index).candidacyOf(n, index);
+    item.candidacy = model::presenterOf(index).candidacyOf(n, index);
     item.roleText = roleText(n, index.shownState().storeRules());
-    item.faultDescriptions = faultBadgeTexts(n.id, {}, index);
+    item.faultDescriptions = model::faultBadgeTexts(n.id, {}, index);
     return item;
 }
 
 /// Returns the voters that can elect a leader: those in a group that is connected and forms a quorum.
-NodeSet electorate(const std::vector<PartitionSide>& sides, const TraceIndex& index) {
+NodeSet electorate(const std::vector<model::PartitionSide>& sides, const model::TraceIndex& index) {
     NodeSet out;
-    for (const PartitionSide& side : sides)
-        if (side.status == SideStatus::Electing) out = out.unite(side.runningVoters);
+    for (const model::PartitionSide& side : sides)
+        if (side.status == model::SideStatus::Electing) out = out.unite(side.runningVoters);
     if (!sides.empty()) return out;
     for (const NodeId voter : index.membership().voters.nodes())
         if (index.node(voter).isAlive && !index.node(voter).isFrozen) out.insert(voter);
@@ -46,8 +46,8 @@ NodeSet electorate(const std::vector<PartitionSide>& sides, const TraceIndex& in
 
 /// Counts the votes for the candidate that is ahead in the newest round of the `voters`. A node that merely looks for
 /// an established leader causes no election.
-std::optional<ProposalItem> electionOf(const std::vector<NodeItem>& nodes, NodeSet voters,
-                                       const Membership& membership) {
+std::optional<model::ProposalItem> electionOf(const std::vector<NodeItem>& nodes, NodeSet voters,
+                                              const Membership& membership) {
     std::map<std::uint32_t, std::map<NodeId, NodeSet>> rounds;
     for (const NodeItem& node : nodes) {
         if (!voters.contains(node.id)) continue;
@@ -64,36 +64,37 @@ std::optional<ProposalItem> electionOf(const std::vector<NodeItem>& nodes, NodeS
     const auto& [candidate, supporters] = *std::ranges::max_element(votes, {}, rank);
     const QString count = TopologyText::tr("%1 of %2 votes").arg(supporters.size()).arg(membership.voters.size());
 
-    ProposalItem out;
+    model::ProposalItem out;
     // The candidate may have crashed or be on another side. The tally belongs to the side of its supporters.
     out.leader = voters.contains(candidate) ? candidate : supporters.nodes().front();
     out.title = TopologyText::tr("node %1 in round %2").arg(candidate.value).arg(round);
-    out.ackCountText = withQuorumSize(count, membership);
+    out.ackCountText = model::withQuorumSize(count, membership);
     for (const NodeId voter : membership.voters.nodes())
         out.voters.push_back(
             {.id = voter, .isAcknowledged = supporters.contains(voter), .isUnreachable = !voters.contains(voter)});
     return out;
 }
 
-std::vector<LinkFault> faultsOf(DirectedLink link, const TraceIndex& index) {
+std::vector<LinkFault> faultsOf(DirectedLink link, const model::TraceIndex& index) {
     std::vector<LinkFault> out;
     for (const trace::ActiveFault& fault : index.shownState().faults().all()) {
-        if (DirectedLink{fault.from, fault.to} != link || isForPresentation(fault)) continue;
-        if (const QString label = faultBadgeText(fault, index); !label.isEmpty()) out.push_back({fault.kind, label});
+        if (DirectedLink{fault.from, fault.to} != link || model::isForPresentation(fault)) continue;
+        if (const QString label = model::faultBadgeText(fault, index); !label.isEmpty())
+            out.push_back({fault.kind, label});
     }
     return out;
 }
 
 /// Returns true if a scenario holds messages between the two nodes to present them one at a time.
-bool isScenarioHold(NodeId a, NodeId b, const TraceIndex& index) {
+bool isScenarioHold(NodeId a, NodeId b, const model::TraceIndex& index) {
     return std::ranges::any_of(index.shownState().faults().all(), [&](const trace::ActiveFault& h) {
-        return isForPresentation(h) && ((h.from == a && h.to == b) || (h.from == b && h.to == a));
+        return model::isForPresentation(h) && ((h.from == a && h.to == b) || (h.from == b && h.to == a));
     });
 }
 
 /// Returns true if the link normally carries messages other than heartbeats: proposals from a leader to its followers,
 /// votes between LOOKING nodes, or writes between the servers of an AP store.
-bool exchangeMessages(const NodeState& a, const NodeState& b) {
+bool exchangeMessages(const model::NodeState& a, const model::NodeState& b) {
     if (!a.isAlive || !b.isAlive || a.isFrozen || b.isFrozen) return false;
     if (a.role == trace::Role::Looking && b.role == trace::Role::Looking) return true;
     // The servers of an eventually consistent (AP) store are followers without a leader.
@@ -103,7 +104,7 @@ bool exchangeMessages(const NodeState& a, const NodeState& b) {
 
 /// Sets `connectedSince` to the time at which the client's node first served again after the last response. A later
 /// outage must not make an old failure look current.
-void noteFirstRecovery(PlacedClient& client, const TraceIndex& index) {
+void noteFirstRecovery(model::PlacedClient& client, const model::TraceIndex& index) {
     if (!client.lastRequest || !index.nodes().contains(client.node)) return;
     const VirtualTime failedAt = client.sessionLostAt.value_or(client.lastRequest->respondedAt);
     for (const analysis::NodeSpan* span = &index.intervals().roles().spanAt(client.node, index.shownState().seq());
@@ -114,17 +115,17 @@ void noteFirstRecovery(PlacedClient& client, const TraceIndex& index) {
 }
 
 /// Adds a note to each node that has given up on the leader because their link is cut.
-void addCutOffNotes(std::vector<NodeItem>& nodes, const ClusterState& state) {
-    const NodeSet cutOff = nodesCutOffFromLeader(state);
+void addCutOffNotes(std::vector<NodeItem>& nodes, const model::ClusterState& state) {
+    const NodeSet cutOff = model::nodesCutOffFromLeader(state);
     for (NodeItem& node : nodes) {
         if (!cutOff.contains(node.id)) continue;
         if (node.role != trace::Role::Looking && state.node(node.id).isServing) continue;
 
-        NodeSet peers = reachableVoters(node.id, state);
+        NodeSet peers = model::reachableVoters(node.id, state);
         peers.erase(node.id);
         if (peers.size() == 1) {
-            node.note =
-                TopologyText::tr("Reaches node %1, but needs a direct link to the leader.").arg(nodeListPhrase(peers));
+            node.note = TopologyText::tr("Reaches node %1, but needs a direct link to the leader.")
+                            .arg(model::nodeListPhrase(peers));
         } else {
             node.note = TopologyText::tr("Needs a direct link to the leader.");
         }
@@ -137,7 +138,7 @@ bool touches(DirectedLink item, NodeId a, NodeId b) {
 }
 
 /// Returns the selected link or node. Its links are drawn even if they are inactive.
-DirectedLink selectedItem(const SceneInteractionState& focus, const ViewState& state) {
+DirectedLink selectedItem(const SceneInteractionState& focus, const model::ViewState& state) {
     return focus.focusedItem.second || focus.isKeyboardFocus ? focus.focusedItem
                                                              : DirectedLink{state.selectedNode(), {}};
 }
@@ -150,7 +151,8 @@ bool hasHalo(NodeId a, NodeId b, const SceneInteractionState& focus) {
 
 /// Adds the links to draw. A large ensemble shows only those with messages or faults, and those of the selected or
 /// hovered item.
-void addLinks(TopologyScene& s, const TraceIndex& index, const ViewState& state, const SceneInteractionState& focus) {
+void addLinks(TopologyScene& s, const model::TraceIndex& index, const model::ViewState& state,
+              const SceneInteractionState& focus) {
     std::array<NodeSet, NodeId::MaxTraceableId + 1> busy;  // for each node, the nodes that exchange messages with it
     for (const auto& [sent, flight] : index.inFlightMessages()) {
         if (!s.visibleLinks.isMessageVisible(flight, state)) continue;
@@ -183,26 +185,26 @@ void addLinks(TopologyScene& s, const TraceIndex& index, const ViewState& state,
     }
 }
 
-ClientMessage clientMessageOf(const Replay::ClientFlight& flight, const RecordStore& records) {
+ClientMessage clientMessageOf(const model::Replay::ClientFlight& flight, const model::RecordStore& records) {
     using enum ClientMessage::Kind;
     ClientMessage out{Response, QStringLiteral("RESPONSE"), flight.departure, flight.arrival - flight.departure};
     if (const auto* call = trace::as<trace::ClientCall>(records.at(flight.seq))) {
         out.kind = Request;
-        out.label = toQString(trace::opcodeName(call->opcode));
+        out.label = model::toQString(trace::opcodeName(call->opcode));
         for (const auto& [keyword, verb] : command::ClientVerbKeywords)
-            if (verb == analysis::verbForOpcode(call->opcode)) out.label = toQString(keyword).toUpper();
+            if (verb == analysis::verbForOpcode(call->opcode)) out.label = model::toQString(keyword).toUpper();
     } else if (const auto* fired = trace::as<trace::WatchFired>(records.at(flight.seq))) {
         out.kind = Notification;
-        out.label = toQString(fired->type);
+        out.label = model::toQString(fired->type);
     }
     return out;
 }
 
-std::optional<ReplayedClients> replayedClientsOf(const ViewState& state, const RecordStore& records) {
+std::optional<ReplayedClients> replayedClientsOf(const model::ViewState& state, const model::RecordStore& records) {
     if (!state.replay()) return std::nullopt;
 
     ReplayedClients out;
-    for (const Replay::ClientFlight& flight : state.replay()->clientFlights) {
+    for (const model::Replay::ClientFlight& flight : state.replay()->clientFlights) {
         if (state.replayPosition() < flight.departure) continue;
 
         std::optional<ClientMessage>& message = out[flight.connection];
@@ -219,16 +221,16 @@ bool canCommunicate(NodeId a, NodeId b, const PaxosRules& rules) {
     return !areBoth(rules.proposers) && !areBoth(rules.acceptors) && !areBoth(rules.learners);
 }
 
-TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const SceneInteractionState& focus,
-                         const analysis::RequestTracker& requests) {
+TopologyScene buildScene(const model::TraceIndex& index, const model::ViewState& state,
+                         const SceneInteractionState& focus, const analysis::RequestTracker& requests) {
     TopologyScene s;
-    const std::vector<PartitionSide> sides = partitionSides(index.shownState());
-    for (const PartitionSide& side : sides) {
-        const QString share = voteShareText(side, index.membership());
-        s.sides.push_back({side.nodes, side.status, partitionSideTitle(side, index.membership()),
-                           share + QLatin1Char('\n') + sideStatusText(side)});
+    const std::vector<model::PartitionSide> sides = model::partitionSides(index.shownState());
+    for (const model::PartitionSide& side : sides) {
+        const QString share = model::voteShareText(side, index.membership());
+        s.sides.push_back({side.nodes, side.status, model::partitionSideTitle(side, index.membership()),
+                           share + QLatin1Char('\n') + model::sideStatusText(side)});
     }
-    const ProtocolPresenter& presenter = presenterOf(index);
+    const model::ProtocolPresenter& presenter = model::presenterOf(index);
     if (traitsOf(index.settings().protocol).hasRoles) s.paxos = buildPaxosScene(index);
     s.visibleLinks = MessageVisibilityFilter(index, !s.sides.empty());
     if (focus.isKeyboardFocus && !focus.focusedItem.second) s.focusedNode = focus.focusedItem.first;
@@ -246,9 +248,9 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
     s.hasTallies = traitsOf(index.settings().protocol).hasLeader;
     s.election = electionOf(s.nodes, voting, index.membership());
     addLinks(s, index, state, focus);
-    std::vector<PlacedClient> clients = clientsAt(index.shownState(), requests);
-    findWatches(clients, index.shownState(), index.clientIndex(), requests, index.tables());
-    for (PlacedClient& client : clients)
+    std::vector<model::PlacedClient> clients = model::clientsAt(index.shownState(), requests);
+    model::findWatches(clients, index.shownState(), index.clientIndex(), requests, index.tables());
+    for (model::PlacedClient& client : clients)
         noteFirstRecovery(client, index);
     const auto isLost = [&](Zxid zxid) { return presenter.hasLostWrite(zxid, index); };
     const ClientCardContext cardContext{
@@ -258,7 +260,7 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
         .lastLinkCutTime = index.cutLinks().empty() ? VirtualTime() : index.shownState().lastCutTime(),
         .replayed = replayedClientsOf(state, index.records())};
     s.cards = extractClientCards(clients, cardContext, state.selectedNode());
-    for (const PlacedClient& client : clients) {
+    for (const model::PlacedClient& client : clients) {
         const auto it = std::ranges::find(s.nodes, client.node, &NodeItem::id);
         if (it != s.nodes.end()) it->clients.push_back(clientSymbolOf(client));
     }
@@ -268,12 +270,13 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
         if (auto tally = presenter.tallyOf(nodes, canCommit, subject, index)) s.proposals.push_back(std::move(*tally));
     };
     if (sides.empty()) addTally(index.membership().allMembers(), true);
-    for (const PartitionSide& side : sides)
-        addTally(side.nodes, side.status == SideStatus::HasQuorum);
+    for (const model::PartitionSide& side : sides)
+        addTally(side.nodes, side.status == model::SideStatus::HasQuorum);
     return s;
 }
 
-void makeCompact(TopologyScene& scene, const std::vector<PlacedClient>& clients, const std::string& selectedClient) {
+void makeCompact(TopologyScene& scene, const std::vector<model::PlacedClient>& clients,
+                 const std::string& selectedClient) {
     scene.visibleLinks = {};
     scene.proposals.clear();
     scene.election.reset();
@@ -282,35 +285,35 @@ void makeCompact(TopologyScene& scene, const std::vector<PlacedClient>& clients,
         node.clients.clear();
         node.note.clear();
         std::vector<std::string> names;
-        for (const PlacedClient& client : clients)
+        for (const model::PlacedClient& client : clients)
             if (client.node == node.id && client.connection && !client.name.empty()) names.push_back(client.name);
         if (names.empty()) continue;
         node.hasSelectedClient = std::ranges::find(names, selectedClient) != names.end();
         if (node.hasSelectedClient) {
-            node.clientsText = clientListName(selectedClient);
+            node.clientsText = model::clientListName(selectedClient);
         } else if (names.size() == 1) {
-            node.clientsText = clientListName(names.front());
+            node.clientsText = model::clientListName(names.front());
         } else {
             node.clientsText = TopologyText::tr("%n client(s)", nullptr, static_cast<int>(names.size()));
         }
     }
 }
 
-std::string displayedZnodePath(const TraceIndex& index, const ViewState& state) {
+std::string displayedZnodePath(const model::TraceIndex& index, const model::ViewState& state) {
     if (state.replay() && !state.replay()->path.empty()) return state.replay()->path;
     return state.displayedZnode().isEmpty() ? index.shownState().lastWrittenPath()
                                             : state.displayedZnode().toStdString();
 }
 
-void addNodeCardData(TopologyScene& scene, const TraceIndex& index, const ViewState& state) {
+void addNodeCardData(TopologyScene& scene, const model::TraceIndex& index, const model::ViewState& state) {
     const std::string path = displayedZnodePath(index, state);
     for (NodeItem& node : scene.nodes) {
-        node.data = presenterOf(index).cardOf(index.node(node.id), path, index);
+        node.data = model::presenterOf(index).cardOf(index.node(node.id), path, index);
         node.data.isInferred = index.settings().coverage.state == trace::Evidence::Inferred;
     }
 }
 
-void addProcessLabels(TopologyScene& scene, const TraceIndex& index, const std::map<NodeId, QString>& labels) {
+void addProcessLabels(TopologyScene& scene, const model::TraceIndex& index, const std::map<NodeId, QString>& labels) {
     for (NodeItem& node : scene.nodes) {
         const auto label = labels.find(node.id);
         if (label == labels.end() || !node.alive) continue;
@@ -321,4 +324,4 @@ void addProcessLabels(TopologyScene& scene, const TraceIndex& index, const std::
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

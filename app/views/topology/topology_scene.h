@@ -16,7 +16,7 @@
 #include "app/views/topology/message_visibility_filter.h"
 #include "app/views/topology/paxos_scene.h"
 
-namespace qs::app {
+namespace qs::views {
 
 struct NodeItem {
     NodeId id;
@@ -33,8 +33,8 @@ struct NodeItem {
     std::vector<ClientSymbol> clients;
     QString clientsText;  ///< Replaces `clients` in a compact view. Set by makeCompact().
     bool hasSelectedClient = false;
-    NodeCardData data;  ///< Set by addNodeCardData().
-    std::optional<Candidacy> candidacy;
+    model::NodeCardData data;  ///< Set by addNodeCardData().
+    std::optional<model::Candidacy> candidacy;
     bool isCrashed = false;  ///< The node is down, and was not stopped gracefully.
     QString processText;     ///< The PID and the port of a real process. Set by addProcessLabels().
     QString note;            ///< Explains why the node cannot follow the leader. Usually empty.
@@ -70,7 +70,7 @@ struct LinkItem {
 
 struct PartitionSideItem {
     NodeSet nodes;
-    SideStatus status = SideStatus::NoQuorum;
+    model::SideStatus status = model::SideStatus::NoQuorum;
     QString title;
     QString twoLineTitle;  ///< The title split over two lines.
     bool operator==(const PartitionSideItem&) const = default;
@@ -79,13 +79,13 @@ struct PartitionSideItem {
 struct TopologyScene {
     std::vector<PartitionSideItem> sides;  ///< The sides of the partition. Empty if there is no partition.
     /// Describes the network if links are cut but do not form a partition. Only views without captions set it.
-    std::optional<ConnectivitySummary> connectivity;
+    std::optional<model::ConnectivitySummary> connectivity;
     std::vector<LinkItem> links;
     std::vector<NodeItem> nodes;
     /// At most one per partition side: the oldest uncommitted proposal of the newest leader, or else its last proposal.
-    std::vector<ProposalItem> proposals;
+    std::vector<model::ProposalItem> proposals;
     /// The votes for the candidate that is ahead. They replace the proposal of that partition side.
-    std::optional<ProposalItem> election;
+    std::optional<model::ProposalItem> election;
     bool hasTallies = false;  ///< Whether the protocol has a leader, whose proposals are tallied.
     std::vector<ClientCard> cards;
     std::optional<PaxosScene> paxos;  ///< Set only for Paxos.
@@ -109,18 +109,19 @@ struct SceneInteractionState {
     std::vector<DirectedLink> crossedLinks = {};  ///< The links that the current drag would cut, lower node ID first.
 };
 /// Builds the scene at the displayed time. `requests` provides the contents of the client cards.
-TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const SceneInteractionState& focus,
-                         const analysis::RequestTracker& requests = {});
+TopologyScene buildScene(const model::TraceIndex& index, const model::ViewState& state,
+                         const SceneInteractionState& focus, const analysis::RequestTracker& requests = {});
 
 /// Removes the tallies and the client cards, for which a compact view has no space. Replaces the symbols of each node's
 /// clients with a name or a count, and prefers the name `selectedClient`.
-void makeCompact(TopologyScene& scene, const std::vector<PlacedClient>& clients, const std::string& selectedClient);
+void makeCompact(TopologyScene& scene, const std::vector<model::PlacedClient>& clients,
+                 const std::string& selectedClient);
 
 /// Returns the path of the znode whose value the node cards show, or an empty string if nothing has been written.
-std::string displayedZnodePath(const TraceIndex& index, const ViewState& state);
+std::string displayedZnodePath(const model::TraceIndex& index, const model::ViewState& state);
 /// Sets the data of every node's card. Views that draw circles do not need the data.
-void addNodeCardData(TopologyScene& scene, const TraceIndex& index, const ViewState& state);
+void addNodeCardData(TopologyScene& scene, const model::TraceIndex& index, const model::ViewState& state);
 /// Labels the nodes with their current processes. In history, omits a node that has stopped since the displayed time.
-void addProcessLabels(TopologyScene& scene, const TraceIndex& index, const std::map<NodeId, QString>& labels);
+void addProcessLabels(TopologyScene& scene, const model::TraceIndex& index, const std::map<NodeId, QString>& labels);
 
-}  // namespace qs::app
+}  // namespace qs::views

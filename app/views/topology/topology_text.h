@@ -9,7 +9,7 @@
 #include "app/views/topology/geometry.h"
 #include "engine/analysis/request_tracker.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class TopologyText {
     Q_DECLARE_TR_FUNCTIONS(TopologyText)
@@ -22,25 +22,25 @@ public:
 
     /// Returns a node's tooltip: a summary, followed by the votes it has received, its log, its tree digest, its
     /// faults, and the timers from timerArcs().
-    static QString toolTip(const NodeState& node, const TraceIndex& index, VirtualTime now);
+    static QString toolTip(const model::NodeState& node, const model::TraceIndex& index, VirtualTime now);
     /// Returns a message's tooltip. `isManual` is true during manual delivery.
-    static QString toolTip(const InFlightMessage& flight, const TraceIndex& index, VirtualTime now,
+    static QString toolTip(const model::InFlightMessage& flight, const model::TraceIndex& index, VirtualTime now,
                            bool isManual = false);
-    static QString toolTip(const ProposalState& proposal, const TraceIndex& index);
-    static QString toolTip(const ClientConnectionState& client, const analysis::RequestTracker& requests);
-    static QString toolTip(SideStatus state);
+    static QString toolTip(const model::ProposalState& proposal, const model::TraceIndex& index);
+    static QString toolTip(const model::ClientConnectionState& client, const analysis::RequestTracker& requests);
+    static QString toolTip(model::SideStatus state);
     /// Returns the tooltip for the gap between partition sides. `age` is the formatted duration of the partition.
     static QString partitionToolTip(const QString& age);
-    static QString toolTip(DirectedLink link, const TraceIndex& index);
+    static QString toolTip(DirectedLink link, const model::TraceIndex& index);
     /// Describes everything on the canvas except heartbeats: the time, the nodes, links with faults, proposals,
     /// messages and clients.
-    static QString describeTopology(const TraceIndex& index, const analysis::RequestTracker& requests);
+    static QString describeTopology(const model::TraceIndex& index, const analysis::RequestTracker& requests);
 
 private:
     /// Describes the node's role and data, one line per entry.
-    static QStringList describeState(const NodeState& node, const TraceIndex& index);
+    static QStringList describeState(const model::NodeState& node, const model::TraceIndex& index);
     static QString describeTimer(TimerKind kind);
     static QString formatNodes(NodeSet set);
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

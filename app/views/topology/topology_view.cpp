@@ -10,7 +10,7 @@
 #include "app/views/topology/compact_layout.h"
 #include "app/views/topology/paxos_layout.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -88,10 +88,10 @@ void TopologyView::relayout() {
     const QSizeF minSize = minSceneSize(m_members.allMembers().size(), hasRoles());
     const QSizeF baseSize = hasRoles() ? PaxosBaseSize : BaseSize;
     const qreal wanted = m_isEnlarged ? std::max(MinEnlargedScale, scaleToFit(EnlargedBaseSize))
-                                      : std::max(fontScale(), scaleToFit(baseSize));
+                                      : std::max(ui::fontScale(), scaleToFit(baseSize));
     // A scene that does not fit shrinks, but not below the default font size.
-    const qreal fit = m_isCompact ? std::max(1.0, scaleToFit(CompactBaseSize) / fontScale())
-                                  : std::clamp(scaleToFit(minSize), 1.0, wanted) / fontScale();
+    const qreal fit = m_isCompact ? std::max(1.0, scaleToFit(CompactBaseSize) / ui::fontScale())
+                                  : std::clamp(scaleToFit(minSize), 1.0, wanted) / ui::fontScale();
     m_camera = {m_camera.scale * fit / m_fitScale, m_camera.offset};
     m_fitScale = fit;
     placeNodes(false);
@@ -112,13 +112,13 @@ void TopologyView::updateLayout(const Membership& members, bool animate) {
 /// positions.
 void TopologyView::placeNodes(bool animate) {
     m_animation.stop();
-    const qreal labelHeight = m_hasClientLabels ? QFontMetricsF(uiFont(FontSize::Small)).height() : 0;
+    const qreal labelHeight = m_hasClientLabels ? QFontMetricsF(ui::uiFont(ui::FontSize::Small)).height() : 0;
     if (hasRoles()) {
-        m_to = computePaxosLayout(m_roles, sceneSize(), fontScale());
+        m_to = computePaxosLayout(m_roles, sceneSize(), ui::fontScale());
     } else if (m_isCompact) {
-        m_to = computeCompactLayout(m_members, m_sides, sceneSize(), labelHeight, fontScale());
+        m_to = computeCompactLayout(m_members, m_sides, sceneSize(), labelHeight, ui::fontScale());
     } else {
-        m_to = computeCardLayout(m_members, m_sides, sceneSize(), fontScale(), m_hasProcessLabels);
+        m_to = computeCardLayout(m_members, m_sides, sceneSize(), ui::fontScale(), m_hasProcessLabels);
     }
     m_from = animate ? m_layout : m_to;
     m_layout = animate ? interpolateLayouts(m_from, m_to, 0) : m_to;
@@ -147,6 +147,6 @@ void TopologyView::paintEvent(QPaintEvent*) {
     m_cache.paint(p, m_scene, m_cards, m_layout, m_camera, theme(), *this);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_topology_view.cpp"

@@ -7,7 +7,7 @@
 
 #include "app/views/topology/scene_cache.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// The scene is laid out above the bottom margin of QWidget::contentsMargins().
 class TopologyView : public QWidget {
@@ -56,7 +56,7 @@ protected:
     /// Leaves space beside the nodes for NodeItem::processText from now on.
     void reserveProcessLabels();
     QSizeF sceneSize() const { return QSizeF(contentsRect().size()) / m_fitScale; }
-    Theme theme() const { return m_theme ? *m_theme : themeOf(palette()); }
+    Theme theme() const { return m_theme ? *m_theme : ui::themeOf(palette()); }
 
     TopologyScene m_scene;
     TopologyLayout m_layout;  ///< Interpolated between m_from and m_to while m_animation runs, otherwise equal to m_to.
@@ -83,4 +83,4 @@ private:
     std::optional<Theme> m_theme;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

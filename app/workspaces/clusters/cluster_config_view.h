@@ -9,14 +9,14 @@ class QLineEdit;
 class QPushButton;
 class QTreeWidget;
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class ClusterConfigView : public QWidget {
     Q_OBJECT
 public:
     explicit ClusterConfigView(QWidget* parent = nullptr);
 
-    void setSettings(const QList<ConfigEntry>& settings);
+    void setSettings(const QList<cluster::ConfigEntry>& settings);
 
 signals:
     /// The arguments follow `quorumscope cluster config NAME`.
@@ -26,11 +26,11 @@ private:
     QString typedKey() const;
     void updateButtons();
 
-    QList<ConfigEntry> m_settings;
+    QList<cluster::ConfigEntry> m_settings;
     QTreeWidget* m_table;
     QLineEdit* m_setting;
     QPushButton* m_set;
     QPushButton* m_unset;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -8,7 +8,7 @@
 #include "app/ui/style/theme.h"
 #include "app/workspaces/remote/connection_color.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -21,33 +21,33 @@ public:
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
         const qsizetype lines = 1 + index.data(ClusterList::DetailsRole).toStringList().size();
-        return {0, static_cast<int>(lines) * scaled(LineHeight) + 2 * scaled(Padding)};
+        return {0, static_cast<int>(lines) * ui::scaled(LineHeight) + 2 * ui::scaled(Padding)};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        const Theme theme = themeOf(option.palette);
+        const Theme theme = ui::themeOf(option.palette);
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
         if (option.state & QStyle::State_Selected) {
-            drawRoundedRect(*painter, QPen(theme.accent, option.state & QStyle::State_HasFocus ? 2 : 1),
-                            theme.selectionBackground, QRectF(option.rect).adjusted(1.5, 1.5, -1.5, -1.5), 6);
+            ui::drawRoundedRect(*painter, QPen(theme.accent, option.state & QStyle::State_HasFocus ? 2 : 1),
+                                theme.selectionBackground, QRectF(option.rect).adjusted(1.5, 1.5, -1.5, -1.5), 6);
         }
-        QRectF line = option.rect.adjusted(scaled(Padding), scaled(Padding), -scaled(Padding), 0);
-        line.setHeight(scaled(LineHeight));
+        QRectF line = option.rect.adjusted(ui::scaled(Padding), ui::scaled(Padding), -ui::scaled(Padding), 0);
+        line.setHeight(ui::scaled(LineHeight));
         const QString state = index.data(ClusterList::StateRole).toString();
         const auto color = index.data(ClusterList::StateColorRole).value<QColor>();
-        drawText(*painter, uiFont(FontSize::Small), color.isValid() ? color : theme.mutedText, line,
-                 Qt::AlignRight | Qt::AlignVCenter, state);
-        const int stateWidth = painter->fontMetrics().horizontalAdvance(state) + scaled(Padding);
+        ui::drawText(*painter, ui::uiFont(ui::FontSize::Small), color.isValid() ? color : theme.mutedText, line,
+                     Qt::AlignRight | Qt::AlignVCenter, state);
+        const int stateWidth = painter->fontMetrics().horizontalAdvance(state) + ui::scaled(Padding);
         const bool isHeading = !(index.flags() & Qt::ItemIsSelectable);
-        painter->setFont(uiFont(isHeading ? FontSize::Small : FontSize::Body, true));
+        painter->setFont(ui::uiFont(isHeading ? ui::FontSize::Small : ui::FontSize::Body, true));
         painter->setPen(isHeading ? theme.mutedText : theme.text);
-        drawTextLine(*painter, line.adjusted(0, 0, -stateWidth, 0), index.data().toString(), Qt::ElideRight);
-        painter->setFont(uiFont(FontSize::Small));
+        ui::drawTextLine(*painter, line.adjusted(0, 0, -stateWidth, 0), index.data().toString(), Qt::ElideRight);
+        painter->setFont(ui::uiFont(ui::FontSize::Small));
         painter->setPen(theme.mutedText);
         for (const QString& detail : index.data(ClusterList::DetailsRole).toStringList()) {
             line.translate(0, line.height());
-            drawTextLine(*painter, line, detail, Qt::ElideRight);
+            ui::drawTextLine(*painter, line, detail, Qt::ElideRight);
         }
         painter->restore();
     }
@@ -57,8 +57,8 @@ private:
     static constexpr int Padding = 9;
 };
 
-bool isDegraded(const ClusterStatus& status) {
-    return status.state == Cluster::State::Running &&
+bool isDegraded(const cluster::ClusterStatus& status) {
+    return status.state == cluster::Cluster::State::Running &&
            !std::ranges::all_of(status.report.servers, &ServerStatus::isHealthy);
 }
 
@@ -74,23 +74,23 @@ QString clientPortsText(const QList<ServerStatus>& servers) {
 }
 
 /// Returns an invalid color for a cluster that was stopped.
-QColor clusterStateColor(const ClusterStatus& cluster, const Theme& theme) {
-    if (cluster.state == Cluster::State::Crashed || cluster.lacksQuorum()) return theme.statusError;
+QColor clusterStateColor(const cluster::ClusterStatus& cluster, const Theme& theme) {
+    if (cluster.state == cluster::Cluster::State::Crashed || cluster.lacksQuorum()) return theme.statusError;
     if (isDegraded(cluster)) return theme.statusWarning;
-    if (cluster.state == Cluster::State::Running) return theme.statusOk;
+    if (cluster.state == cluster::Cluster::State::Running) return theme.statusOk;
     return {};
 }
 
 }  // namespace
 
-QString clusterStateText(const ClusterStatus& status) {
+QString clusterStateText(const cluster::ClusterStatus& status) {
     if (status.lacksQuorum()) return ClusterList::tr("No quorum");
     if (isDegraded(status) && !status.error) return ClusterList::tr("Degraded");
-    if (status.state == Cluster::State::Running) return ClusterList::tr("Running");
-    return status.state == Cluster::State::Stopped ? ClusterList::tr("Stopped") : ClusterList::tr("Crashed");
+    if (status.state == cluster::Cluster::State::Running) return ClusterList::tr("Running");
+    return status.state == cluster::Cluster::State::Stopped ? ClusterList::tr("Stopped") : ClusterList::tr("Crashed");
 }
 
-QString protocolTitle(const ClusterStatus& status) {
+QString protocolTitle(const cluster::ClusterStatus& status) {
     if (status.isApache) return u"Apache ZooKeeper"_s;
     return QString::fromUtf8(traitsOf(status.report.protocol).name);
 }
@@ -105,10 +105,10 @@ ClusterList::ClusterList(QWidget* parent) : QListWidget(parent) {
     connect(this, &QListWidget::currentRowChanged, this, &ClusterList::announceSelection);
 }
 
-QList<ClusterList::Entry> ClusterList::entriesFor(const QList<ClusterStatus>& clusters) const {
-    const Theme theme = themeOf(palette());
+QList<ClusterList::Entry> ClusterList::entriesFor(const QList<cluster::ClusterStatus>& clusters) const {
+    const Theme theme = ui::themeOf(palette());
     QList<Entry> out{{{Qt::DisplayRole, tr("Local clusters")}}};
-    for (const ClusterStatus& cluster : clusters) {
+    for (const cluster::ClusterStatus& cluster : clusters) {
         const QList<ServerStatus>& servers = cluster.report.servers;
         QStringList details{tr("Invalid configuration")};
         if (!servers.isEmpty()) {
@@ -124,9 +124,9 @@ QList<ClusterList::Entry> ClusterList::entriesFor(const QList<ClusterStatus>& cl
                     {StateColorRole, color},
                     {Qt::AccessibleDescriptionRole, (QStringList{state} + details).join(u", ")}});
     }
-    const QList<SavedConnection> connections = savedConnections();
+    const QList<client::SavedConnection> connections = client::savedConnections();
     if (!connections.isEmpty()) out.append({{Qt::DisplayRole, tr("Connections")}});
-    for (const SavedConnection& each : connections) {
+    for (const client::SavedConnection& each : connections) {
         const QColor color = backgroundColorOf(each.color);
         out.append({{Qt::DisplayRole, each.title()},
                     {AddressRole, each.address},
@@ -137,7 +137,7 @@ QList<ClusterList::Entry> ClusterList::entriesFor(const QList<ClusterStatus>& cl
     return out;
 }
 
-void ClusterList::setClusters(const QList<ClusterStatus>& clusters) {
+void ClusterList::setClusters(const QList<cluster::ClusterStatus>& clusters) {
     const QList<Entry> entries = entriesFor(clusters);
     if (std::exchange(m_entries, entries) == entries) return;
     int row = -1;
@@ -177,6 +177,6 @@ void ClusterList::announceSelection() {
     if (std::exchange(m_selected, key) != key) emit entrySelected(key.first, key.second);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_cluster_list.cpp"

@@ -5,11 +5,11 @@
 
 #include "app/cluster/daemon/daemon_connection.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 /// Returns a word such as "Running", "Degraded" or "Stopped" in the UI language.
-QString clusterStateText(const ClusterStatus& status);
-QString protocolTitle(const ClusterStatus& status);
+QString clusterStateText(const cluster::ClusterStatus& status);
+QString protocolTitle(const cluster::ClusterStatus& status);
 
 class ClusterList : public QListWidget {
     Q_OBJECT
@@ -20,7 +20,7 @@ public:
     explicit ClusterList(QWidget* parent = nullptr);
 
     /// Lists the clusters and the saved connections, and keeps the selection if its item still exists.
-    void setClusters(const QList<ClusterStatus>& clusters);
+    void setClusters(const QList<cluster::ClusterStatus>& clusters);
     /// Selects the cluster or the connection now, or as soon as it is listed. At most one argument is not empty.
     void select(const QString& cluster, const QString& address);
 
@@ -30,7 +30,7 @@ signals:
 
 private:
     using Entry = QMap<int, QVariant>;
-    QList<Entry> entriesFor(const QList<ClusterStatus>& clusters) const;
+    QList<Entry> entriesFor(const QList<cluster::ClusterStatus>& clusters) const;
     void announceSelection();
 
     QList<Entry> m_entries;
@@ -38,4 +38,4 @@ private:
     std::pair<QString, QString> m_wanted;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

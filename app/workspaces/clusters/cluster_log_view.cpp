@@ -12,21 +12,21 @@
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
 ClusterLogView::ClusterLogView(QWidget* parent)
     : QWidget(parent),
-      m_source(named(new QComboBox, u"logSource"_s)),
-      m_level(named(new QComboBox, u"logLevel"_s)),
-      m_search(named(new QLineEdit, u"logSearch"_s)),
-      m_text(named(new QPlainTextEdit, u"clusterLog"_s)) {
+      m_source(ui::named(new QComboBox, u"logSource"_s)),
+      m_level(ui::named(new QComboBox, u"logLevel"_s)),
+      m_search(ui::named(new QLineEdit, u"logSearch"_s)),
+      m_text(ui::named(new QPlainTextEdit, u"clusterLog"_s)) {
     m_source->addItem(tr("All servers"), 0);
     m_source->setAccessibleName(tr("Source"));
     m_level->addItems({tr("All levels"), tr("Warnings and errors"), tr("Errors")});
     m_level->setAccessibleName(tr("Level"));
-    setUpFilterField(*m_search, tr("Search logs"));
+    ui::setUpFilterField(*m_search, tr("Search logs"));
     m_text->setAccessibleName(tr("Logs"));
     m_text->setPlaceholderText(tr("No matching entries at the end of the logs."));
     m_text->setReadOnly(true);
@@ -43,8 +43,8 @@ ClusterLogView::ClusterLogView(QWidget* parent)
     auto* folder = new QPushButton(tr("Open folder"));
     connect(folder, &QPushButton::clicked, this,
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_directory)); });
-    vbox(this, {0, 8, 0, 0}, {hbox({m_source, m_level, m_search, folder}), {m_text, 1}});
-    onEvent(this, QEvent::PaletteChange, [this] { refilter(); });
+    ui::vbox(this, {0, 8, 0, 0}, {ui::hbox({m_source, m_level, m_search, folder}), {m_text, 1}});
+    ui::onEvent(this, QEvent::PaletteChange, [this] { refilter(); });
     for (QComboBox* box : {m_source, m_level})
         connect(box, &QComboBox::currentIndexChanged, this, &ClusterLogView::refilter);
     connect(m_search, &QLineEdit::textChanged, this, &ClusterLogView::refilter);
@@ -72,23 +72,23 @@ void ClusterLogView::listServer(NodeId server) {
     if (m_source->itemData(at) != id) m_source->insertItem(at, tr("Server %1").arg(id), id);
 }
 
-void ClusterLogView::append(const QList<LogEntry>& entries) {
+void ClusterLogView::append(const QList<cluster::LogEntry>& entries) {
     if (entries.isEmpty()) return;
-    for (const LogEntry& entry : entries)
+    for (const cluster::LogEntry& entry : entries)
         listServer(entry.server);
     m_entries += entries;
     m_entries.remove(0, std::max<qsizetype>(0, m_entries.size() - MaxEntries));
     showMatching(m_entries.last(std::min(entries.size(), m_entries.size())));
 }
 
-void ClusterLogView::showMatching(const QList<LogEntry>& entries) {
-    const Theme theme = themeOf(palette());
+void ClusterLogView::showMatching(const QList<cluster::LogEntry>& entries) {
+    const Theme theme = ui::themeOf(palette());
     const std::array levelColors{theme.text, theme.statusWarning, theme.statusError};
     const int server = m_source->currentData().toInt();
     QTextCursor end(m_text->document());
     end.movePosition(QTextCursor::End);
     end.beginEditBlock();
-    for (const LogEntry& entry : entries) {
+    for (const cluster::LogEntry& entry : entries) {
         const QString text = entry.levelName() + u"  "_s + entry.message;
         if ((server != 0 && entry.server.value != server) || static_cast<int>(entry.level) < m_level->currentIndex() ||
             !text.contains(m_search->text(), Qt::CaseInsensitive))
@@ -110,6 +110,6 @@ void ClusterLogView::refilter() {
     showMatching(m_entries);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_cluster_log_view.cpp"

@@ -10,9 +10,9 @@ class QComboBox;
 class QLineEdit;
 class QPlainTextEdit;
 
-namespace qs::app {
+namespace qs::workspaces {
 
-class ClusterLogView : public QWidget, public Searchable {
+class ClusterLogView : public QWidget, public ui::Searchable {
     Q_OBJECT
 public:
     static constexpr int MaxEntries = 5'000;
@@ -21,22 +21,22 @@ public:
 
     /// Empties the view for the cluster in `directory`. The caller supplies the entries with append().
     void reset(const QString& directory);
-    void append(const QList<LogEntry>& entries);
+    void append(const QList<cluster::LogEntry>& entries);
     void focusSearchField() override;
 
 private:
     /// Adds the server to the list of sources if it is missing.
     void listServer(NodeId server);
-    void showMatching(const QList<LogEntry>& entries);
+    void showMatching(const QList<cluster::LogEntry>& entries);
     void refilter();
 
     QString m_directory;
     bool m_isAtEnd = true;
-    QList<LogEntry> m_entries;
+    QList<cluster::LogEntry> m_entries;
     QComboBox* m_source;
     QComboBox* m_level;
     QLineEdit* m_search;
     QPlainTextEdit* m_text;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -8,7 +8,7 @@
 #include "app/common/handoff.h"
 #include "app/ui/style/event_watcher.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -33,13 +33,13 @@ QThreadPool& pool() {
 }  // namespace
 
 ClusterMonitor::ClusterMonitor(QWidget& view) : QObject(&view), m_view(view) {
-    onEvent(&view, QEvent::Show, [this] { m_timer.start(0); });
+    ui::onEvent(&view, QEvent::Show, [this] { m_timer.start(0); });
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &ClusterMonitor::onPolled);
 }
 
 void ClusterMonitor::select(const QString& name) {
     m_next = std::make_shared<Poll>();
-    if (!name.isEmpty()) m_next->log.emplace(m_next->selected.emplace(Cluster::rootDirectory() + u'/' + name));
+    if (!name.isEmpty()) m_next->log.emplace(m_next->selected.emplace(cluster::Cluster::rootDirectory() + u'/' + name));
     poll();
 }
 
@@ -62,18 +62,18 @@ void ClusterMonitor::poll() {
 void ClusterMonitor::Poll::run() {
     constexpr int DaemonTimeoutMs = 4'000;  // A daemon does not respond while it waits for a server to stop.
     constexpr qint64 MaxLogBytes = 128 << 10;
-    clusters = readAllClusters();
+    clusters = cluster::readAllClusters();
     details = {};
     if (!selected) return;
-    details.status = readClusterStatus(*selected, DaemonTimeoutMs);
+    details.status = cluster::readClusterStatus(*selected, DaemonTimeoutMs);
     details.directory = selected->directory();
     details.ownerPid = selected->owner();
-    if (const auto command = FileLock::holderOf(selected->commandLockPath())) {
+    if (const auto command = cluster::FileLock::holderOf(selected->commandLockPath())) {
         details.isBusy = true;
-        details.progress = RestartProgress::fromNote(command->note);
+        details.progress = cluster::RestartProgress::fromNote(command->note);
     }
     const auto set = selected->servers();
-    if (const auto entries = set ? readConfigEntries(*set) : set.error()) details.settings = *entries;
+    if (const auto entries = set ? cluster::readConfigEntries(*set) : set.error()) details.settings = *entries;
     if (set) details.servers = *set;
     if (!set && !details.status.error) details.status.error = set.error();
     for (const QString& folder : {selected->recordingsDirectory(), selected->historyDirectory()})
@@ -96,6 +96,6 @@ void ClusterMonitor::onPolled() {
     m_timer.start(isOutdated ? 0 : intervalMs);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_cluster_monitor.cpp"

@@ -9,18 +9,18 @@
 #include "app/cluster/files/cluster_log.h"
 #include "app/ui/widgets/single_shot_timer.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 struct ClusterDetails {
-    ClusterStatus status;  ///< The name is empty if no cluster is selected.
+    cluster::ClusterStatus status;  ///< The name is empty if no cluster is selected.
     QString directory;
-    ServerSet servers;  ///< Empty if the configuration files cannot be read.
+    backend::ServerSet servers;  ///< Empty if the configuration files cannot be read.
     qint64 ownerPid = 0;
     bool isBusy = false;  ///< Whether a command is changing the cluster.
-    RestartProgress progress;
-    QList<ConfigEntry> settings;
+    cluster::RestartProgress progress;
+    QList<cluster::ConfigEntry> settings;
     QStringList recordings;  ///< File names, newest first.
-    QList<LogEntry> newLogEntries;
+    QList<cluster::LogEntry> newLogEntries;
 };
 
 class ClusterMonitor : public QObject {
@@ -34,15 +34,15 @@ public:
     void poll();
 
 signals:
-    void clustersRead(const QList<qs::app::ClusterStatus>& clusters);
-    void detailsRead(const qs::app::ClusterDetails& details);
+    void clustersRead(const QList<qs::cluster::ClusterStatus>& clusters);
+    void detailsRead(const qs::workspaces::ClusterDetails& details);
 
 private:
     /// Only the worker thread may access this while a poll is in progress.
     struct Poll {
-        std::optional<Cluster> selected;
-        std::optional<ClusterLogReader> log;
-        QList<ClusterStatus> clusters;
+        std::optional<cluster::Cluster> selected;
+        std::optional<cluster::ClusterLogReader> log;
+        QList<cluster::ClusterStatus> clusters;
         ClusterDetails details;
 
         void run();
@@ -51,10 +51,10 @@ private:
     void onPolled();
 
     QWidget& m_view;
-    SingleShotTimer m_timer{this, &ClusterMonitor::poll};
+    ui::SingleShotTimer m_timer{this, &ClusterMonitor::poll};
     QFutureWatcher<void> m_watcher;
     std::shared_ptr<Poll> m_next = std::make_shared<Poll>();
     std::shared_ptr<Poll> m_running;  ///< Null between polls.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

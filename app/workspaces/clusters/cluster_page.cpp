@@ -20,41 +20,41 @@
 #include "app/workspaces/clusters/cluster_process.h"
 #include "app/workspaces/clusters/cluster_server_table.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
 ClusterPage::ClusterPage(QWidget* parent)
     : QWidget(parent),
-      m_title(named(new Label, u"clusterTitle"_s)),
-      m_summary(muted(named(new ElidedLabel, u"clusterSummary"_s))),
-      m_startStop(named(new PageButton({}), u"startStopCluster"_s)),
-      m_rolling(named(new PageButton(tr("Rolling restart")), u"rollingRestart"_s)),
-      m_add(named(new PageButton(tr("Add server...")), u"addServer"_s)),
-      m_remove(named(new PageButton(tr("Remove...")), u"removeCluster"_s)),
-      m_open(named(new PageButton(tr("Open in Explore")), u"openCluster"_s)),
-      m_address(named(new CodeSnippetBox, u"clusterAddress"_s)),
-      m_background(named(new QCheckBox(tr("Keep running when this window closes")), u"clusterBackground"_s)),
-      m_bannerText(named(wrappingLabel(nullptr), u"clusterBanner"_s)),
+      m_title(ui::named(new ui::Label, u"clusterTitle"_s)),
+      m_summary(ui::muted(ui::named(new ui::ElidedLabel, u"clusterSummary"_s))),
+      m_startStop(ui::named(new ui::PageButton({}), u"startStopCluster"_s)),
+      m_rolling(ui::named(new ui::PageButton(tr("Rolling restart")), u"rollingRestart"_s)),
+      m_add(ui::named(new ui::PageButton(tr("Add server...")), u"addServer"_s)),
+      m_remove(ui::named(new ui::PageButton(tr("Remove...")), u"removeCluster"_s)),
+      m_open(ui::named(new ui::PageButton(tr("Open in Explore")), u"openCluster"_s)),
+      m_address(ui::named(new ui::CodeSnippetBox, u"clusterAddress"_s)),
+      m_background(ui::named(new QCheckBox(tr("Keep running when this window closes")), u"clusterBackground"_s)),
+      m_bannerText(ui::named(ui::wrappingLabel(nullptr), u"clusterBanner"_s)),
       m_progress(new QProgressBar),
-      m_bannerButton(named(new PageButton({}), u"clusterBannerButton"_s)),
+      m_bannerButton(ui::named(new ui::PageButton({}), u"clusterBannerButton"_s)),
       m_servers(new ClusterServerTable),
       m_logs(new ClusterLogView),
       m_config(new ClusterConfigView),
-      m_prometheus(muted(named(new ElidedLabel, u"clusterPrometheus"_s))),
-      m_recordings(named(new QListWidget, u"clusterRecordings"_s)),
-      m_record(named(new PageButton(tr("Save recording")), u"recordCluster"_s)) {
+      m_prometheus(ui::muted(ui::named(new ui::ElidedLabel, u"clusterPrometheus"_s))),
+      m_recordings(ui::named(new QListWidget, u"clusterRecordings"_s)),
+      m_record(ui::named(new ui::PageButton(tr("Save recording")), u"recordCluster"_s)) {
     m_address->setAccessibleName(tr("Connect string"));
     m_address->setLineWrapMode(QPlainTextEdit::NoWrap);
-    for (PageButton* button : {m_startStop, m_rolling, m_add, m_remove, m_open, m_bannerButton, m_record})
+    for (ui::PageButton* button : {m_startStop, m_rolling, m_add, m_remove, m_open, m_bannerButton, m_record})
         button->setCompact(true);
     QLayout* header = createHeader();
-    QLayout* address = hbox({new Label(m_address->accessibleName()),
-                             {m_address, 1},
-                             m_address->makeCopyButton(tr("Copy the connect string")),
-                             m_rolling,
-                             m_add});
-    vbox(this, {20, 12, 20, 8}, {header, address, createBanner(), m_servers, {createTabs(), 1}})->setSpacing(10);
+    QLayout* address = ui::hbox({new ui::Label(m_address->accessibleName()),
+                                 {m_address, 1},
+                                 m_address->makeCopyButton(tr("Copy the connect string")),
+                                 m_rolling,
+                                 m_add});
+    ui::vbox(this, {20, 12, 20, 8}, {header, address, createBanner(), m_servers, {createTabs(), 1}})->setSpacing(10);
     connect(m_servers, &ClusterServerTable::commandRequested, this, &ClusterPage::commandRequested);
     connect(m_servers, &ClusterServerTable::removalRequested, this, [this](NodeId server) {
         confirm(tr("Remove server"),
@@ -68,27 +68,27 @@ ClusterPage::ClusterPage(QWidget* parent)
 }
 
 QLayout* ClusterPage::createHeader() {
-    m_title->setFont(uiFont(FontSize::Heading, true));
-    onFontChange(this, [this] { m_title->setFont(uiFont(FontSize::Heading, true)); });
-    m_title->setMaximumWidth(scaled(220));
+    m_title->setFont(ui::uiFont(ui::FontSize::Heading, true));
+    ui::onFontChange(this, [this] { m_title->setFont(ui::uiFont(ui::FontSize::Heading, true)); });
+    m_title->setMaximumWidth(ui::scaled(220));
     m_rolling->setToolTip(tr("Restart one server at a time, the leader last, without losing the quorum"));
     m_open->setPrimary(true);
     connect(m_startStop, &QPushButton::clicked, this, [this] {
-        if (m_details.status.state == Cluster::State::Running) {
+        if (m_details.status.state == cluster::Cluster::State::Running) {
             request(u"stop"_s);
         } else {
             emit startRequested(m_details.status);
         }
     });
     connect(m_rolling, &QPushButton::clicked, this, [this] { request(u"restart"_s, {u"--rolling"_s}); });
-    auto* roles = named(new QMenu(m_add), u"addServerMenu"_s);
+    auto* roles = ui::named(new QMenu(m_add), u"addServerMenu"_s);
     roles->addAction(tr("Add a &voter"), this, [this] { request(u"add-server"_s); });
     roles->addAction(tr("Add an &observer"), this, [this] { request(u"add-server"_s, {u"--observer"_s}); });
     connect(m_add, &QPushButton::clicked, this,
             [this, roles] { roles->popup(m_add->mapToGlobal(m_add->rect().bottomLeft())); });
     connect(m_remove, &QPushButton::clicked, this, &ClusterPage::confirmRemove);
     connect(m_open, &QPushButton::clicked, this, [this] { emit openRequested(m_details.status.name); });
-    QLayout* out = hbox({m_title, {m_summary, 1}, m_startStop, m_remove, m_open});
+    QLayout* out = ui::hbox({m_title, {m_summary, 1}, m_startStop, m_remove, m_open});
     out->setSpacing(10);
     return out;
 }
@@ -97,22 +97,22 @@ QWidget* ClusterPage::createBanner() {
     auto* frame = new QFrame;
     frame->setFrameShape(QFrame::StyledPanel);
     m_progress->setTextVisible(false);
-    hbox(frame, {12, 6, 8, 6}, {{m_bannerText, 2}, {m_progress, 1}, m_bannerButton});
+    ui::hbox(frame, {12, 6, 8, 6}, {{m_bannerText, 2}, {m_progress, 1}, m_bannerButton});
     connect(m_bannerButton, &QPushButton::clicked, this, [this] {
         if (m_details.progress.total == 0)
             return request(u"restart"_s, canRestartRolling() ? QStringList{u"--rolling"_s} : QStringList());
-        Cluster(m_details.directory).interruptCommand();
+        cluster::Cluster(m_details.directory).interruptCommand();
     });
     return m_banner = frame;
 }
 
 QTabWidget* ClusterPage::createTabs() {
-    auto* tabs = named(new QTabWidget, u"clusterTabs"_s);
+    auto* tabs = ui::named(new QTabWidget, u"clusterTabs"_s);
     tabs->setDocumentMode(true);
     tabs->setCornerWidget(m_background);
     tabs->addTab(m_logs, tr("Logs"));
     auto* configuration = new QWidget;
-    vbox(configuration, NoMargins, {{m_config, 1}, m_prometheus});
+    ui::vbox(configuration, ui::NoMargins, {{m_config, 1}, m_prometheus});
     tabs->addTab(configuration, tr("Configuration"));
     tabs->addTab(createRecordings(), tr("Recordings"));
     connect(m_config, &ClusterConfigView::changeRequested, this,
@@ -122,13 +122,13 @@ QTabWidget* ClusterPage::createTabs() {
 
 QWidget* ClusterPage::createRecordings() {
     auto* out = new QWidget;
-    auto* hint = muted(new ElidedLabel);
+    auto* hint = ui::muted(new ui::ElidedLabel);
     hint->setText(
         tr("Double-click a file to open it. The oldest history files are deleted; saved recordings are kept."));
     m_recordings->setAccessibleName(tr("Recordings"));
-    vbox(out, {0, 8, 0, 0}, {hbox({m_record, {hint, 1}}), {m_recordings, 1}});
+    ui::vbox(out, {0, 8, 0, 0}, {ui::hbox({m_record, {hint, 1}}), {m_recordings, 1}});
     connect(m_record, &QPushButton::clicked, this, [this] {
-        const QString folder = Cluster(m_details.directory).recordingsDirectory();
+        const QString folder = cluster::Cluster(m_details.directory).recordingsDirectory();
         QDir().mkdir(folder);
         request(u"record"_s, {folder + QDateTime::currentDateTime().toString(u"/yyyy-MM-dd-HHmmss") + u".qsrec"_s});
     });
@@ -143,14 +143,15 @@ void ClusterPage::request(const QString& action, const QStringList& arguments) {
 }
 
 bool ClusterPage::canRestartRolling() const {
-    return allowsRollingRestart(m_details.status.report, m_details.servers.membership);
+    return backend::allowsRollingRestart(m_details.status.report, m_details.servers.membership);
 }
 
 void ClusterPage::setRunsInBackground(bool on) {
     setKeepsClustersRunning(on);
-    if (m_details.status.state != Cluster::State::Running) return;
-    if (const auto error = Cluster(m_details.directory).setOwner(on ? 0 : QCoreApplication::applicationPid()).failure())
-        showWarning(this, tr("Not saved"), translated(*error));
+    if (m_details.status.state != cluster::Cluster::State::Running) return;
+    if (const auto error =
+            cluster::Cluster(m_details.directory).setOwner(on ? 0 : QCoreApplication::applicationPid()).failure())
+        ui::showWarning(this, tr("Not saved"), model::translated(*error));
 }
 
 void ClusterPage::confirmRemove() {
@@ -168,11 +169,11 @@ void ClusterPage::confirm(const QString& title, const QString& text, const QStri
     box->setObjectName(u"confirmRemoveCluster"_s);
     connect(box->addButton(tr("&Remove"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
             [this, command] { emit commandRequested(command); });
-    openConfirmation(box);
+    ui::openConfirmation(box);
 }
 
 void ClusterPage::reset(const QString& name) {
-    m_logs->reset(Cluster::rootDirectory() + u'/' + name);
+    m_logs->reset(cluster::Cluster::rootDirectory() + u'/' + name);
     ClusterDetails empty;
     empty.status.name = name;
     empty.isBusy = true;  // disables the actions
@@ -185,7 +186,7 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
         m_recordings->addItems(details.recordings);
     }
     const ServersReport& report = details.status.report;
-    const bool isRunning = details.status.state == Cluster::State::Running;
+    const bool isRunning = details.status.state == cluster::Cluster::State::Running;
     const bool isBusy = details.isBusy;
     m_title->setText(details.status.name);
     QStringList summary{clusterStateText(details.status), protocolTitle(details.status)};
@@ -204,7 +205,7 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
     m_background->setChecked(isRunning ? details.ownerPid != QCoreApplication::applicationPid()
                                        : keepsClustersRunning());
     const QString fixedReason =
-        isRunning ? translated(details.servers.fixedMembershipReason()) : tr("The cluster is not running.");
+        isRunning ? model::translated(details.servers.fixedMembershipReason()) : tr("The cluster is not running.");
     m_add->setEnabled(!isBusy && fixedReason.isEmpty());
     m_add->setToolTip(fixedReason);
     m_servers->setStatus(details.status, isBusy, fixedReason);
@@ -216,7 +217,7 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
 
 void ClusterPage::updateBanner() {
     const ServersReport& report = m_details.status.report;
-    const RestartProgress& progress = m_details.progress;
+    const cluster::RestartProgress& progress = m_details.progress;
     QString text;
     QString button;
     if (progress.total > 0) {
@@ -226,7 +227,7 @@ void ClusterPage::updateBanner() {
                    .arg(progress.total);
         button = tr("Cancel");
     } else if (m_details.status.error) {
-        text = translated(*m_details.status.error);
+        text = model::translated(*m_details.status.error);
     } else if (const auto broken = std::ranges::find_if_not(report.servers, &QString::isEmpty, &ServerStatus::problem);
                broken != report.servers.end()) {
         text = tr("Server %1 cannot start: %2").arg(broken->id.value).arg(broken->problem);
@@ -250,12 +251,12 @@ void ClusterPage::updateBanner() {
 }
 
 void ClusterPage::updatePrometheusHint() {
-    const QStringList urls = m_details.servers.urls(&ServerEntry::metricsUrl);
+    const QStringList urls = m_details.servers.urls(&backend::ServerEntry::metricsUrl);
     m_prometheus->setVisible(!m_details.status.isApache || !urls.isEmpty());
     m_prometheus->setText(urls.isEmpty() ? tr("To enable Prometheus metrics, set metricsProvider.httpPort=7000.")
                                          : tr("Prometheus: %1").arg(urls.join(u"  ")));
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_cluster_page.cpp"

@@ -11,14 +11,17 @@ class QListWidget;
 class QProgressBar;
 class QTabWidget;
 
-namespace qs::app {
+namespace qs::ui {
+class CodeSnippetBox;
+class Label;
+class PageButton;
+}  // namespace qs::ui
+
+namespace qs::workspaces {
 
 class ClusterConfigView;
 class ClusterLogView;
 class ClusterServerTable;
-class CodeSnippetBox;
-class Label;
-class PageButton;
 
 class ClusterPage : public QWidget {
     Q_OBJECT
@@ -32,7 +35,7 @@ public:
 signals:
     /// Requests a `quorumscope cluster` command.
     void commandRequested(const QStringList& arguments);
-    void startRequested(const qs::app::ClusterStatus& cluster);
+    void startRequested(const qs::cluster::ClusterStatus& cluster);
     void openRequested(const QString& name);
     void recordingRequested(const QString& file);
 
@@ -51,26 +54,26 @@ private:
     void updatePrometheusHint();
 
     ClusterDetails m_details;
-    Label* m_title;
-    Label* m_summary;
-    PageButton* m_startStop;
-    PageButton* m_rolling;
-    PageButton* m_add;
-    PageButton* m_remove;
-    PageButton* m_open;
-    CodeSnippetBox* m_address;
+    ui::Label* m_title;
+    ui::Label* m_summary;
+    ui::PageButton* m_startStop;
+    ui::PageButton* m_rolling;
+    ui::PageButton* m_add;
+    ui::PageButton* m_remove;
+    ui::PageButton* m_open;
+    ui::CodeSnippetBox* m_address;
     QCheckBox* m_background;
     /// Shows the progress of a rolling restart, an error, or that the configuration needs a restart.
     QWidget* m_banner = nullptr;
-    Label* m_bannerText;
+    ui::Label* m_bannerText;
     QProgressBar* m_progress;
-    PageButton* m_bannerButton;
+    ui::PageButton* m_bannerButton;
     ClusterServerTable* m_servers;
     ClusterLogView* m_logs;
     ClusterConfigView* m_config;
-    ElidedLabel* m_prometheus;
+    ui::ElidedLabel* m_prometheus;
     QListWidget* m_recordings;
-    PageButton* m_record;
+    ui::PageButton* m_record;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -10,7 +10,7 @@
 #include "app/common/plain_text.h"
 #include "app/process/command_error.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -20,7 +20,7 @@ namespace {
 QByteArray takeSecrets(QStringList& arguments) {
     QByteArray out;
     for (QString& argument : arguments)
-        if (argument.contains(u'=') && isSecretSetting(argument))
+        if (argument.contains(u'=') && cluster::isSecretSetting(argument))
             out += std::exchange(argument, u"-"_s).toUtf8() + '\n';
     return out;
 }
@@ -33,7 +33,7 @@ void runClusterProcess(const QStringList& arguments, QObject* context,
     QObject::connect(process, &QProcess::finished, context, [process, done](int code, QProcess::ExitStatus status) {
         if (status == QProcess::NormalExit && code == 0)
             return done(true, QString::fromUtf8(process->readAllStandardOutput()).trimmed());
-        const QString error = readStructuredError(*process);
+        const QString error = process::readStructuredError(*process);
         done(false, error.isEmpty() ? process->errorString() : error);
     });
     QObject::connect(process, &QProcess::errorOccurred, context, [process, done](QProcess::ProcessError error) {
@@ -49,8 +49,8 @@ void runClusterProcess(const QStringList& arguments, QObject* context,
     });
     QStringList all = QStringList{u"cluster"_s, arguments.first()} + languageArguments() + arguments.mid(1);
     const QByteArray secrets = takeSecrets(all);
-    requestStructuredError(*process);
-    process->start(quorumscopeProgramPath(), all);
+    process::requestStructuredError(*process);
+    process->start(cluster::quorumscopeProgramPath(), all);
     if (!secrets.isEmpty()) process->write(secrets);
     process->closeWriteChannel();
 }
@@ -76,4 +76,4 @@ QStringList clusterStartArguments(const QString& name) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

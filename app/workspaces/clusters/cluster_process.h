@@ -6,7 +6,7 @@
 #include <QStringList>
 #include <functional>
 
-namespace qs::app {
+namespace qs::workspaces {
 
 /// Runs the command in the background. `arguments` follow the word "cluster". `done` receives the command's output, or
 /// its error message, unless `context` has been deleted. The command then still runs to its end.
@@ -21,4 +21,4 @@ void setKeepsClustersRunning(bool on);
 /// Returns the arguments that start the cluster from this window.
 QStringList clusterStartArguments(const QString& name);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

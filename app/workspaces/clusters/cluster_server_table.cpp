@@ -12,7 +12,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/views/common/message_style.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -23,16 +23,19 @@ class BadgeDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        const QRect box = QStyle::alignedRect(option.direction, Qt::AlignCenter, {scaled(22), scaled(22)}, option.rect);
-        paintNodeBadge(*painter, box, index.data().toString(), index.data(Qt::ForegroundRole).value<QBrush>().color(),
-                       themeOf(option.palette));
+        const QRect box =
+            QStyle::alignedRect(option.direction, Qt::AlignCenter, {ui::scaled(22), ui::scaled(22)}, option.rect);
+        views::paintNodeBadge(*painter, box, index.data().toString(),
+                              index.data(Qt::ForegroundRole).value<QBrush>().color(), ui::themeOf(option.palette));
     }
 };
 
-QString serverStateText(const ServerStatus& server, const ClusterStatus& cluster) {
+QString serverStateText(const ServerStatus& server, const cluster::ClusterStatus& cluster) {
     if (server.pid == 0) {
-        if (cluster.error && cluster.state == Cluster::State::Running) return ClusterServerTable::tr("Unknown");
-        if (server.hasCrashed || cluster.state == Cluster::State::Crashed) return ClusterServerTable::tr("Crashed");
+        if (cluster.error && cluster.state == cluster::Cluster::State::Running)
+            return ClusterServerTable::tr("Unknown");
+        if (server.hasCrashed || cluster.state == cluster::Cluster::State::Crashed)
+            return ClusterServerTable::tr("Crashed");
         return ClusterServerTable::tr("Stopped");
     }
 
@@ -56,7 +59,7 @@ QColor serverStateColor(const ServerStatus& server, const Theme& theme) {
 
 QColor serverRoleColor(const ServerStatus& server, const Theme& theme) {
     if (server.hasCrashed) return theme.statusError;
-    return server.isFrozen ? theme.frozenNode : colorOf(server.role, theme);
+    return server.isFrozen ? theme.frozenNode : views::colorOf(server.role, theme);
 }
 
 }  // namespace
@@ -69,7 +72,7 @@ ClusterServerTable::ClusterServerTable(QWidget* parent) : QTableWidget(0, Action
     horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     horizontalHeader()->setStretchLastSection(true);
     setItemDelegateForColumn(Id, new BadgeDelegate(this));
-    setUpPlainTable(*this, NoSelection);
+    ui::setUpPlainTable(*this, NoSelection);
     setEditTriggers(NoEditTriggers);
     setFocusPolicy(Qt::NoFocus);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
@@ -78,14 +81,14 @@ ClusterServerTable::ClusterServerTable(QWidget* parent) : QTableWidget(0, Action
 /// The widths are fixed, so that the buttons do not move when a value changes. A narrow table omits some columns.
 void ClusterServerTable::fitColumns() {
     constexpr std::array Widths{32, 104, 96, 56, 68, 76, 96, 68, 84, 284};
-    int excess = scaled(std::reduce(Widths.begin(), Widths.end())) - viewport()->width();
+    int excess = ui::scaled(std::reduce(Widths.begin(), Widths.end())) - viewport()->width();
     for (const Column column : {Uptime, Memory, Pid, Port, LastZxid}) {
         setColumnHidden(column, excess > 0);
-        excess -= scaled(Widths[column]);
+        excess -= ui::scaled(Widths[column]);
     }
     for (int column = 0; column < Actions; ++column)
-        setColumnWidth(column, scaled(Widths[static_cast<std::size_t>(column)]));
-    verticalHeader()->setDefaultSectionSize(scaled(38));
+        setColumnWidth(column, ui::scaled(Widths[static_cast<std::size_t>(column)]));
+    verticalHeader()->setDefaultSectionSize(ui::scaled(38));
 }
 
 QSize ClusterServerTable::sizeHint() const {
@@ -96,7 +99,7 @@ QSize ClusterServerTable::sizeHint() const {
 }
 
 QSize ClusterServerTable::minimumSizeHint() const {
-    return {0, std::min(sizeHint().height(), scaled(140))};
+    return {0, std::min(sizeHint().height(), ui::scaled(140))};
 }
 
 QStringList ClusterServerTable::cellTexts(const ServerStatus& server) const {
@@ -107,7 +110,7 @@ QStringList ClusterServerTable::cellTexts(const ServerStatus& server) const {
 
     return {id,
             state,
-            toQString(trace::toString(server.role)),
+            model::toQString(trace::toString(server.role)),
             port,
             QString::number(server.pid),
             QString::fromStdString(formatPosition(m_status.report.protocol, Zxid{server.lastZxid})),
@@ -118,10 +121,10 @@ QStringList ClusterServerTable::cellTexts(const ServerStatus& server) const {
 
 QWidget* ClusterServerTable::createButtons(int row) {
     auto* out = new QWidget;
-    QHBoxLayout* layout = hbox(out, {2, 2, 2, 2}, {});
+    QHBoxLayout* layout = ui::hbox(out, {2, 2, 2, 2}, {});
     layout->setSpacing(4);
     const auto add = [&](const QString& name, const QString& text, const QString& toolTip, const QStringList& words) {
-        QToolButton* button = makeToolButton(name + QString::number(row + 1), text, toolTip, out);
+        QToolButton* button = ui::makeToolButton(name + QString::number(row + 1), text, toolTip, out);
         button->setAutoRaise(false);
         layout->addWidget(button);
         connect(button, &QToolButton::clicked, this, [this, row, words] {
@@ -133,7 +136,7 @@ QWidget* ClusterServerTable::createButtons(int row) {
     add(u"restartServer"_s, {}, tr("Start the server, after a graceful shutdown if it is running"), {u"restart"_s});
     add(u"stopServer"_s, tr("Stop"), tr("Shut the server down gracefully (SIGTERM)"), {u"stop"_s});
     add(u"killServer"_s, tr("Crash"), tr("Crash the server (SIGKILL)"), {u"exec"_s, u"kill"_s});
-    QToolButton* remove = makeToolButton(u"removeServer"_s + QString::number(row + 1), tr("Remove..."), {}, out);
+    QToolButton* remove = ui::makeToolButton(u"removeServer"_s + QString::number(row + 1), tr("Remove..."), {}, out);
     remove->setAutoRaise(false);
     layout->addWidget(remove);
     connect(remove, &QToolButton::clicked, this,
@@ -142,9 +145,9 @@ QWidget* ClusterServerTable::createButtons(int row) {
     return out;
 }
 
-void ClusterServerTable::setStatus(const ClusterStatus& status, bool isBusy, const QString& fixedReason) {
+void ClusterServerTable::setStatus(const cluster::ClusterStatus& status, bool isBusy, const QString& fixedReason) {
     m_status = status;
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     const int oldCount = rowCount();
     setRowCount(static_cast<int>(status.report.servers.size()));
     for (int row = 0; row < rowCount(); ++row) {
@@ -158,11 +161,11 @@ void ClusterServerTable::setStatus(const ClusterStatus& status, bool isBusy, con
         item(row, State)->setForeground(serverStateColor(server, theme));
         for (const Column column : {Id, Role})
             item(row, column)->setForeground(serverRoleColor(server, theme));
-        item(row, Role)->setFont(uiFont(FontSize::Table, server.role == trace::Role::Leading));
+        item(row, Role)->setFont(ui::uiFont(ui::FontSize::Table, server.role == trace::Role::Leading));
         const auto buttons = cellWidget(row, Actions)->findChildren<QToolButton*>();
         buttons[0]->setText(server.pid == 0 ? tr("Start") : tr("Restart"));
-        buttons[0]->setMinimumWidth(scaled(70));
-        buttons[0]->setEnabled(status.state == Cluster::State::Running && !isBusy);
+        buttons[0]->setMinimumWidth(ui::scaled(70));
+        buttons[0]->setEnabled(status.state == cluster::Cluster::State::Running && !isBusy);
         buttons[1]->setEnabled(server.pid != 0 && !isBusy);
         buttons[2]->setEnabled(server.pid != 0);
         buttons[3]->setEnabled(fixedReason.isEmpty() && !isBusy);
@@ -173,6 +176,6 @@ void ClusterServerTable::setStatus(const ClusterStatus& status, bool isBusy, con
     updateGeometry();
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_cluster_server_table.cpp"

@@ -5,7 +5,7 @@
 
 #include "app/cluster/daemon/daemon_connection.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class ClusterServerTable : public QTableWidget {
     Q_OBJECT
@@ -16,7 +16,7 @@ public:
 
     /// While `isBusy` is set, another command is changing the cluster, and only faults can be injected.
     /// `fixedReason` says why no server can be removed, and is empty if one can.
-    void setStatus(const ClusterStatus& status, bool isBusy, const QString& fixedReason);
+    void setStatus(const cluster::ClusterStatus& status, bool isBusy, const QString& fixedReason);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
@@ -30,7 +30,7 @@ private:
     QWidget* createButtons(int row);
     void fitColumns();
 
-    ClusterStatus m_status;
+    cluster::ClusterStatus m_status;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -13,7 +13,7 @@
 #include "app/workspaces/clusters/cluster_process.h"
 #include "app/workspaces/remote/remote_ensembles.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -31,9 +31,9 @@ ClustersTab::ClustersTab(ClustersHooks hooks, std::shared_ptr<RemoteEnsembles> r
       m_list(new ClusterList),
       m_page(new ClusterPage),
       m_pages(new QStackedWidget),
-      m_connectionTitle(new Label),
-      m_result(named(wrappingLabel(nullptr), u"clusterResult"_s)),
-      m_command(named(new CodeSnippetBox, u"clusterCommand"_s)) {
+      m_connectionTitle(new ui::Label),
+      m_result(ui::named(ui::wrappingLabel(nullptr), u"clusterResult"_s)),
+      m_command(ui::named(new ui::CodeSnippetBox, u"clusterCommand"_s)) {
     setObjectName(u"clustersTab"_s);
     m_pages->addWidget(createEmptyPage());
     m_pages->addWidget(m_page);
@@ -47,11 +47,12 @@ ClustersTab::ClustersTab(ClustersHooks hooks, std::shared_ptr<RemoteEnsembles> r
     auto* right = new QWidget;
     right->setBackgroundRole(QPalette::Base);
     right->setAutoFillBackground(true);
-    QLayout* command = hbox(
-        {new Label(m_command->accessibleName()), {m_command, 1}, m_command->makeCopyButton(tr("Copy the command"))});
+    QLayout* command = ui::hbox({new ui::Label(m_command->accessibleName()),
+                                 {m_command, 1},
+                                 m_command->makeCopyButton(tr("Copy the command"))});
     command->setContentsMargins(20, 0, 20, 10);
-    vbox(right, NoMargins, {{m_pages, 1}, m_result, command});
-    hbox(this, NoMargins, {sidebar, {right, 1}})->setSpacing(0);
+    ui::vbox(right, ui::NoMargins, {{m_pages, 1}, m_result, command});
+    ui::hbox(this, ui::NoMargins, {sidebar, {right, 1}})->setSpacing(0);
     setFocusProxy(m_list);
     connect(m_monitor, &ClusterMonitor::clustersRead, m_list, &ClusterList::setClusters);
     connect(m_monitor, &ClusterMonitor::detailsRead, m_page, &ClusterPage::setDetails);
@@ -88,40 +89,42 @@ void ClustersTab::showConnectionPage() {
 }
 
 QWidget* ClustersTab::createSidebar() {
-    auto* create = named(new QPushButton(tr("New cluster...")), u"newCluster"_s);
+    auto* create = ui::named(new QPushButton(tr("New cluster...")), u"newCluster"_s);
     connect(create, &QPushButton::clicked, this, m_hooks.promptForNewCluster);
-    auto* remote = named(new QPushButton(tr("Connect...")), u"newConnection"_s);
+    auto* remote = ui::named(new QPushButton(tr("Connect...")), u"newConnection"_s);
     connect(remote, &QPushButton::clicked, this, [this] { m_remotes->showConnectDialog(window()); });
     auto* out = new QWidget;
-    const auto fitWidth = [out] { out->setFixedWidth(scaled(256)); };
+    const auto fitWidth = [out] { out->setFixedWidth(ui::scaled(256)); };
     fitWidth();
-    onFontChange(out, fitWidth);
-    vbox(out, {8, 4, 8, 10}, {{m_list, 1}, hbox({create, remote})});
+    ui::onFontChange(out, fitWidth);
+    ui::vbox(out, {8, 4, 8, 10}, {{m_list, 1}, ui::hbox({create, remote})});
     return out;
 }
 
 QWidget* ClustersTab::createEmptyPage() {
-    return makeUnavailablePage({tr("No clusters yet"),
-                                tr("A local cluster is a set of server processes on this computer. It keeps its data, "
-                                   "and any ZooKeeper client can connect to it."),
-                                tr("New cluster..."), u"firstCluster"_s},
-                               m_hooks.promptForNewCluster);
+    return ui::makeUnavailablePage(
+        {tr("No clusters yet"),
+         tr("A local cluster is a set of server processes on this computer. It keeps its data, "
+            "and any ZooKeeper client can connect to it."),
+         tr("New cluster..."), u"firstCluster"_s},
+        m_hooks.promptForNewCluster);
 }
 
 QWidget* ClustersTab::createConnectionPage() {
-    m_connectionTitle->setFont(uiFont(FontSize::Heading, true));
-    auto* open = named(new QPushButton(tr("Connect")), u"openConnection"_s);
+    m_connectionTitle->setFont(ui::uiFont(ui::FontSize::Heading, true));
+    auto* open = ui::named(new QPushButton(tr("Connect")), u"openConnection"_s);
     open->setDefault(true);
     connect(open, &QPushButton::clicked, this, [this] { m_remotes->connectTo(m_address, window()); });
-    auto* forget = named(new QPushButton(tr("Forget")), u"forgetConnection"_s);
+    auto* forget = ui::named(new QPushButton(tr("Forget")), u"forgetConnection"_s);
     connect(forget, &QPushButton::clicked, this, [this] {
-        forgetConnection(m_address);
+        client::forgetConnection(m_address);
         m_monitor->poll();
     });
     auto* out = new QWidget;
-    vbox(out, {20, 12, 20, 8},
-         {hbox({{m_connectionTitle, 1}, forget, open}),
-          wrappingLabel(tr("Not connected. The connection is read-only until you allow changes."), out), Spacer{1}});
+    ui::vbox(out, {20, 12, 20, 8},
+             {ui::hbox({{m_connectionTitle, 1}, forget, open}),
+              ui::wrappingLabel(tr("Not connected. The connection is read-only until you allow changes."), out),
+              ui::Spacer{1}});
     return out;
 }
 
@@ -141,11 +144,11 @@ void ClustersTab::onSelected(const QString& cluster, const QString& address) {
         m_command->setPlainText(clusterCommandLine({u"status"_s, cluster}));
     }
 
-    m_connectionTitle->setText(address.isEmpty() ? QString() : connectionFor(address).title());
+    m_connectionTitle->setText(address.isEmpty() ? QString() : client::connectionFor(address).title());
     m_result->hide();
 }
 
-void ClustersTab::start(const ClusterStatus& cluster) {
+void ClustersTab::start(const cluster::ClusterStatus& cluster) {
     // If the simulator holds the cluster's ports, the cluster must replace it.
     const std::set<quint16> held = m_hooks.simulatorPorts();
     if (std::ranges::any_of(cluster.report.servers,
@@ -167,13 +170,13 @@ void ClustersTab::run(const QStringList& arguments) {
 
 void ClustersTab::showResult(bool ok, const QString& message) {
     QPalette colors = palette();
-    if (!ok) colors.setColor(QPalette::Text, themeOf(colors).statusError);
+    if (!ok) colors.setColor(QPalette::Text, ui::themeOf(colors).statusError);
     m_result->setForegroundRole(QPalette::Text);
     m_result->setPalette(colors);
     m_result->setText(ok ? message : tr("Failed: %1").arg(message));
     m_result->show();
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_clusters_tab.cpp"

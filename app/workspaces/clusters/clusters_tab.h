@@ -10,12 +10,15 @@
 
 class QStackedWidget;
 
-namespace qs::app {
+namespace qs::ui {
+class CodeSnippetBox;
+class Label;
+}  // namespace qs::ui
+
+namespace qs::workspaces {
 
 class ClusterList;
 class ClusterPage;
-class CodeSnippetBox;
-class Label;
 class RemoteEnsembles;
 
 /// What the tab needs from the main window.
@@ -45,7 +48,7 @@ private:
     QWidget* createEmptyPage();
     void onSelected(const QString& cluster, const QString& address);
     void showConnectionPage();
-    void start(const ClusterStatus& cluster);
+    void start(const cluster::ClusterStatus& cluster);
     void run(const QStringList& arguments);
     void showResult(bool ok, const QString& message);
 
@@ -55,10 +58,10 @@ private:
     ClusterList* m_list;
     ClusterPage* m_page;
     QStackedWidget* m_pages;
-    Label* m_connectionTitle;
-    Label* m_result;  ///< The output or the error of the last command.
-    CodeSnippetBox* m_command;
+    ui::Label* m_connectionTitle;
+    ui::Label* m_result;  ///< The output or the error of the last command.
+    ui::CodeSnippetBox* m_command;
     QString m_address;  ///< The selected connection, or empty.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

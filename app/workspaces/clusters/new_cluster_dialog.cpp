@@ -21,7 +21,7 @@
 #include "engine/server/control/apache_installation.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -38,14 +38,14 @@ QString folderIn(const QLineEdit& field) {
 }
 
 QSpinBox* createSpinBox(const QString& name, const simulator::Bounds<int>& range, int value) {
-    auto* box = named(new QSpinBox, name);
+    auto* box = ui::named(new QSpinBox, name);
     box->setRange(range.min, range.max);
     box->setValue(value);
     return box;
 }
 
 QString unusedClusterName() {
-    const QStringList taken = Cluster::names();
+    const QStringList taken = cluster::Cluster::names();
     QString out = u"dev"_s;
     for (int number = 2; taken.contains(out); ++number)
         out = u"dev-%1"_s.arg(number);
@@ -57,25 +57,27 @@ QString unusedClusterName() {
 NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> closing, QWidget* parent)
     : QDialog(parent),
       m_closing(std::move(closing)),
-      m_name(named(new QLineEdit(unusedClusterName()), u"clusterName"_s)),
-      m_protocol(named(new QComboBox, u"clusterProtocol"_s)),
-      m_apacheHome(named(new QLineEdit(QString::fromStdString(control::defaultApacheHome())), u"clusterApacheHome"_s)),
-      m_voters(createSpinBox(u"clusterVoters"_s, simulator::bounds::VoterCountRange, ClusterPlan{}.voters)),
+      m_name(ui::named(new QLineEdit(unusedClusterName()), u"clusterName"_s)),
+      m_protocol(ui::named(new QComboBox, u"clusterProtocol"_s)),
+      m_apacheHome(
+          ui::named(new QLineEdit(QString::fromStdString(control::defaultApacheHome())), u"clusterApacheHome"_s)),
+      m_voters(createSpinBox(u"clusterVoters"_s, simulator::bounds::VoterCountRange, cluster::ClusterPlan{}.voters)),
       m_observers(createSpinBox(u"clusterObservers"_s, simulator::bounds::ObserverCountRange, 0)),
-      m_port(createSpinBox(u"clusterPort"_s, {1, MaxPort},
-                           std::max(preferredPort, Cluster::suggestPort(m_voters->value(), preferredPort, m_closing)))),
-      m_settings(named(new QPlainTextEdit, u"clusterSettings"_s)),
-      m_production(named(new QCheckBox(tr("Production t&imeouts")), u"clusterProduction"_s)),
-      m_backup(named(new QLineEdit, u"clusterBackup"_s)),
-      m_backupZxid(named(new QLineEdit, u"clusterBackupZxid"_s)),
-      m_existing(named(new QLineEdit, u"clusterExisting"_s)),
-      m_background(named(new QCheckBox(tr("&Keep running when this window closes")), u"clusterKeep"_s)),
-      m_command(named(new CodeSnippetBox, u"newClusterCommand"_s)),
-      m_error(named(new WrappedLabel, u"newClusterError"_s)) {
+      m_port(createSpinBox(
+          u"clusterPort"_s, {1, MaxPort},
+          std::max(preferredPort, cluster::Cluster::suggestPort(m_voters->value(), preferredPort, m_closing)))),
+      m_settings(ui::named(new QPlainTextEdit, u"clusterSettings"_s)),
+      m_production(ui::named(new QCheckBox(tr("Production t&imeouts")), u"clusterProduction"_s)),
+      m_backup(ui::named(new QLineEdit, u"clusterBackup"_s)),
+      m_backupZxid(ui::named(new QLineEdit, u"clusterBackupZxid"_s)),
+      m_existing(ui::named(new QLineEdit, u"clusterExisting"_s)),
+      m_background(ui::named(new QCheckBox(tr("&Keep running when this window closes")), u"clusterKeep"_s)),
+      m_command(ui::named(new ui::CodeSnippetBox, u"newClusterCommand"_s)),
+      m_error(ui::named(new ui::WrappedLabel, u"newClusterError"_s)) {
     constexpr int SettingLinesShown = 4;
     constexpr int MaxTypedLength = 80;  // above the limit, so that a longer name gets an error message
     setWindowTitle(tr("New local cluster"));
-    setMinimumWidth(scaled(560));
+    setMinimumWidth(ui::scaled(560));
     for (const Protocol each : protocolsWith(&ProtocolTraits::hasLeader))
         m_protocol->addItem(QString::fromUtf8(traitsOf(each).name), QString::fromUtf8(toString(each)));
     m_protocol->addItem(tr("ZAB, with Apache ZooKeeper servers"));
@@ -83,7 +85,7 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
     m_apacheHome->setToolTip(tr("An unpacked binary release of Apache ZooKeeper, or the folder of Debian's package."));
     m_port->setToolTip(tr("The client port of server 1. The other servers use consecutive ports."));
     m_settings->setPlaceholderText(u"maxSessionTimeout=60000"_s);
-    m_settings->setFont(monospaceFont(font()));
+    m_settings->setFont(ui::monospaceFont(font()));
     m_settings->setTabChangesFocus(true);
     m_settings->setFixedHeight(SettingLinesShown * m_settings->fontMetrics().lineSpacing());
     m_production->setToolTip(tr(
@@ -96,7 +98,7 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
     m_name->setMaxLength(MaxTypedLength);
     m_command->setAccessibleName(tr("Equivalent command"));
     QPalette colors = m_error->palette();
-    colors.setColor(QPalette::WindowText, themeOf(colors).statusError);
+    colors.setColor(QPalette::WindowText, ui::themeOf(colors).statusError);
     m_error->setPalette(colors);
     createForm();
     for (QLineEdit* field : {m_name, m_apacheHome, m_backup, m_backupZxid, m_existing})
@@ -136,10 +138,10 @@ void NewClusterDialog::createForm() {
     for (QWidget* field :
          std::initializer_list<QWidget*>{m_name, m_protocol, m_voters, m_observers, m_port, m_settings, m_backupZxid})
         field->setAccessibleName(qobject_cast<QLabel*>(form->labelForField(field))->text().remove(u'&'));
-    QDialogButtonBox* buttons = makeDialogButtons(this);
-    m_create = named(buttons->addButton(tr("Create and &start"), QDialogButtonBox::AcceptRole), u"createCluster"_s);
+    QDialogButtonBox* buttons = ui::makeDialogButtons(this);
+    m_create = ui::named(buttons->addButton(tr("Create and &start"), QDialogButtonBox::AcceptRole), u"createCluster"_s);
     m_create->setDefault(true);
-    vbox(this, {form, m_command, m_error, buttons});
+    ui::vbox(this, {form, m_command, m_error, buttons});
 }
 
 QLayout* NewClusterDialog::withBrowseButton(QLineEdit* field, const QString& buttonText, const QString& title,
@@ -147,9 +149,10 @@ QLayout* NewClusterDialog::withBrowseButton(QLineEdit* field, const QString& but
     auto* browse = new QPushButton(buttonText);
     browse->setAutoDefault(false);
     connect(browse, &QPushButton::clicked, this, [this, field, title, picksFile] {
-        const FileRequest request{
-            .kind = picksFile ? FileRequest::Open : FileRequest::Directory, .title = title, .folder = field->text()};
-        chooseFile(this, request, [field](const QString& path) {
+        const ui::FileRequest request{.kind = picksFile ? ui::FileRequest::Open : ui::FileRequest::Directory,
+                                      .title = title,
+                                      .folder = field->text()};
+        ui::chooseFile(this, request, [field](const QString& path) {
             // A file of a data directory stands for that directory, because a snapshot alone lacks the newest writes.
             const QFileInfo file(path);
             const bool hasLogs =
@@ -157,7 +160,7 @@ QLayout* NewClusterDialog::withBrowseButton(QLineEdit* field, const QString& but
             field->setText(hasLogs ? file.path() : path);
         });
     });
-    return hbox({{field, 1}, browse});
+    return ui::hbox({{field, 1}, browse});
 }
 
 bool NewClusterDialog::usesApache() const {
@@ -188,9 +191,10 @@ QStringList NewClusterDialog::arguments() const {
 }
 
 QString NewClusterDialog::validationError() const {
-    if (QString problem = Cluster::nameError(clusterName()); !problem.isEmpty() || !m_port->isEnabled()) return problem;
+    if (QString problem = cluster::Cluster::nameError(clusterName()); !problem.isEmpty() || !m_port->isEnabled())
+        return problem;
     const int count = m_voters->value() + m_observers->value();
-    const PortBlockResult clients = probePortBlock(static_cast<quint16>(m_port->value()), count, m_closing);
+    const net::PortBlockResult clients = net::probePortBlock(static_cast<quint16>(m_port->value()), count, m_closing);
     if (clients.busyPort == 0) return {};
     if (clients.nextFreePort == 0)
         return tr("Port %1 is in use, and there are not enough free ports above it.").arg(clients.busyPort);
@@ -229,6 +233,6 @@ void NewClusterDialog::accept() {
     });
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_new_cluster_dialog.cpp"

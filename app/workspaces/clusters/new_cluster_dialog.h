@@ -12,10 +12,12 @@ class QPlainTextEdit;
 class QPushButton;
 class QSpinBox;
 
-namespace qs::app {
-
+namespace qs::ui {
 class CodeSnippetBox;
 class WrappedLabel;
+}  // namespace qs::ui
+
+namespace qs::workspaces {
 
 class NewClusterDialog : public QDialog {
     Q_OBJECT
@@ -51,12 +53,12 @@ private:
     QLineEdit* m_backupZxid;
     QLineEdit* m_existing;
     QCheckBox* m_background;
-    CodeSnippetBox* m_command;
-    WrappedLabel* m_error;
+    ui::CodeSnippetBox* m_command;
+    ui::WrappedLabel* m_error;
     QPushButton* m_create = nullptr;
     QFormLayout* m_form = nullptr;
     QLayout* m_apacheRow = nullptr;
     bool m_isCreating = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

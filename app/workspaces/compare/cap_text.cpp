@@ -2,7 +2,7 @@
 
 #include "app/workspaces/compare/compare_text.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -69,4 +69,4 @@ QString latestCapConclusion(const ComparisonState& state) {
                      "CAP is about what a system gives up during a network partition. No partition has occurred.");
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -5,7 +5,7 @@
 
 #include "app/workspaces/compare/comparison_state.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 /// Returns a short explanation of the CAP theorem that defines the terms used in the conclusions.
 QString capTheoremExplanation();
@@ -14,4 +14,4 @@ QString capConclusion(const ComparisonState& state, std::size_t partition);
 /// Returns the conclusion for the most recent partition at the displayed time, or a note that there has been none.
 QString latestCapConclusion(const ComparisonState& state);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

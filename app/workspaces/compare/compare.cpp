@@ -4,10 +4,10 @@
 
 #include "app/workspaces/compare/compare_page.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
-Workspace compareWorkspace(LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
-                           std::function<void(const scenario::Scenario&)> explore) {
+ui::Workspace compareWorkspace(model::LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
+                               std::function<void(const scenario::Scenario&)> explore) {
     const auto createPage = [&live, comparison = std::move(comparison), explore = std::move(explore)] {
         auto* page = new ComparePage(comparison->session(), live);
         QObject::connect(page, &ComparePage::exploreRequested, page, explore);
@@ -16,4 +16,4 @@ Workspace compareWorkspace(LiveStatus& live, std::shared_ptr<SharedComparison> c
     return {QStringLiteral("compare"), ComparePage::tr("Compare"), 4, createPage, {}, false, false};
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -6,11 +6,11 @@
 #include "app/ui/frame/workspace.h"
 #include "app/workspaces/compare/shared_comparison.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 /// Creates the Compare tab's workspace. `live` provides the appearance settings, receives notifications, and must
 /// outlive the workspace. `explore` is called to continue one system's run in the Explore tab.
-Workspace compareWorkspace(LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
-                           std::function<void(const scenario::Scenario&)> explore);
+ui::Workspace compareWorkspace(model::LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
+                               std::function<void(const scenario::Scenario&)> explore);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

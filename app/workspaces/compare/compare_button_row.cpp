@@ -8,7 +8,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/large_button.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -27,14 +27,14 @@ QString faultsDisabledReason(const ComparisonState* state, bool hasStarted) {
 }  // namespace
 
 CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* parent)
-    : ButtonRow(parent),
+    : ui::ButtonRow(parent),
       m_workloadText(
           tr("%1 requests per second per node, %2% reads").arg(load.requestsPerSecond).arg(load.readPercent)),
-      m_start(addLargeButton(Icon::Resume, u"compareStart"_s, tr("Start"))),
-      m_partition(addLargeButton(Icon::Partition, u"compareCut"_s, tr("Partition 3 | 2"))),
-      m_heal(addLargeButton(Icon::Heal, u"compareHeal"_s, tr("Heal"))),
-      m_report(addLargeButton(Icon::File, u"compareReport"_s, tr("Save report..."))),
-      m_open(named(new QPushButton(tr("Open report"), this), u"compareOpenReport"_s)) {
+      m_start(addLargeButton(ui::Icon::Resume, u"compareStart"_s, tr("Start"))),
+      m_partition(addLargeButton(ui::Icon::Partition, u"compareCut"_s, tr("Partition 3 | 2"))),
+      m_heal(addLargeButton(ui::Icon::Heal, u"compareHeal"_s, tr("Heal"))),
+      m_report(addLargeButton(ui::Icon::File, u"compareReport"_s, tr("Save report..."))),
+      m_open(ui::named(new QPushButton(tr("Open report"), this), u"compareOpenReport"_s)) {
     m_heal->setShortcut(QKeySequence(u"Ctrl+Shift+H"_s));  // same shortcut as the Heal action of the main ensemble
     layout()->addWidget(m_report);                         // right-aligned, after the status text
     layout()->addWidget(m_open);
@@ -43,16 +43,17 @@ CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* paren
     connect(m_open, &QPushButton::clicked, this,
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_reportPath)); });
     m_start->reserveWidthFor(tr("Start over"));
-    auto* menu = named(new QMenu(this), u"compareFaults"_s);
+    auto* menu = ui::named(new QMenu(this), u"compareFaults"_s);
     for (const auto& [preset, text] : presetMenuItems()) {
         if (preset == FaultPreset::FlappingLink) menu->addSeparator();
         menu->addAction(text, this, [this, chosen = preset] { emit presetRequested(chosen); });
     }
     m_partition->setMenu(menu);
-    connect(m_start, &LargeButton::clicked, this, &CompareButtonRow::startRequested);
-    connect(m_partition, &LargeButton::clicked, this, [this] { emit presetRequested(FaultPreset::LeaderInMajority); });
-    connect(m_heal, &LargeButton::clicked, this, &CompareButtonRow::healRequested);
-    connect(m_report, &LargeButton::clicked, this, &CompareButtonRow::reportRequested);
+    connect(m_start, &ui::LargeButton::clicked, this, &CompareButtonRow::startRequested);
+    connect(m_partition, &ui::LargeButton::clicked, this,
+            [this] { emit presetRequested(FaultPreset::LeaderInMajority); });
+    connect(m_heal, &ui::LargeButton::clicked, this, &CompareButtonRow::healRequested);
+    connect(m_report, &ui::LargeButton::clicked, this, &CompareButtonRow::reportRequested);
     refresh(nullptr, false);
 }
 
@@ -92,6 +93,6 @@ void CompareButtonRow::refresh(const ComparisonState* state, bool hasStarted) {
     m_heal->setPrimary(hasStarted && !isFinished && hasFaults);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_compare_button_row.cpp"

@@ -6,9 +6,9 @@
 
 class QPushButton;
 
-namespace qs::app {
+namespace qs::workspaces {
 
-class CompareButtonRow : public ButtonRow {
+class CompareButtonRow : public ui::ButtonRow {
     Q_OBJECT
 public:
     explicit CompareButtonRow(const compare::Workload& load, QWidget* parent = nullptr);
@@ -25,18 +25,18 @@ public:
 
 signals:
     void startRequested();
-    void presetRequested(qs::app::FaultPreset preset);
+    void presetRequested(qs::workspaces::FaultPreset preset);
     void healRequested();
     void reportRequested();
 
 private:
     QString m_workloadText;
-    LargeButton* m_start;
-    LargeButton* m_partition;
-    LargeButton* m_heal;
-    LargeButton* m_report;
+    ui::LargeButton* m_start;
+    ui::LargeButton* m_partition;
+    ui::LargeButton* m_heal;
+    ui::LargeButton* m_report;
     QPushButton* m_open;
     QString m_reportPath;  ///< Path of the last saved report, or empty if none has been saved.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

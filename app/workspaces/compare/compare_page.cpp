@@ -25,7 +25,7 @@
 #include "app/workspaces/compare/compare_text.h"
 #include "app/workspaces/compare/compare_timeline.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -76,19 +76,19 @@ std::vector<ComparePane*> createPanes(const compare::ComparisonPlan& plan, QWidg
 
 }  // namespace
 
-ComparePage::ComparePage(ComparisonSession& run, LiveStatus& live, QWidget* parent)
+ComparePage::ComparePage(ComparisonSession& run, model::LiveStatus& live, QWidget* parent)
     : QWidget(parent),
       m_live(live),
       m_run(run),
-      m_pause(new PauseAction(this)),
-      m_why(named(new QAction(lineIcon(Icon::Cause), tr("Why?"), this), u"compareWhy"_s)),
-      m_goLive(named(new QAction(lineIcon(Icon::Forward), tr("Go to live"), this), u"comparePresent"_s)),
+      m_pause(new ui::PauseAction(this)),
+      m_why(ui::named(new QAction(ui::lineIcon(ui::Icon::Cause), tr("Why?"), this), u"compareWhy"_s)),
+      m_goLive(ui::named(new QAction(ui::lineIcon(ui::Icon::Forward), tr("Go to live"), this), u"comparePresent"_s)),
       // Created before the buttons so that the panes come first in the tab order.
       m_panes(createPanes(run.thread.plan(), this)),
-      m_conclusion(named(new ElidedLabel(this), u"compareConclusion"_s)),
-      m_caption(new CaptionBar({nullptr, nullptr, m_why, m_goLive}, this)),
+      m_conclusion(ui::named(new ui::ElidedLabel(this), u"compareConclusion"_s)),
+      m_caption(new ui::CaptionBar({nullptr, nullptr, m_why, m_goLive}, this)),
       m_row(new CompareButtonRow(run.thread.plan().workload, this)),
-      m_playback(new PlaybackControls(u"compare"_s, m_pause, this)),
+      m_playback(new ui::PlaybackControls(u"compare"_s, m_pause, this)),
       m_timeline(new CompareTimeline(this)),
       m_timeBar(createTimeBar()) {
     setObjectName(u"comparePage"_s);
@@ -98,7 +98,8 @@ ComparePage::ComparePage(ComparisonSession& run, LiveStatus& live, QWidget* pare
     panes->setSpacing(1);  // leaves space for the separator line
     for (ComparePane* pane : m_panes)
         panes->addWidget(pane, 1);
-    vbox(this, NoMargins, {{panes, 1}, m_conclusion, m_caption, new ControlBar(m_playback, m_row), m_timeBar})
+    ui::vbox(this, ui::NoMargins,
+             {{panes, 1}, m_conclusion, m_caption, new ui::ControlBar(m_playback, m_row), m_timeBar})
         ->setSpacing(0);
     connect(m_row, &CompareButtonRow::startRequested, this, &ComparePage::start);
     connect(m_row, &CompareButtonRow::presetRequested, this, qOverload<FaultPreset>(&ComparePage::injectFault));
@@ -112,8 +113,8 @@ ComparePage::ComparePage(ComparisonSession& run, LiveStatus& live, QWidget* pare
     connect(&m_pollTimer, &QTimer::timeout, this, &ComparePage::pollState);
     setFocusProxy(m_panes.front()->topologyView());
     refresh();
-    onFontChange(this, [this] { updateHeights(); });
-    onEvent(this, QEvent::Resize, [this] { updateHeights(); });
+    ui::onFontChange(this, [this] { updateHeights(); });
+    ui::onEvent(this, QEvent::Resize, [this] { updateHeights(); });
 }
 
 void ComparePage::connectPane(std::size_t system) {
@@ -186,20 +187,20 @@ QWidget* ComparePage::createTimeBar() {
     out->setAutoFillBackground(true);
     addAction(m_pause);
     m_playback->clockLabel().setToolTip(tr("Virtual time, shared by both systems"));
-    hbox(out, {TimeMargin, 0, 0, 0}, {{m_timeline, 1}});
+    ui::hbox(out, {TimeMargin, 0, 0, 0}, {{m_timeline, 1}});
     return out;
 }
 
 void ComparePage::updateHeights() {
-    const bool isCompact = window()->height() < scaled(CompactHeightThreshold);
+    const bool isCompact = window()->height() < ui::scaled(CompactHeightThreshold);
     for (ComparePane* pane : m_panes)
-        pane->setLayoutMode(isCompact, m_isPresenting || window()->height() < scaled(MinHeightForDetails));
-    m_conclusion->setFont(uiFont(FontSize::Body));
-    m_conclusion->setFixedHeight(scaled(ConclusionHeight));
-    m_timeBar->setVisible(!m_isPresenting || window()->height() >= scaled(MinHeightForTimeBar));
+        pane->setLayoutMode(isCompact, m_isPresenting || window()->height() < ui::scaled(MinHeightForDetails));
+    m_conclusion->setFont(ui::uiFont(ui::FontSize::Body));
+    m_conclusion->setFixedHeight(ui::scaled(ConclusionHeight));
+    m_timeBar->setVisible(!m_isPresenting || window()->height() >= ui::scaled(MinHeightForTimeBar));
     m_playback->setHidden(m_timeBar->isHidden());
-    m_caption->setFixedHeight(scaled(CaptionBar::Height));
-    m_timeBar->setFixedHeight(scaled(CompareTimelineHeight));
+    m_caption->setFixedHeight(ui::scaled(ui::CaptionBar::Height));
+    m_timeBar->setFixedHeight(ui::scaled(CompareTimelineHeight));
 }
 
 void ComparePage::setPresenterMode(bool on) {
@@ -230,7 +231,7 @@ void ComparePage::heal() {
     QStringList recoveryCommands;
     // Cancels faults that are scheduled but not yet active.
     if (m_displayedState->faults.isEmpty()) recoveryCommands << u"heal all"_s;
-    recoveryCommands << toStringList(recoveryCommandsFor(m_displayedState->faults), commandText);
+    recoveryCommands << model::toStringList(views::recoveryCommandsFor(m_displayedState->faults), model::commandText);
     execute(recoveryCommands);
 }
 
@@ -297,19 +298,19 @@ void ComparePage::goLive() {
 }
 
 void ComparePage::showWhyMenu() {
-    auto* menu = named(new QMenu(this), u"compareReasons"_s);
+    auto* menu = ui::named(new QMenu(this), u"compareReasons"_s);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     const auto add = [&](const QString& text, const HistoryCursor& moment) {
         menu->addAction(text, this, [this, moment, text] { showHistory(moment, text); });
     };
     for (const SystemState& system : m_latest->systems) {
-        if (!system.counterexample.empty()) addMenuTitle(*menu, anomalyText(system));
+        if (!system.counterexample.empty()) views::addMenuTitle(*menu, anomalyText(system));
         for (const compare::Operation& op : system.counterexample) {
             const VirtualTime seen = op.outcome == compare::OperationOutcome::Ok ? op.completedAt : op.invokedAt;
             add(operationText(op), {seen, op.key});
         }
         if (!system.lostWrites.empty())
-            addMenuTitle(*menu, tr("%1: most recent lost writes").arg(systemName(system.plan)));
+            views::addMenuTitle(*menu, tr("%1: most recent lost writes").arg(systemName(system.plan)));
         const std::span last =
             std::span(system.lostWrites).last(std::min(system.lostWrites.size(), MaxListedLostWrites));
         const compare::LostWrite* example = exampleLostWrite(system, *m_latest);
@@ -336,12 +337,14 @@ bool ComparePage::warnIfBusy() {
 void ComparePage::saveReport() {
     if (warnIfBusy()) return;
     const QString filter = tr("Web page (*.html);;PDF (*.pdf)");
-    const FileRequest request{FileRequest::Save, tr("Save report"), filter, tr("comparison", "file name") + u".html"_s};
-    chooseFile(this, request, [this](const QString& file) {
+    const ui::FileRequest request{ui::FileRequest::Save, tr("Save report"), filter,
+                                  tr("comparison", "file name") + u".html"_s};
+    ui::chooseFile(this, request, [this](const QString& file) {
         const Result<void> saved = writeReport(file, *m_run.thread.liveState());
-        if (saved.ok() && canReopenChosenFiles()) m_row->setSavedReportPath(file);
-        emit m_live.noticePosted(saved.ok() ? tr("Saved: %1").arg(file)
-                                            : tr("Could not save the report: %1").arg(translated(saved.error())));
+        if (saved.ok() && ui::canReopenChosenFiles()) m_row->setSavedReportPath(file);
+        emit m_live.noticePosted(saved.ok()
+                                     ? tr("Saved: %1").arg(file)
+                                     : tr("Could not save the report: %1").arg(model::translated(saved.error())));
     });
 }
 
@@ -377,7 +380,7 @@ void ComparePage::refresh() {
     m_row->refresh(m_displayedState.get(), m_run.hasStarted);
     if (m_timeBar->isHidden() && isPaused && m_run.hasStarted)
         m_row->setStatusText(tr("Paused. Press Space to resume."));
-    m_pause->setState(isPaused ? PauseAction::State::Paused : PauseAction::State::Running);
+    m_pause->setState(isPaused ? ui::PauseAction::State::Paused : ui::PauseAction::State::Running);
     m_pause->setEnabled(isVisible() && m_run.hasStarted && m_displayedState && !m_displayedState->isFinished);
     m_why->setEnabled(m_latest && std::ranges::any_of(m_latest->systems, [](const SystemState& system) {
                           return !system.counterexample.empty() || !system.lostWrites.empty();
@@ -388,10 +391,11 @@ void ComparePage::refresh() {
     m_conclusion->setToolTip(m_conclusion->text() + u"\n\n"_s + capTheoremExplanation());
     for (std::size_t i = 0; i < m_panes.size() && m_run.hasStarted; ++i)
         if (isReplayPending(i, m_displayedState.get()))
-            return m_caption->setCaption({tr("Please wait."),
-                                          asSentence(tr("%1 is replaying the same run", "a system name")
-                                                         .arg(systemNameInSentence(m_run.thread.plan().systems[i]))),
-                                          {}});
+            return m_caption->setCaption(
+                {tr("Please wait."),
+                 model::asSentence(tr("%1 is replaying the same run", "a system name")
+                                       .arg(systemNameInSentence(m_run.thread.plan().systems[i]))),
+                 {}});
     m_caption->setCaption(comparisonCaption(*m_displayedState, m_run.hasStarted,
                                             m_displayedState->now == m_eventAt ? m_event : QString()));
     m_playback->showTime(m_displayedState->now.us);
@@ -412,12 +416,12 @@ void ComparePage::hideEvent(QHideEvent* event) {
 
 void ComparePage::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     p.fillRect(rect(), theme.surface);
     for (std::size_t i = 1; i < m_panes.size(); ++i)
         p.fillRect(m_panes[i]->x() - 1, 0, 1, m_conclusion->y(), theme.border);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_compare_page.cpp"

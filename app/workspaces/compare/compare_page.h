@@ -13,19 +13,22 @@
 class QAction;
 class QLabel;
 
-namespace qs::app {
-
-class CompareTimeline;
-class ComparePane;
+namespace qs::ui {
 class PauseAction;
 class PlaybackControls;
 class CaptionBar;
+}  // namespace qs::ui
+
+namespace qs::workspaces {
+
+class CompareTimeline;
+class ComparePane;
 
 class ComparePage : public QWidget {
     Q_OBJECT
 public:
     /// `run` and `live` must outlive the page.
-    ComparePage(ComparisonSession& run, LiveStatus& live, QWidget* parent = nullptr);
+    ComparePage(ComparisonSession& run, model::LiveStatus& live, QWidget* parent = nullptr);
 
     /// A single-key shortcut for presenter mode.
     struct PresenterShortcut {
@@ -87,24 +90,24 @@ private:
     void pollState();
     void refresh();
 
-    LiveStatus& m_live;
+    model::LiveStatus& m_live;
     ComparisonSession& m_run;
     ComparisonStatePtr m_displayedState;
     ComparisonStatePtr m_latest;                   ///< The most recently displayed live state.
     VirtualTime m_eventAt = VirtualTime::never();  ///< The time that the user jumped to, or never() while live.
     QString m_event;  ///< Description of the event that the user jumped to, which occurred at m_eventAt.
     bool m_isPresenting = false;
-    PauseAction* m_pause;
+    ui::PauseAction* m_pause;
     QAction* m_why;
     QAction* m_goLive;
     std::vector<ComparePane*> m_panes;
     QLabel* m_conclusion;
-    CaptionBar* m_caption;
+    ui::CaptionBar* m_caption;
     CompareButtonRow* m_row;
-    PlaybackControls* m_playback;
+    ui::PlaybackControls* m_playback;
     CompareTimeline* m_timeline;
     QWidget* m_timeBar;
     QTimer m_pollTimer;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

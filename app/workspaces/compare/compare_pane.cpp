@@ -12,7 +12,7 @@
 #include "app/workspaces/compare/compare_topology_view.h"
 #include "app/workspaces/compare/distance_plots.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -27,37 +27,37 @@ constexpr int BriefMetricRows = 3;
 
 ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     : QWidget(parent),
-      m_name(named(new QToolButton(this), u"comparedSystem"_s)),
-      m_description(muted(new ElidedLabel(this))),
-      m_views(new SegmentedControl(this)),
+      m_name(ui::named(new QToolButton(this), u"comparedSystem"_s)),
+      m_description(ui::muted(new ui::ElidedLabel(this))),
+      m_views(new ui::SegmentedControl(this)),
       m_topologyView(new CompareTopologyView(system.config.membership(), this)),
       m_plots(new DistancePlots(this)),
       m_metrics(new MetricTable(this)) {
     m_name->setMenu(new QMenu(m_name));
     m_name->menu()->setToolTipsVisible(true);
-    openMenuOnPress(*m_name);
+    ui::openMenuOnPress(*m_name);
     m_name->setAutoRaise(true);
     m_name->setFocusPolicy(Qt::TabFocus);
     setSystem(system);
     m_views->addSegment(u"compareNodes"_s, tr("Nodes"));
     m_views->addSegment(u"comparePlots"_s, tr("Distance"),
                         tr("Replace the topology view with plots that show the effect of distance between nodes"));
-    auto* head = hbox({m_name, {m_description, 1}, m_views});
+    auto* head = ui::hbox({m_name, {m_description, 1}, m_views});
     head->setSpacing(12);
-    vbox(this, {PaneMargin, 0, PaneMargin, 0}, {head, {m_topologyView, 1}, {m_plots, 1}, m_metrics})->setSpacing(0);
+    ui::vbox(this, {PaneMargin, 0, PaneMargin, 0}, {head, {m_topologyView, 1}, {m_plots, 1}, m_metrics})->setSpacing(0);
     connect(m_topologyView, &CompareTopologyView::faultRequested, this, &ComparePane::faultRequested);
-    connect(m_views, &SegmentedControl::activated, this, [this](int view) { emit plotsToggled(view == 1); });
+    connect(m_views, &ui::SegmentedControl::activated, this, [this](int view) { emit plotsToggled(view == 1); });
     setPlotsVisible(false);
     setLayoutMode(false, false);
 }
 
 void ComparePane::setLayoutMode(bool isCompact, bool isBrief) {
-    m_name->setFont(uiFont(FontSize::Heading, true));
-    m_description->setFont(uiFont(FontSize::Body));
-    m_name->setFixedHeight(scaled(PaneHeaderHeight));
+    m_name->setFont(ui::uiFont(ui::FontSize::Heading, true));
+    m_description->setFont(ui::uiFont(ui::FontSize::Body));
+    m_name->setFixedHeight(ui::scaled(PaneHeaderHeight));
     m_metrics->setBriefMode(isBrief);
     m_metrics->setFixedHeight((isBrief ? BriefMetricRows : MetricRows) *
-                              scaled(isCompact ? MetricTable::CompactRowHeight : MetricTable::RowHeight));
+                              ui::scaled(isCompact ? MetricTable::CompactRowHeight : MetricTable::RowHeight));
 }
 
 void ComparePane::setSystem(const compare::SystemPlan& system) {
@@ -92,6 +92,6 @@ void ComparePane::showComparison(const ComparisonState& state, std::size_t syste
     m_metrics->setMetrics(metricRowsOf(state.systems[system], state));
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_compare_pane.cpp"

@@ -9,12 +9,15 @@ class QLabel;
 class QMenu;
 class QToolButton;
 
-namespace qs::app {
+namespace qs::ui {
+class SegmentedControl;
+}
+
+namespace qs::workspaces {
 
 class CompareTopologyView;
 class DistancePlots;
 class MetricTable;
-class SegmentedControl;
 
 class ComparePane : public QWidget {
     Q_OBJECT
@@ -42,10 +45,10 @@ signals:
 private:
     QToolButton* m_name;
     QLabel* m_description;
-    SegmentedControl* m_views;
+    ui::SegmentedControl* m_views;
     CompareTopologyView* m_topologyView;
     DistancePlots* m_plots;
     MetricTable* m_metrics;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

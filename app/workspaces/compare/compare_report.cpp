@@ -29,7 +29,7 @@
 #include "engine/base/phrases.h"
 #include "engine/base/printable.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -54,7 +54,7 @@ public:
     }
 
     QString title() const {
-        const QString name = translated(m_state->plan.name);
+        const QString name = model::translated(m_state->plan.name);
         return name.isEmpty() ? tr("Comparison") : name;
     }
 
@@ -84,7 +84,7 @@ private:
     }
 
     QString question() const {
-        const QString text = translated(m_state->plan.question);
+        const QString text = model::translated(m_state->plan.question);
         return text.isEmpty() ? QString() : paragraph(text, "question");
     }
 
@@ -99,7 +99,7 @@ private:
                              .arg(m_state->systems.front().scene.nodes.size())
                              .arg(load.requestsPerSecond)
                              .arg(load.readPercent)
-                             .arg(inSeconds(m_state->now), 0, 'f', 1),
+                             .arg(views::inSeconds(m_state->now), 0, 'f', 1),
                          "muted") +
                (end.isEmpty() ? QString() : paragraph(end));
     }
@@ -162,10 +162,10 @@ private:
         QString rows;
         for (const std::size_t i : nonEmptyPartitions()) {
             const compare::PartitionPeriod& cut = m_state->partitions[i];
-            const QStringList sides = toStringList(cut.sides, nodeListText);
+            const QStringList sides = model::toStringList(cut.sides, model::nodeListText);
             const QString time = tr("%1 to %2 s")
-                                     .arg(inSeconds(cut.startTime), 0, 'f', 1)
-                                     .arg(inSeconds(std::min(cut.endTime, m_state->now)), 0, 'f', 1);
+                                     .arg(views::inSeconds(cut.startTime), 0, 'f', 1)
+                                     .arg(views::inSeconds(std::min(cut.endTime, m_state->now)), 0, 'f', 1);
             rows += u"<tr>"_s + cell(tr("Partition %1").arg(partitionSizesText(cut)),
                                      {tr("nodes %1").arg(sides.join(u" | "_s)), time});
             for (const SystemState& system : m_state->systems)
@@ -225,11 +225,11 @@ private:
         };
         QString out;
         for (const SystemState& system : m_state->systems) {
-            const QStringList operations = toStringList(system.counterexample, operationText);
+            const QStringList operations = model::toStringList(system.counterexample, operationText);
             QStringList lost;
             for (const compare::LostWrite& each : system.lostWrites)
                 lost << lostWriteText(each);
-            out += proof(asSentence(anomalyText(system)), operations) +
+            out += proof(model::asSentence(anomalyText(system)), operations) +
                    proof(tr("%1: most recent lost writes").arg(systemName(system.plan)),
                          lost.mid(std::max<qsizetype>(0, lost.size() - MaxReportedLostWrites)));
         }
@@ -253,8 +253,8 @@ private:
         compare::ComparisonPlan plan = m_state->plan;
         plan.endTime = m_state->now;
         // Drop all translations except the UI language's, so that the plan's text fits the width of a printed page.
-        plan.name = {translated(plan.name).toStdString()};
-        plan.question = {translated(plan.question).toStdString()};
+        plan.name = {model::translated(plan.name).toStdString()};
+        plan.question = {model::translated(plan.question).toStdString()};
         std::erase_if(plan.script,
                       [&plan](const compare::TimedCommand& order) { return order.scheduledTime > plan.endTime; });
         const QString command = u"quorumscope compare FILE"_s;
@@ -283,7 +283,7 @@ private:
                          light.surface);
         palette.setColor(QPalette::Window, light.surface);
         view.setPalette(palette);
-        view.resize(scaled(PageWidth), scaled(height));
+        view.resize(ui::scaled(PageWidth), ui::scaled(height));
         QPixmap pixmap(view.size() * PixelRatio);
         pixmap.setDevicePixelRatio(PixelRatio);
         pixmap.fill(light.surface);
@@ -377,4 +377,4 @@ Result<void> runAndWriteReport(const QString& comparison, const QString& report)
     return writeReport(report, *run.buildState());
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -4,7 +4,7 @@
 
 #include "app/workspaces/compare/comparison_state.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 /// Returns the report as HTML with embedded images.
 QString reportHtml(const ComparisonState& state);
@@ -13,4 +13,4 @@ Result<void> writeReport(const QString& file, const ComparisonState& state);
 /// Runs a comparison file to the end and writes its report.
 Result<void> runAndWriteReport(const QString& comparison, const QString& report);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

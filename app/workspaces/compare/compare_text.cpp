@@ -6,7 +6,7 @@
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -193,10 +193,10 @@ MetricRow lostWritesRow(const SystemState& system, const ComparisonState& state)
         out.details = CompareText::tr("will be lost when the partition heals");
     } else if (const compare::LostWrite* last = exampleLostWrite(system, state)) {
         const QString text = shortLostWritePattern(*last);
-        out.details = text.arg(last->write.key).arg(toQString(last->write.value)).arg(last->write.node.value);
-        if (!last->replacedBy.empty()) out.details = out.details.arg(toQString(last->replacedBy));
+        out.details = text.arg(last->write.key).arg(model::toQString(last->write.value)).arg(last->write.node.value);
+        if (!last->replacedBy.empty()) out.details = out.details.arg(model::toQString(last->replacedBy));
     } else if (metrics.siblingMergeCount > 0 && !metrics.lastMergedSiblings.empty()) {
-        const QStringList values = toStringList(metrics.lastMergedSiblings);
+        const QStringList values = model::toStringList(metrics.lastMergedSiblings);
         out.details = CompareText::tr("clients read siblings %n time(s), e.g. %1", nullptr,
                                       static_cast<int>(metrics.siblingMergeCount))
                           .arg(values.join(u" | "_s));
@@ -307,7 +307,7 @@ QString lossAfterHealing(const SystemState& system) {
 
 /// Returns true if all active faults are link delays.
 bool hasOnlyDelayFaults(const ComparisonState& state) {
-    return !state.faults.isEmpty() && std::ranges::all_of(state.faults, [](const ActiveFault& fault) {
+    return !state.faults.isEmpty() && std::ranges::all_of(state.faults, [](const views::ActiveFault& fault) {
         return command::clears(fault.recoveryCommand, FaultKind::Delay);
     });
 }
@@ -323,7 +323,7 @@ QString joinClauses(const ComparisonState& state, QString (*part)(const SystemSt
 }
 
 QString joinAsSentence(const ComparisonState& state, QString (*part)(const SystemState&)) {
-    return asSentence(joinClauses(state, part));
+    return model::asSentence(joinClauses(state, part));
 }
 
 /// Describes the lost writes, regardless of their cause. If no writes were lost, describes the write latency instead.
@@ -355,15 +355,15 @@ QString recentAvailabilitySentence(const ComparisonState& state) {
     const QString clauses =
         isFullyAvailable ? CompareText::tr("both systems were fully available") : joinClauses(state, recentClause);
     if (clauses.isEmpty()) return CompareText::tr("Waiting for responses.");
-    return asSentence(recentPeriodPattern(state).arg(clauses));
+    return model::asSentence(recentPeriodPattern(state).arg(clauses));
 }
 
 /// Describes one lost write, or returns an empty string if none was lost.
 QString lostWriteExample(const ComparisonState& state) {
     for (const SystemState& system : state.systems)
         if (const compare::LostWrite* last = exampleLostWrite(system, state))
-            return asSentence(CompareText::tr("for example, %1", "a lost write").arg(lostWriteText(*last))) + u' ' +
-                   CompareText::tr("Click \"Why?\" to go to that write.");
+            return model::asSentence(CompareText::tr("for example, %1", "a lost write").arg(lostWriteText(*last))) +
+                   u' ' + CompareText::tr("Click \"Why?\" to go to that write.");
     return {};
 }
 
@@ -389,8 +389,8 @@ QString anomalyPattern(const SystemState& system) {
 }  // namespace
 
 QString nodesText(const NodeSet& nodes) {
-    return nodes.size() == 1 ? CompareText::tr("node %1").arg(nodeListPhrase(nodes))
-                             : CompareText::tr("nodes %1").arg(nodeListPhrase(nodes));
+    return nodes.size() == 1 ? CompareText::tr("node %1").arg(model::nodeListPhrase(nodes))
+                             : CompareText::tr("nodes %1").arg(model::nodeListPhrase(nodes));
 }
 
 const compare::LostWrite* exampleLostWrite(const SystemState& system, const ComparisonState& state) {
@@ -411,8 +411,8 @@ const compare::LostWrite* exampleLostWrite(const SystemState& system, const Comp
 
 QString lostWriteText(const compare::LostWrite& lost) {
     const QString what = lostWritePattern(lost);
-    const QString text = what.arg(lost.write.key).arg(toQString(lost.write.value)).arg(lost.write.node.value);
-    return lost.replacedBy.empty() ? text : text.arg(toQString(lost.replacedBy));
+    const QString text = what.arg(lost.write.key).arg(model::toQString(lost.write.value)).arg(lost.write.node.value);
+    return lost.replacedBy.empty() ? text : text.arg(model::toQString(lost.replacedBy));
 }
 
 QString partitionSizesText(const compare::PartitionPeriod& cut) {
@@ -421,7 +421,7 @@ QString partitionSizesText(const compare::PartitionPeriod& cut) {
     for (const NodeSet& side : cut.sides)
         sizes.push_back(side.size());
     std::ranges::sort(sizes, std::greater());
-    return toStringList(sizes, [](int size) { return QString::number(size); }).join(QStringLiteral(" | "));
+    return model::toStringList(sizes, [](int size) { return QString::number(size); }).join(QStringLiteral(" | "));
 }
 
 std::vector<MetricRow> metricRowsOf(const SystemState& system, const ComparisonState& state) {
@@ -462,14 +462,14 @@ QString availabilityText(const AvailabilitySpan& span, int servers) {
 
 QString runSummary(const SystemState& system) {
     QStringList out{
-        asSentence(availabilityClause(system, system.metrics.overallAvailability)),
-        asSentence(CompareText::tr("observed consistency: %1 (%2)", "consistency model, explanation")
-                       .arg(consistencyRow(system.metrics).value, consistencyRow(system.metrics).details)),
+        model::asSentence(availabilityClause(system, system.metrics.overallAvailability)),
+        model::asSentence(CompareText::tr("observed consistency: %1 (%2)", "consistency model, explanation")
+                              .arg(consistencyRow(system.metrics).value, consistencyRow(system.metrics).details)),
         system.metrics.lostWriteCounts.countExcludingConcurrent() == 0 && system.metrics.atRiskWriteCount > 0
             ? QString()
-            : asSentence(lossClause(system)),
-        system.metrics.atRiskWriteCount > 0 ? asSentence(atRiskClause(system)) : QString(),
-        asSentence(writeLatencyClause(system))};
+            : model::asSentence(lossClause(system)),
+        system.metrics.atRiskWriteCount > 0 ? model::asSentence(atRiskClause(system)) : QString(),
+        model::asSentence(writeLatencyClause(system))};
     out.removeAll(QString());
     return joinSentences(out);
 }
@@ -490,7 +490,7 @@ QString activeFaultText(const ComparisonState& state) {
                    ? CompareText::tr("%1 quorum round trip", "a time").arg(wholeMillisecondsText(farthest))
                    : CompareText::tr("Distant: %1", "the nodes").arg(nodesText(far));
     }
-    const ActiveFault& first = state.faults.first();
+    const views::ActiveFault& first = state.faults.first();
     if (state.faults.size() == 1) return first.shortLabel.isEmpty() ? first.label : first.shortLabel;
     return CompareText::tr("%n fault(s)", nullptr, static_cast<int>(state.faults.size()));
 }
@@ -505,7 +505,7 @@ QString anomalyText(const SystemState& system) {
 
 QString operationText(const compare::Operation& op) {
     const auto second = [](VirtualTime time) { return QString::number(static_cast<double>(time.us) / 1e6, 'f', 3); };
-    const QString value = op.value.empty() ? CompareText::tr("(no value)") : toQString(op.value);
+    const QString value = op.value.empty() ? CompareText::tr("(no value)") : model::toQString(op.value);
     const QString what =
         op.isWrite ? CompareText::tr("node %1 writes key %2 = %3") : CompareText::tr("node %1 reads key %2 = %3");
     const QString text = what.arg(op.node.value).arg(op.key).arg(value);
@@ -514,7 +514,7 @@ QString operationText(const compare::Operation& op) {
     return CompareText::tr("%1 to %2 s: %3").arg(second(op.invokedAt), second(op.completedAt), text);
 }
 
-CaptionContent comparisonCaption(const ComparisonState& state, bool hasStarted, const QString& event) {
+ui::CaptionContent comparisonCaption(const ComparisonState& state, bool hasStarted, const QString& event) {
     if (!hasStarted)
         return {CompareText::tr("Ready."), CompareText::tr("Both systems get the same workload and the same faults."),
                 CompareText::tr(
@@ -523,11 +523,12 @@ CaptionContent comparisonCaption(const ComparisonState& state, bool hasStarted, 
     const QString what = recentAvailabilitySentence(state);
     if (state.isViewingHistory())
         return {CompareText::tr("Viewing history at %1.", "a time").arg(secondsText(state.now)),
-                event.isEmpty() ? what : asSentence(event), CompareText::tr("Paused. Click \"Go to live\" to resume.")};
+                event.isEmpty() ? what : model::asSentence(event),
+                CompareText::tr("Paused. Click \"Go to live\" to resume.")};
     if (state.isFinished)
         return {CompareText::tr("Comparison finished."), what,
                 CompareText::tr("Click \"Start over\" to compare again.")};
-    const QString fault = asSentence(activeFaultText(state));
+    const QString fault = model::asSentence(activeFaultText(state));
     if (state.activePartition()) return {fault, what, joinAsSentence(state, atRiskClause)};
     if (hasOnlyDelayFaults(state)) {
         const QString cost = costSentence(state);
@@ -549,4 +550,4 @@ CaptionContent comparisonCaption(const ComparisonState& state, bool hasStarted, 
     return {CompareText::tr("No faults."), what, costSentence(state)};
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

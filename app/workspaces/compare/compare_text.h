@@ -8,7 +8,7 @@
 #include "app/workspaces/compare/metric_table.h"
 #include "app/workspaces/compare/system_text.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class CompareText {
     Q_DECLARE_TR_FUNCTIONS(CompareText)
@@ -32,7 +32,7 @@ QString availabilityText(const AvailabilitySpan& span, int servers);
 QString shortAvailabilityText(const AvailabilitySpan& span, int servers);
 /// Returns the caption that summarizes the comparison. `hasStarted` is true once the workload has started. `event`
 /// optionally describes what happened at the displayed point in history.
-CaptionContent comparisonCaption(const ComparisonState& state, bool hasStarted, const QString& event = {});
+ui::CaptionContent comparisonCaption(const ComparisonState& state, bool hasStarted, const QString& event = {});
 /// Summarizes the system's behavior over the whole run in a few sentences.
 QString runSummary(const SystemState& system);
 /// Returns a short description of the fault active at the displayed time, or an empty string if there is none.
@@ -42,4 +42,4 @@ QString activeFaultText(const ComparisonState& state);
 QString anomalyText(const SystemState& system);
 QString operationText(const compare::Operation& op);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

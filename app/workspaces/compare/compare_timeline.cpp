@@ -10,7 +10,7 @@
 #include "app/views/topology/topology_text.h"
 #include "app/workspaces/compare/compare_text.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -22,7 +22,7 @@ constexpr VirtualTime MinSpan = VirtualTime::ofMs(30'000);  ///< Initial length 
 
 }  // namespace
 
-CompareTimeline::CompareTimeline(QWidget* parent) : TimeStrip(parent) {
+CompareTimeline::CompareTimeline(QWidget* parent) : ui::TimeStrip(parent) {
     setObjectName(QStringLiteral("compareBand"));
     setAccessibleName(tr("Comparison timeline"));
 }
@@ -30,7 +30,7 @@ CompareTimeline::CompareTimeline(QWidget* parent) : TimeStrip(parent) {
 void CompareTimeline::showComparison(const ComparisonStatePtr& state) {
     m_state = state;
     update();
-    refreshToolTip(*this);
+    ui::refreshToolTip(*this);
 }
 
 int CompareTimeline::rowHeight() const {
@@ -38,15 +38,15 @@ int CompareTimeline::rowHeight() const {
 }
 
 int CompareTimeline::nameColumnWidth() const {
-    const QFontMetrics metrics(uiFont(FontSize::Small, true));
-    int out = scaled(MinNameColumnWidth);
+    const QFontMetrics metrics(ui::uiFont(ui::FontSize::Small, true));
+    int out = ui::scaled(MinNameColumnWidth);
     for (const SystemState& system : m_state->systems)
-        out = std::max(out, metrics.horizontalAdvance(systemName(system.plan)) + scaled(NamesGap));
+        out = std::max(out, metrics.horizontalAdvance(systemName(system.plan)) + ui::scaled(NamesGap));
     return out;
 }
 
 double CompareTimeline::timeToX(VirtualTime time) const {
-    const double axisWidth = width() - nameColumnWidth() - scaled(RightMargin);
+    const double axisWidth = width() - nameColumnWidth() - ui::scaled(RightMargin);
     const VirtualTime span = std::max(m_state->liveTime, MinSpan);
     return nameColumnWidth() + axisWidth * static_cast<double>(time.us) / static_cast<double>(span.us);
 }
@@ -56,8 +56,8 @@ std::vector<CompareTimeline::Bar> CompareTimeline::barsForRow(int row, const The
     if (row == 0) {
         for (const FaultPeriod& fault : m_state->faultHistory) {
             const VirtualTime until = std::min(fault.endTime, m_state->liveTime);
-            const QString text =
-                tr("%1, %2", "fault, duration").arg(fault.text, TopologyText::formatAge(until - fault.startTime));
+            const QString text = tr("%1, %2", "fault, duration")
+                                     .arg(fault.text, views::TopologyText::formatAge(until - fault.startTime));
             out.push_back({fault.startTime, until, text, fault.text, {theme.statusError, theme.errorTint, true}});
         }
         return out;
@@ -94,20 +94,20 @@ void CompareTimeline::paintEvent(QPaintEvent*) {
     if (!m_state) return;
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     const auto rowCount = static_cast<int>(m_state->systems.size()) + 1;
     for (int row = 0; row < rowCount; ++row) {
         const std::size_t system = static_cast<std::size_t>(std::max(row, 1)) - 1;
         const int top = row * rowHeight();
-        drawText(p, uiFont(FontSize::Small, row > 0), row == 0 ? theme.mutedText : theme.text,
-                 QRect(0, top, nameColumnWidth() - scaled(NamesGap), rowHeight()), Qt::AlignVCenter,
-                 row == 0 ? tr("Faults") : systemName(m_state->systems[system].plan));
-        p.setFont(uiFont(FontSize::Small));
+        ui::drawText(p, ui::uiFont(ui::FontSize::Small, row > 0), row == 0 ? theme.mutedText : theme.text,
+                     QRect(0, top, nameColumnWidth() - ui::scaled(NamesGap), rowHeight()), Qt::AlignVCenter,
+                     row == 0 ? tr("Faults") : systemName(m_state->systems[system].plan));
+        p.setFont(ui::uiFont(ui::FontSize::Small));
         for (const Bar& bar : barsForRow(row, theme)) {
             const double left = timeToX(bar.startTime);
-            const QRectF box = paintBar(
+            const QRectF box = ui::paintBar(
                 p, {left, top + LineGap / 2.0, timeToX(bar.endTime) - left, qreal(rowHeight() - LineGap)}, bar.style);
-            paintBarLabel(p, {bar.text, bar.shortText}, {box.adjusted(scaled(7), 0, -3, 0)});
+            ui::paintBarLabel(p, {bar.text, bar.shortText}, {box.adjusted(ui::scaled(7), 0, -3, 0)});
         }
     }
     const double now = timeToX(m_state->now);
@@ -126,12 +126,12 @@ QString CompareTimeline::toolTipAt(QPointF point) const {
     if (!m_state) return {};
     const int row = std::min(point.toPoint().y() / rowHeight(), static_cast<int>(m_state->systems.size()));
     QString tip;
-    for (const Bar& bar : barsForRow(row, themeOf(palette())))
+    for (const Bar& bar : barsForRow(row, ui::themeOf(palette())))
         if (timeToX(bar.startTime) <= point.x() && point.x() <= timeToX(bar.endTime))
-            tip = tr("%1, from %2 to %3").arg(bar.text, toQString(bar.startTime), toQString(bar.endTime));
+            tip = tr("%1, from %2 to %3").arg(bar.text, model::toQString(bar.startTime), model::toQString(bar.endTime));
     return tip;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_compare_timeline.cpp"

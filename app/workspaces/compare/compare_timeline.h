@@ -6,9 +6,9 @@
 #include "app/ui/widgets/time_strip.h"
 #include "app/workspaces/compare/comparison_state.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
-class CompareTimeline : public TimeStrip {
+class CompareTimeline : public ui::TimeStrip {
     Q_OBJECT
 public:
     explicit CompareTimeline(QWidget* parent = nullptr);
@@ -30,7 +30,7 @@ private:
         VirtualTime endTime;
         QString text;
         QString shortText;  ///< Replaces the full label when the bar is too narrow.
-        BarStyle style;
+        ui::BarStyle style;
     };
     int rowHeight() const;
     int nameColumnWidth() const;
@@ -41,4 +41,4 @@ private:
     ComparisonStatePtr m_state;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -7,9 +7,9 @@
 
 class QMenu;
 
-namespace qs::app {
+namespace qs::workspaces {
 
-class CompareTopologyView : public TopologyView {
+class CompareTopologyView : public views::TopologyView {
     Q_OBJECT
 public:
     explicit CompareTopologyView(const Membership& membership, QWidget* parent = nullptr);
@@ -29,9 +29,9 @@ protected:
     void relayout() override;
 
 private:
-    void addFaultAction(QMenu& menu, const FaultMenuItem& act);
+    void addFaultAction(QMenu& menu, const views::FaultMenuItem& act);
     void fillMenu(QMenu& menu, NodeId node);
-    void fillMenu(QMenu& menu, DirectedLink link);
+    void fillMenu(QMenu& menu, views::DirectedLink link);
     /// Returns the space for the label that shows the register value of a partition side, in widget coordinates.
     QRectF valueArea(std::size_t side) const;
     /// Returns the label text with the register value that clients read on a partition side, such as "key 0 = 153 |
@@ -46,7 +46,7 @@ private:
     QString m_status;
     std::uint32_t m_key = DefaultRegister;
     std::vector<std::optional<QStringList>> m_values;
-    std::map<NodeId, std::vector<FaultMenuItem>> m_faultActions;
+    std::map<NodeId, std::vector<views::FaultMenuItem>> m_faultActions;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -6,7 +6,7 @@
 #include "app/model/text/write_availability_text.h"
 #include "app/workspaces/compare/compare_text.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -25,9 +25,10 @@ bool isExcluded(const compare::Operation& op, VirtualTime deadline) {
     return !succeededInTime(op, deadline) && op.serverStoppedAt - op.invokedAt < deadline;
 }
 
-bool hasRunningNode(const TopologyScene& scene, const NodeSet& side) {
-    return std::ranges::any_of(
-        scene.nodes, [&side](const NodeItem& node) { return side.contains(node.id) && node.alive && !node.frozen; });
+bool hasRunningNode(const views::TopologyScene& scene, const NodeSet& side) {
+    return std::ranges::any_of(scene.nodes, [&side](const views::NodeItem& node) {
+        return side.contains(node.id) && node.alive && !node.frozen;
+    });
 }
 
 /// Returns true if it is not yet known at `now` whether the operation will meet its deadline.
@@ -52,9 +53,9 @@ std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t 
     for (auto op = history.rbegin(); op != history.rend() && op->invokedAt >= since; ++op) {
         if (op->isWrite || op->key != key || !servers.contains(op->node) || op->invokedAt > now) continue;
         if (op->outcome == compare::OperationOutcome::Ok && op->completedAt <= now) {
-            QStringList out{toQString(op->value)};
+            QStringList out{model::toQString(op->value)};
             for (const std::string& value : op->siblings)
-                out << toQString(value);
+                out << model::toQString(value);
             return out;
         }
         if (!isPending(*op, deadline, now) && !isExcluded(*op, deadline)) return QStringList();
@@ -63,12 +64,12 @@ std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t 
 }
 
 /// Returns the topology scene without messages, proposals and clients, which change too quickly for the user to follow.
-TopologyScene staticSceneOf(const TraceIndex& index) {
-    const ViewState noSelection;
-    TopologyScene out = buildScene(index, noSelection, {});
-    makeCompact(out, {}, {});
-    out.connectivity = connectivitySummaryOf(index.shownState());
-    for (PartitionSideItem& side : out.sides) {
+views::TopologyScene staticSceneOf(const model::TraceIndex& index) {
+    const model::ViewState noSelection;
+    views::TopologyScene out = views::buildScene(index, noSelection, {});
+    views::makeCompact(out, {}, {});
+    out.connectivity = model::connectivitySummaryOf(index.shownState());
+    for (views::PartitionSideItem& side : out.sides) {
         if (hasRunningNode(out, side.nodes)) continue;
         side.title = CompareText::tr("No node is running");
         side.twoLineTitle = CompareText::tr("No node\nis running");
@@ -268,17 +269,17 @@ const compare::QuorumDistances& ComparisonState::currentDistances() const {
     return *(std::ranges::upper_bound(distances, now, {}, &compare::QuorumDistances::startTime) - 1);
 }
 
-SystemState systemStateOf(const compare::ComparedSystem& system, const TraceIndex& index, VirtualTime deadline,
+SystemState systemStateOf(const compare::ComparedSystem& system, const model::TraceIndex& index, VirtualTime deadline,
                           std::uint32_t key) {
     const VirtualTime now = index.now();
     SystemState out;
     out.plan = system.plan();
     out.registerKey = key;
     out.scene = staticSceneOf(index);
-    out.statusText = writeAvailabilityText(index.shownState());
+    out.statusText = model::writeAvailabilityText(index.shownState());
     std::vector<NodeSet> sides;
     sides.reserve(out.scene.sides.size());
-    for (const PartitionSideItem& side : out.scene.sides)
+    for (const views::PartitionSideItem& side : out.scene.sides)
         sides.push_back(side.nodes);
     if (sides.empty()) sides.push_back(index.membership().allMembers());
     for (const NodeSet& side : sides)
@@ -287,11 +288,11 @@ SystemState systemStateOf(const compare::ComparedSystem& system, const TraceInde
     // Show "no response" as soon as a partition side loses its quorum. The displayed register is read too rarely for a
     // failed read to reveal this promptly.
     for (std::size_t i = 0; i < out.scene.sides.size(); ++i)
-        if (out.scene.sides[i].status == SideStatus::NoQuorum) out.lastReadValues[i] = QStringList();
+        if (out.scene.sides[i].status == model::SideStatus::NoQuorum) out.lastReadValues[i] = QStringList();
     for (std::size_t i = 0; i < sides.size(); ++i)
         if (!hasRunningNode(out.scene, sides[i])) out.lastReadValues[i].reset();
     for (const auto& [id, node] : index.nodes())
-        out.faultActions[id] = faultMenuItems(node, index.shownState());
+        out.faultActions[id] = views::faultMenuItems(node, index.shownState());
     out.availabilityHistory =
         availabilitySpans(system.history(), system.partitions(), deadline, system.simulator().now());
     out.distanceMetrics = compare::metricsByDistance(system);
@@ -301,4 +302,4 @@ SystemState systemStateOf(const compare::ComparedSystem& system, const TraceInde
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -15,7 +15,7 @@
 #include "engine/simulation/compare/anomaly.h"
 #include "engine/simulation/compare/comparison.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 inline constexpr std::uint32_t DefaultRegister = 0;  ///< The register shown in the topology views by default.
 
@@ -95,7 +95,7 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::OperationHistory&
 
 struct SystemState {
     compare::SystemPlan plan;
-    TopologyScene scene;                          ///< Nodes, links and partition sides, without messages or clients.
+    views::TopologyScene scene;                   ///< Nodes, links and partition sides, without messages or clients.
     QString statusText;                           ///< A sentence that describes which nodes accept writes.
     std::uint32_t registerKey = DefaultRegister;  ///< The register shown in the topology view.
     /// The result of the last read of the displayed register on each partition side. There is a single entry if there
@@ -104,7 +104,7 @@ struct SystemState {
     /// - An empty list if the read received no response.
     /// - nullopt if there has been no read yet or no node is running.
     std::vector<std::optional<QStringList>> lastReadValues;
-    std::map<NodeId, std::vector<FaultMenuItem>> faultActions;  ///< The fault actions available for each node.
+    std::map<NodeId, std::vector<views::FaultMenuItem>> faultActions;  ///< The fault actions available for each node.
     SystemMetrics metrics;
     /// Availability over the whole run, even when an earlier time is displayed.
     std::vector<AvailabilitySpan> availabilityHistory;
@@ -122,7 +122,7 @@ struct ComparisonState {
     compare::ComparisonPlan plan;                      ///< The comparison plan, including all commands executed so far.
     std::vector<compare::PartitionPeriod> partitions;  ///< All partitions so far, in chronological order.
     std::vector<compare::QuorumDistances> distances;
-    QList<ActiveFault> faults;              ///< The active faults, which are the same in all systems.
+    QList<views::ActiveFault> faults;       ///< The active faults, which are the same in all systems.
     std::vector<FaultPeriod> faultHistory;  ///< The faults of the whole run, in chronological order.
     std::vector<SystemState> systems;
 
@@ -140,7 +140,7 @@ struct ComparisonState {
 using ComparisonStatePtr = std::shared_ptr<const ComparisonState>;
 
 /// Combines the system's state at the cursor of `index` with its current metrics. `key` is the register to display.
-SystemState systemStateOf(const compare::ComparedSystem& system, const TraceIndex& index, VirtualTime deadline,
+SystemState systemStateOf(const compare::ComparedSystem& system, const model::TraceIndex& index, VirtualTime deadline,
                           std::uint32_t key);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

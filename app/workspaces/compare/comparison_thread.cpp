@@ -6,7 +6,7 @@
 
 #include "app/workspaces/compare/indexed_run.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -164,4 +164,4 @@ void ComparisonThread::runLoop() {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -11,7 +11,7 @@
 #include "app/workspaces/compare/comparison_state.h"
 #include "engine/simulation/scenario/scenario.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class IndexedRun;
 
@@ -81,4 +81,4 @@ private:
     std::thread m_thread;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

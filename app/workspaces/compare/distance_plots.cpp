@@ -9,7 +9,7 @@
 #include "app/ui/style/theme.h"
 #include "app/views/history/charts/axis_scale.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -20,7 +20,7 @@ constexpr qreal PointRadius = 4;
 constexpr int GridDivisions = 4;
 
 double millis(VirtualTime t) {
-    return inSeconds(t) * 1000;
+    return views::inSeconds(t) * 1000;
 }
 
 }  // namespace
@@ -57,16 +57,17 @@ void DistancePlots::showComparison(const ComparisonState& state, std::size_t sys
             for (const DataPoint& point : plots[i].points)
                 m_plots[i].range = m_plots[i].range.expandedTo({point.position.x(), point.position.y()});
     }
-    const auto rounded = [](qreal max) { return GridDivisions * roundUpAxisValue(max / GridDivisions); };
+    const auto rounded = [](qreal max) { return GridDivisions * views::roundUpAxisValue(max / GridDivisions); };
     for (Plot& plot : m_plots)
         plot.range = {rounded(plot.range.width()), rounded(plot.range.height())};
     update();
 }
 
 QRectF DistancePlots::plotRect(std::size_t plot) const {
-    const qreal wide = (width() - scaled(PlotGap)) / 2.0;
-    const QRectF all(static_cast<qreal>(plot) * (wide + scaled(PlotGap)), 0, wide, height());
-    return all.adjusted(scaled(LabelsWidth), scaled(LineHeight + 6), -scaled(12), -2 * scaled(LineHeight));
+    const qreal wide = (width() - ui::scaled(PlotGap)) / 2.0;
+    const QRectF all(static_cast<qreal>(plot) * (wide + ui::scaled(PlotGap)), 0, wide, height());
+    return all.adjusted(ui::scaled(LabelsWidth), ui::scaled(LineHeight + 6), -ui::scaled(12),
+                        -2 * ui::scaled(LineHeight));
 }
 
 QPointF DistancePlots::toPixel(QPointF point, const Plot& plot, const QRectF& plotArea) {
@@ -75,16 +76,16 @@ QPointF DistancePlots::toPixel(QPointF point, const Plot& plot, const QRectF& pl
 }
 
 QRectF DistancePlots::pointLabelRect(QPointF point, const QRectF& plotArea) {
-    const QSizeF size(2 * scaled(LineHeight), scaled(LineHeight));
+    const QSizeF size(2 * ui::scaled(LineHeight), ui::scaled(LineHeight));
     const qreal above = point.y() - PointRadius - size.height();
     const qreal left = std::clamp(point.x() - size.width() / 2, plotArea.left(), plotArea.right() - size.width());
     return {{left, above < plotArea.top() ? point.y() + PointRadius : above}, size};
 }
 
 void DistancePlots::paintAxes(QPainter& p, const Plot& plot, const QRectF& plotArea) const {
-    const Theme theme = themeOf(palette());
-    const qreal line = scaled(LineHeight);
-    p.setFont(uiFont(FontSize::Small));
+    const Theme theme = ui::themeOf(palette());
+    const qreal line = ui::scaled(LineHeight);
+    p.setFont(ui::uiFont(ui::FontSize::Small));
     for (int i = 0; i <= GridDivisions; ++i) {
         const QPointF value(plot.range.width() * i / GridDivisions, plot.range.height() * i / GridDivisions);
         const QPointF at = toPixel(value, plot, plotArea);
@@ -92,21 +93,22 @@ void DistancePlots::paintAxes(QPainter& p, const Plot& plot, const QRectF& plotA
         p.drawLine(QPointF(plotArea.left(), at.y()), QPointF(plotArea.right(), at.y()));
         p.drawLine(QPointF(at.x(), plotArea.top()), QPointF(at.x(), plotArea.bottom()));
         p.setPen(theme.mutedText);
-        p.drawText(QRectF(plotArea.left() - scaled(LabelsWidth), at.y() - line / 2, scaled(LabelsWidth - 6), line),
-                   Qt::AlignRight | Qt::AlignVCenter, QString::number(value.y()));
+        p.drawText(
+            QRectF(plotArea.left() - ui::scaled(LabelsWidth), at.y() - line / 2, ui::scaled(LabelsWidth - 6), line),
+            Qt::AlignRight | Qt::AlignVCenter, QString::number(value.y()));
         p.drawText(QRectF(at.x() - line, plotArea.bottom() + 2, 2 * line, line), Qt::AlignCenter,
                    QString::number(value.x()));
     }
-    drawText(p, uiFont(FontSize::Small, true), theme.text,
-             QRectF(plotArea.left(), plotArea.top() - line - 6, plotArea.width(), line),
-             Qt::AlignLeft | Qt::AlignVCenter, plot.yTitle);
+    ui::drawText(p, ui::uiFont(ui::FontSize::Small, true), theme.text,
+                 QRectF(plotArea.left(), plotArea.top() - line - 6, plotArea.width(), line),
+                 Qt::AlignLeft | Qt::AlignVCenter, plot.yTitle);
     p.drawText(QRectF(plotArea.left(), plotArea.bottom() + line, plotArea.width(), line),
                Qt::AlignRight | Qt::AlignVCenter, plot.xTitle);
 }
 
 /// Paints the points of a plot and connects those of the same server. The points must be grouped by server.
 void DistancePlots::paintPoints(QPainter& p, const Plot& plot, const QRectF& plotArea) const {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     const DataPoint* before = nullptr;
     for (const DataPoint& point : plot.points) {
         const QPointF at = toPixel(point.position, plot, plotArea);
@@ -120,7 +122,7 @@ void DistancePlots::paintPoints(QPainter& p, const Plot& plot, const QRectF& plo
     p.setBrush(theme.followerNode);
     for (const DataPoint& point : plot.points)
         p.drawEllipse(toPixel(point.position, plot, plotArea), PointRadius, PointRadius);
-    p.setFont(uiFont(FontSize::Small));
+    p.setFont(ui::uiFont(ui::FontSize::Small));
     p.setPen(theme.text);
     std::vector<QRectF> taken;  // label areas already in use; overlapping points share one label
     for (std::size_t i = 0; i < plot.points.size(); ++i) {
@@ -138,9 +140,10 @@ void DistancePlots::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     if (!m_hasDistanceChanged) {
-        drawText(p, uiFont(FontSize::Body), themeOf(palette()).mutedText, rect(), Qt::AlignCenter | Qt::TextWordWrap,
-                 tr("The distances have not changed yet.\n"
-                    "Select one of the last two items in the Partition menu."));
+        ui::drawText(p, ui::uiFont(ui::FontSize::Body), ui::themeOf(palette()).mutedText, rect(),
+                     Qt::AlignCenter | Qt::TextWordWrap,
+                     tr("The distances have not changed yet.\n"
+                        "Select one of the last two items in the Partition menu."));
         return;
     }
     for (std::size_t i = 0; i < m_plots.size(); ++i) {
@@ -162,6 +165,6 @@ bool DistancePlots::event(QEvent* event) {
     return true;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_distance_plots.cpp"

@@ -7,7 +7,7 @@
 
 #include "app/workspaces/compare/comparison_state.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class DistancePlots : public QWidget {
     Q_OBJECT
@@ -45,4 +45,4 @@ private:
     bool m_hasDistanceChanged = false;  ///< True if the link delays changed during the run.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

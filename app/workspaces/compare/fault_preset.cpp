@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -28,7 +28,7 @@ struct NodeGroups {
 NodeGroups nodeGroupsOf(const ComparisonState& state) {
     NodeGroups out;
     out.leader.insert(leaderFaultTarget(state));
-    for (const NodeItem& node : state.systems.front().scene.nodes)
+    for (const views::NodeItem& node : state.systems.front().scene.nodes)
         if (!out.leader.contains(node.id)) out.others.insert(node.id);
     for (const NodeId node : out.others.nodes())
         if (out.firstTwoOthers.size() < 2) out.firstTwoOthers.insert(node);
@@ -101,7 +101,7 @@ std::vector<compare::TimedCommand> increasingDelayCommands() {
 
 NodeId leaderFaultTarget(const ComparisonState& state) {
     for (const SystemState& system : state.systems)
-        for (const NodeItem& node : system.scene.nodes)
+        for (const views::NodeItem& node : system.scene.nodes)
             if (node.alive && node.role == trace::Role::Leading) return node.id;
     return state.systems.front().scene.nodes.back().id;
 }
@@ -133,4 +133,4 @@ std::vector<compare::TimedCommand> faultPresetCommands(FaultPreset preset, const
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

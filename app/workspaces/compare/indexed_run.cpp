@@ -4,7 +4,7 @@
 
 #include "app/workspaces/compare/compare_text.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -109,7 +109,7 @@ std::vector<FaultPeriod> IndexedRun::faultHistory() {
         partial.partitions = system.partitions();
         partial.distances = system.quorumDistanceHistory();
         m_indices.front().seekToTime(at);
-        partial.faults = activeFaults(m_indices.front());
+        partial.faults = views::activeFaults(m_indices.front());
         m_indices.front().goLive();
         const QString text = activeFaultText(partial);
         if (!m_faultHistory.empty() && m_faultHistory.back().endTime.isNever()) {
@@ -141,9 +141,9 @@ ComparisonStatePtr IndexedRun::buildState(std::optional<HistoryCursor> cursor) {
     out->faultHistory = faultHistory();
     const MetricsSample& sample = *std::ranges::lower_bound(m_samples, out->now, {}, &MetricsSample::time);
     for (std::size_t i = 0; i < m_indices.size(); ++i) {
-        TraceIndex& index = m_indices[i];
+        model::TraceIndex& index = m_indices[i];
         if (out->isViewingHistory()) index.seekToTime(out->now);
-        if (i == 0) out->faults = activeFaults(index);
+        if (i == 0) out->faults = views::activeFaults(index);
         out->systems.push_back(systemStateOf(m_comparison.systems()[i], index, out->plan.workload.deadline,
                                              cursor ? cursor->registerKey : DefaultRegister));
         out->systems.back().metrics = sample.metrics[i];
@@ -153,4 +153,4 @@ ComparisonStatePtr IndexedRun::buildState(std::optional<HistoryCursor> cursor) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

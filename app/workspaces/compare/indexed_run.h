@@ -9,7 +9,7 @@
 #include "app/workspaces/compare/comparison_state.h"
 #include "engine/simulation/scenario/scenario.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class IndexedRun {
 public:
@@ -54,11 +54,11 @@ private:
     StopPredicate m_shouldStop;
     bool m_isStopped = false;
     std::uint64_t m_records = 0;  ///< The number of trace records in m_indices.
-    std::deque<TraceIndex> m_indices;
+    std::deque<model::TraceIndex> m_indices;
     std::vector<MetricsSample> m_samples;
     std::vector<FaultPeriod> m_faultHistory;
     std::size_t m_processedCommands = 0;  ///< The number of plan commands reflected in m_faultHistory.
     QLocale m_language;                   ///< The language in which the descriptions in m_faultHistory were generated.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -11,7 +11,7 @@
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/tooltip_refresh.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -25,22 +25,22 @@ constexpr int BoxGap = 3;
 constexpr int GaugeGap = 10;  ///< Space before and after the value.
 
 int widthOf(const MetricRow::Gauge& gauge) {
-    return scaled(gauge.totalSegments > MaxBoxes ? BarWidth : gauge.totalSegments * (BoxSide + BoxGap) - BoxGap);
+    return ui::scaled(gauge.totalSegments > MaxBoxes ? BarWidth : gauge.totalSegments * (BoxSide + BoxGap) - BoxGap);
 }
 
 void paintGauge(QPainter& p, const MetricRow::Gauge& gauge, QPoint left, const Theme& theme) {
     if (gauge.totalSegments > MaxBoxes) {
-        const QRect bar(left.x(), left.y() - scaled(BarHeight) / 2, scaled(BarWidth), scaled(BarHeight));
+        const QRect bar(left.x(), left.y() - ui::scaled(BarHeight) / 2, ui::scaled(BarWidth), ui::scaled(BarHeight));
         p.fillRect(bar, theme.gridLine);
         p.fillRect(QRect(bar.topLeft(), QSize(bar.width() * gauge.filledSegments / gauge.totalSegments, bar.height())),
                    theme.statusOk);
         return;
     }
-    const int side = scaled(BoxSide);
+    const int side = ui::scaled(BoxSide);
     for (int i = 0; i < gauge.totalSegments; ++i) {
-        drawRoundedRect(p, QPen(theme.followerNode, 1.5),
-                        i < gauge.filledSegments ? QBrush(theme.followerNode) : QBrush(Qt::NoBrush),
-                        QRectF(left.x() + i * scaled(BoxSide + BoxGap), left.y() - side / 2.0, side, side), 2);
+        ui::drawRoundedRect(p, QPen(theme.followerNode, 1.5),
+                            i < gauge.filledSegments ? QBrush(theme.followerNode) : QBrush(Qt::NoBrush),
+                            QRectF(left.x() + i * ui::scaled(BoxSide + BoxGap), left.y() - side / 2.0, side, side), 2);
     }
 }
 
@@ -59,7 +59,7 @@ void MetricTable::setMetrics(std::vector<MetricRow> lines) {
         text << tr("%1: %2, %3", "metric name, value, details").arg(line.name, line.value, line.details);
     setAccessibleDescription(text.join(u'\n'));
     update();
-    refreshToolTip(*this);
+    ui::refreshToolTip(*this);
 }
 
 void MetricTable::setBriefMode(bool on) {
@@ -68,13 +68,13 @@ void MetricTable::setBriefMode(bool on) {
 }
 
 MetricTable::ColumnOffsets MetricTable::columns() const {
-    const QFontMetrics plain(uiFont(FontSize::Body));
+    const QFontMetrics plain(ui::uiFont(ui::FontSize::Body));
     int names = 0;
     for (const MetricRow& line : m_rows)
         names = std::max(names, plain.horizontalAdvance(line.name));
     ColumnOffsets out;
-    out.valueOffset = names + scaled(m_isBrief ? GaugeGap : ColumnGap);
-    out.detailsOffset = m_isBrief ? width() / 2 : out.valueOffset + scaled(ValueWidth);
+    out.valueOffset = names + ui::scaled(m_isBrief ? GaugeGap : ColumnGap);
+    out.detailsOffset = m_isBrief ? width() / 2 : out.valueOffset + ui::scaled(ValueWidth);
     return out;
 }
 
@@ -89,11 +89,11 @@ QStringList MetricTable::elidedTexts() const {
     const ColumnOffsets at = columns();
     QStringList out;
     for (const MetricRow& line : m_rows) {
-        const int gauge = line.gauge && !m_isBrief ? widthOf(*line.gauge) + scaled(GaugeGap) : 0;
-        const int value = gauge + QFontMetrics(uiFont(FontSize::Body, true)).horizontalAdvance(line.value);
-        if (at.valueOffset + value > at.detailsOffset - scaled(GaugeGap)) out << line.value;
+        const int gauge = line.gauge && !m_isBrief ? widthOf(*line.gauge) + ui::scaled(GaugeGap) : 0;
+        const int value = gauge + QFontMetrics(ui::uiFont(ui::FontSize::Body, true)).horizontalAdvance(line.value);
+        if (at.valueOffset + value > at.detailsOffset - ui::scaled(GaugeGap)) out << line.value;
         if (!m_isBrief &&
-            QFontMetrics(uiFont(FontSize::Table)).horizontalAdvance(line.details) > width() - at.detailsOffset)
+            QFontMetrics(ui::uiFont(ui::FontSize::Table)).horizontalAdvance(line.details) > width() - at.detailsOffset)
             out << line.details;
     }
     return out;
@@ -102,25 +102,27 @@ QStringList MetricTable::elidedTexts() const {
 void MetricTable::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     const ColumnOffsets at = columns();
     const auto draw = [&p](const QRect& box, const QFont& font, const QColor& color, const QString& text) {
-        drawText(p, font, color, box, Qt::AlignVCenter | Qt::TextDontClip, elideWords(text, font, box.width()));
+        ui::drawText(p, font, color, box, Qt::AlignVCenter | Qt::TextDontClip, ui::elideWords(text, font, box.width()));
     };
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         const MetricRow& line = m_rows[i];
         const QRect row = rowRect(i);
         p.fillRect(QRect(0, row.top(), width(), 1), theme.border);
-        draw(row.adjusted(0, 0, at.valueOffset - row.width(), 0), uiFont(FontSize::Body), theme.mutedText, line.name);
-        QRect value(row.left() + at.valueOffset, row.top(), at.detailsOffset - at.valueOffset - scaled(GaugeGap),
+        draw(row.adjusted(0, 0, at.valueOffset - row.width(), 0), ui::uiFont(ui::FontSize::Body), theme.mutedText,
+             line.name);
+        QRect value(row.left() + at.valueOffset, row.top(), at.detailsOffset - at.valueOffset - ui::scaled(GaugeGap),
                     row.height());
         if (line.gauge && !m_isBrief) {
             paintGauge(p, *line.gauge, {value.left(), row.center().y()}, theme);
-            value.setLeft(value.left() + widthOf(*line.gauge) + scaled(GaugeGap));
+            value.setLeft(value.left() + widthOf(*line.gauge) + ui::scaled(GaugeGap));
         }
-        draw(value, uiFont(FontSize::Body, true), line.isError ? theme.statusError : theme.text, line.value);
+        draw(value, ui::uiFont(ui::FontSize::Body, true), line.isError ? theme.statusError : theme.text, line.value);
         if (!m_isBrief)
-            draw(row.adjusted(at.detailsOffset, 0, 0, 0), uiFont(FontSize::Table), theme.mutedText, line.details);
+            draw(row.adjusted(at.detailsOffset, 0, 0, 0), ui::uiFont(ui::FontSize::Table), theme.mutedText,
+                 line.details);
     }
 }
 
@@ -132,6 +134,6 @@ bool MetricTable::event(QEvent* event) {
     return true;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_metric_table.cpp"

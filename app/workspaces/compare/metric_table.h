@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-namespace qs::app {
+namespace qs::workspaces {
 
 struct MetricRow {
     /// A gauge that consists of equal segments, some of which are filled.
@@ -56,4 +56,4 @@ private:
     bool m_isBrief = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -4,7 +4,7 @@
 
 #include "engine/base/check.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -23,4 +23,4 @@ ComparisonSession& SharedComparison::session() {
     return *m_run;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -6,7 +6,7 @@
 
 #include "app/workspaces/compare/comparison_thread.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 struct ComparisonSession {
     explicit ComparisonSession(const compare::ComparisonPlan& plan) : thread(plan) {}
@@ -27,4 +27,4 @@ private:
     std::unique_ptr<ComparisonSession> m_run;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -21,7 +21,7 @@
 #include "app/workspaces/data_directory/txn_list_model.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -33,39 +33,39 @@ constexpr Zxid NewestZxid{UINT64_MAX};
 
 DataDirectoryWindow::DataDirectoryWindow(const QString& path, const HistoryLimits& limits)
     : m_maxBytes((static_cast<std::size_t>(limits.memoryMiB) << 20U) * 3 / 4),
-      m_summary(named(new ElidedLabel(this), u"directorySummary"_s)),
-      m_addDirectory(named(new QPushButton(tr("Choose &directory..."), this), u"addDirectory"_s)),
-      m_problems(named(new QPlainTextEdit(this), u"directoryProblems"_s)),
+      m_summary(ui::named(new ui::ElidedLabel(this), u"directorySummary"_s)),
+      m_addDirectory(ui::named(new QPushButton(tr("Choose &directory..."), this), u"addDirectory"_s)),
+      m_problems(ui::named(new QPlainTextEdit(this), u"directoryProblems"_s)),
       m_body(new QWidget(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Data directory - Quorumscope"));
     m_problems->setReadOnly(true);
     m_problems->setAccessibleName(tr("Problems in the files"));
     m_problems->hide();
-    m_layout = vbox(this, {hbox({{m_summary, 1}, m_addDirectory}), m_problems, {m_body, 1}});
+    m_layout = ui::vbox(this, {ui::hbox({{m_summary, 1}, m_addDirectory}), m_problems, {m_body, 1}});
     connect(m_addDirectory, &QPushButton::clicked, this, &DataDirectoryWindow::promptForDirectory);
     connect(new QShortcut(QKeySequence::Close, this), &QShortcut::activated, this, &QWidget::close);
-    resize(QSize(1200, 760).boundedTo(maxSizeOnScreen(*this)));
+    resize(QSize(1200, 760).boundedTo(ui::maxSizeOnScreen(*this)));
     load({path}, NewestZxid);
 }
 
 void DataDirectoryWindow::load(const QStringList& paths, Zxid zxid) {
     delete m_task;
-    const auto read = [this, paths, zxid, maxBytes = m_maxBytes](const BackgroundTask::Progress& progress) {
-        return [this, paths, zxid, contents = DirectoryContents::read(paths, {maxBytes, zxid, progress})] {
-            if (!contents) return showProblems(QStringList{translated(contents.error())} + m_contentProblems);
+    const auto read = [this, paths, zxid, maxBytes = m_maxBytes](const ui::BackgroundTask::Progress& progress) {
+        return [this, paths, zxid, contents = cluster::DirectoryContents::read(paths, {maxBytes, zxid, progress})] {
+            if (!contents) return showProblems(QStringList{model::translated(contents.error())} + m_contentProblems);
             m_paths = paths;
             showContents(*contents);
             showTxn(m_contents->history.indexOf(zxid));
         };
     };
-    m_task = new BackgroundTask(tr("Open"), tr("Reading %1").arg(abbreviated(paths.last())), *this, read);
+    m_task = new ui::BackgroundTask(tr("Open"), tr("Reading %1").arg(abbreviated(paths.last())), *this, read);
     m_task->setParent(this);
 }
 
 void DataDirectoryWindow::promptForDirectory() {
-    chooseFile(this, {FileRequest::Directory, m_addDirectory->text().remove(u'&')},
-               [this](const QString& path) { load(m_paths + QStringList{path}, NewestZxid); });
+    ui::chooseFile(this, {ui::FileRequest::Directory, m_addDirectory->text().remove(u'&')},
+                   [this](const QString& path) { load(m_paths + QStringList{path}, NewestZxid); });
 }
 
 void DataDirectoryWindow::showProblems(const QStringList& problems) {
@@ -76,7 +76,7 @@ void DataDirectoryWindow::showProblems(const QStringList& problems) {
     m_problems->setFixedHeight(lines * fontMetrics().lineSpacing() + 16);
 }
 
-void DataDirectoryWindow::showContents(const DirectoryContentsPtr& contents) {
+void DataDirectoryWindow::showContents(const cluster::DirectoryContentsPtr& contents) {
     const std::string path = m_treeView ? m_treeView->selectedPath() : "/";
     const QString filter = m_filter ? m_filter->text() : QString();
     delete m_body;
@@ -95,7 +95,7 @@ void DataDirectoryWindow::showContents(const DirectoryContentsPtr& contents) {
     m_addDirectory->setText(lacksLogs ? tr("Add data&LogDir...") : tr("Add dataDi&r..."));
     m_addDirectory->setVisible(lacksLogs || lacksSnapshots);
     for (const Error& problem : contents->history.problems)
-        problems << translated(problem);
+        problems << model::translated(problem);
     if (!problems.isEmpty()) problems.prepend(tr("This history may be partial."));
     m_contentProblems = problems;
     showProblems(problems);
@@ -103,14 +103,14 @@ void DataDirectoryWindow::showContents(const DirectoryContentsPtr& contents) {
     auto* splitter = new QSplitter(Qt::Vertical, this);
     m_body = splitter;
     m_treeView = new HistoricalTreeView(contents, splitter);
-    addPanes(*splitter, {createTxnList()});
+    ui::addPanes(*splitter, {createTxnList()});
     splitter->setHandleWidth(8);
     splitter->setSizes({3000, 2000});
     m_layout->addWidget(splitter, 1);
     // Queued, because the zxid may be in a part of the history that replaces the view.
     connect(m_treeView, &HistoricalTreeView::zxidActivated, this, &DataDirectoryWindow::goToZxid, Qt::QueuedConnection);
     connect(m_treeView, &HistoricalTreeView::sessionActivated, this,
-            [this](SessionId session) { m_filter->setText(toQString(session)); });
+            [this](SessionId session) { m_filter->setText(model::toQString(session)); });
     m_treeView->selectPath(path);
     m_filter->setText(filter);
 }
@@ -118,17 +118,18 @@ void DataDirectoryWindow::showContents(const DirectoryContentsPtr& contents) {
 QWidget* DataDirectoryWindow::createTxnList() {
     auto* page = new QWidget;
     m_txns = new TxnListModel(m_contents, page);
-    m_txnView = named(new QTableView(page), u"directoryTxns"_s);
+    m_txnView = ui::named(new QTableView(page), u"directoryTxns"_s);
     m_txnView->setAccessibleName(tr("Transactions"));
     m_txnView->setModel(m_txns);
     m_txnView->setSelectionBehavior(QAbstractItemView::SelectRows);
-    setUpPlainTable(*m_txnView, QAbstractItemView::SingleSelection);
+    ui::setUpPlainTable(*m_txnView, QAbstractItemView::SingleSelection);
     m_txnView->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
     m_txnView->horizontalHeader()->setStretchLastSection(true);
     int column = 0;
-    for (const QString& sample : {u"00:0000000 (0x0000000000)"_s, timestampText(1, false), u"0x0000000000000000"_s})
+    for (const QString& sample :
+         {u"00:0000000 (0x0000000000)"_s, model::timestampText(1, false), u"0x0000000000000000"_s})
         m_txnView->setColumnWidth(column++, fontMetrics().horizontalAdvance(sample + u"0000"_s));
-    vbox(page, NoMargins, {createTxnTools(page), {m_txnView, 1}});
+    ui::vbox(page, ui::NoMargins, {createTxnTools(page), {m_txnView, 1}});
     connect(m_txns, &QAbstractItemModel::modelReset, this, &DataDirectoryWindow::selectShownTxn);
     connect(m_txnView->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             [this](const QItemSelection& rows) {
@@ -140,20 +141,20 @@ QWidget* DataDirectoryWindow::createTxnList() {
 
 QLayout* DataDirectoryWindow::createTxnTools(QWidget* parent) {
     const storage::DirectoryHistory& history = m_contents->history;
-    auto* count = named(new Label(parent), u"txnCount"_s);
+    auto* count = ui::named(new ui::Label(parent), u"txnCount"_s);
     const auto isLogged = [](const tree::TxnPtr& txn) { return !tree::isPlaceholder(*txn); };
     const auto showCount = [this, count, total = static_cast<int>(std::ranges::count_if(history.txns, isLogged))] {
         const int rows = m_txns->rowCount();
         count->setText(m_filter->text().trimmed().isEmpty() ? tr("%n transaction(s)", nullptr, total)
                                                             : tr("%1 of %n transaction(s)", nullptr, total).arg(rows));
     };
-    m_filter = named(new QLineEdit(parent), u"txnFilter"_s);
-    setUpFilterField(*m_filter, tr("Filter by path, type, session ID or time"));
+    m_filter = ui::named(new QLineEdit(parent), u"txnFilter"_s);
+    ui::setUpFilterField(*m_filter, tr("Filter by path, type, session ID or time"));
     connect(m_filter, &QLineEdit::textChanged, m_txns, &TxnListModel::setFilter);
     connect(m_txns, &QAbstractItemModel::modelReset, count, showCount);
     showCount();
 
-    auto* zxid = named(new QLineEdit(parent), u"goToZxid"_s);
+    auto* zxid = ui::named(new QLineEdit(parent), u"goToZxid"_s);
     zxid->setPlaceholderText(tr("Go to zxid"));
     zxid->setAccessibleName(zxid->placeholderText());
     connect(zxid, &QLineEdit::returnPressed, this, [this, zxid] {
@@ -169,11 +170,11 @@ QLayout* DataDirectoryWindow::createTxnTools(QWidget* parent) {
         connect(button, &QPushButton::clicked, this, [this, target] { load(m_paths, target); });
         return button;
     };
-    return hbox({count,
-                 pageButton(tr("Load &earlier"), history.hasEarlierTxns, history.txns.front()->zxid),
-                 pageButton(tr("Load la&ter"), history.hasLaterTxns, history.txns.back()->zxid),
-                 {m_filter, 3},
-                 {zxid, 1}});
+    return ui::hbox({count,
+                     pageButton(tr("Load &earlier"), history.hasEarlierTxns, history.txns.front()->zxid),
+                     pageButton(tr("Load la&ter"), history.hasLaterTxns, history.txns.back()->zxid),
+                     {m_filter, 3},
+                     {zxid, 1}});
 }
 
 void DataDirectoryWindow::goToZxid(Zxid zxid) {
@@ -183,9 +184,9 @@ void DataDirectoryWindow::goToZxid(Zxid zxid) {
     if (isOutside) return load(m_paths, zxid);
     showTxn(history.indexOf(zxid));
     if (const Zxid shown = history.txns.at(m_txnIndex)->zxid; shown != zxid)
-        QToolTip::showText(
-            m_txnView->mapToGlobal(QPoint()),
-            tr("These files do not contain zxid %1. Showing %2 instead.").arg(longZxidText(zxid), longZxidText(shown)));
+        QToolTip::showText(m_txnView->mapToGlobal(QPoint()),
+                           tr("These files do not contain zxid %1. Showing %2 instead.")
+                               .arg(model::longZxidText(zxid), model::longZxidText(shown)));
 }
 
 void DataDirectoryWindow::showTxn(std::size_t index) {
@@ -202,6 +203,6 @@ void DataDirectoryWindow::selectShownTxn() {
     QTimer::singleShot(0, m_txnView, [view = m_txnView] { view->scrollTo(view->currentIndex()); });
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_data_directory_window.cpp"

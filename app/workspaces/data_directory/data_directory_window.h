@@ -17,9 +17,12 @@ class QPlainTextEdit;
 class QPushButton;
 class QTableView;
 
-namespace qs::app {
-
+namespace qs::ui {
 class BackgroundTask;
+}
+
+namespace qs::workspaces {
+
 class HistoricalTreeView;
 class TxnListModel;
 
@@ -35,7 +38,7 @@ public:
 private:
     /// Replaces the contents if `paths` can be read, and then shows `zxid`.
     void load(const QStringList& paths, Zxid zxid);
-    void showContents(const DirectoryContentsPtr& contents);
+    void showContents(const cluster::DirectoryContentsPtr& contents);
     QWidget* createTxnList();
     QLayout* createTxnTools(QWidget* parent);
     void showProblems(const QStringList& problems);
@@ -45,10 +48,10 @@ private:
 
     const std::size_t m_maxBytes;
     QStringList m_paths;
-    DirectoryContentsPtr m_contents;
+    cluster::DirectoryContentsPtr m_contents;
     QStringList m_contentProblems;
     std::size_t m_txnIndex = 0;
-    QPointer<BackgroundTask> m_task;
+    QPointer<ui::BackgroundTask> m_task;
     QLabel* m_summary;
     QPushButton* m_addDirectory;
     QPlainTextEdit* m_problems;
@@ -61,4 +64,4 @@ private:
     QLineEdit* m_filter = nullptr;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

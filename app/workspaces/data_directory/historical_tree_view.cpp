@@ -25,75 +25,75 @@
 #include "app/views/znodes/editor/znode_editor.h"
 #include "app/workspaces/data_directory/txn_list_model.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
 Result<void> saveSubtree(const QString& file, const tree::Tree& tree, const std::string& path) {
-    const Result<SubtreeFile> subtree = exportSubtree(tree, path, {.isTraced = true});
+    const Result<model::SubtreeFile> subtree = model::exportSubtree(tree, path, {.isTraced = true});
     if (!subtree) return subtree.error();
-    if (!subtree->unreadablePaths.empty()) return plainError(unreadableLines(*subtree).first());
+    if (!subtree->unreadablePaths.empty()) return plainError(model::unreadableLines(*subtree).first());
 
-    const Result<QByteArray> bytes = serializeSubtree(*subtree);
+    const Result<QByteArray> bytes = model::serializeSubtree(*subtree);
     if (!bytes) return bytes.error();
-    return saveExport(file, *bytes);
+    return model::saveExport(file, *bytes);
 }
 
 }  // namespace
 
-HistoricalTreeView::HistoricalTreeView(DirectoryContentsPtr contents, QWidget* parent)
+HistoricalTreeView::HistoricalTreeView(cluster::DirectoryContentsPtr contents, QWidget* parent)
     : QWidget(parent),
       m_contents(std::move(contents)),
       m_result([this] { showResult(); }),
-      m_position(named(wrappingLabel(this), u"treePosition"_s)),
-      m_tree(new TreePage(this)),
-      m_pathBar(new PathBar([this]() -> const tree::Tree& { return m_tree->source().tree(); }, this)),
-      m_details(named(new QTabWidget(this), u"znodeDetails"_s)),
-      m_data(new ZnodeEditor(this)),
-      m_stat(new StatView(this)),
-      m_history(new HistoryModel(m_contents->tables, this)),
-      m_export(named(new QPushButton(tr("E&xport subtree..."), this), u"exportSubtree"_s)) {
+      m_position(ui::named(ui::wrappingLabel(this), u"treePosition"_s)),
+      m_tree(new views::TreePage(this)),
+      m_pathBar(new views::PathBar([this]() -> const tree::Tree& { return m_tree->source().tree(); }, this)),
+      m_details(ui::named(new QTabWidget(this), u"znodeDetails"_s)),
+      m_data(new views::ZnodeEditor(this)),
+      m_stat(new views::StatView(this)),
+      m_history(new views::HistoryModel(m_contents->tables, this)),
+      m_export(ui::named(new QPushButton(tr("E&xport subtree..."), this), u"exportSubtree"_s)) {
     m_data->setReadOnly(tr("A data directory is opened read-only."));
     m_details->setDocumentMode(true);
     m_details->addTab(m_data, tr("&Data"));
     m_details->addTab(m_stat, tr("St&at"));
     m_details->addTab(createHistoryPage(), tr("Histor&y"));
-    auto* search = makeToolButton(u"znodeSearch"_s, {}, tr("Search all znodes (Ctrl+Shift+F)"), this);
-    search->setIcon(lineIcon(Icon::Search));
+    auto* search = ui::makeToolButton(u"znodeSearch"_s, {}, tr("Search all znodes (Ctrl+Shift+F)"), this);
+    search->setIcon(ui::lineIcon(ui::Icon::Search));
     search->setAccessibleName(search->toolTip());
     search->setShortcut(QKeySequence(u"Ctrl+Shift+F"_s));
     auto* browser = new QWidget(this);
-    vbox(browser, NoMargins, {hbox({{m_pathBar, 1}, search}), {m_tree, 1}});
+    ui::vbox(browser, ui::NoMargins, {ui::hbox({{m_pathBar, 1}, search}), {m_tree, 1}});
     auto* splitter = new QSplitter(this);
-    addPanes(*splitter, {browser, m_details});
+    ui::addPanes(*splitter, {browser, m_details});
     splitter->setHandleWidth(8);
     splitter->setSizes({2000, 4000});
-    vbox(this, NoMargins, {hbox({{m_position, 1}, m_export}), {splitter, 1}});
+    ui::vbox(this, ui::NoMargins, {ui::hbox({{m_position, 1}, m_export}), {splitter, 1}});
 
     connect(m_export, &QPushButton::clicked, this, &HistoricalTreeView::promptForExport);
-    connect(search, &QToolButton::clicked, m_tree, &TreePage::openSearch);
+    connect(search, &QToolButton::clicked, m_tree, &views::TreePage::openSearch);
     connect(new QShortcut(QKeySequence(u"Ctrl+L"_s), this), &QShortcut::activated, this, [this] {
         m_pathBar->selectAll();
         m_pathBar->setFocus();
     });
-    connect(m_pathBar, &PathBar::pathEntered, this, &HistoricalTreeView::selectPath);
-    connect(m_pathBar, &PathBar::escapePressed, m_tree, &TreePage::focusTree);
-    connect(m_tree, &TreePage::currentPathChanged, this, [this] {
+    connect(m_pathBar, &views::PathBar::pathEntered, this, &HistoricalTreeView::selectPath);
+    connect(m_pathBar, &views::PathBar::escapePressed, m_tree, &views::TreePage::focusTree);
+    connect(m_tree, &views::TreePage::currentPathChanged, this, [this] {
         if (!m_tree->currentPath().empty()) m_path = m_tree->currentPath();
         showDetails();
     });
     connect(m_details, &QTabWidget::currentChanged, this, &HistoricalTreeView::showDetails);
-    connect(m_stat, &StatView::zxidClicked, this, &HistoricalTreeView::zxidActivated);
-    connect(m_stat, &StatView::sessionClicked, this, &HistoricalTreeView::sessionActivated);
+    connect(m_stat, &views::StatView::zxidClicked, this, &HistoricalTreeView::zxidActivated);
+    connect(m_stat, &views::StatView::sessionClicked, this, &HistoricalTreeView::sessionActivated);
 }
 
 QWidget* HistoricalTreeView::createHistoryPage() {
     auto* page = new QWidget(this);
-    auto* summary = named(wrappingLabel(page), u"historySummary"_s);
+    auto* summary = ui::named(ui::wrappingLabel(page), u"historySummary"_s);
     auto* children = new QCheckBox(tr("Show &children"), page);
-    auto* view = named(new QTreeView(page), u"znodeHistory"_s);
+    auto* view = ui::named(new QTreeView(page), u"znodeHistory"_s);
     view->setAccessibleName(tr("Znode history"));
     view->setModel(m_history);
     view->setRootIsDecorated(false);
@@ -101,14 +101,14 @@ QWidget* HistoricalTreeView::createHistoryPage() {
     const auto fit = [view](int column, const QString& sample) {
         view->setColumnWidth(column, view->fontMetrics().horizontalAdvance(sample + u"0000"_s));
     };
-    fit(HistoryModel::ZxidColumn, u"00:000000"_s);
-    fit(HistoryModel::Time, timestampText(1, false));
-    fit(HistoryModel::Change, u"00000000000000000000"_s);
-    fit(HistoryModel::Author, u"0x0000000000000000"_s);
-    view->header()->moveSection(HistoryModel::Value, HistoryModel::Author);
-    vbox(page, {0, 4, 0, 0}, {hbox({{summary, 1}, children}), {view, 1}});
-    connect(children, &QCheckBox::toggled, m_history, &HistoryModel::setIncludeChildren);
-    connect(m_history, &HistoryModel::scanProgressed, this, [this, summary] {
+    fit(views::HistoryModel::ZxidColumn, u"00:000000"_s);
+    fit(views::HistoryModel::Time, model::timestampText(1, false));
+    fit(views::HistoryModel::Change, u"00000000000000000000"_s);
+    fit(views::HistoryModel::Author, u"0x0000000000000000"_s);
+    view->header()->moveSection(views::HistoryModel::Value, views::HistoryModel::Author);
+    ui::vbox(page, {0, 4, 0, 0}, {ui::hbox({{summary, 1}, children}), {view, 1}});
+    connect(children, &QCheckBox::toggled, m_history, &views::HistoryModel::setIncludeChildren);
+    connect(m_history, &views::HistoryModel::scanProgressed, this, [this, summary] {
         const int count = m_history->rowCount();
         if (m_history->isScanning()) {
             summary->setText(tr("%n change(s) so far...", nullptr, count));
@@ -133,7 +133,7 @@ void HistoricalTreeView::showTreeAfter(std::size_t index) {
 void HistoricalTreeView::showResult() {
     using enum storage::TreeAccuracy;
     const auto& [zxid, state] = *m_result.result();
-    const QString position = longZxidText(zxid);
+    const QString position = model::longZxidText(zxid);
     const QSignalBlocker blocker(m_tree);
     if (!state) {
         m_position->setText(tr("The tree after zxid %1 is unknown, because no snapshot precedes it.").arg(position));
@@ -162,31 +162,32 @@ void HistoricalTreeView::selectPath(const std::string& path) {
 void HistoricalTreeView::promptForExport() {
     const QString path = QString::fromStdString(m_path);
     const QString name = path == u"/" ? u"znodes"_s : path.section(u'/', -1);
-    chooseFile(this, {FileRequest::Save, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s},
-               std::bind_front(&HistoricalTreeView::exportTo, this));
+    ui::chooseFile(
+        this, {ui::FileRequest::Save, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s},
+        std::bind_front(&HistoricalTreeView::exportTo, this));
 }
 
 void HistoricalTreeView::exportTo(const QString& file) {
-    const auto save = [this, file, path = m_path, tree = m_tree->source().tree()](const BackgroundTask::Progress&) {
+    const auto save = [this, file, path = m_path, tree = m_tree->source().tree()](const ui::BackgroundTask::Progress&) {
         const Result<void> saved = saveSubtree(file, tree, path);
         return [this, saved] {
-            if (!saved.ok()) showWarning(this, tr("Export failed"), translated(saved.error()));
+            if (!saved.ok()) ui::showWarning(this, tr("Export failed"), model::translated(saved.error()));
         };
     };
-    (new BackgroundTask(tr("Export"), tr("Writing %1").arg(abbreviated(file)), *this, save))->setParent(this);
+    (new ui::BackgroundTask(tr("Export"), tr("Writing %1").arg(abbreviated(file)), *this, save))->setParent(this);
 }
 
 void HistoricalTreeView::showDetails() {
     const bool isKnown = m_result.result() && m_result.result()->state;
     const tree::Znode* znode = isKnown ? m_tree->source().find(m_path) : nullptr;
     m_pathBar->showPath(QString::fromStdString(m_path));
-    m_export->setEnabled(znode && !isReservedPath(m_path));
+    m_export->setEnabled(znode && !model::isReservedPath(m_path));
     m_data->setHistoricalZnode(m_path, znode);
     m_details->setTabEnabled(m_details->indexOf(m_data), isKnown || !m_result.result());
     m_stat->setZnode(isKnown ? m_path : std::string(), znode);
     m_history->setPathAndHead(m_path, {static_cast<std::uint32_t>(m_contents->history.txns.size())});
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_historical_tree_view.cpp"

@@ -10,18 +10,20 @@ class QLabel;
 class QPushButton;
 class QTabWidget;
 
-namespace qs::app {
-
+namespace qs::views {
 class HistoryModel;
 class PathBar;
 class StatView;
 class TreePage;
 class ZnodeEditor;
+}  // namespace qs::views
+
+namespace qs::workspaces {
 
 class HistoricalTreeView : public QWidget {
     Q_OBJECT
 public:
-    explicit HistoricalTreeView(DirectoryContentsPtr contents, QWidget* parent = nullptr);
+    explicit HistoricalTreeView(cluster::DirectoryContentsPtr contents, QWidget* parent = nullptr);
 
     /// Computes the tree after DirectoryHistory::txns[index] in the background, and then shows it.
     void showTreeAfter(std::size_t index);
@@ -46,17 +48,17 @@ private:
     void showResult();
     void showDetails();
 
-    const DirectoryContentsPtr m_contents;
-    LatestAsyncResult<TreeAtZxid> m_result;
+    const cluster::DirectoryContentsPtr m_contents;
+    views::LatestAsyncResult<TreeAtZxid> m_result;
     std::string m_path = "/";
     QLabel* m_position;
-    TreePage* m_tree;
-    PathBar* m_pathBar;
+    views::TreePage* m_tree;
+    views::PathBar* m_pathBar;
     QTabWidget* m_details;
-    ZnodeEditor* m_data;
-    StatView* m_stat;
-    HistoryModel* m_history;
+    views::ZnodeEditor* m_data;
+    views::StatView* m_stat;
+    views::HistoryModel* m_history;
     QPushButton* m_export;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

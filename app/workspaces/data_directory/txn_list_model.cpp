@@ -7,7 +7,7 @@
 #include "app/model/store/znode_text.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -19,24 +19,24 @@ bool txnMatches(const tree::Txn& txn, const std::string& word) {
         word.find_first_not_of("0123456789-:.") == std::string::npos && word.find_first_of("-:") != std::string::npos;
     return containsWord(tree::txnTypeName(txn.body)) || std::ranges::any_of(tree::pathsOf(txn.body), containsWord) ||
            (word.starts_with("0x") && containsWord(toString(txn.session))) ||
-           (canBeTime && containsWord(timestampText(txn.timeMs, false).toStdString()));
+           (canBeTime && containsWord(model::timestampText(txn.timeMs, false).toStdString()));
 }
 
 QString descriptionOf(const tree::Txn& txn) {
     constexpr std::size_t MaxListedPaths = 5;
     const std::vector<std::string_view> paths = tree::pathsOf(txn.body);
-    if (paths.empty() || !tree::pathOf(txn.body).empty()) return TxnText::describe(txn.body);
+    if (paths.empty() || !tree::pathOf(txn.body).empty()) return model::TxnText::describe(txn.body);
     QStringList listed;
     for (std::size_t i = 0; i < std::min(paths.size(), MaxListedPaths); ++i)
-        listed << toQString(paths[i]);
+        listed << model::toQString(paths[i]);
     if (paths.size() > MaxListedPaths) listed << QStringLiteral("\u2026");
-    return TxnText::describe(txn.body) + QStringLiteral(": ") + listed.join(u", ");
+    return model::TxnText::describe(txn.body) + QStringLiteral(": ") + listed.join(u", ");
 }
 
 }  // namespace
 
-TxnListModel::TxnListModel(DirectoryContentsPtr contents, QObject* parent)
-    : TableModel({tr("zxid"), tr("Time"), tr("Session"), tr("Transaction")}, parent),
+TxnListModel::TxnListModel(cluster::DirectoryContentsPtr contents, QObject* parent)
+    : ui::TableModel({tr("zxid"), tr("Time"), tr("Session"), tr("Transaction")}, parent),
       m_contents(std::move(contents)),
       m_search([this] {
           beginResetModel();
@@ -75,17 +75,17 @@ QVariant TxnListModel::data(const QModelIndex& index, int role) const {
     const bool isSnapshot = tree::isPlaceholder(txn);
     switch (static_cast<Column>(index.column())) {
         case ZxidColumn:
-            return longZxidText(txn.zxid);
+            return model::longZxidText(txn.zxid);
         case TimeColumn:
-            return isSnapshot ? QString() : timestampText(txn.timeMs, false);
+            return isSnapshot ? QString() : model::timestampText(txn.timeMs, false);
         case SessionColumn:
-            return txn.session ? toQString(txn.session) : QString();
+            return txn.session ? model::toQString(txn.session) : QString();
         case DescriptionColumn:
             return isSnapshot ? tr("The state in snapshot.%1").arg(txn.zxid.value, 0, 16) : descriptionOf(txn);
     }
     return {};
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_txn_list_model.cpp"

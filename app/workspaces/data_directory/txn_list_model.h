@@ -5,14 +5,14 @@
 #include "app/ui/widgets/table_model.h"
 #include "app/views/znodes/editor/latest_async_result.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
-class TxnListModel : public TableModel {
+class TxnListModel : public ui::TableModel {
     Q_OBJECT
 public:
     enum Column { ZxidColumn, TimeColumn, SessionColumn, DescriptionColumn };
 
-    explicit TxnListModel(DirectoryContentsPtr contents, QObject* parent = nullptr);
+    explicit TxnListModel(cluster::DirectoryContentsPtr contents, QObject* parent = nullptr);
 
     /// Lists only the transactions in which every word of `text` is part of a path, the session ID, the type or the
     /// time. The model is reset when the search, which runs in the background, has finished.
@@ -28,9 +28,9 @@ public:
 private:
     using Rows = std::optional<std::vector<std::size_t>>;
 
-    const DirectoryContentsPtr m_contents;
+    const cluster::DirectoryContentsPtr m_contents;
     Rows m_rows;  ///< Unset if there is no filter.
-    LatestAsyncResult<Rows> m_search;
+    views::LatestAsyncResult<Rows> m_search;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

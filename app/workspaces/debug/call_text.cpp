@@ -11,7 +11,7 @@
 #include "engine/trace/command/keywords.h"
 #include "engine/trace/record/multi_operations.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -22,8 +22,8 @@ struct CallStrings {
 QString verbOfCall(std::int32_t opcode) {
     const auto verb = analysis::verbForOpcode(opcode);
     for (const auto& [word, known] : command::ClientVerbKeywords)
-        if (verb == known) return toQString(word);
-    return toQString(trace::opcodeName(opcode));
+        if (verb == known) return model::toQString(word);
+    return model::toQString(trace::opcodeName(opcode));
 }
 
 QString watchEventText(tree::WatchEventType type) {
@@ -37,7 +37,7 @@ QString watchEventText(tree::WatchEventType type) {
         case tree::WatchEventType::NodeChildrenChanged:
             return CallStrings::tr("children changed");
         default:
-            return toQString(type);
+            return model::toQString(type);
     }
 }
 
@@ -52,7 +52,7 @@ QString callErrorText(tree::ErrorCode error) {
         case tree::ErrorCode::SessionExpired:
             return CallStrings::tr("session expired");
         default:
-            return errorReasonText(error);
+            return model::errorReasonText(error);
     }
 }
 
@@ -77,18 +77,18 @@ const tree::Txn* txnOf(Zxid zxid, trace::TxnRef last, const trace::Tables& table
 }
 
 /// Returns whether a newer leader had already taken over from the node that wrote the record.
-bool isFromDeposedLeader(const trace::Record& record, const TraceIndex& index) {
+bool isFromDeposedLeader(const trace::Record& record, const model::TraceIndex& index) {
     const analysis::RoleHistory& roles = index.intervals().roles();
     const NodeId leader = roles.actingLeaderAt(index.membership().voters, record.seq);
     return leader && roles.spanAt(leader, record.seq).term > roles.spanAt(record.node, record.seq).term;
 }
 
 /// Returns whether this proposal has ended the session by the cursor. Several leaders may propose the same expiry.
-bool isCommittedExpiry(const trace::Record& proposal, SessionId session, const TraceIndex& index) {
+bool isCommittedExpiry(const trace::Record& proposal, SessionId session, const model::TraceIndex& index) {
     const VirtualTime expiredAt = index.clientIndex().expiredAt(session);
     if (expiredAt < proposal.at || expiredAt > index.now() || isFromDeposedLeader(proposal, index)) return false;
 
-    const RecordStore& records = index.records();
+    const model::RecordStore& records = index.records();
     for (std::uint64_t seq = proposal.seq + 1; records.contains(seq) && records.at(seq).at <= expiredAt; ++seq) {
         const auto* later = trace::as<trace::SessionExpired>(records.at(seq));
         if (later && later->session == session && !isFromDeposedLeader(records.at(seq), index)) return false;
@@ -124,14 +124,14 @@ const tree::Tree& CallFormatter::treeAfter(trace::TxnRef txn) {
     return *m_tree;
 }
 
-std::string CallFormatter::clientNameOf(const ClientCallEntry& call) const {
+std::string CallFormatter::clientNameOf(const model::ClientCallEntry& call) const {
     const auto* fault = trace::asFault(m_run->index.records().at(call.beginSeq), FaultKind::ClientLink);
     const analysis::RequestTracker& requests = m_run->clients.requests;
     return fault ? requests.currentName(m_run->index.tables().text(fault->text), call.beginSeq)
                  : requests.clientNameOf(sessionOf(call));
 }
 
-SessionId CallFormatter::sessionOf(const ClientCallEntry& call) const {
+SessionId CallFormatter::sessionOf(const model::ClientCallEntry& call) const {
     if (const SessionId refused = m_run->clients.expiryTracker.rejectedSession(call.beginSeq)) return refused;
     return std::visit(
         [](const auto& event) {
@@ -145,7 +145,7 @@ QString CallFormatter::writeResultText(const tree::Txn& txn, const std::string& 
     return std::visit(overload{
                           [&path](const tree::CreateTxn& create) {
                               return create.path == path ? CallStrings::tr("created")
-                                                         : toQString(tree::baseName(create.path));
+                                                         : model::toQString(tree::baseName(create.path));
                           },
                           [](const tree::SetDataTxn& set) { return CallStrings::tr("version %1").arg(set.version); },
                           [](const tree::DeleteTxn&) { return CallStrings::tr("deleted"); },
@@ -157,7 +157,7 @@ QString CallFormatter::writeResultText(const tree::Txn& txn, const std::string& 
                       txn.body);
 }
 
-QString CallFormatter::successText(const ClientCallEntry& call, const trace::ClientCall& clientCall,
+QString CallFormatter::successText(const model::ClientCallEntry& call, const trace::ClientCall& clientCall,
                                    const trace::ClientReturn& response) {
     using enum command::ClientVerb;
     const std::string& path = m_run->index.tables().text(clientCall.path);
@@ -173,15 +173,16 @@ QString CallFormatter::successText(const ClientCallEntry& call, const trace::Cli
                         : CallStrings::tr("version %1").arg(znode->version);
 }
 
-void CallFormatter::formatRequest(const ClientCallEntry& call, const trace::ClientCall& clientCall, CallText& out) {
-    const RecordStore& records = m_run->index.records();
+void CallFormatter::formatRequest(const model::ClientCallEntry& call, const trace::ClientCall& clientCall,
+                                  CallText& out) {
+    const model::RecordStore& records = m_run->index.records();
     const VirtualTime now = m_run->index.now();
     const VirtualTime sent = out.time - VirtualTime::ofMs(call.requestDelayMs);
     out.verb = verbOfCall(clientCall.opcode);
     const std::string& path = m_run->index.tables().text(clientCall.path);
     const bool hasOperations = trace::hasOperations(clientCall.opcode);
-    out.target = toQString(hasOperations ? trace::summarizeOperations(path) : path);
-    if (hasOperations) out.operations = toQString(path).split(u'\n', Qt::SkipEmptyParts);
+    out.target = model::toQString(hasOperations ? trace::summarizeOperations(path) : path);
+    if (hasOperations) out.operations = model::toQString(path).split(u'\n', Qt::SkipEmptyParts);
     const bool isFinished = call.endSeq != 0 && call.endSeq <= m_run->index.shownState().seq();
     const VirtualTime receivedAt =
         isFinished ? records.at(call.endSeq).at + VirtualTime::ofMs(call.responseDelayMs) : VirtualTime::never();
@@ -193,7 +194,7 @@ void CallFormatter::formatRequest(const ClientCallEntry& call, const trace::Clie
     out.latencyText = elapsedText(receivedAt - sent);
     const auto* response = trace::as<trace::ClientReturn>(records.at(call.endSeq));
     if (!response) {
-        out.status = CardResponseStatus::Unknown;
+        out.status = views::CardResponseStatus::Unknown;
         out.result = CallStrings::tr("connection lost; outcome unknown");
         return;
     }
@@ -202,14 +203,14 @@ void CallFormatter::formatRequest(const ClientCallEntry& call, const trace::Clie
         const tree::Txn* txn = txnOf(response->zxid, call.lastApplied, m_run->index.tables());
         const auto* multi = txn ? std::get_if<tree::MultiTxn>(&txn->body) : nullptr;
         if (!txn) {  // The response to a failed multi has no error in its header.
-            out.status = CardResponseStatus::Outdated;
+            out.status = views::CardResponseStatus::Outdated;
             out.result = CallStrings::tr("result not recorded");
             return;
         }
         if (multi && multi->hasFailed()) std::tie(out.failedOperation, error) = failureOf(*multi);
     }
     const bool succeeded = error == tree::ErrorCode::Ok;
-    out.status = succeeded ? CardResponseStatus::Success : CardResponseStatus::Failure;
+    out.status = succeeded ? views::CardResponseStatus::Success : views::CardResponseStatus::Failure;
     out.result = succeeded ? successText(call, clientCall, *response) : callErrorText(error);
     if (out.failedOperation < 0 || out.failedOperation >= out.operations.size()) return;
     out.result = CallStrings::tr("%1: %2 (operation %3 of %4)")
@@ -219,15 +220,16 @@ void CallFormatter::formatRequest(const ClientCallEntry& call, const trace::Clie
 
 /// Formats a session expiry. The trace does not record pings, so the text gives only a lower bound on the time since
 /// the last heartbeat.
-void CallFormatter::formatExpiry(const ClientCallEntry& call, const trace::SessionExpired& expired, CallText& out) {
-    const RecordStore& records = m_run->index.records();
+void CallFormatter::formatExpiry(const model::ClientCallEntry& call, const trace::SessionExpired& expired,
+                                 CallText& out) {
+    const model::RecordStore& records = m_run->index.records();
     const std::uint64_t cause = records.at(call.beginSeq).cause;
     const bool isByCommand = records.contains(cause) && trace::as<trace::CommandIssued>(records.at(cause));
     const tree::SessionInfo* session = treeAfter(call.lastApplied).sessions().find(expired.session);
     const bool isCommitted = isCommittedExpiry(records.at(call.beginSeq), expired.session, m_run->index);
     out.target =
         isCommitted ? CallStrings::tr("leader expires the session") : CallStrings::tr("leader proposes an expiry");
-    out.status = isCommitted ? CardResponseStatus::Failure : CardResponseStatus::Unknown;
+    out.status = isCommitted ? views::CardResponseStatus::Failure : views::CardResponseStatus::Unknown;
 
     if (isByCommand) {
         out.result = CallStrings::tr("forced by a command");
@@ -239,13 +241,13 @@ void CallFormatter::formatExpiry(const ClientCallEntry& call, const trace::Sessi
 }
 
 /// Formats a disconnect. A connection that never established a session is shown as a connection attempt.
-void CallFormatter::formatDisconnect(const ClientCallEntry& call, const trace::ClientDisconnected& disconnected,
+void CallFormatter::formatDisconnect(const model::ClientCallEntry& call, const trace::ClientDisconnected& disconnected,
                                      CallText& out) const {
     const Text& why = m_run->index.tables().translatableText(disconnected.reason);
     const analysis::ConnectionSpan* span = m_run->clients.sessions.connection(disconnected.connection);
     const bool isAttempt = !disconnected.session || (span && !span->session);
     out.verb = isAttempt ? QStringLiteral("connect") : QStringLiteral("disconnect");
-    out.status = disconnected.session ? CardResponseStatus::Outdated : CardResponseStatus::Failure;
+    out.status = disconnected.session ? views::CardResponseStatus::Outdated : views::CardResponseStatus::Failure;
     if (!sessionOf(call)) out.clientName = CallStrings::tr("a program");
     if (const auto* broken =
             call.endSeq != 0 ? trace::as<trace::CommandIssued>(m_run->index.records().at(call.endSeq)) : nullptr) {
@@ -254,13 +256,13 @@ void CallFormatter::formatDisconnect(const ClientCallEntry& call, const trace::C
     } else if (!disconnected.session) {
         out.result = why.phrase == Phrase::SessionExpired
                          ? CallStrings::tr("refused: session expired")
-                         : CallStrings::tr("refused (restart the client): %1").arg(translated(why));
+                         : CallStrings::tr("refused (restart the client): %1").arg(model::translated(why));
     } else if (isAttempt && (why.phrase == Phrase::SessionReconnected || why.phrase == Phrase::ClientClosed)) {
         out.result = CallStrings::tr("earlier attempt, abandoned");
     } else if (why.phrase == Phrase::ClientClosed) {
         out.result = CallStrings::tr("closed; session still alive");
     } else {
-        out.result = translated(why);
+        out.result = model::translated(why);
     }
 }
 
@@ -268,7 +270,7 @@ void CallFormatter::formatFault(const ClientFault& fault, CallText& out) const {
     const NodeSet cut = fault.unreachableNodes;
     const bool isFinished = cut.empty() && fault.delay.us == 0;
     out.target = isFinished ? CallStrings::tr("network restored") : CallStrings::tr("network fault");
-    out.status = isFinished ? CardResponseStatus::Success : CardResponseStatus::Failure;
+    out.status = isFinished ? views::CardResponseStatus::Success : views::CardResponseStatus::Failure;
     const bool isIsolated = m_run->index.membership().allMembers().without(cut).empty();
 
     if (isFinished) {
@@ -278,24 +280,24 @@ void CallFormatter::formatFault(const ClientFault& fault, CallText& out) const {
     } else if (cut.empty()) {
         out.result = CallStrings::tr("delayed by %1").arg(elapsedText(fault.delay));
     } else {
-        out.result = CallStrings::tr("cannot reach %1").arg(nodeListText(cut));
+        out.result = CallStrings::tr("cannot reach %1").arg(model::nodeListText(cut));
     }
 }
 
-CallText CallFormatter::format(const ClientCallEntry& call) {
+CallText CallFormatter::format(const model::ClientCallEntry& call) {
     const trace::Record& record = m_run->index.records().at(call.beginSeq);
     const trace::Tables& tables = m_run->index.tables();
     CallText out;
     out.time = record.at;
-    out.clientName = clientListName(sessionOf(call), m_run->clients.requests);
-    out.status = CardResponseStatus::Success;
+    out.clientName = model::clientListName(sessionOf(call), m_run->clients.requests);
+    out.status = views::CardResponseStatus::Success;
     const QString node = record.node ? CallStrings::tr("node %1").arg(record.node.value) : QString();
     if (const auto* clientCall = trace::as<trace::ClientCall>(record)) {
-        out.status = CardResponseStatus::Pending;
+        out.status = views::CardResponseStatus::Pending;
         formatRequest(call, *clientCall, out);
     } else if (const auto* fired = trace::as<trace::WatchFired>(record)) {
         out.verb = QStringLiteral("event");
-        out.target = toQString(tables.text(fired->path));
+        out.target = model::toQString(tables.text(fired->path));
         out.result = watchEventText(fired->type);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         out.verb = QStringLiteral("connect");
@@ -307,10 +309,10 @@ CallText CallFormatter::format(const ClientCallEntry& call) {
         out.target = node;
         formatDisconnect(call, *disconnected, out);
     } else if (const auto* fault = trace::asFault(record, FaultKind::ClientLink)) {
-        out.clientName = clientListName(clientNameOf(call));
+        out.clientName = model::clientListName(clientNameOf(call));
         formatFault(fault->clientFault(), out);
     }
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -7,7 +7,7 @@
 #include "app/model/run/run.h"
 #include "app/views/topology/client_cards.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 struct CallText {
     VirtualTime time;
@@ -17,7 +17,7 @@ struct CallText {
     /// The znode path or server that the call refers to. If `verb` is empty, a description of what happened.
     QString target;
     QString result;
-    CardResponseStatus status = CardResponseStatus::Pending;
+    views::CardResponseStatus status = views::CardResponseStatus::Pending;
     /// Time from request to response, or until now if still pending. Empty if the entry is not a request.
     QString latencyText;
     QStringList operations;    ///< All operations of a multi, such as "create /a".
@@ -32,25 +32,25 @@ struct CallText {
 /// because adjacent calls often refer to the same tree.
 class CallFormatter {
 public:
-    explicit CallFormatter(const Run& run) : m_run(&run) {}
-    CallText format(const ClientCallEntry& call);
+    explicit CallFormatter(const model::Run& run) : m_run(&run) {}
+    CallText format(const model::ClientCallEntry& call);
     /// Returns the name that identifies the call's client in commands, or an empty string if the client is unnamed.
-    std::string clientNameOf(const ClientCallEntry& call) const;
+    std::string clientNameOf(const model::ClientCallEntry& call) const;
 
 private:
     /// Returns the call's session, or a null ID if the session is unknown.
-    SessionId sessionOf(const ClientCallEntry& call) const;
-    void formatRequest(const ClientCallEntry& call, const trace::ClientCall& clientCall, CallText& out);
-    void formatExpiry(const ClientCallEntry& call, const trace::SessionExpired& expired, CallText& out);
-    void formatDisconnect(const ClientCallEntry& call, const trace::ClientDisconnected& disconnected,
+    SessionId sessionOf(const model::ClientCallEntry& call) const;
+    void formatRequest(const model::ClientCallEntry& call, const trace::ClientCall& clientCall, CallText& out);
+    void formatExpiry(const model::ClientCallEntry& call, const trace::SessionExpired& expired, CallText& out);
+    void formatDisconnect(const model::ClientCallEntry& call, const trace::ClientDisconnected& disconnected,
                           CallText& out) const;
     void formatFault(const ClientFault& fault, CallText& out) const;
-    QString successText(const ClientCallEntry& call, const trace::ClientCall& clientCall,
+    QString successText(const model::ClientCallEntry& call, const trace::ClientCall& clientCall,
                         const trace::ClientReturn& response);
     QString writeResultText(const tree::Txn& txn, const std::string& path) const;
     const tree::Tree& treeAfter(trace::TxnRef txn);
 
-    const Run* m_run;
+    const model::Run* m_run;
     trace::TxnRef m_txn;
     std::optional<tree::Tree> m_tree;  ///< The tree after m_txn was applied.
 };
@@ -58,4 +58,4 @@ private:
 /// Formats a duration, such as "3 ms" or "2.6 s".
 QString elapsedText(VirtualTime span);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

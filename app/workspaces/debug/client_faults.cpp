@@ -12,30 +12,30 @@
 #include "app/views/common/client_actions.h"
 #include "app/views/faults/active_fault_list.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
-std::optional<PlacedClient> findClientByName(const std::string& name, const Run& run) {
+std::optional<model::PlacedClient> findClientByName(const std::string& name, const model::Run& run) {
     if (name.empty()) return std::nullopt;
-    const std::vector<PlacedClient> clients = clientsAt(run.index.shownState(), run.clients.requests);
-    const auto found = std::ranges::find(clients, name, &PlacedClient::name);
+    const std::vector<model::PlacedClient> clients = model::clientsAt(run.index.shownState(), run.clients.requests);
+    const auto found = std::ranges::find(clients, name, &model::PlacedClient::name);
     return found == clients.end() ? std::nullopt : std::optional(*found);
 }
 
-ClientFaultPanel::ClientFaultPanel(const ViewContext& context, QWidget* parent)
+ClientFaultPanel::ClientFaultPanel(const model::ViewContext& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
-      m_title(named(new ElidedLabel(this), u"testedClient"_s)),
-      m_location(muted(new Label(this))),
+      m_title(ui::named(new ui::ElidedLabel(this), u"testedClient"_s)),
+      m_location(ui::muted(new ui::Label(this))),
       m_column(new QVBoxLayout(this)),
       m_commands(ButtonCount) {
-    auto* head = hbox({{m_title, 1}, m_location});
+    auto* head = ui::hbox({{m_title, 1}, m_location});
     m_column->setContentsMargins(16, 8, 16, 8);
     m_column->addLayout(head);
     for (const QString& name : {u"faultBreak"_s, u"faultDropResponse"_s, u"faultExpire"_s, u"faultDelay"_s,
                                 u"faultCut"_s, u"faultCutAll"_s, u"faultCrash"_s, u"faultHeal"_s}) {
-        auto* button = named(new PageButton({}, this), name);
+        auto* button = ui::named(new ui::PageButton({}, this), name);
         button->setFocusPolicy(Qt::TabFocus);  // clicking does not take focus
         const auto id = static_cast<ButtonId>(m_buttons.size());
         connect(button, &QAbstractButton::clicked, this, [this, id] { trigger(id); });
@@ -44,46 +44,48 @@ ClientFaultPanel::ClientFaultPanel(const ViewContext& context, QWidget* parent)
     }
     m_column->addStretch(1);
     // This fault has no visible effect until the client writes.
-    connect(&context.live, &LiveStatus::commandFinished, this, [this](const QString& command, bool ok) {
-        if (ok && m_commands[DropResponse] && command == commandText(*m_commands[DropResponse]))
+    connect(&context.live, &model::LiveStatus::commandFinished, this, [this](const QString& command, bool ok) {
+        if (ok && m_commands[DropResponse] && command == model::commandText(*m_commands[DropResponse]))
             emit m_context.live.noticePosted(
                 tr("The client's next write will be committed, and its response will be "
                    "dropped. To cancel, break its connection."));
     });
     updateButtonStyle(false);
-    onEvent(this, QEvent::Resize, [this] { refresh(); });
+    ui::onEvent(this, QEvent::Resize, [this] { refresh(); });
 }
 
 void ClientFaultPanel::updateButtonStyle(bool compact) {
-    m_title->setFont(uiFont(FontSize::Body, true));
-    m_column->setSpacing(scaled(compact ? 4 : 8));
-    for (PageButton* button : m_buttons)
+    m_title->setFont(ui::uiFont(ui::FontSize::Body, true));
+    m_column->setSpacing(ui::scaled(compact ? 4 : 8));
+    for (ui::PageButton* button : m_buttons)
         button->setCompact(compact);
     refresh();
 }
 
 void ClientFaultPanel::trigger(ButtonId id) {
-    if (id == Heal) return clearAllFaults(m_context);
+    if (id == Heal) return views::clearAllFaults(m_context);
     if (m_commands[id]) m_context.sink.submit(*m_commands[id]);
 }
 
-void ClientFaultPanel::configureButton(ButtonId id, const ClientMenuItem& action, const QString& disabledReason) {
-    PageButton& button = *m_buttons.at(id);
+void ClientFaultPanel::configureButton(ButtonId id, const views::ClientMenuItem& action,
+                                       const QString& disabledReason) {
+    ui::PageButton& button = *m_buttons.at(id);
     button.setPlainText(action.text);
     button.setLineIcon(action.icon);
     // If the button's note does not fit, replace it with a space. A non-empty note keeps the label left-aligned like
     // those of the other buttons.
     constexpr int NonTextWidth = 66;  // padding, icon and gaps of a button
-    const int needed = scaled(NonTextWidth) + QFontMetrics(uiFont(FontSize::Body)).horizontalAdvance(action.text) +
-                       QFontMetrics(uiFont(FontSize::Small)).horizontalAdvance(action.hint);
+    const int needed = ui::scaled(NonTextWidth) +
+                       QFontMetrics(ui::uiFont(ui::FontSize::Body)).horizontalAdvance(action.text) +
+                       QFontMetrics(ui::uiFont(ui::FontSize::Small)).horizontalAdvance(action.hint);
     button.setNote(needed <= button.width() && !action.hint.isEmpty() ? action.hint : u" "_s);
     button.setEnabled(disabledReason.isEmpty());
-    button.setToolTip(disabledReason.isEmpty() ? commandText(action.command) : disabledReason);
+    button.setToolTip(disabledReason.isEmpty() ? model::commandText(action.command) : disabledReason);
     m_commands[id] = disabledReason.isEmpty() ? std::optional(action.command) : std::nullopt;
 }
 
-void ClientFaultPanel::updateClientButtons(const PlacedClient* client) {
-    const ClusterState& now = m_context.run.index.shownState();
+void ClientFaultPanel::updateClientButtons(const model::PlacedClient* client) {
+    const model::ClusterState& now = m_context.run.index.shownState();
     const bool isUnnamed = client && !command::isValidClientName(client->name);
     // Use the selected name even if the client has no session. An isolated client loses its session, but the user must
     // still be able to restore its network.
@@ -104,59 +106,60 @@ void ClientFaultPanel::updateClientButtons(const PlacedClient* client) {
         const QString sinkReason = m_context.sink.disabledReason(command);
         return sinkReason.isEmpty() ? other : sinkReason;
     };
-    for (ClientMenuItem action : clientMenuItems(name, externalConnection, now)) {
+    for (views::ClientMenuItem action : views::clientMenuItems(name, externalConnection, now)) {
         if (std::holds_alternative<command::ExpireSession>(action.command)) {
             const auto entry = now.clients().find(client ? client->connection : ConnectionId());
             if (isUnnamed && entry != now.clients().end())
                 action.command = command::ExpireSession{{}, entry->second.session};
             configureButton(Expire, action, disabledReason(action.command, noSessionReason));
         }
-        if (action.icon == Icon::Slow)
+        if (action.icon == ui::Icon::Slow)
             configureButton(Delay, action, disabledReason(action.command, isUnnamed ? unnamedReason : noClientReason));
-        if (action.icon == Icon::Partition && !command::injects(action.command, FaultKind::ClientCut)) {
-            if (isUnnamed) action.command = resetConnectionCommand(client->name, externalConnection);
+        if (action.icon == ui::Icon::Partition && !command::injects(action.command, FaultKind::ClientCut)) {
+            if (isUnnamed) action.command = model::resetConnectionCommand(client->name, externalConnection);
             configureButton(ResetConnection, action, disabledReason(action.command, disconnectedReason));
         }
     }
     const command::DropResponse drop{name};
-    configureButton(DropResponse, {Icon::Write, tr("Commit the next write, then drop the response"), drop, {}},
+    configureButton(DropResponse, {ui::Icon::Write, tr("Commit the next write, then drop the response"), drop, {}},
                     disabledReason(drop, isUnnamed ? unnamedReason : disconnectedReason));
     if (m_buttons[DropResponse]->isElided()) m_buttons[DropResponse]->setPlainText(tr("Drop next write response"));
     const NodeId node = client ? client->node : now.nodes().begin()->first;
-    const ClientMenuItem cut = cutClientMenuItem(name, node, now);
+    const views::ClientMenuItem cut = views::cutClientMenuItem(name, node, now);
     const bool isCut = command::clears(cut.command, FaultKind::ClientCut);
     const QString isolatedReason =
-        isClientIsolated(name, now) ? tr("This client is isolated from all servers.") : disconnectedReason;
+        views::isClientIsolated(name, now) ? tr("This client is isolated from all servers.") : disconnectedReason;
     const QString cutReason = isCut ? noClientReason : isolatedReason;
     configureButton(Cut, cut, disabledReason(cut.command, isUnnamed ? unnamedReason : cutReason));
 
-    const ClientMenuItem all = isolateClientMenuItem(name, now);
+    const views::ClientMenuItem all = views::isolateClientMenuItem(name, now);
     const bool heals = command::clears(all.command, FaultKind::ClientCut);
     const QString isolateReason = heals ? QString() : noClientReason;
     configureButton(Isolate, all, disabledReason(all.command, isUnnamed ? unnamedReason : isolateReason));
 }
 
 void ClientFaultPanel::updateEnsembleButtons() {
-    const TraceIndex& index = m_context.run.index;
+    const model::TraceIndex& index = m_context.run.index;
     const command::Command crash = command::Kill{{command::NodeSelector::leader()}};
     const NodeId leader = index.leader();
     QString why = m_context.sink.disabledReason(crash);
     if (why.isEmpty() && !leader) why = tr("There is no leader.");
     configureButton(
         Crash,
-        {Icon::Fault, tr("Crash leader"), crash, leader ? tr("node %1").arg(leader.value) : tr("none", "a leader")},
+        {ui::Icon::Fault, tr("Crash leader"), crash, leader ? tr("node %1").arg(leader.value) : tr("none", "a leader")},
         why);
     const auto faults =
-        static_cast<int>(activeFaults(index).size()) + (m_context.live.armedTriggerText().isEmpty() ? 0 : 1);
+        static_cast<int>(views::activeFaults(index).size()) + (m_context.live.armedTriggerText().isEmpty() ? 0 : 1);
     why = m_context.sink.disabledReason(command::HealAll{});
     if (why.isEmpty() && faults == 0) why = tr("There are no active faults.");
-    configureButton(Heal, {Icon::Heal, tr("Heal all"), command::HealAll{}, tr("%n fault(s)", nullptr, faults)}, why);
+    configureButton(Heal, {ui::Icon::Heal, tr("Heal all"), command::HealAll{}, tr("%n fault(s)", nullptr, faults)},
+                    why);
 }
 
 void ClientFaultPanel::refresh() {
     const std::string& name = m_context.run.viewState.selectedClient();
-    const std::optional<PlacedClient> client = findClientByName(name, m_context.run);
-    m_title->setText(name.empty() ? tr("Test a program") : tr("Test %1").arg(clientListName(name)));
+    const std::optional<model::PlacedClient> client = findClientByName(name, m_context.run);
+    m_title->setText(name.empty() ? tr("Test a program") : tr("Test %1").arg(model::clientListName(name)));
 
     QString location;
     if (client) location = client->connection ? tr("on node %1").arg(client->node.value) : tr("not connected");
@@ -166,6 +169,6 @@ void ClientFaultPanel::refresh() {
     updateEnsembleButtons();
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_client_faults.cpp"

@@ -10,15 +10,20 @@
 class QLabel;
 class QVBoxLayout;
 
-namespace qs::app {
-
+namespace qs::ui {
 class PageButton;
+}
+
+namespace qs::views {
 struct ClientMenuItem;
+}
+
+namespace qs::workspaces {
 
 class ClientFaultPanel : public QWidget {
     Q_OBJECT
 public:
-    explicit ClientFaultPanel(const ViewContext& context, QWidget* parent = nullptr);
+    explicit ClientFaultPanel(const model::ViewContext& context, QWidget* parent = nullptr);
 
     void refresh();
     /// Sets the font and height of the buttons. `compact` makes them shorter for small windows.
@@ -27,21 +32,21 @@ public:
 private:
     enum ButtonId { ResetConnection, DropResponse, Expire, Delay, Cut, Isolate, Crash, Heal, ButtonCount };
 
-    void configureButton(ButtonId id, const ClientMenuItem& action, const QString& disabledReason);
-    void updateClientButtons(const PlacedClient* client);
+    void configureButton(ButtonId id, const views::ClientMenuItem& action, const QString& disabledReason);
+    void updateClientButtons(const model::PlacedClient* client);
     void updateEnsembleButtons();
     void trigger(ButtonId id);
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     QLabel* m_title;
     QLabel* m_location;
     QVBoxLayout* m_column;
-    QList<PageButton*> m_buttons;  ///< Indexed by ButtonId.
+    QList<ui::PageButton*> m_buttons;  ///< Indexed by ButtonId.
     /// The command that each button sends, indexed by ButtonId. nullopt for Heal and for disabled buttons.
     std::vector<std::optional<command::Command>> m_commands;
 };
 
 /// Returns the named client and its current connection, or nullopt if no such client has a session.
-std::optional<PlacedClient> findClientByName(const std::string& name, const Run& run);
+std::optional<model::PlacedClient> findClientByName(const std::string& name, const model::Run& run);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -12,7 +12,7 @@
 #include "app/ui/widgets/label.h"
 #include "app/views/common/connect_string_field.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -39,23 +39,24 @@ QList<ClientSnippet> clientSnippets(const QString& connect) {
 
 }  // namespace
 
-ConnectStringBar::ConnectStringBar(const ViewContext& context, const QString& host, QWidget* parent)
+ConnectStringBar::ConnectStringBar(const model::ViewContext& context, const QString& host, QWidget* parent)
     : QWidget(parent),
       m_context(context),
-      m_code(makeToolButton(u"copyClientCode"_s, tr("Copy code"),
-                            tr("Copy a command or code that connects to this ensemble"), this)),
-      m_count(new Label(this)) {
-    auto* text = muted(new Label(tr("Connect your program to"), this));
-    auto* address = new ConnectStringField(context.live, host, u"debugAddress"_s);
+      m_code(ui::makeToolButton(u"copyClientCode"_s, tr("Copy code"),
+                                tr("Copy a command or code that connects to this ensemble"), this)),
+      m_count(new ui::Label(this)) {
+    auto* text = ui::muted(new ui::Label(tr("Connect your program to"), this));
+    auto* address = new views::ConnectStringField(context.live, host, u"debugAddress"_s);
     m_count->setObjectName(u"programCount"_s);
 
     m_code->setMenu(new QMenu(m_code));
     m_code->menu()->setToolTipsVisible(true);
-    openMenuOnPress(*m_code);
-    connect(&context.live, &LiveStatus::connectionsChanged, this, [this, address] { fillCodeMenu(address->text()); });
+    ui::openMenuOnPress(*m_code);
+    connect(&context.live, &model::LiveStatus::connectionsChanged, this,
+            [this, address] { fillCodeMenu(address->text()); });
     fillCodeMenu(address->text());
 
-    auto* row = hbox(this, {16, 0, 16, 0}, {text, {address, 1}, m_code, Spacer{}, m_count});
+    auto* row = ui::hbox(this, {16, 0, 16, 0}, {text, {address, 1}, m_code, ui::Spacer{}, m_count});
     row->setSpacing(12);
     refresh();
 }
@@ -73,7 +74,7 @@ void ConnectStringBar::fillCodeMenu(const QString& address) {
 }
 
 void ConnectStringBar::refresh() {
-    setFixedHeight(scaled(Height));
+    setFixedHeight(ui::scaled(Height));
     if (m_context.live.capabilities().isReadOnly) hide();  // Nothing can connect to a recording.
     std::set<SessionId> sessions;  // an isolated client may briefly have two connections for one session
     for (const auto& [connection, client] : m_context.run.index.clients())
@@ -82,6 +83,6 @@ void ConnectStringBar::refresh() {
     m_count->setText(programs == 0 ? tr("No programs connected") : tr("%n program(s) connected", nullptr, programs));
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_connect_string_bar.cpp"

@@ -9,7 +9,7 @@
 class QLabel;
 class QToolButton;
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class ConnectStringBar : public QWidget {
     Q_OBJECT
@@ -17,16 +17,16 @@ public:
     static constexpr int Height = 44;  ///< Unscaled pixels.
 
     /// `host` is the ensemble's listen address.
-    ConnectStringBar(const ViewContext& context, const QString& host, QWidget* parent = nullptr);
+    ConnectStringBar(const model::ViewContext& context, const QString& host, QWidget* parent = nullptr);
 
     void refresh();
 
 private:
     void fillCodeMenu(const QString& address);
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     QToolButton* m_code;
     QLabel* m_count;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

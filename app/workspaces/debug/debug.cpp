@@ -9,7 +9,7 @@
 #include "app/workspaces/debug/connect_string_bar.h"
 #include "app/workspaces/fault_test/fault_test_page.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -22,12 +22,12 @@ struct Debug {
 };
 
 /// Switches between the window's ensemble and the fault test.
-class DebugTab : public QWidget, public Searchable {
+class DebugTab : public QWidget, public ui::Searchable {
 public:
     /// `createPage` receives the switch, and returns the page of the ensemble.
     DebugTab(const std::function<QWidget*(QWidget*)>& createPage, bool isRecording, FaultTestHooks faultTest)
         : m_hooks(std::move(faultTest)), m_isRecording(isRecording), m_ensemblePage(createPage(createSwitch(false))) {
-        vbox(this, NoMargins, {m_ensemblePage});
+        ui::vbox(this, ui::NoMargins, {m_ensemblePage});
         setFocusProxy(m_ensemblePage);
     }
 
@@ -40,20 +40,20 @@ private:
     /// Each page has its own switch, so that the switch needs no row of its own.
     QWidget* createSwitch(bool isOnFaultTest) {
         auto* out = new QWidget;
-        auto* pages = new SegmentedControl;
+        auto* pages = new ui::SegmentedControl;
         pages->addSegment(u"showDebugEnsemble"_s, m_isRecording ? Debug::tr("Recording") : Debug::tr("Live"),
                           Debug::tr("Show the sessions and requests of this ensemble"));
         pages->addSegment(u"showFaultTest"_s, Debug::tr("Fault test"),
                           Debug::tr("Try every fault at every request of a program"));
         pages->setCurrentIndex(isOnFaultTest);
-        connect(pages, &SegmentedControl::activated, this, [=, this](int page) {
+        connect(pages, &ui::SegmentedControl::activated, this, [=, this](int page) {
             pages->setCurrentIndex(isOnFaultTest);  // Each page has its own control.
             showPage(page == 1);
         });
-        hbox(out, {16, 0, 0, 0}, {pages});
-        const auto setHeight = [out] { out->setFixedHeight(scaled(ConnectStringBar::Height)); };
+        ui::hbox(out, {16, 0, 0, 0}, {pages});
+        const auto setHeight = [out] { out->setFixedHeight(ui::scaled(ConnectStringBar::Height)); };
         setHeight();
-        onFontChange(out, setHeight);
+        ui::onFontChange(out, setHeight);
         return out;
     }
 
@@ -80,14 +80,15 @@ private:
 
 }  // namespace
 
-Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab, FaultTestHooks faultTest) {
-    const UnavailablePageContent reason{Debug::tr("This ensemble has no sessions or znodes"),
-                                        Debug::tr("The Debug tab shows how your program uses ZooKeeper and lets you "
-                                                  "inject faults into its connections. It requires a ZAB ensemble."),
-                                        Debug::tr("Start a 3-node ZAB ensemble"), u"debugBegin"_s};
+ui::Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab, FaultTestHooks faultTest) {
+    const ui::UnavailablePageContent reason{
+        Debug::tr("This ensemble has no sessions or znodes"),
+        Debug::tr("The Debug tab shows how your program uses ZooKeeper and lets you "
+                  "inject faults into its connections. It requires a ZAB ensemble."),
+        Debug::tr("Start a 3-node ZAB ensemble"), u"debugBegin"_s};
     const auto createNotice = [reason, startZab](QWidget* modeSwitch) {
-        QWidget* page = makeUnavailablePage(reason, startZab);
-        page->layout()->setContentsMargins(NoMargins);
+        QWidget* page = ui::makeUnavailablePage(reason, startZab);
+        page->layout()->setContentsMargins(ui::NoMargins);
         static_cast<QBoxLayout*>(page->layout())->insertWidget(0, modeSwitch, 0, Qt::AlignLeft);
         return page;
     };
@@ -96,7 +97,8 @@ Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab, Fault
     return {u"debug"_s, Debug::tr("Debug"), DebugTabNumber, createPage, {}, false, false};
 }
 
-Workspace debugWorkspace(const ViewContext& context, const DebugHooks& hooks, const FaultTestHooks& faultTest) {
+ui::Workspace debugWorkspace(const model::ViewContext& context, const DebugHooks& hooks,
+                             const FaultTestHooks& faultTest) {
     const auto createLive = [=](QWidget* modeSwitch) { return new DebugPage(context, hooks, modeSwitch); };
     const auto createPage = [=] { return new DebugTab(createLive, context.live.capabilities().isReadOnly, faultTest); };
     return {u"debug"_s, Debug::tr("Debug"), DebugTabNumber, createPage, {}, false, true, true};
@@ -106,4 +108,4 @@ void showFaultTestPage(QWidget& debugTab) {
     dynamic_cast<DebugTab&>(debugTab).showFaultTest();
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -4,7 +4,7 @@
 #include "app/ui/frame/workspace.h"
 #include "app/workspaces/debug/debug_page.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class FaultTestSession;
 
@@ -15,11 +15,12 @@ struct FaultTestHooks {
     std::function<void(bool)> setEnsembleShown;  ///< See WindowFrame::setEnsembleShown().
 };
 
-Workspace debugWorkspace(const ViewContext& context, const DebugHooks& hooks, const FaultTestHooks& faultTest);
+ui::Workspace debugWorkspace(const model::ViewContext& context, const DebugHooks& hooks,
+                             const FaultTestHooks& faultTest);
 /// Creates a placeholder Debug tab for ensembles that do not use ZAB. It explains why the live page is unavailable and
 /// offers a button that calls `startZab` to start a ZAB ensemble.
-Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab, FaultTestHooks faultTest);
+ui::Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab, FaultTestHooks faultTest);
 /// Requires: `debugTab` is the view of one of these workspaces, and is open.
 void showFaultTestPage(QWidget& debugTab);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

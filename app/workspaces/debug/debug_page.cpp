@@ -19,7 +19,7 @@
 #include "app/workspaces/debug/request_view.h"
 #include "app/workspaces/debug/verdict_bar.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -40,27 +40,27 @@ constexpr int SessionsHeight = 190;
 constexpr int SplitterHandleWidth = 4;  ///< A thinner handle would overlap the adjacent widgets.
 
 /// Returns a container with the same background as the topology view.
-QWidget* makeSurface(std::initializer_list<BoxItem> items) {
+QWidget* makeSurface(std::initializer_list<ui::BoxItem> items) {
     auto* out = new QWidget;
     out->setBackgroundRole(QPalette::Base);
     out->setAutoFillBackground(true);
-    vbox(out, NoMargins, items)->setSpacing(0);
+    ui::vbox(out, ui::NoMargins, items)->setSpacing(0);
     return out;
 }
 
 }  // namespace
 
-DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* modeSwitch)
+DebugPage::DebugPage(const model::ViewContext& context, DebugHooks hooks, QWidget* modeSwitch)
     : m_context(context),
       m_hooks(std::move(hooks)),
       m_client(context.sink, context.run.clients.requests),
       m_address(new ConnectStringBar(context, m_hooks.host)),
       m_verdict(new VerdictBar(context.run)),
-      m_title(new Label(tr("Sessions"))),
-      m_sessions(new SessionView(context.run.index, context.run.clients, context.run.viewState, m_client)),
+      m_title(new ui::Label(tr("Sessions"))),
+      m_sessions(new views::SessionView(context.run.index, context.run.clients, context.run.viewState, m_client)),
       m_lock(new LockStatusBar(context, m_hooks.showLock)),
       m_requests(new RequestView(context)),
-      m_overview(new TopologyCanvas(context.run.index, context.run.viewState, context.sink)),
+      m_overview(new views::TopologyCanvas(context.run.index, context.run.viewState, context.sink)),
       m_faults(new ClientFaultPanel(context)),
       m_znodeContainer(new QWidget),
       m_columns(new QSplitter(this)),
@@ -74,21 +74,21 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* mode
     (new QVBoxLayout(m_znodeContainer))->setContentsMargins(0, 8, 0, 0);
     auto* middle = new QSplitter(Qt::Vertical);
     middle->setHandleWidth(SplitterHandleWidth);
-    addPanes(*middle, {{createSessionPane(), 1}, {m_requests, 1}});
-    middle->setSizes({scaled(SessionsHeight), scaled(2 * SessionsHeight)});
+    ui::addPanes(*middle, {{createSessionPane(), 1}, {m_requests, 1}});
+    middle->setSizes({ui::scaled(SessionsHeight), ui::scaled(2 * SessionsHeight)});
     m_columns->setHandleWidth(SplitterHandleWidth);
-    addPanes(*m_columns, {m_znodeContainer, {middle, 1}, makeSurface({m_overview, {m_faults, 1}})});
-    vbox(this, NoMargins,
-         {hbox({{modeSwitch, 0, Qt::AlignTop}, {m_address, 1}, {m_verdict, 1}, Spacer{}}), {m_columns, 1}})
+    ui::addPanes(*m_columns, {m_znodeContainer, {middle, 1}, makeSurface({m_overview, {m_faults, 1}})});
+    ui::vbox(this, ui::NoMargins,
+             {ui::hbox({{modeSwitch, 0, Qt::AlignTop}, {m_address, 1}, {m_verdict, 1}, ui::Spacer{}}), {m_columns, 1}})
         ->setSpacing(0);
-    connect(m_sessions, &SessionView::znodeSelected, this, m_hooks.goToZnode);
-    connect(&context.run.index, &TraceIndex::updated, this, &DebugPage::refreshLater);
-    connect(&context.run.index, &TraceIndex::cursorChanged, this, &DebugPage::refresh);
-    for (const auto signal :
-         {&LiveStatus::connectionsChanged, &LiveStatus::refreshRequested, &LiveStatus::armedTriggerChanged})
+    connect(m_sessions, &views::SessionView::znodeSelected, this, m_hooks.goToZnode);
+    connect(&context.run.index, &model::TraceIndex::updated, this, &DebugPage::refreshLater);
+    connect(&context.run.index, &model::TraceIndex::cursorChanged, this, &DebugPage::refresh);
+    for (const auto signal : {&model::LiveStatus::connectionsChanged, &model::LiveStatus::refreshRequested,
+                              &model::LiveStatus::armedTriggerChanged})
         connect(&context.live, signal, this, &DebugPage::refresh);
-    connect(&context.run.viewState, &ViewState::selectionChanged, m_faults, &ClientFaultPanel::refresh);
-    onFontChange(this, [this, middle] {
+    connect(&context.run.viewState, &model::ViewState::selectionChanged, m_faults, &ClientFaultPanel::refresh);
+    ui::onFontChange(this, [this, middle] {
         middle->setSizes({window()->height() / 4, window()->height() / 2});
         applyStyle();
         m_address->refresh();
@@ -134,27 +134,28 @@ void DebugPage::resizeEvent(QResizeEvent* event) {
 }
 
 void DebugPage::applyStyle() {
-    m_title->setFont(uiFont(FontSize::Body, true));
-    m_title->setFixedHeight(scaled(36));
+    m_title->setFont(ui::uiFont(ui::FontSize::Body, true));
+    m_title->setFixedHeight(ui::scaled(36));
 }
 
 /// Gives the ensemble overview the space left over by the fault buttons, and hides the overview if that space is too
 /// small.
 void DebugPage::layoutFaultColumn() {
-    const bool isCompact = height() < scaled(CompactDebugHeight);
+    const bool isCompact = height() < ui::scaled(CompactDebugHeight);
     m_faults->updateButtonStyle(isCompact);
     // A recording accepts no faults, so the overview gets the whole column.
     if (m_context.live.capabilities().isReadOnly) return m_faults->hide();
     const int available = height() - m_address->height() - m_faults->minimumSizeHint().height();
-    m_overview->setVisible(available >= scaled(MinOverviewHeight));
-    m_overview->setFixedHeight(std::clamp(available, 0, scaled(isCompact ? CompactOverviewHeight : OverviewHeight)));
+    m_overview->setVisible(available >= ui::scaled(MinOverviewHeight));
+    m_overview->setFixedHeight(
+        std::clamp(available, 0, ui::scaled(isCompact ? CompactOverviewHeight : OverviewHeight)));
 }
 
 void DebugPage::layoutColumns() {
-    const int left = std::clamp(width() / 4, scaled(MinDataWidth), scaled(DataWidth));
+    const int left = std::clamp(width() / 4, ui::scaled(MinDataWidth), ui::scaled(DataWidth));
     const int right = m_context.live.capabilities().isReadOnly
                           ? width() / 6
-                          : std::clamp(width() / 4, scaled(MinFaultColumnWidth), scaled(FaultColumnWidth));
+                          : std::clamp(width() / 4, ui::scaled(MinFaultColumnWidth), ui::scaled(FaultColumnWidth));
     m_columns->setSizes({left, width() - left - right, right});
 }
 
@@ -166,8 +167,8 @@ void DebugPage::refresh() {
     if (!isVisible()) return;
     QElapsedTimer work;
     work.start();
-    const TraceIndex& index = m_context.run.index;
-    m_replica = replicaToShow(index, m_replica);
+    const model::TraceIndex& index = m_context.run.index;
+    m_replica = model::replicaToShow(index, m_replica);
     m_sessions->setReadOnly(m_context.sink.disabledReason(command::ClientRequest{}));
     m_sessions->refresh(m_replica);
     m_lock->refresh();
@@ -184,14 +185,14 @@ void DebugPage::refresh() {
 /// counts as ended if it stays away for a while, although no fault blocks it and another program is connected.
 void DebugPage::followPrograms() {
     constexpr VirtualTime ReconnectTime = VirtualTime::ofMs(3000);
-    Run& run = m_context.run;
+    model::Run& run = m_context.run;
     const std::string selected = run.viewState.selectedClient();
-    const ClusterState& state = run.index.liveState();
-    const std::vector<PlacedClient> clients = clientsAt(state, run.clients.requests);
+    const model::ClusterState& state = run.index.liveState();
+    const std::vector<model::PlacedClient> clients = model::clientsAt(state, run.clients.requests);
     std::map<ConnectionId, std::string> programs;
-    for (const PlacedClient& client : clients)
+    for (const model::PlacedClient& client : clients)
         if (client.isExternal && !client.name.empty()) programs[client.connection] = client.name;
-    const bool mayReturn = std::ranges::count(clients, selected, &PlacedClient::name) > 0 ||
+    const bool mayReturn = std::ranges::count(clients, selected, &model::PlacedClient::name) > 0 ||
                            state.faults().ofClient(selected).isActive() ||
                            run.clients.requests.hasClientStarted(selected) || !state.leader() || !run.index.isLive();
     if (std::exchange(m_followedClient, selected) != selected || mayReturn) m_absentSince = run.index.now();
@@ -200,6 +201,6 @@ void DebugPage::followPrograms() {
     if (run.index.now() > m_absentSince + ReconnectTime) run.viewState.selectClient(programs.rbegin()->second);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_debug_page.cpp"

@@ -12,14 +12,17 @@
 class QLabel;
 class QSplitter;
 
-namespace qs::app {
+namespace qs::views {
+class TopologyCanvas;
+class SessionView;
+}  // namespace qs::views
+
+namespace qs::workspaces {
 
 class ConnectStringBar;
 class ClientFaultPanel;
-class TopologyCanvas;
 class LockStatusBar;
 class RequestView;
-class SessionView;
 class VerdictBar;
 
 /// Services that the main window provides to the page.
@@ -30,11 +33,11 @@ struct DebugHooks {
     std::function<void(const std::string&)> showLock;   ///< Opens the view of the lock at the given path.
 };
 
-class DebugPage : public QWidget, public Searchable {
+class DebugPage : public QWidget, public ui::Searchable {
     Q_OBJECT
 public:
     /// Takes ownership of `modeSwitch`, and shows it in the upper left corner.
-    DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* modeSwitch = new QWidget);
+    DebugPage(const model::ViewContext& context, DebugHooks hooks, QWidget* modeSwitch = new QWidget);
 
     void focusSearchField() override;
 
@@ -52,23 +55,23 @@ private:
     void refresh();
     void followPrograms();
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     const DebugHooks m_hooks;
-    GuiClient m_client;
+    model::GuiClient m_client;
     ConnectStringBar* m_address;
     VerdictBar* m_verdict;
     QLabel* m_title;  ///< Title of the session list.
-    SessionView* m_sessions;
+    views::SessionView* m_sessions;
     LockStatusBar* m_lock;
     RequestView* m_requests;
-    TopologyCanvas* m_overview;
+    views::TopologyCanvas* m_overview;
     ClientFaultPanel* m_faults;
     QWidget* m_znodeContainer;
     QSplitter* m_columns;
-    SingleShotTimer m_refreshTimer{this, &DebugPage::refresh};
+    ui::SingleShotTimer m_refreshTimer{this, &DebugPage::refresh};
     std::string m_followedClient;  ///< The selected client, as of the last refresh.
     VirtualTime m_absentSince;     ///< Since when that client could have reconnected.
     NodeId m_replica;  ///< The replica whose sessions are shown, which is the current or most recent leader.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

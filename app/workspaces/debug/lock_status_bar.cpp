@@ -13,31 +13,31 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
-LockStatusBar::LockStatusBar(const ViewContext& context, const std::function<void(const std::string&)>& show,
+LockStatusBar::LockStatusBar(const model::ViewContext& context, const std::function<void(const std::string&)>& show,
                              QWidget* parent)
-    : QWidget(parent), m_context(context), m_label(named(new WrappedLabel(this), u"lockWords"_s)) {
+    : QWidget(parent), m_context(context), m_label(ui::named(new ui::WrappedLabel(this), u"lockWords"_s)) {
     m_label->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    QToolButton* button = makeToolButton(u"showLock"_s, tr("Show lock"), {}, this);
+    QToolButton* button = ui::makeToolButton(u"showLock"_s, tr("Show lock"), {}, this);
     connect(button, &QToolButton::clicked, this, [this, show] { show(m_path); });
-    hbox(this, {16, 4, 8, 4}, {{m_label, 1}, button});
+    ui::hbox(this, {16, 4, 8, 4}, {{m_label, 1}, button});
     hide();
 }
 
-QString LockStatusBar::holdersText(const LockState& lock) {
+QString LockStatusBar::holdersText(const model::LockState& lock) {
     constexpr qsizetype MaxListedHolders = 4;
-    const QString path = abbreviated(toQString(lock.path));
+    const QString path = abbreviated(model::toQString(lock.path));
     QStringList holders;
     QString dataText;
-    for (const LockEntry& entry : lock.queue) {
+    for (const model::LockEntry& entry : lock.queue) {
         if (!entry.isHolder) continue;
         holders << abbreviated(entry.clientLabel);
         dataText = entry.data;
     }
-    if (const QString deadlock = describeDeadlock(lock); holders.isEmpty())
+    if (const QString deadlock = model::describeDeadlock(lock); holders.isEmpty())
         return deadlock.isEmpty() ? tr("Lock %1 is not held.").arg(path)
                                   : tr("Lock %1 is not held (%2).").arg(path, deadlock);
     if (holders.size() > MaxListedHolders)
@@ -50,27 +50,27 @@ QString LockStatusBar::holdersText(const LockState& lock) {
 
 /// The status bar stays visible after a lock is released so that the session list above it does not jump.
 void LockStatusBar::refresh() {
-    Run& run = m_context.run;
+    model::Run& run = m_context.run;
     const VirtualTime now = run.index.now();
-    const std::vector<LockHold>& holds = run.clients.locks.lockHolds();
-    const std::vector<LostLock> losses = lostLocks({}, run.index, run.clients);
-    const auto lost = std::ranges::find_if(losses, &LostLock::hasLockRecipeName);
+    const std::vector<model::LockHold>& holds = run.clients.locks.lockHolds();
+    const std::vector<model::LostLock> losses = model::lostLocks({}, run.index, run.clients);
+    const auto lost = std::ranges::find_if(losses, &model::LostLock::hasLockRecipeName);
     const bool isLost = lost != losses.end();
-    const auto newest = std::find_if(holds.rbegin(), holds.rend(), [&](const LockHold& each) {
+    const auto newest = std::find_if(holds.rbegin(), holds.rend(), [&](const model::LockHold& each) {
         return each.hasLockRecipeName && each.acquiredAt <= now && (!isLost || each.path == lost->path);
     });
     bool isDeadlocked = false;
     if (newest != holds.rend()) {
-        const LockState lock = lockStateOf(newest->path, run.index, run.clients);
+        const model::LockState lock = model::lockStateOf(newest->path, run.index, run.clients);
         m_path = lock.path;
-        isDeadlocked = std::ranges::any_of(lock.queue, &LockEntry::isDeadlocked);
-        QString message =
-            newestReplica(run.index)
-                ? holdersText(lock)
-                : tr("No server is running, so the holder of lock %1 is unknown.").arg(abbreviated(toQString(m_path)));
+        isDeadlocked = std::ranges::any_of(lock.queue, &model::LockEntry::isDeadlocked);
+        QString message = model::newestReplica(run.index)
+                              ? holdersText(lock)
+                              : tr("No server is running, so the holder of lock %1 is unknown.")
+                                    .arg(abbreviated(model::toQString(m_path)));
         if (isLost)
             message += u'\n' + tr("%1 lost the lock earlier. %2", "client name, explanation")
-                                   .arg(lost->clientLabel, describeLostLock(*lost));
+                                   .arg(lost->clientLabel, model::describeLostLock(*lost));
         m_label->setWrappedText(message);
     }
     setVisible(newest != holds.rend());
@@ -80,12 +80,12 @@ void LockStatusBar::refresh() {
 }
 
 void LockStatusBar::paintEvent(QPaintEvent*) {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     QPainter p(this);
     p.fillRect(rect(), theme.background);
     if (m_showsWarning) p.fillRect(0, 0, 4, height(), theme.statusWarning);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_lock_status_bar.cpp"

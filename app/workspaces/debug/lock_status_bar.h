@@ -7,16 +7,21 @@
 
 #include "app/model/run/view_context.h"
 
-namespace qs::app {
-
-class WrappedLabel;
+namespace qs::model {
 struct LockState;
+}
+
+namespace qs::ui {
+class WrappedLabel;
+}
+
+namespace qs::workspaces {
 
 class LockStatusBar : public QWidget {
     Q_OBJECT
 public:
     /// `show` is called to open the view of the lock at a path.
-    LockStatusBar(const ViewContext& context, const std::function<void(const std::string&)>& show,
+    LockStatusBar(const model::ViewContext& context, const std::function<void(const std::string&)>& show,
                   QWidget* parent = nullptr);
 
     /// Updates the status text. If a client has lost a lock, also selects that lock so that the timeline shows the
@@ -27,13 +32,13 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    static QString holdersText(const LockState& lock);
+    static QString holdersText(const model::LockState& lock);
 
-    const ViewContext m_context;
-    WrappedLabel* m_label;
+    const model::ViewContext m_context;
+    ui::WrappedLabel* m_label;
     std::string m_path;  ///< The parent of the lock's znodes.
     /// True if there is a deadlock, or if a client has lost the lock and may still believe that it is the holder.
     bool m_showsWarning = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

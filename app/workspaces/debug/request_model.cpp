@@ -5,25 +5,25 @@
 #include "app/model/store/text.h"
 #include "app/model/store/time_slice.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
-RequestModel::RequestModel(const Run& run, QObject* parent)
+RequestModel::RequestModel(const model::Run& run, QObject* parent)
     : QAbstractTableModel(parent), m_run(run), m_formatter(run) {
-    connect(&run.index, &TraceIndex::restarted, this, [this] {
+    connect(&run.index, &model::TraceIndex::restarted, this, [this] {
         m_formatter = CallFormatter(m_run);
         rebuild();
     });
     refresh();
 }
 
-const ClientCallEntry& RequestModel::callAt(int row) const {
+const model::ClientCallEntry& RequestModel::callAt(int row) const {
     const auto at = static_cast<std::size_t>(row);
     return calls().at(m_filter.isEmpty() ? at : m_matches.at(at));
 }
 
 int RequestModel::startedCount() const {
     const std::uint64_t shown = m_run.index.shownState().seq();
-    const auto hadStarted = [&](const ClientCallEntry& call) { return call.beginSeq <= shown; };
+    const auto hadStarted = [&](const model::ClientCallEntry& call) { return call.beginSeq <= shown; };
     if (m_filter.isEmpty()) {
         if (m_run.index.isLive()) return static_cast<int>(calls().size());
         return static_cast<int>(std::ranges::partition_point(calls(), hadStarted) - calls().begin());
@@ -73,7 +73,7 @@ void RequestModel::rebuild() {
     refresh();
 }
 
-bool RequestModel::matchesFilter(const ClientCallEntry& call) {
+bool RequestModel::matchesFilter(const model::ClientCallEntry& call) {
     const CallText cells = m_formatter.format(call);
     return std::ranges::any_of(QStringList{cells.clientName, cells.requestText(), cells.result} + cells.operations,
                                [this](const QString& text) { return text.contains(m_filter, Qt::CaseInsensitive); });
@@ -81,7 +81,7 @@ bool RequestModel::matchesFilter(const ClientCallEntry& call) {
 
 /// Applies the filter for one time slice, and schedules another slice if unfiltered calls remain.
 void RequestModel::continueFiltering() {
-    const TimeSlice slice;
+    const model::TimeSlice slice;
     while (m_scannedCount < calls().size() && !slice.hasExpired()) {
         const auto at = static_cast<std::uint32_t>(m_scannedCount++);
         if (matchesFilter(calls()[at])) {
@@ -119,7 +119,7 @@ void RequestModel::insertMatch(std::uint32_t call) {
 /// Returns the text of a row. The most recently requested row is cached because views request the cells of a row
 /// consecutively.
 const CallText& RequestModel::textAt(int row) const {
-    const ClientCallEntry& call = callAt(row);
+    const model::ClientCallEntry& call = callAt(row);
     const std::int64_t at = &call - calls().data();
     if (m_cachedCall != at) m_cachedText = m_formatter.format(call);
     m_cachedCall = at;
@@ -131,7 +131,7 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
     const bool isNumber = index.column() == Time || index.column() == Latency;
     if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     if (role == SeqRole) return QVariant::fromValue<quint64>(callAt(index.row()).beginSeq);
-    if (role == ClientNameRole) return toQString(m_formatter.clientNameOf(callAt(index.row())));
+    if (role == ClientNameRole) return model::toQString(m_formatter.clientNameOf(callAt(index.row())));
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole;
     if (!isText && role != StatusRole && role != VerbRole) return {};
     const CallText& cells = textAt(index.row());
@@ -139,7 +139,7 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
     if (role == VerbRole) return cells.verb;
     switch (index.column()) {
         case Time:
-            return timeText(cells.time, m_run.index.extent().startUnixMs);
+            return model::timeText(cells.time, m_run.index.extent().startUnixMs);
         case Client:
             return cells.clientName;
         case Request:
@@ -161,6 +161,6 @@ QVariant RequestModel::headerData(int section, Qt::Orientation orientation, int 
     return QStringList{tr("Time"), tr("Client"), tr("Request"), tr("Result"), tr("Latency")}.value(section);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_request_model.cpp"

@@ -9,7 +9,7 @@
 #include "app/ui/widgets/single_shot_timer.h"
 #include "app/workspaces/debug/call_text.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class RequestModel : public QAbstractTableModel {
     Q_OBJECT
@@ -22,7 +22,7 @@ public:
     /// - VerbRole: the first word of the request.
     enum Role { SeqRole = Qt::UserRole, ClientNameRole, StatusRole, VerbRole };
 
-    explicit RequestModel(const Run& run, QObject* parent = nullptr);
+    explicit RequestModel(const model::Run& run, QObject* parent = nullptr);
 
     /// Updates the rows to match the displayed point in the run.
     void refresh();
@@ -41,10 +41,10 @@ signals:
     void refreshed();
 
 private:
-    const std::vector<ClientCallEntry>& calls() const { return m_run.clients.calls.entries(); }
-    const ClientCallEntry& callAt(int row) const;
+    const std::vector<model::ClientCallEntry>& calls() const { return m_run.clients.calls.entries(); }
+    const model::ClientCallEntry& callAt(int row) const;
     const CallText& textAt(int row) const;
-    bool matchesFilter(const ClientCallEntry& call);
+    bool matchesFilter(const model::ClientCallEntry& call);
     void rebuild();
     void setRows(int rows);
     void continueFiltering();
@@ -54,17 +54,17 @@ private:
     /// count.
     int startedCount() const;
 
-    const Run& m_run;
+    const model::Run& m_run;
     QString m_filter;
     std::vector<std::uint32_t> m_matches;  ///< Indexes of the calls that match the filter, in ascending order.
     /// Pending calls that did not match the filter. They are checked again when they complete.
     std::vector<std::uint32_t> m_pendingCalls;
     std::size_t m_scannedCount = 0;  ///< The number of calls that the filter has examined.
     int m_rows = 0;                  ///< The row count last reported to the views.
-    SingleShotTimer m_filterTimer{this, &RequestModel::refresh};
+    ui::SingleShotTimer m_filterTimer{this, &RequestModel::refresh};
     mutable CallFormatter m_formatter;
     mutable CallText m_cachedText;           ///< Text of the most recently requested row.
     mutable std::int64_t m_cachedCall = -1;  ///< Index of the call in m_cachedText, or -1.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

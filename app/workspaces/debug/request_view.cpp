@@ -19,7 +19,7 @@
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/workspaces/debug/request_model.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -34,19 +34,19 @@ constexpr int MinWidthForTime = 520;
 constexpr int MinWidthForLatency = 440;
 
 /// Returns the color and icon for a result.
-std::pair<QColor, std::optional<Icon>> styleOf(CardResponseStatus sign, const Theme& theme) {
+std::pair<QColor, std::optional<ui::Icon>> styleOf(views::CardResponseStatus sign, const Theme& theme) {
     switch (sign) {
-        case CardResponseStatus::Success:
-            return {theme.statusOk, Icon::Checkmark};
-        case CardResponseStatus::Failure:
-            return {theme.statusError, Icon::Close};
-        case CardResponseStatus::Unknown:
-            return {theme.statusError, Icon::Question};
-        case CardResponseStatus::StaleRead:
-        case CardResponseStatus::Pending:
-            return {theme.statusWarning, Icon::Clock};
-        case CardResponseStatus::EarlierRead:
-        case CardResponseStatus::Outdated:
+        case views::CardResponseStatus::Success:
+            return {theme.statusOk, ui::Icon::Checkmark};
+        case views::CardResponseStatus::Failure:
+            return {theme.statusError, ui::Icon::Close};
+        case views::CardResponseStatus::Unknown:
+            return {theme.statusError, ui::Icon::Question};
+        case views::CardResponseStatus::StaleRead:
+        case views::CardResponseStatus::Pending:
+            return {theme.statusWarning, ui::Icon::Clock};
+        case views::CardResponseStatus::EarlierRead:
+        case views::CardResponseStatus::Outdated:
             break;
     }
     return {theme.mutedText, std::nullopt};
@@ -55,14 +55,14 @@ std::pair<QColor, std::optional<Icon>> styleOf(CardResponseStatus sign, const Th
 /// Draws the operation in bold before its path, and an icon before the result. The selected client's name is bold.
 class RequestDelegate : public QStyledItemDelegate {
 public:
-    RequestDelegate(const ViewState& state, QObject* parent) : QStyledItemDelegate(parent), m_state(state) {}
+    RequestDelegate(const model::ViewState& state, QObject* parent) : QStyledItemDelegate(parent), m_state(state) {}
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         QStyleOptionViewItem whole = option;
         initStyleOption(&whole, index);
         const QString text = std::exchange(whole.text, {});
         option.widget->style()->drawControl(QStyle::CE_ItemViewItem, &whole, painter, option.widget);
-        const Theme theme = themeOf(option.palette);
+        const Theme theme = ui::themeOf(option.palette);
         const bool isSelected = (option.state & QStyle::State_Selected) != 0;
         const QColor foreground = isSelected ? option.palette.color(QPalette::HighlightedText) : theme.text;
         QRect textRect = option.rect.adjusted(Gap, 0, -Gap, 0);
@@ -70,8 +70,8 @@ public:
         painter->save();
         const auto draw = [&](const QString& label, const QColor& color, Qt::TextElideMode elide = Qt::ElideMiddle) {
             const QFontMetrics metrics(font);
-            drawText(*painter, font, color, textRect, static_cast<int>(whole.displayAlignment),
-                     elideWords(label, font, textRect.width(), elide));
+            ui::drawText(*painter, font, color, textRect, static_cast<int>(whole.displayAlignment),
+                         ui::elideWords(label, font, textRect.width(), elide));
             return metrics.horizontalAdvance(label);
         };
         if (index.column() == RequestModel::Request) {
@@ -84,12 +84,13 @@ public:
             const bool isOnePath = text.contains(u'/') && !verb.startsWith(u"multi");
             draw(text.mid(verb.size()), foreground, isOnePath ? Qt::ElideMiddle : Qt::ElideRight);
         } else if (index.column() == RequestModel::Result) {
-            const auto sign = static_cast<CardResponseStatus>(index.data(RequestModel::StatusRole).toInt());
+            const auto sign = static_cast<views::CardResponseStatus>(index.data(RequestModel::StatusRole).toInt());
             const auto [color, icon] = styleOf(sign, theme);
             const QColor shown = isSelected ? foreground : color;
-            const int side = scaled(IconSize);
+            const int side = ui::scaled(IconSize);
             if (icon)
-                paintIcon(*painter, *icon, QRect(textRect.left(), textRect.center().y() - side / 2, side, side), shown);
+                ui::paintIcon(*painter, *icon, QRect(textRect.left(), textRect.center().y() - side / 2, side, side),
+                              shown);
             textRect.setLeft(textRect.left() + side + Gap);
             draw(text, shown, Qt::ElideRight);
         } else {
@@ -104,23 +105,23 @@ public:
 
 private:
     static constexpr int Gap = 6;
-    const ViewState& m_state;
+    const model::ViewState& m_state;
 };
 
 }  // namespace
 
-RequestView::RequestView(const ViewContext& context, QWidget* parent)
+RequestView::RequestView(const model::ViewContext& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_model(new RequestModel(context.run, this)),
-      m_search(named(new QLineEdit(this), u"requestSearch"_s)),
-      m_table(named(new QTableView(this), u"requestTable"_s)),
-      m_placeholder(muted(named(wrappingLabel(m_table), u"noRequests"_s))),
-      m_title(new ElidedLabel),
-      m_omitted(muted(named(new WrappedLabel(this), u"omittedRequests"_s))),
-      m_traceReads(named(new QCheckBox(tr("Record all reads"), this), u"traceReads"_s)),
-      m_replay(makeToolButton(u"replayRequest"_s, tr("Replay"),
-                              tr("Replay the selected request in slow motion on the Explore tab"), this)) {
+      m_search(ui::named(new QLineEdit(this), u"requestSearch"_s)),
+      m_table(ui::named(new QTableView(this), u"requestTable"_s)),
+      m_placeholder(ui::muted(ui::named(ui::wrappingLabel(m_table), u"noRequests"_s))),
+      m_title(new ui::ElidedLabel),
+      m_omitted(ui::muted(ui::named(new ui::WrappedLabel(this), u"omittedRequests"_s))),
+      m_traceReads(ui::named(new QCheckBox(tr("Record all reads"), this), u"traceReads"_s)),
+      m_replay(ui::makeToolButton(u"replayRequest"_s, tr("Replay"),
+                                  tr("Replay the selected request in slow motion on the Explore tab"), this)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     setUpTable();
@@ -128,36 +129,37 @@ RequestView::RequestView(const ViewContext& context, QWidget* parent)
     m_omitted->hide();
     m_traceReads->setToolTip(tr("Also record reads that set no watch. This slows down a busy cluster."));
     m_traceReads->hide();
-    vbox(this, NoMargins, {createHeader(), {m_table, 1}, hbox({{m_omitted, 1}, m_traceReads})})->setSpacing(0);
-    connect(m_traceReads, &QCheckBox::clicked, &context.live, &LiveStatus::readTracingRequested);
-    connect(&context.live, &LiveStatus::readTracingChanged, this, &RequestView::showReadTracing);
+    ui::vbox(this, ui::NoMargins, {createHeader(), {m_table, 1}, ui::hbox({{m_omitted, 1}, m_traceReads})})
+        ->setSpacing(0);
+    connect(m_traceReads, &QCheckBox::clicked, &context.live, &model::LiveStatus::readTracingRequested);
+    connect(&context.live, &model::LiveStatus::readTracingChanged, this, &RequestView::showReadTracing);
     connectTable();
     applyStyle();
     updatePlaceholder();
-    onFontChange(this, [this] { applyStyle(); });
+    ui::onFontChange(this, [this] { applyStyle(); });
 }
 
 void RequestView::applyStyle() {
-    m_title->setFont(uiFont(FontSize::Body, true));
-    m_title->parentWidget()->setFixedHeight(scaled(RequestHeaderHeight));
-    m_omitted->setFont(uiFont(FontSize::Small));
-    m_traceReads->setFont(uiFont(FontSize::Small));
-    m_search->setFixedWidth(scaled(SearchWidth));
-    m_table->verticalHeader()->setDefaultSectionSize(scaled(RowHeight));
+    m_title->setFont(ui::uiFont(ui::FontSize::Body, true));
+    m_title->parentWidget()->setFixedHeight(ui::scaled(RequestHeaderHeight));
+    m_omitted->setFont(ui::uiFont(ui::FontSize::Small));
+    m_traceReads->setFont(ui::uiFont(ui::FontSize::Small));
+    m_search->setFixedWidth(ui::scaled(SearchWidth));
+    m_table->verticalHeader()->setDefaultSectionSize(ui::scaled(RowHeight));
     const int letter = fontMetrics().averageCharWidth();
     const int timeLetters = m_context.live.capabilities().hasTimeControl ? 13 : 17;  // A wall-clock time is longer.
     for (const auto& [column, letters] : {std::pair(RequestModel::Time, timeLetters), {RequestModel::Latency, 11}})
         m_table->horizontalHeader()->resizeSection(column, letters * letter);
-    const QFontMetrics bold(uiFont(FontSize::Table, true));
-    m_table->setColumnWidth(RequestModel::Client, bold.horizontalAdvance(u"quorumscope"_s) + scaled(12));
+    const QFontMetrics bold(ui::uiFont(ui::FontSize::Table, true));
+    m_table->setColumnWidth(RequestModel::Client, bold.horizontalAdvance(u"quorumscope"_s) + ui::scaled(12));
 }
 
 QWidget* RequestView::createHeader() {
     auto* head = new QWidget(this);
-    setUpFilterField(*m_search, tr("Client, path or result"), tr("Search requests"));
+    ui::setUpFilterField(*m_search, tr("Client, path or result"), tr("Search requests"));
     m_search->setToolTip(tr("Search requests (Ctrl+F)"));
-    m_search->addAction(lineIcon(Icon::Search), QLineEdit::LeadingPosition);
-    hbox(head, {16, 0, 8, 0}, {{m_title, 1}, m_replay, m_search});
+    m_search->addAction(ui::lineIcon(ui::Icon::Search), QLineEdit::LeadingPosition);
+    ui::hbox(head, {16, 0, 8, 0}, {{m_title, 1}, m_replay, m_search});
     m_replay->setEnabled(false);
     connect(m_replay, &QToolButton::clicked, this, [this] {
         emit m_context.run.viewState.replayRequested(m_table->currentIndex().data(RequestModel::SeqRole).toULongLong());
@@ -173,17 +175,17 @@ void RequestView::setUpTable() {
     m_table->setModel(m_model);
     m_table->setItemDelegate(new RequestDelegate(m_context.run.viewState, m_table));
     m_table->setFrameShape(QFrame::NoFrame);
-    setUpPlainTable(*m_table, QAbstractItemView::SingleSelection);
+    ui::setUpPlainTable(*m_table, QAbstractItemView::SingleSelection);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);  // keeps the column widths stable
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     QHeaderView& header = *m_table->horizontalHeader();
-    header.setMinimumSectionSize(scaled(40));
+    header.setMinimumSectionSize(ui::scaled(40));
     for (const int column : {RequestModel::Request, RequestModel::Result})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
     m_placeholder->setAlignment(Qt::AlignCenter);
-    vbox(m_table->viewport(), {m_placeholder});
+    ui::vbox(m_table->viewport(), {m_placeholder});
 }
 
 void RequestView::connectTable() {
@@ -205,8 +207,9 @@ void RequestView::connectTable() {
         m_context.run.viewState.selectRecord(seq);
         m_context.run.viewState.setCursor(Cursor{m_context.run.index.records().at(seq).at, seq});
     });
-    connect(&m_context.run.viewState, &ViewState::selectionChanged, m_table->viewport(), qOverload<>(&QWidget::update));
-    connect(&m_context.run.viewState, &ViewState::cursorChanged, this, [this] {
+    connect(&m_context.run.viewState, &model::ViewState::selectionChanged, m_table->viewport(),
+            qOverload<>(&QWidget::update));
+    connect(&m_context.run.viewState, &model::ViewState::cursorChanged, this, [this] {
         if (m_context.run.viewState.cursor()) return;
         m_table->setCurrentIndex({});
         m_autoScroll = true;
@@ -218,8 +221,8 @@ void RequestView::connectTable() {
 /// Hides the time and latency columns when the list is narrow, to leave space for the results.
 void RequestView::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    m_table->setColumnHidden(RequestModel::Time, width() < scaled(MinWidthForTime));
-    m_table->setColumnHidden(RequestModel::Latency, width() < scaled(MinWidthForLatency));
+    m_table->setColumnHidden(RequestModel::Time, width() < ui::scaled(MinWidthForTime));
+    m_table->setColumnHidden(RequestModel::Latency, width() < ui::scaled(MinWidthForLatency));
 }
 
 void RequestView::refresh() {
@@ -263,11 +266,12 @@ void RequestView::search() {
 
 void RequestView::updatePlaceholder() {
     m_placeholder->setVisible(m_model->rowCount() == 0);
-    const TraceIndex& index = m_context.run.index;
+    const model::TraceIndex& index = m_context.run.index;
     const bool isSearch = !m_search->text().trimmed().isEmpty();
     const bool isPartial = index.records().firstSeq() > 1 && index.records().contains(index.records().firstSeq());
     const QString start =
-        isPartial ? timeText(index.records().at(index.records().firstSeq()).at, index.extent().startUnixMs) : QString();
+        isPartial ? model::timeText(index.records().at(index.records().firstSeq()).at, index.extent().startUnixMs)
+                  : QString();
     m_title->setText(isPartial ? tr("Requests since %1").arg(start) : tr("Requests"));
     if (!isSearch) {
         m_placeholder->setText(tr("Requests and their results appear here when a program sends them."));
@@ -286,6 +290,6 @@ void RequestView::updatePlaceholder() {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_request_view.cpp"

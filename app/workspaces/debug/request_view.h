@@ -14,15 +14,18 @@ class QLineEdit;
 class QTableView;
 class QToolButton;
 
-namespace qs::app {
+namespace qs::ui {
+class WrappedLabel;
+}
+
+namespace qs::workspaces {
 
 class RequestModel;
-class WrappedLabel;
 
 class RequestView : public QWidget {
     Q_OBJECT
 public:
-    explicit RequestView(const ViewContext& context, QWidget* parent = nullptr);
+    explicit RequestView(const model::ViewContext& context, QWidget* parent = nullptr);
 
     void refresh();
     void focusSearch();
@@ -39,19 +42,19 @@ private:
     void showReadTracing();
     void updatePlaceholder();
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     RequestModel* m_model;
     QLineEdit* m_search;
     QTableView* m_table;
     QLabel* m_placeholder;
     QLabel* m_title;
-    WrappedLabel* m_omitted;  ///< Explains which requests are not recorded.
+    ui::WrappedLabel* m_omitted;  ///< Explains which requests are not recorded.
     QCheckBox* m_traceReads;
     QToolButton* m_replay;
     bool m_wasTracingReads = false;
     bool m_autoScroll = true;   ///< Keeps the newest request visible.
     bool m_refreshing = false;  ///< True during a refresh, when the current row can change without user input.
-    SingleShotTimer m_searchTimer{this, &RequestView::search};
+    ui::SingleShotTimer m_searchTimer{this, &RequestView::search};
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

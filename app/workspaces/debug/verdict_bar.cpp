@@ -11,22 +11,22 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
-VerdictBar::VerdictBar(Run& run, QWidget* parent)
+VerdictBar::VerdictBar(model::Run& run, QWidget* parent)
     : QWidget(parent),
       m_run(run),
-      m_message(named(new WrappedLabel(this), u"verdictMessage"_s)),
-      m_faults(named(new WrappedLabel(this), u"verdictFaults"_s)) {
+      m_message(ui::named(new ui::WrappedLabel(this), u"verdictMessage"_s)),
+      m_faults(ui::named(new ui::WrappedLabel(this), u"verdictFaults"_s)) {
     m_message->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    QToolButton* goToFailure = makeToolButton(u"goToFailure"_s, tr("Go to failure"), {}, this);
+    QToolButton* goToFailure = ui::makeToolButton(u"goToFailure"_s, tr("Go to failure"), {}, this);
     connect(goToFailure, &QToolButton::clicked, this,
             [this] { m_run.viewState.setCursor(Cursor{m_run.index.extent().verdict->time}); });
     auto* texts = new QWidget(this);
-    vbox(texts, NoMargins, {m_message, m_faults})->setSpacing(2);
-    hbox(this, {26, 6, 8, 6}, {{texts, 1}, goToFailure});
+    ui::vbox(texts, ui::NoMargins, {m_message, m_faults})->setSpacing(2);
+    ui::hbox(this, {26, 6, 8, 6}, {{texts, 1}, goToFailure});
     hide();
 }
 
@@ -39,13 +39,13 @@ void VerdictBar::refresh() {
     if (!extent.verdict) return;
     const auto& faults = extent.verdict->faults;
     const QString text = QString::fromStdString(extent.verdict->message);
-    m_message->setFont(uiFont(FontSize::Body, true));
+    m_message->setFont(ui::uiFont(ui::FontSize::Body, true));
     m_message->setWrappedText(tr("Failed: %1").arg(abbreviated(text.simplified(), MaxMessageLength)));
     m_message->setToolTip(text);
     QStringList shown;
     for (const auto& each : std::span(faults).last(std::min(faults.size(), MaxShownFaults)))
         shown << tr("%1 at %2", "a fault and its time")
-                     .arg(abbreviated(toQString(each.command)), timeText(each.time, extent.startUnixMs));
+                     .arg(abbreviated(model::toQString(each.command)), model::timeText(each.time, extent.startUnixMs));
 
     if (faults.empty()) {
         m_faults->setWrappedText(tr("No fault was injected."));
@@ -58,9 +58,9 @@ void VerdictBar::refresh() {
 
 void VerdictBar::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    p.fillRect(12, 6, 4, height() - 12, themeOf(palette()).statusError);
+    p.fillRect(12, 6, 4, height() - 12, ui::themeOf(palette()).statusError);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_verdict_bar.cpp"

@@ -5,14 +5,16 @@
 
 #include "app/model/run/view_context.h"
 
-namespace qs::app {
-
+namespace qs::ui {
 class WrappedLabel;
+}
+
+namespace qs::workspaces {
 
 class VerdictBar : public QWidget {
     Q_OBJECT
 public:
-    explicit VerdictBar(Run& run, QWidget* parent = nullptr);
+    explicit VerdictBar(model::Run& run, QWidget* parent = nullptr);
 
     void refresh();
 
@@ -20,9 +22,9 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    Run& m_run;
-    WrappedLabel* m_message;
-    WrappedLabel* m_faults;
+    model::Run& m_run;
+    ui::WrappedLabel* m_message;
+    ui::WrappedLabel* m_faults;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

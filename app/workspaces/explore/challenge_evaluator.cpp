@@ -1,8 +1,8 @@
 #include "app/workspaces/explore/challenge_evaluator.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
-ChallengeEvaluator::ChallengeEvaluator(const TraceIndex& index, Challenge::Kind kind)
+ChallengeEvaluator::ChallengeEvaluator(const model::TraceIndex& index, Challenge::Kind kind)
     : m_index(index), m_kind(kind), m_coach(index.settings().paxosRules) {}
 
 bool ChallengeEvaluator::update() {
@@ -32,7 +32,7 @@ void ChallengeEvaluator::apply(const trace::Record& r) {
 }
 
 ChallengeEvaluator::Verdict ChallengeEvaluator::evaluate() {
-    const PaxosState& paxos = m_index.liveState().paxos();
+    const model::PaxosState& paxos = m_index.liveState().paxos();
     const bool isCorrectPaxos = m_index.settings().variant == ProtocolVariant::None;
     if (m_kind == Challenge::Kind::PreventProgress) {
         // Too many failed nodes or a dropped message could stall Paxos forever, which would make the challenge trivial.
@@ -50,8 +50,8 @@ ChallengeEvaluator::Verdict ChallengeEvaluator::evaluate() {
 
 /// Returns the reason for defeat if only one value can still be chosen, or an empty reason otherwise.
 Challenge::DefeatReason ChallengeEvaluator::currentFailure() const {
-    const PaxosState& paxos = m_index.liveState().paxos();
-    const ChoosableValues outlook = paxos.choosableValues(m_index.tables());
+    const model::PaxosState& paxos = m_index.liveState().paxos();
+    const model::ChoosableValues outlook = paxos.choosableValues(m_index.tables());
     if (!outlook.isKnown || outlook.allowsAnyValue || outlook.values.size() != 1) return {};
     const trace::TextRef value = outlook.values.front();
     Challenge::DefeatReason out{m_index.tables().text(value), {}, {}, {}};
@@ -63,4 +63,4 @@ Challenge::DefeatReason ChallengeEvaluator::currentFailure() const {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -5,7 +5,7 @@
 #include "app/model/history/trace_index.h"
 #include "engine/simulation/model_check/paxos_coach.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class ChallengeEvaluator final : private analysis::Projection {
 public:
@@ -22,7 +22,7 @@ public:
     };
 
     /// `index` must belong to a Paxos ensemble in which each node has a single role.
-    ChallengeEvaluator(const TraceIndex& index, Challenge::Kind kind);
+    ChallengeEvaluator(const model::TraceIndex& index, Challenge::Kind kind);
 
     /// Processes new trace records. Returns true if there were any.
     bool update();
@@ -44,7 +44,7 @@ private:
     Verdict evaluate();
     Challenge::DefeatReason currentFailure() const;
 
-    const TraceIndex& m_index;
+    const model::TraceIndex& m_index;
     const Challenge::Kind m_kind;
     model_check::PaxosCoach m_coach;
     std::uint64_t m_processedRecords = 0;
@@ -58,4 +58,4 @@ private:
     Challenge::DefeatReason m_failure;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -15,7 +15,7 @@
 #include "app/views/playback/proposal_controller.h"
 #include "app/workspaces/explore/challenge_text.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -30,23 +30,23 @@ constexpr std::array AvailableVariants{ProtocolVariant::None, ProtocolVariant::I
 
 }  // namespace
 
-ChallengePanel::ChallengePanel(const ViewContext& context, const Challenge& challenge, int best, QWidget* parent)
+ChallengePanel::ChallengePanel(const model::ViewContext& context, const Challenge& challenge, int best, QWidget* parent)
     : QFrame(parent),
       m_context(context),
       m_challenge(challenge),
       m_best(best),
       m_evaluator(context.run.index, challenge.kind),
-      m_title(new Label(ChallengeText::title(challenge.kind), this)),
-      m_attempt(muted(new Label(tr("Attempt %1").arg(challenge.attemptNumber), this))),
-      m_goal(new WrappedLabel(this)),
-      m_state(named(new WrappedLabel(this), u"challengeState"_s)),
-      m_hint(named(new WrappedLabel(this), u"challengeHint"_s)),
-      m_solutionLabel(named(new WrappedLabel(this), u"challengeSchedule"_s)),
+      m_title(new ui::Label(ChallengeText::title(challenge.kind), this)),
+      m_attempt(ui::muted(new ui::Label(tr("Attempt %1").arg(challenge.attemptNumber), this))),
+      m_goal(new ui::WrappedLabel(this)),
+      m_state(ui::named(new ui::WrappedLabel(this), u"challengeState"_s)),
+      m_hint(ui::named(new ui::WrappedLabel(this), u"challengeHint"_s)),
+      m_solutionLabel(ui::named(new ui::WrappedLabel(this), u"challengeSchedule"_s)),
       m_rules(createRulesBox()),
-      m_undo(named(new QPushButton(tr("Und&o move"), this), u"challengeBack"_s)),
-      m_restart(named(new QPushButton(tr("St&art over"), this), u"challengeAgain"_s)),
-      m_hintButton(named(new QPushButton(tr("Hin&t"), this), u"challengeHelp"_s)),
-      m_play(named(new QPushButton(tr("Sho&w solution"), this), u"challengePlay"_s)) {
+      m_undo(ui::named(new QPushButton(tr("Und&o move"), this), u"challengeBack"_s)),
+      m_restart(ui::named(new QPushButton(tr("St&art over"), this), u"challengeAgain"_s)),
+      m_hintButton(ui::named(new QPushButton(tr("Hin&t"), this), u"challengeHelp"_s)),
+      m_play(ui::named(new QPushButton(tr("Sho&w solution"), this), u"challengePlay"_s)) {
     setObjectName(u"challenge"_s);
     m_goal->setWrappedText(ChallengeText::goal(challenge.kind));
     m_title->setToolTip(ChallengeText::goal(challenge.kind));
@@ -56,11 +56,12 @@ ChallengePanel::ChallengePanel(const ViewContext& context, const Challenge& chal
     m_play->hide();
     setUpLayout();
     applyStyle();
-    connect(&context.run.index, &TraceIndex::updated, this, [this] { m_refreshTimer.startIfIdle(ChallengeRefreshMs); });
-    connect(&context.live, &LiveStatus::refreshRequested, this, &ChallengePanel::refresh);
-    connect(&context.run.index, &TraceIndex::cursorChanged, this, &ChallengePanel::refresh);
-    connect(&context.run.viewState, &ViewState::selectionChanged, this, &ChallengePanel::onSelectionChanged);
-    connect(m_undo, &QPushButton::clicked, &context.live, &LiveStatus::undoMoveRequested);
+    connect(&context.run.index, &model::TraceIndex::updated, this,
+            [this] { m_refreshTimer.startIfIdle(ChallengeRefreshMs); });
+    connect(&context.live, &model::LiveStatus::refreshRequested, this, &ChallengePanel::refresh);
+    connect(&context.run.index, &model::TraceIndex::cursorChanged, this, &ChallengePanel::refresh);
+    connect(&context.run.viewState, &model::ViewState::selectionChanged, this, &ChallengePanel::onSelectionChanged);
+    connect(m_undo, &QPushButton::clicked, &context.live, &model::LiveStatus::undoMoveRequested);
     connect(m_restart, &QPushButton::clicked, this, [this] { requestAttempt({}, false); });
     connect(m_hintButton, &QPushButton::clicked, this, &ChallengePanel::requestHint);
     connect(m_play, &QPushButton::clicked, this, [this] { requestAttempt({}, true); });
@@ -68,11 +69,11 @@ ChallengePanel::ChallengePanel(const ViewContext& context, const Challenge& chal
     connect(&m_pollTimer, &QTimer::timeout, this, &ChallengePanel::pollSolver);
     if (challenge.showsSolution) m_demoTimer.start(DemoMoveMs);
     refresh();
-    onFontChange(this, [this] { applyStyle(); });
+    ui::onFontChange(this, [this] { applyStyle(); });
 }
 
 QComboBox* ChallengePanel::createRulesBox() {
-    auto* box = named(new QComboBox(this), u"challengeRules"_s);
+    auto* box = ui::named(new QComboBox(this), u"challengeRules"_s);
     box->setAccessibleName(tr("Rules"));
     box->setToolTip(tr("The protocol variant that the nodes run. Changing it starts a new attempt."));
     for (const ProtocolVariant rules : AvailableVariants)
@@ -87,7 +88,7 @@ QComboBox* ChallengePanel::createRulesBox() {
 }
 
 void ChallengePanel::setUpLayout() {
-    auto* head = hbox({{m_title, 1}, m_attempt});
+    auto* head = ui::hbox({{m_title, 1}, m_attempt});
     auto* buttons = new QGridLayout;
     buttons->setHorizontalSpacing(8);
     for (QPushButton* button : {m_undo, m_restart, m_hintButton, m_play})
@@ -96,13 +97,14 @@ void ChallengePanel::setUpLayout() {
     buttons->addWidget(m_restart, 0, 1);
     buttons->addWidget(m_hintButton, 0, 2);
     // The solution is the longest text. It comes last so that a short panel clips only its end.
-    auto* column = vbox(this, {0, 8, 0, 0}, {head, m_goal, m_state, m_rules, m_hint, buttons, m_play, m_solutionLabel});
+    auto* column =
+        ui::vbox(this, {0, 8, 0, 0}, {head, m_goal, m_state, m_rules, m_hint, buttons, m_play, m_solutionLabel});
     column->setSpacing(8);
 }
 
 void ChallengePanel::applyStyle() {
-    m_title->setFont(uiFont(FontSize::Caption, true));
-    m_state->setFont(uiFont(FontSize::Body, true));
+    m_title->setFont(ui::uiFont(ui::FontSize::Caption, true));
+    m_state->setFont(ui::uiFont(ui::FontSize::Body, true));
 }
 
 void ChallengePanel::refresh() {
@@ -120,7 +122,7 @@ void ChallengePanel::refresh() {
     emit canUndoChanged(canUndo());
     startSolver();
     publishHint();
-    const auto show = [](WrappedLabel& label, const QString& text) {
+    const auto show = [](ui::WrappedLabel& label, const QString& text) {
         label.setWrappedText(text);
         label.setVisible(!text.isEmpty());
     };
@@ -277,9 +279,9 @@ void ChallengePanel::requestHint() {
 /// 2. A reply that lets a proposer start its next ballot.
 /// 3. An ACCEPT that will be rejected because its ballot is outdated.
 std::optional<model_check::PaxosMove> ChallengePanel::stallingMove() const {
-    const ClusterState& cluster = m_context.run.index.liveState();
+    const model::ClusterState& cluster = m_context.run.index.liveState();
     constexpr int Unsuitable = 3;
-    const auto rankOf = [&cluster](const InFlightMessage& flight) {
+    const auto rankOf = [&cluster](const model::InFlightMessage& flight) {
         const trace::SentBallot* sent = flight.message.ballot();
         if (!sent || !cluster.node(flight.message.to).isAlive) return Unsuitable;
         const Ballot bound = cluster.paxos().node(flight.message.to).minAcceptableBallot();
@@ -301,10 +303,10 @@ std::optional<model_check::PaxosMove> ChallengePanel::stallingMove() const {
                 flight.message.kind,
                 flight.message.ballot()->ballot,
                 sent,
-                command::format(deliverCommand(flight.from, flight.message, sent))};
+                command::format(model::deliverCommand(flight.from, flight.message, sent))};
     }
     if (best < Unsuitable) return move;
-    const ProposalController proposing(m_context, nullptr);
+    const views::ProposalController proposing(m_context, nullptr);
     if (!proposing.disabledReason().isEmpty()) return {};
     move.node = proposing.nextProposer();
     move.value = proposing.nextValue();
@@ -360,6 +362,6 @@ void ChallengePanel::playNextMove() {
     m_context.sink.submit(command::parse(m_solution->front().command).value());
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_challenge_panel.cpp"

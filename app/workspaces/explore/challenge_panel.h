@@ -16,16 +16,18 @@ class QComboBox;
 class QLabel;
 class QPushButton;
 
-namespace qs::app {
-
+namespace qs::ui {
 class WrappedLabel;
+}
+
+namespace qs::workspaces {
 
 class ChallengePanel : public QFrame {
     Q_OBJECT
 public:
     /// `best` is the player's best score, or 0 if there is none. The score is the number of messages delivered before a
     /// value was chosen.
-    ChallengePanel(const ViewContext& context, const Challenge& challenge, int best, QWidget* parent = nullptr);
+    ChallengePanel(const model::ViewContext& context, const Challenge& challenge, int best, QWidget* parent = nullptr);
 
     /// Returns true if there is a move to undo.
     bool canUndo() const;
@@ -69,22 +71,22 @@ private:
     void requestHint();
     void playNextMove();
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     const Challenge m_challenge;
     int m_best;
     ChallengeEvaluator m_evaluator;
     QLabel* m_title;
     QLabel* m_attempt;
-    WrappedLabel* m_goal;
-    WrappedLabel* m_state;
-    WrappedLabel* m_hint;
-    WrappedLabel* m_solutionLabel;  ///< Shows the shortest solution after a win.
+    ui::WrappedLabel* m_goal;
+    ui::WrappedLabel* m_state;
+    ui::WrappedLabel* m_hint;
+    ui::WrappedLabel* m_solutionLabel;  ///< Shows the shortest solution after a win.
     QComboBox* m_rules;
     QPushButton* m_undo;
     QPushButton* m_restart;
     QPushButton* m_hintButton;
     QPushButton* m_play;
-    SingleShotTimer m_refreshTimer{this, &ChallengePanel::refresh};
+    ui::SingleShotTimer m_refreshTimer{this, &ChallengePanel::refresh};
     QTimer m_demoTimer;  ///< Paces the moves of a demo.
     ChallengeSolver m_solver;
     QTimer m_pollTimer;          ///< Polls the solver while it is running.
@@ -95,4 +97,4 @@ private:
     int m_hintCount = 0;  ///< Hints requested in this attempt. Any hint excludes the attempt from the best score.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

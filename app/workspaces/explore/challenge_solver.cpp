@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace qs::app {
+namespace qs::workspaces {
 
 ChallengeSolver::ChallengeSolver() : m_thread([this](const std::stop_token& shutdown) { runLoop(shutdown); }) {}
 
@@ -51,4 +51,4 @@ void ChallengeSolver::runLoop(const std::stop_token& shutdown) {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -10,7 +10,7 @@
 
 #include "engine/simulation/model_check/paxos_coach.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class ChallengeSolver {
 public:
@@ -43,4 +43,4 @@ private:
     std::jthread m_thread;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -3,7 +3,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 QString ChallengeText::title(Challenge::Kind kind) {
     return kind == Challenge::Kind::BreakSafety ? tr("Break it") : tr("Stall it");
@@ -34,36 +34,38 @@ QString ChallengeText::variantName(ProtocolVariant variant, const Challenge& cha
 
 QString ChallengeText::failureExplanation(const Challenge::DefeatReason& failureExplanation,
                                           const trace::Tables& tables) {
-    const QString value = toQString(failureExplanation.value);
+    const QString value = model::toQString(failureExplanation.value);
     if (failureExplanation.adoptingProposer)
         return tr("%1 reported %3 to %2, so %2 proposes %3.")
-            .arg(nodePhrase(failureExplanation.reportingAcceptor, tables),
-                 nodePhrase(failureExplanation.adoptingProposer, tables), value);
+            .arg(model::nodePhrase(failureExplanation.reportingAcceptor, tables),
+                 model::nodePhrase(failureExplanation.adoptingProposer, tables), value);
     if (failureExplanation.acceptedByNodes.empty()) return tr("Only %1 can still be chosen.").arg(value);
     return tr("Every quorum includes %1, which will report %2.")
-        .arg(nodeAlternativesPhrase(failureExplanation.acceptedByNodes, tables), value);
+        .arg(model::nodeAlternativesPhrase(failureExplanation.acceptedByNodes, tables), value);
 }
 
 QString ChallengeText::previousFailureExplanation(const Challenge::DefeatReason& failure, const trace::Tables& tables) {
-    const QString value = toQString(failure.value);
+    const QString value = model::toQString(failure.value);
     if (failure.adoptingProposer)
         return tr("Last time, %1 reported %3 to %2, so %2 had to propose %3.")
-            .arg(nodePhrase(failure.reportingAcceptor, tables), nodePhrase(failure.adoptingProposer, tables), value);
+            .arg(model::nodePhrase(failure.reportingAcceptor, tables),
+                 model::nodePhrase(failure.adoptingProposer, tables), value);
     return tr("Last time, only %1 could still be chosen.").arg(value);
 }
 
 QString ChallengeText::describeDelivery(const model_check::PaxosMove& move, NodeSet acceptors,
                                         const trace::Tables& tables) {
-    const QString message = toQString(move.messageKind) + u' ' + toQString(move.ballot);
+    const QString message = model::toQString(move.messageKind) + u' ' + model::toQString(move.ballot);
     const bool isReply = move.messageKind == MessageKind::Promise || move.messageKind == MessageKind::Reject;
-    return (isReply ? tr("Deliver %1 from %2") : tr("Deliver %1 to %2")).arg(message, nodesPhrase(acceptors, tables));
+    return (isReply ? tr("Deliver %1 from %2") : tr("Deliver %1 to %2"))
+        .arg(message, model::nodesPhrase(acceptors, tables));
 }
 
 QString ChallengeText::describeMove(const model_check::PaxosMove& move, const trace::Tables& tables) {
-    const QString node = nodePhrase(move.node, tables);
+    const QString node = model::nodePhrase(move.node, tables);
     switch (move.kind) {
         case model_check::PaxosMove::Kind::Propose:
-            return tr("Have %2 propose %1").arg(toQString(move.value), node);
+            return tr("Have %2 propose %1").arg(model::toQString(move.value), node);
         case model_check::PaxosMove::Kind::Retransmit:
             return tr("Fire the retransmission timer on %1").arg(node);
         case model_check::PaxosMove::Kind::Crash:
@@ -96,4 +98,4 @@ QStringList ChallengeText::describeMoves(const std::vector<model_check::PaxosMov
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

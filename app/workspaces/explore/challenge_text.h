@@ -8,7 +8,7 @@
 #include "engine/simulation/model_check/paxos_coach.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class ChallengeText {
     Q_DECLARE_TR_FUNCTIONS(ChallengeText)
@@ -30,4 +30,4 @@ private:
     static QString describeDelivery(const model_check::PaxosMove& move, NodeSet acceptors, const trace::Tables& tables);
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

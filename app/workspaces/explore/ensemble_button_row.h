@@ -9,15 +9,15 @@
 
 class QMenu;
 
-namespace qs::app {
+namespace qs::workspaces {
 
 /// Formats the commands, one per line.
 QString formatCommands(const std::vector<command::Command>& commands);
 
-class EnsembleButtonRow : public ButtonRow {
+class EnsembleButtonRow : public ui::ButtonRow {
     Q_OBJECT
 protected:
-    EnsembleButtonRow(const ViewContext& context, QWidget* parent);
+    EnsembleButtonRow(const model::ViewContext& context, QWidget* parent);
 
     /// Adds the Partition button, and returns its menu of presets.
     QMenu& addPartitionButton();
@@ -25,24 +25,24 @@ protected:
     void finishSetup();
     void refresh();
     /// Returns the state that a command would apply to. While real processes are replayed, that is the live state.
-    const ClusterState& targetState() const;
+    const model::ClusterState& targetState() const;
     /// Updates the protocol-specific buttons. While viewing history, `historyReason` explains why the buttons are
     /// disabled. Otherwise, it is empty.
     virtual void refreshButtons(const QString& historyReason) = 0;
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     QString m_manualDeliveryText;  ///< The status text in manual delivery mode.
 
 private:
     /// Returns the status text shown while viewing history. The text states whether the live run is paused.
     QString historyStatusText() const;
-    void partition(NetworkShape shape);
+    void partition(views::NetworkShape shape);
     void refreshPartitionButton();
 
-    LargeButton* m_partition = nullptr;  ///< Null if the row has no such button.
-    std::map<NetworkShape, QAction*> m_shapes;
-    LargeButton* m_heal = nullptr;
-    SingleShotTimer m_refreshTimer{this, &EnsembleButtonRow::refresh};
+    ui::LargeButton* m_partition = nullptr;  ///< Null if the row has no such button.
+    std::map<views::NetworkShape, QAction*> m_shapes;
+    ui::LargeButton* m_heal = nullptr;
+    ui::SingleShotTimer m_refreshTimer{this, &EnsembleButtonRow::refresh};
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -7,7 +7,7 @@
 #include "app/workspaces/explore/paxos_button_row.h"
 #include "app/workspaces/explore/zab_button_row.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -18,11 +18,11 @@ struct Explore {
 };
 
 /// Creates a row that shows the buttons of either the ensemble or the recipes, to match the main view.
-QWidget* createSwitchingRow(const ViewState* state, const std::function<QWidget*()>& createEnsembleRow,
-                            const ViewFactory& recipes) {
+QWidget* createSwitchingRow(const model::ViewState* state, const std::function<QWidget*()>& createEnsembleRow,
+                            const ui::ViewFactory& recipes) {
     auto* both = new QWidget;
     QWidget* ensembleRow = createEnsembleRow();
-    QLayout* rows = hbox(both, NoMargins, {ensembleRow});
+    QLayout* rows = ui::hbox(both, ui::NoMargins, {ensembleRow});
 
     QWidget* recipeRow = nullptr;  // Created when it is first shown.
     auto followView = [=]() mutable {
@@ -38,15 +38,16 @@ QWidget* createSwitchingRow(const ViewState* state, const std::function<QWidget*
         if (!showsRecipes) ensembleRow->show();
     };
     followView();
-    QObject::connect(state, &ViewState::mainViewChanged, both, followView);
+    QObject::connect(state, &model::ViewState::mainViewChanged, both, followView);
     return both;
 }
 
 }  // namespace
 
-Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& writer, ProposalController& proposing,
-                           const Challenge& challenge, const ExploreExtras& extras) {
-    Workspace out{u"explore"_s, Explore::tr("Explore"), 3, {}, {}};
+ui::Workspace exploreWorkspace(const model::ViewContext& context, views::QuickWriteController& writer,
+                               views::ProposalController& proposing, const Challenge& challenge,
+                               const ExploreExtras& extras) {
+    ui::Workspace out{u"explore"_s, Explore::tr("Explore"), 3, {}, {}};
     if (traitsOf(context.run.index.settings().protocol).hasRoles) {
         const auto fillMenu = [context, &proposing](QMenu& menu, NodeId node) {
             if (context.run.index.settings().paxosRules.proposers.contains(node)) proposing.fillMenu(menu, node);
@@ -70,7 +71,7 @@ Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& wri
             };
             if (!context.run.index.liveState().isLeaderless()) view->topology().setWatchCallback(watch);
             view->topology().setClientMenuCallback(
-                [&writer](QMenu& menu, const SelectedClient& client) { writer.fillClientMenu(menu, client); });
+                [&writer](QMenu& menu, const model::SelectedClient& client) { writer.fillClientMenu(menu, client); });
             return view;
         };
         out.createButtonRow = [context, &writer] { return new ZabButtonRow(context, writer); };
@@ -81,4 +82,4 @@ Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& wri
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -8,10 +8,11 @@
 #include "app/views/playback/quick_write_controller.h"
 #include "app/workspaces/explore/explore_view.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 /// `challenge` is the active challenge, if any. `writer` and `proposing` must outlive the workspace.
-Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& writer, ProposalController& proposing,
-                           const Challenge& challenge = {}, const ExploreExtras& extras = {});
+ui::Workspace exploreWorkspace(const model::ViewContext& context, views::QuickWriteController& writer,
+                               views::ProposalController& proposing, const Challenge& challenge = {},
+                               const ExploreExtras& extras = {});
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

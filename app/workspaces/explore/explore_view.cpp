@@ -9,7 +9,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/views/run/pane/branch_panes.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -22,27 +22,27 @@ enum ViewSegment { TopologySegment, SequenceSegment, RecipesSegment };
 
 }  // namespace
 
-ExploreView::ExploreView(const ViewContext& context, ExploreExtras extras)
+ExploreView::ExploreView(const model::ViewContext& context, ExploreExtras extras)
     : m_index(context.run.index),
       m_state(context.run.viewState),
       m_extras(std::move(extras)),
-      m_panes(new BranchPanes(context)) {
+      m_panes(new views::BranchPanes(context)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
-    vbox(this, NoMargins, {createToolBar(), {m_panes, 1}})->setSpacing(0);
-    connect(&m_state, &ViewState::mainViewChanged, this, &ExploreView::showMode);
+    ui::vbox(this, ui::NoMargins, {createToolBar(), {m_panes, 1}})->setSpacing(0);
+    connect(&m_state, &model::ViewState::mainViewChanged, this, &ExploreView::showMode);
     showMode();
 }
 
-TopologyCanvas& ExploreView::topology() const {
+views::TopologyCanvas& ExploreView::topology() const {
     return m_panes->currentPane().topology();
 }
 
 void ExploreView::createViewSwitch() {
-    m_modes = new SegmentedControl;
+    m_modes = new ui::SegmentedControl;
     m_modes->addSegment(u"showTopology"_s, tr("Topology"), tr("Show the nodes and the messages in flight (Ctrl+D)"));
     m_modes->addSegment(u"showSequence"_s, tr("Sequence diagram"), tr("Show all messages in order (Ctrl+D)"));
-    connect(m_modes, &SegmentedControl::activated, this, [this](int segment) {
+    connect(m_modes, &ui::SegmentedControl::activated, this, [this](int segment) {
         m_state.setSequenceDiagramShown(segment == SequenceSegment);
         m_state.setRecipesShown(segment == RecipesSegment);
     });
@@ -58,11 +58,11 @@ QWidget* ExploreView::createToolBar() {
     createViewSwitch();
 
     m_diagramControls = new QWidget;
-    QHBoxLayout* controls = hbox(m_diagramControls, NoMargins, {});
+    QHBoxLayout* controls = ui::hbox(m_diagramControls, ui::NoMargins, {});
     if (traitsOf(m_index.settings().protocol).hasZnodes) {
-        QToolButton* button = makeToolButton(u"showOptions"_s, tr("Show"),
-                                             tr("Show heartbeats, or select the znode on the node cards"), this);
-        openMenuOnPress(*button);
+        QToolButton* button = ui::makeToolButton(u"showOptions"_s, tr("Show"),
+                                                 tr("Show heartbeats, or select the znode on the node cards"), this);
+        ui::openMenuOnPress(*button);
         button->setMenu(new QMenu(button));
         connect(button->menu(), &QMenu::aboutToShow, this, [this, button] { fillShowMenu(*button->menu()); });
         controls->addWidget(button);
@@ -70,24 +70,25 @@ QWidget* ExploreView::createToolBar() {
     if (m_extras.createSideBySideControl) controls->addWidget(m_extras.createSideBySideControl());
 
     auto* bar = new QWidget;
-    QHBoxLayout* row = hbox(bar, {12, ToolBarMargin, 10, 0}, {m_modes, m_diagramControls, Spacer{}});
+    QHBoxLayout* row = ui::hbox(bar, {12, ToolBarMargin, 10, 0}, {m_modes, m_diagramControls, ui::Spacer{}});
     if (m_extras.createConnectString) row->addWidget(m_extras.createConnectString(), 1);
     return bar;
 }
 
 void ExploreView::fillShowMenu(QMenu& menu) {
     menu.clear();
-    addCheckableAction(menu, tr("Heartbeats"), m_state.arePingsShown(),
-                       [this] { m_state.setPingsShown(!m_state.arePingsShown()); });
+    ui::addCheckableAction(menu, tr("Heartbeats"), m_state.arePingsShown(),
+                           [this] { m_state.setPingsShown(!m_state.arePingsShown()); });
     if (m_state.isSequenceDiagramShown()) return;
 
     const auto addZnode = [&](const QString& text, const QString& path) {
-        addCheckableAction(menu, text, path == m_state.displayedZnode(), [this, path] { m_state.displayZnode(path); });
+        ui::addCheckableAction(menu, text, path == m_state.displayedZnode(),
+                               [this, path] { m_state.displayZnode(path); });
     };
     menu.addSeparator();
     addZnode(tr("Last written znode"), {});
     for (const std::string& path : recentlyWrittenPaths(m_index, MaxZnodeMenuEntries))
-        addZnode(toButtonText(TxnText::elidedPath(path)), toQString(path));
+        addZnode(toButtonText(model::TxnText::elidedPath(path)), model::toQString(path));
 }
 
 void ExploreView::showMode() {
@@ -109,6 +110,6 @@ void ExploreView::showMode() {
     if (hadFocus) setFocus();
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_explore_view.cpp"

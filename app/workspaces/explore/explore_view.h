@@ -10,14 +10,16 @@
 
 class QMenu;
 
-namespace qs::app {
-
+namespace qs::views {
 class BranchPanes;
 class TopologyCanvas;
+}  // namespace qs::views
+
+namespace qs::workspaces {
 
 /// The optional parts of the view, which lessons leave out.
 struct ExploreExtras {
-    ViewFactory recipes = {};
+    ui::ViewFactory recipes = {};
     std::function<QWidget*()> createSideBySideControl = {};
     std::function<QWidget*()> createConnectString = {};
 };
@@ -25,10 +27,10 @@ struct ExploreExtras {
 class ExploreView : public QWidget {
     Q_OBJECT
 public:
-    explicit ExploreView(const ViewContext& context, ExploreExtras extras = {});
+    explicit ExploreView(const model::ViewContext& context, ExploreExtras extras = {});
 
     /// Returns the topology view of the current branch.
-    TopologyCanvas& topology() const;
+    views::TopologyCanvas& topology() const;
 
 private:
     QWidget* createToolBar();
@@ -36,13 +38,13 @@ private:
     void fillShowMenu(QMenu& menu);
     void showMode();
 
-    const TraceIndex& m_index;
-    ViewState& m_state;
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
     const ExploreExtras m_extras;
-    SegmentedControl* m_modes = nullptr;
+    ui::SegmentedControl* m_modes = nullptr;
     QWidget* m_diagramControls = nullptr;
-    BranchPanes* m_panes;
+    views::BranchPanes* m_panes;
     QWidget* m_recipes = nullptr;  ///< Created when it is first shown.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

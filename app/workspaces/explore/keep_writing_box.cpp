@@ -2,7 +2,7 @@
 
 #include <QTimer>
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -12,11 +12,11 @@ constexpr int KeepWritingIntervalMs = 500;
 
 }  // namespace
 
-KeepWritingBox::KeepWritingBox(const ViewContext& context, QuickWriteController& writer, QWidget* parent)
+KeepWritingBox::KeepWritingBox(const model::ViewContext& context, views::QuickWriteController& writer, QWidget* parent)
     : QCheckBox(tr("Keep writing"), parent), m_context(context), m_writer(writer) {
     setObjectName(u"keepWriting"_s);
     setToolTip(tr("Write to %1 repeatedly, one write at a time and at most twice per second")
-                   .arg(QLatin1String(QuickWriteController::DefaultPath)));
+                   .arg(QLatin1String(views::QuickWriteController::DefaultPath)));
     setFocusPolicy(Qt::TabFocus);  // After a click, Space still pauses the run.
     setEnabled(!context.live.capabilities().isReadOnly);
 
@@ -34,20 +34,20 @@ KeepWritingBox::KeepWritingBox(const ViewContext& context, QuickWriteController&
         timer->start(KeepWritingIntervalMs);
         writeIfDue();
     });
-    connect(&context.live, &LiveStatus::ensembleFailed, this, [this] { setChecked(false); });
+    connect(&context.live, &model::LiveStatus::ensembleFailed, this, [this] { setChecked(false); });
 }
 
 bool KeepWritingBox::isWriteDue() const {
-    const TraceIndex& index = m_context.run.index;
+    const model::TraceIndex& index = m_context.run.index;
     const bool isViewingHistory = !index.isLive() && !m_context.sink.isReplayingLiveCluster();
-    if (isViewingHistory || m_context.live.branches().mode() == BranchState::Mode::Replaying) return false;
+    if (isViewingHistory || m_context.live.branches().mode() == model::BranchState::Mode::Replaying) return false;
 
     const bool isSimulated = m_context.live.capabilities().hasTimeControl;
     if (isSimulated && m_context.live.speedSetting().paused) return false;
     if (!m_writer.disabledReason().isEmpty()) return false;
 
     const analysis::RequestTracker& requests = m_context.run.clients.requests;
-    const auto last = requests.history().lastRequest(guiClientName(requests), index.liveState().now());
+    const auto last = requests.history().lastRequest(model::guiClientName(requests), index.liveState().now());
     if (!last) return true;
     if (last->respondedAt.isNever()) return false;
 
@@ -56,6 +56,6 @@ bool KeepWritingBox::isWriteDue() const {
     return !isSimulated || index.now() - last->respondedAt >= MinGap;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_keep_writing_box.cpp"

@@ -5,18 +5,18 @@
 
 #include "app/views/playback/quick_write_controller.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class KeepWritingBox : public QCheckBox {
     Q_OBJECT
 public:
-    KeepWritingBox(const ViewContext& context, QuickWriteController& writer, QWidget* parent);
+    KeepWritingBox(const model::ViewContext& context, views::QuickWriteController& writer, QWidget* parent);
 
 private:
     bool isWriteDue() const;
 
-    const ViewContext m_context;
-    QuickWriteController& m_writer;
+    const model::ViewContext m_context;
+    views::QuickWriteController& m_writer;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

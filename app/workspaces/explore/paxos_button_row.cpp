@@ -9,23 +9,23 @@
 #include "app/ui/widgets/large_button.h"
 #include "app/workspaces/explore/challenge_text.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
-PaxosButtonRow::PaxosButtonRow(const ViewContext& context, ProposalController& proposing, const Challenge& challenge,
-                               QWidget* parent)
+PaxosButtonRow::PaxosButtonRow(const model::ViewContext& context, views::ProposalController& proposing,
+                               const Challenge& challenge, QWidget* parent)
     : EnsembleButtonRow(context, parent),
       m_proposing(proposing),
       m_deliver(challenge.kind == Challenge::Kind::None || challenge.showsSolution
                     ? nullptr
-                    : addLargeButton(Icon::StepMessage, u"largeDeliver"_s, tr("Deliver next"))),
-      m_propose(addLargeButton(Icon::Write, u"largePropose"_s, tr("Propose"))),
-      m_crash(addLargeButton(Icon::Fault, u"largeCrash"_s, tr("Crash"))) {
+                    : addLargeButton(ui::Icon::StepMessage, u"largeDeliver"_s, tr("Deliver next"))),
+      m_propose(addLargeButton(ui::Icon::Write, u"largePropose"_s, tr("Propose"))),
+      m_crash(addLargeButton(ui::Icon::Fault, u"largeCrash"_s, tr("Crash"))) {
     (m_deliver ? m_deliver : m_propose)->setPrimary(!challenge.showsSolution);
     if (challenge.showsSolution) m_manualDeliveryText.clear();  // in a demo, messages are delivered automatically
     if (m_deliver) m_deliver->reserveWidthFor(tr("Follow hint"));
-    for (LargeButton* button : {m_propose, m_crash}) {
+    for (ui::LargeButton* button : {m_propose, m_crash}) {
         button->setMenu(new QMenu(this));
         button->menu()->setToolTipsVisible(true);
     }
@@ -33,22 +33,22 @@ PaxosButtonRow::PaxosButtonRow(const ViewContext& context, ProposalController& p
     populateCrashMenu();
     connect(m_propose->menu(), &QMenu::aboutToShow, this, &PaxosButtonRow::populateProposeMenu);
     connect(m_crash->menu(), &QMenu::aboutToShow, this, &PaxosButtonRow::populateCrashMenu);
-    connect(m_propose, &LargeButton::clicked, &m_proposing, &ProposalController::proposeNextValue);
-    connect(m_crash, &LargeButton::clicked, this, [this] {
+    connect(m_propose, &ui::LargeButton::clicked, &m_proposing, &views::ProposalController::proposeNextValue);
+    connect(m_crash, &ui::LargeButton::clicked, this, [this] {
         if (const NodeId node = crashTarget()) m_context.sink.submit(command::Kill{command::selectNode(node)});
     });
-    connect(&context.run.viewState, &ViewState::selectionChanged, this, &PaxosButtonRow::refresh);
-    connect(&context.live, &LiveStatus::hintChanged, this, &PaxosButtonRow::refresh);
+    connect(&context.run.viewState, &model::ViewState::selectionChanged, this, &PaxosButtonRow::refresh);
+    connect(&context.live, &model::LiveStatus::hintChanged, this, &PaxosButtonRow::refresh);
     if (m_deliver) {
-        connect(m_deliver, &LargeButton::clicked, this, [this] {
+        connect(m_deliver, &ui::LargeButton::clicked, this, [this] {
             if (const auto next = nextStep()) m_context.sink.submit(*next);
         });
     }
     if (challenge.kind == Challenge::Kind::None) addPartitionButton();
-    LargeButton* challenges = addLargeButton(Icon::Simulator, u"largeChallenge"_s, tr("Challenge"));
+    ui::LargeButton* challenges = addLargeButton(ui::Icon::Simulator, u"largeChallenge"_s, tr("Challenge"));
     challenges->setToolTip(tr("Play the role of the network and deliver each message yourself"));
     challenges->setMenu(makeChallengeMenu());
-    connect(challenges, &LargeButton::clicked, challenges, &LargeButton::openMenu);
+    connect(challenges, &ui::LargeButton::clicked, challenges, &ui::LargeButton::openMenu);
     finishSetup();
 }
 
@@ -70,27 +70,27 @@ QMenu* PaxosButtonRow::makeChallengeMenu() {
 }
 
 std::optional<command::Command> PaxosButtonRow::nextStep() const {
-    return app::nextManualStepCommand(m_context.run.index.shownState(), m_context.run.viewState.selectedRecord(),
-                                      m_context.live);
+    return model::nextManualStepCommand(m_context.run.index.shownState(), m_context.run.viewState.selectedRecord(),
+                                        m_context.live);
 }
 
 /// Describes the message that the Deliver button delivers next. While a hint is shown, returns text that refers to the
 /// Events panel instead.
 QString PaxosButtonRow::nextStepText() const {
     if (!m_context.live.hintedCommand().isEmpty()) return tr("Perform the step suggested in the Events panel");
-    const ClusterState& cluster = m_context.run.index.shownState();
-    const InFlightMessage* next = nextToDeliver(cluster, m_context.run.viewState.selectedRecord());
+    const model::ClusterState& cluster = m_context.run.index.shownState();
+    const model::InFlightMessage* next = model::nextToDeliver(cluster, m_context.run.viewState.selectedRecord());
     if (!next) return {};
     const trace::Tables& tables = m_context.run.index.tables();
     const trace::SentBallot* content = next->message.ballot();
-    const QString ballot = content && content->ballot ? u' ' + toQString(content->ballot) : QString();
+    const QString ballot = content && content->ballot ? u' ' + model::toQString(content->ballot) : QString();
     return QStringLiteral("%1%2, %3 → %4")
-        .arg(toQString(next->message.kind), ballot, nodeDisplayName(next->from, tables),
-             nodeDisplayName(next->message.to, tables));
+        .arg(model::toQString(next->message.kind), ballot, model::nodeDisplayName(next->from, tables),
+             model::nodeDisplayName(next->message.to, tables));
 }
 
 NodeId PaxosButtonRow::crashTarget() const {
-    const ClusterState& cluster = m_context.run.index.shownState();
+    const model::ClusterState& cluster = m_context.run.index.shownState();
     const NodeId selected = m_context.run.viewState.selectedNode();
     if (selected && cluster.node(selected).isAlive) return selected;
     const auto& ballots = cluster.paxos().ballots();
@@ -110,12 +110,12 @@ void PaxosButtonRow::populateProposeMenu() {
 }
 
 void PaxosButtonRow::populateCrashMenu() {
-    const TraceIndex& index = m_context.run.index;
+    const model::TraceIndex& index = m_context.run.index;
     QMenu& menu = *m_crash->menu();
     menu.clear();
     for (const auto& [id, node] : index.shownState().nodes()) {
         const command::Kill command{command::selectNode(id)};
-        QAction* action = menu.addAction(nodeDisplayName(id, index.tables()), this,
+        QAction* action = menu.addAction(model::nodeDisplayName(id, index.tables()), this,
                                          [this, command] { m_context.sink.submit(command); });
         action->setEnabled(node.isAlive && m_context.sink.disabledReason(command).isEmpty());
     }
@@ -135,10 +135,11 @@ void PaxosButtonRow::refreshButtons(const QString& historyReason) {
     const NodeId node = crashTarget();
     const QString noNodeReason = node ? QString() : tr("No node is running.");
     const QString tip =
-        node ? tr("Crash %1. Click the arrow to select a different node.").arg(nodePhrase(node, tables)) : QString();
+        node ? tr("Crash %1. Click the arrow to select a different node.").arg(model::nodePhrase(node, tables))
+             : QString();
     setButtonState(*m_crash, historyReason.isEmpty() ? noNodeReason : historyReason, tip);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_paxos_button_row.cpp"

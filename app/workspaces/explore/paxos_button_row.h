@@ -7,13 +7,13 @@
 
 class QMenu;
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class PaxosButtonRow : public EnsembleButtonRow {
     Q_OBJECT
 public:
-    PaxosButtonRow(const ViewContext& context, ProposalController& proposing, const Challenge& challenge = {},
-                   QWidget* parent = nullptr);
+    PaxosButtonRow(const model::ViewContext& context, views::ProposalController& proposing,
+                   const Challenge& challenge = {}, QWidget* parent = nullptr);
 
 private:
     void refreshButtons(const QString& historyReason) override;
@@ -26,10 +26,10 @@ private:
     /// otherwise the first node. Returns a null ID if no node is running.
     NodeId crashTarget() const;
 
-    ProposalController& m_proposing;
-    LargeButton* m_deliver;  ///< Null unless a challenge is active.
-    LargeButton* m_propose;
-    LargeButton* m_crash;
+    views::ProposalController& m_proposing;
+    ui::LargeButton* m_deliver;  ///< Null unless a challenge is active.
+    ui::LargeButton* m_propose;
+    ui::LargeButton* m_crash;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

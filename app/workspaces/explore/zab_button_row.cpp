@@ -7,7 +7,7 @@
 #include "app/ui/widgets/large_button.h"
 #include "app/workspaces/explore/keep_writing_box.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -18,18 +18,18 @@ const command::Command CrashLeader = command::Kill{{command::NodeSelector::leade
 
 }  // namespace
 
-ZabButtonRow::ZabButtonRow(const ViewContext& context, QuickWriteController& writer, QWidget* parent)
+ZabButtonRow::ZabButtonRow(const model::ViewContext& context, views::QuickWriteController& writer, QWidget* parent)
     : EnsembleButtonRow(context, parent),
       m_writer(writer),
-      m_write(addLargeButton(Icon::Write, u"largeWrite"_s, tr("Write"))),
-      m_crash(addLargeButton(Icon::Fault, u"largeCrash"_s,
+      m_write(addLargeButton(ui::Icon::Write, u"largeWrite"_s, tr("Write"))),
+      m_crash(addLargeButton(ui::Icon::Fault, u"largeCrash"_s,
                              context.run.index.liveState().isLeaderless() ? tr("Crash a node") : tr("Crash leader"))) {
     addOption(new KeepWritingBox(context, writer, this));
     m_write->setPrimary(true);
     m_write->setMenu(makeWriteMenu());
     addDivergingWriteTo(addPartitionButton());
-    connect(m_write, &LargeButton::clicked, &m_writer, &QuickWriteController::writeNextValue);
-    connect(m_crash, &LargeButton::clicked, this, [this] { m_context.sink.submit(CrashLeader); });
+    connect(m_write, &ui::LargeButton::clicked, &m_writer, &views::QuickWriteController::writeNextValue);
+    connect(m_crash, &ui::LargeButton::clicked, this, [this] { m_context.sink.submit(CrashLeader); });
     finishSetup();
 }
 
@@ -47,14 +47,15 @@ void ZabButtonRow::addDivergingWriteTo(QMenu& menu) {
     if (!m_context.live.capabilities().hasTimeControl || m_context.run.index.liveState().isLeaderless()) return;
 
     menu.addSeparator();
-    QAction* action =
-        menu.addAction(tr("Isolate the leader during a &write"), &m_context.live, &LiveStatus::divergingWriteRequested);
+    QAction* action = menu.addAction(tr("Isolate the leader during a &write"), &m_context.live,
+                                     &model::LiveStatus::divergingWriteRequested);
     action->setObjectName(u"divergingWrite"_s);
-    action->setToolTip(leaderPresenterOf(m_context.run.index.settings().protocol).vocabulary().divergingWriteToolTip);
+    action->setToolTip(
+        model::leaderPresenterOf(m_context.run.index.settings().protocol).vocabulary().divergingWriteToolTip);
 }
 
 QString ZabButtonRow::writeTip() const {
-    const QString path = QLatin1String(QuickWriteController::DefaultPath);
+    const QString path = QLatin1String(views::QuickWriteController::DefaultPath);
     const NodeId node = m_writer.defaultWriteNode();
     return (node
                 ? tr("Write the next value to %1 via node %2. Click the arrow to select a different node.")
@@ -63,13 +64,13 @@ QString ZabButtonRow::writeTip() const {
 }
 
 void ZabButtonRow::refreshButtons(const QString& historyReason) {
-    const TraceIndex& index = m_context.run.index;
+    const model::TraceIndex& index = m_context.run.index;
     const bool isLeaderless = index.liveState().isLeaderless();
     const QString noLeaderReason = targetState().leader() || isLeaderless ? QString() : tr("There is no leader.");
     setButtonState(*m_write, m_writer.disabledReason(), writeTip());
-    setButtonState(*m_crash, historyReason.isEmpty() ? noLeaderReason : historyReason, commandText(CrashLeader));
+    setButtonState(*m_crash, historyReason.isEmpty() ? noLeaderReason : historyReason, model::commandText(CrashLeader));
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_zab_button_row.cpp"

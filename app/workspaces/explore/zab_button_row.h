@@ -6,12 +6,12 @@
 
 class QMenu;
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class ZabButtonRow : public EnsembleButtonRow {
     Q_OBJECT
 public:
-    ZabButtonRow(const ViewContext& context, QuickWriteController& writer, QWidget* parent = nullptr);
+    ZabButtonRow(const model::ViewContext& context, views::QuickWriteController& writer, QWidget* parent = nullptr);
 
 private:
     void refreshButtons(const QString& historyReason) override;
@@ -19,9 +19,9 @@ private:
     void addDivergingWriteTo(QMenu& menu);
     QString writeTip() const;
 
-    QuickWriteController& m_writer;
-    LargeButton* m_write;
-    LargeButton* m_crash;
+    views::QuickWriteController& m_writer;
+    ui::LargeButton* m_write;
+    ui::LargeButton* m_crash;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

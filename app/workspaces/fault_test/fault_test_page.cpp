@@ -19,7 +19,7 @@
 #include "app/workspaces/fault_test/result_grid.h"
 #include "app/workspaces/fault_test/run_details.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -27,7 +27,7 @@ namespace {
 
 /// Creates a field that saves each change at once.
 QLineEdit* settingField(const QString& name, const QString& placeholder) {
-    auto* field = named(new QLineEdit(faultTestSetting(name)), u"faultTest-"_s + name);
+    auto* field = ui::named(new QLineEdit(faultTestSetting(name)), u"faultTest-"_s + name);
     field->setPlaceholderText(placeholder);
     QObject::connect(field, &QLineEdit::textChanged, [name](const QString& text) { setFaultTestSetting(name, text); });
     return field;
@@ -36,10 +36,10 @@ QLineEdit* settingField(const QString& name, const QString& placeholder) {
 QWidget* faultChoices() {
     auto* out = new QWidget;
     auto* grid = new QGridLayout(out);
-    grid->setContentsMargins(NoMargins);
+    grid->setContentsMargins(ui::NoMargins);
     const QString saved = faultTestSetting(u"faults"_s);
     for (const RequestFault fault : AllRequestFaults) {
-        auto* box = named(new QCheckBox(faultTitle(fault)), QString::fromUtf8(toString(fault)));
+        auto* box = ui::named(new QCheckBox(testing::faultTitle(fault)), QString::fromUtf8(toString(fault)));
         box->setChecked(saved.isEmpty() || saved.contains(box->objectName()));
         grid->addWidget(box, grid->count() / 2, grid->count() % 2);
         QObject::connect(box, &QCheckBox::clicked, [out, box] {
@@ -59,32 +59,33 @@ QWidget* faultChoices() {
 FaultTestPage::FaultTestPage(std::shared_ptr<FaultTestSession> session, QWidget* modeSwitch)
     : m_session(std::move(session)),
       m_command(settingField(u"command"_s, u"python3 worker.py"_s)),
-      m_run(named(new PageButton({}), u"faultTestRun"_s)),
-      m_headline(named(new Label, u"faultTestHeadline"_s)),
-      m_counts(muted(wrappingLabel(nullptr))),
+      m_run(ui::named(new ui::PageButton({}), u"faultTestRun"_s)),
+      m_headline(ui::named(new ui::Label, u"faultTestHeadline"_s)),
+      m_counts(ui::muted(ui::wrappingLabel(nullptr))),
       m_progress(new QProgressBar),
-      m_message(named(wrappingLabel(nullptr), u"faultTestMessage"_s)),
+      m_message(ui::named(ui::wrappingLabel(nullptr), u"faultTestMessage"_s)),
       m_grid(new ResultGrid(*m_session)),
-      m_legend(muted(wrappingLabel(nullptr))),
+      m_legend(ui::muted(ui::wrappingLabel(nullptr))),
       m_details(new RunDetails(*m_session)),
-      m_equivalent(named(new CodeSnippetBox, u"faultTestCommandLine"_s)) {
-    auto* options = named(new QPushButton(tr("Options...")), u"faultTestOptions"_s);
+      m_equivalent(ui::named(new ui::CodeSnippetBox, u"faultTestCommandLine"_s)) {
+    auto* options = ui::named(new QPushButton(tr("Options...")), u"faultTestOptions"_s);
     m_command->setAccessibleName(tr("Command"));
     m_equivalent->setAccessibleName(tr("Equivalent command"));
     m_run->setCompact(true);
-    QLayout* top = hbox({modeSwitch, muted(new Label(m_command->accessibleName())), {m_command, 1}, options, m_run});
+    QLayout* top =
+        ui::hbox({modeSwitch, ui::muted(new ui::Label(m_command->accessibleName())), {m_command, 1}, options, m_run});
     top->setContentsMargins(0, 0, 16, 0);
     top->setSpacing(12);
-    QLayout* bottom = hbox({muted(new Label(m_equivalent->accessibleName())),
-                            {m_equivalent, 1},
-                            m_equivalent->makeCopyButton(tr("Copy the command"))});
+    QLayout* bottom = ui::hbox({ui::muted(new ui::Label(m_equivalent->accessibleName())),
+                                {m_equivalent, 1},
+                                m_equivalent->makeCopyButton(tr("Copy the command"))});
     bottom->setContentsMargins(16, 6, 16, 6);
     bottom->setSpacing(12);
     auto* columns = new QSplitter;
     columns->setHandleWidth(4);
-    addPanes(*columns, {{createResults(), 1}, {m_details, 1}});
+    ui::addPanes(*columns, {{createResults(), 1}, {m_details, 1}});
     columns->setSizes({8400, 4400});
-    vbox(this, NoMargins, {top, {columns, 1}, bottom})->setSpacing(0);
+    ui::vbox(this, ui::NoMargins, {top, {columns, 1}, bottom})->setSpacing(0);
     setFocusProxy(m_command);
     connect(options, &QPushButton::clicked, this, &FaultTestPage::showOptions);
     connect(m_run, &QPushButton::clicked, this,
@@ -96,7 +97,7 @@ FaultTestPage::FaultTestPage(std::shared_ptr<FaultTestSession> session, QWidget*
     connect(m_session.get(), &FaultTestSession::changed, this, &FaultTestPage::refresh);
     connect(m_grid, &ResultGrid::doubleClicked, m_details, &RunDetails::openRecording);
     connect(m_details, &RunDetails::openRequested, this, &FaultTestPage::openRequested);
-    onFontChange(this, [this] { refresh(); });
+    ui::onFontChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -111,25 +112,25 @@ QWidget* FaultTestPage::createResults() {
     auto* out = new QWidget;
     out->setBackgroundRole(QPalette::Base);
     out->setAutoFillBackground(true);
-    vbox(out, {16, 12, 16, 10}, {m_headline, m_counts, m_progress, m_message, {m_grid, 1}, m_legend, Spacer{}});
+    ui::vbox(out, {16, 12, 16, 10}, {m_headline, m_counts, m_progress, m_message, {m_grid, 1}, m_legend, ui::Spacer{}});
     return out;
 }
 
 void FaultTestPage::showOptions() {
-    auto* dialog = named(new QDialog(this), u"faultTestOptionsDialog"_s);
+    auto* dialog = ui::named(new QDialog(this), u"faultTestOptionsDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Fault test options"));
-    dialog->setMinimumWidth(scaled(700));
+    dialog->setMinimumWidth(ui::scaled(700));
     auto* form = new QFormLayout(dialog);
     QLineEdit* directory = settingField(u"directory"_s, QDir::currentPath());
     directory->setAccessibleName(tr("Working directory"));
     auto* browse = new QPushButton(tr("Browse..."));
     browse->setAutoDefault(false);
     connect(browse, &QPushButton::clicked, directory, [directory] {
-        chooseFile(directory, {FileRequest::Directory, directory->accessibleName()},
-                   std::bind_front(&QLineEdit::setText, directory));
+        ui::chooseFile(directory, {ui::FileRequest::Directory, directory->accessibleName()},
+                       std::bind_front(&QLineEdit::setText, directory));
     });
-    form->addRow(directory->accessibleName(), hbox({{directory, 1}, browse}));
+    form->addRow(directory->accessibleName(), ui::hbox({{directory, 1}, browse}));
     form->addRow(tr("Faults"), faultChoices());
     // The messages of the command refer to the options by name.
     const auto addOption = [form](const QString& title, const QString& name, const QString& placeholder) {
@@ -172,19 +173,19 @@ void FaultTestPage::refresh() {
         m_headline->setText(hasRuns ? report[u"summary"].toString() : tr("The program was not tested"));
     }
 
-    m_run->setLineIcon(isRunning ? Icon::Pause : Icon::Resume);
+    m_run->setLineIcon(isRunning ? ui::Icon::Pause : ui::Icon::Resume);
     m_run->setPrimary(!isRunning);
     m_run->setEnabled(isRunning || !m_command->text().trimmed().isEmpty());
-    m_headline->setFont(uiFont(FontSize::Heading, true));
+    m_headline->setFont(ui::uiFont(ui::FontSize::Heading, true));
     m_progress->setVisible(isRunning);
     m_progress->setRange(0, m_session->progress()[u"total"].toInt(1));
     m_progress->setValue(m_session->progress()[u"done"].toInt());
-    std::map<FaultOutcome, int> counts;
+    std::map<testing::FaultOutcome, int> counts;
     for (const QJsonObject& run : m_session->runs())
         ++counts[outcomeOf(run)];
     QStringList totals;
     for (const auto& [outcome, count] : counts)
-        totals << tr("%1: %2").arg(outcomeTitle(outcome)).arg(count);
+        totals << tr("%1: %2").arg(testing::outcomeTitle(outcome)).arg(count);
     m_counts->setText(totals.join(u"  ·  "));
     QStringList lines = report[u"notes"].toVariant().toStringList();
     if (!error.isEmpty()) lines << error.left(1).toUpper() + error.mid(1);
@@ -205,6 +206,6 @@ void FaultTestPage::refresh() {
     if (m_equivalent->toPlainText() != line) m_equivalent->setPlainText(line);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_fault_test_page.cpp"

@@ -8,11 +8,14 @@
 class QLineEdit;
 class QProgressBar;
 
-namespace qs::app {
-
+namespace qs::ui {
 class CodeSnippetBox;
 class Label;
 class PageButton;
+}  // namespace qs::ui
+
+namespace qs::workspaces {
+
 class ResultGrid;
 class RunDetails;
 
@@ -32,15 +35,15 @@ private:
 
     const std::shared_ptr<FaultTestSession> m_session;
     QLineEdit* m_command;
-    PageButton* m_run;
-    Label* m_headline;
-    Label* m_counts;
+    ui::PageButton* m_run;
+    ui::Label* m_headline;
+    ui::Label* m_counts;
     QProgressBar* m_progress;
-    Label* m_message;
+    ui::Label* m_message;
     ResultGrid* m_grid;
-    Label* m_legend;
+    ui::Label* m_legend;
     RunDetails* m_details;
-    CodeSnippetBox* m_equivalent;
+    ui::CodeSnippetBox* m_equivalent;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -12,7 +12,7 @@
 #include "app/testing/campaign/accepted_findings.h"
 #include "engine/base/enum_names.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -36,8 +36,9 @@ QStringList faultTestArguments() {
     return out << u"--"_s << (needsShell ? QStringList{u"sh"_s, u"-c"_s, command} : words);
 }
 
-FaultOutcome outcomeOf(const QJsonObject& run) {
-    return parseEnum<FaultOutcome>(run[u"outcome"].toString().toStdString()).value_or(FaultOutcome::NotRun);
+testing::FaultOutcome outcomeOf(const QJsonObject& run) {
+    return parseEnum<testing::FaultOutcome>(run[u"outcome"].toString().toStdString())
+        .value_or(testing::FaultOutcome::NotRun);
 }
 
 FaultTestSession::FaultTestSession() {
@@ -66,7 +67,7 @@ void FaultTestSession::start() {
     const QDir directory(faultTestSetting(u"directory"_s));
     m_process.setWorkingDirectory(directory.absolutePath());
     if (directory.exists()) {
-        m_process.start(quorumscopeProgramPath(), own + languageArguments() + arguments.mid(1));
+        m_process.start(cluster::quorumscopeProgramPath(), own + languageArguments() + arguments.mid(1));
     } else {
         m_report.insert(u"error", tr("the working directory %1 does not exist").arg(directory.absolutePath()));
     }
@@ -80,7 +81,7 @@ void FaultTestSession::readLines() {
         if (type == u"progress") m_progress = object;
         if (type == u"report") m_report = object;
         if (type == u"run" && object[u"index"].toInt() < m_runs.size()) m_runs[object[u"index"].toInt()] = object;
-        if (m_selectedRun < 0 && isFailure(outcomeOf(object))) m_selectedRun = object[u"index"].toInt();
+        if (m_selectedRun < 0 && testing::isFailure(outcomeOf(object))) m_selectedRun = object[u"index"].toInt();
         if (type != u"plan") continue;
         for (const auto& run : object[u"runs"].toArray())
             m_runs << run.toObject();
@@ -112,13 +113,13 @@ Result<QString> FaultTestSession::accept(qsizetype run) {
     for (const QJsonObject& each : runs())
         if (each[u"point"] == runs()[run][u"point"] && each[u"title"] == runs()[run][u"title"])
             lines << each[u"acceptLine"].toString();
-    QS_TRY(addAcceptedFindings(file, lines));
+    QS_TRY(testing::addAcceptedFindings(file, lines));
     for (QJsonObject& each : m_runs)
         if (lines.contains(each.value(u"acceptLine").toString())) each.insert(u"accepted", true);
     emit changed();
     return file;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_fault_test_session.cpp"

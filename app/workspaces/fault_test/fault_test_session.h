@@ -7,7 +7,7 @@
 
 #include "app/testing/campaign/explanation.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 /// The command and the options that the user has entered, by option name. They are saved in the settings. The names
 /// "command" and "directory" stand for the program and its working directory.
@@ -16,7 +16,7 @@ void setFaultTestSetting(const QString& name, const QString& value);
 /// Returns the arguments of `quorumscope` for those settings.
 QStringList faultTestArguments();
 
-FaultOutcome outcomeOf(const QJsonObject& run);
+testing::FaultOutcome outcomeOf(const QJsonObject& run);
 
 class FaultTestSession : public QObject {
     Q_OBJECT
@@ -60,4 +60,4 @@ private:
     QProcess m_process;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

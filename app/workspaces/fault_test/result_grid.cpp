@@ -11,7 +11,7 @@
 #include "app/ui/widgets/table_model.h"
 #include "engine/base/enum_names.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -20,16 +20,16 @@ namespace {
 QStringList gridTitles() {
     QStringList out{ResultGrid::tr("Request")};
     for (const RequestFault fault : AllRequestFaults) {
-        QString title = faultTitle(fault);
+        QString title = testing::faultTitle(fault);
         out << (title.contains(u' ') ? title.replace(title.indexOf(u' '), 1, u'\n') : title);
     }
     return out;
 }
 
-class ResultModel : public TableModel {
+class ResultModel : public ui::TableModel {
 public:
     ResultModel(const FaultTestSession& session, QObject* parent)
-        : TableModel(gridTitles(), parent), m_session(session) {}
+        : ui::TableModel(gridTitles(), parent), m_session(session) {}
 
     void reload() {
         beginResetModel();
@@ -54,7 +54,8 @@ public:
         if (role == Qt::UserRole) return run;
         if (role != Qt::DisplayRole || run.isEmpty()) return {};
         if (cell.column() == 0) return run[u"request"].toString();
-        return run[u"accepted"].toBool() ? ResultGrid::tr("Accepted", "a finding") : outcomeTitle(outcomeOf(run));
+        return run[u"accepted"].toBool() ? ResultGrid::tr("Accepted", "a finding")
+                                         : testing::outcomeTitle(outcomeOf(run));
     }
 
 private:
@@ -69,17 +70,17 @@ public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& cell) const override {
-        const auto& theme = themeOf(option.palette);
+        const auto& theme = ui::themeOf(option.palette);
         const QRectF box = QRectF(option.rect).adjusted(3, 5, -3, -6);
         painter->save();
         painter->fillRect(option.rect.adjusted(0, option.rect.height() - 1, 0, 0), theme.gridLine);
         painter->setRenderHint(QPainter::Antialiasing);
-        painter->setFont(uiFont(FontSize::Table));
+        painter->setFont(ui::uiFont(ui::FontSize::Table));
         painter->setPen(theme.text);
-        if (cell.column() == 0) drawTextLine(*painter, box, cell.data().toString(), Qt::ElideMiddle);
+        if (cell.column() == 0) ui::drawTextLine(*painter, box, cell.data().toString(), Qt::ElideMiddle);
         if (cell.column() > 0 && cell.data().isValid()) paintOutcome(*painter, box, cell, option.palette);
         if (option.state.testFlag(QStyle::State_Selected))
-            drawRoundedRect(*painter, QPen(theme.accent, 2), Qt::NoBrush, box, Radius);
+            ui::drawRoundedRect(*painter, QPen(theme.accent, 2), Qt::NoBrush, box, Radius);
         painter->restore();
     }
 
@@ -87,31 +88,31 @@ private:
     static constexpr qreal Radius = 6;
 
     static void paintOutcome(QPainter& p, const QRectF& box, const QModelIndex& cell, const QPalette& palette) {
-        using enum FaultOutcome;
-        const auto& theme = themeOf(palette);
+        using enum testing::FaultOutcome;
+        const auto& theme = ui::themeOf(palette);
         const QJsonObject run = cell.data(Qt::UserRole).toJsonObject();
-        const FaultOutcome outcome = outcomeOf(run);
-        const bool isOpen = isFailure(outcome) && !run[u"accepted"].toBool();
-        QRectF icon(0, 0, scaled(16), scaled(16));
+        const testing::FaultOutcome outcome = outcomeOf(run);
+        const bool isOpen = testing::isFailure(outcome) && !run[u"accepted"].toBool();
+        QRectF icon(0, 0, ui::scaled(16), ui::scaled(16));
         icon.moveCenter(box.center());
-        if (outcome == Passed) return paintIcon(p, Icon::Checkmark, icon, theme.statusOk);
-        if (outcome == NotRun) return drawCircle(p, Qt::NoPen, theme.statusIdle, box.center(), 2);
+        if (outcome == Passed) return ui::paintIcon(p, ui::Icon::Checkmark, icon, theme.statusOk);
+        if (outcome == NotRun) return ui::drawCircle(p, Qt::NoPen, theme.statusIdle, box.center(), 2);
         if (!isOpen)
-            return drawText(p, uiFont(FontSize::Small), theme.mutedText, box, Qt::AlignCenter | Qt::TextWordWrap,
-                            cell.data().toString());
+            return ui::drawText(p, ui::uiFont(ui::FontSize::Small), theme.mutedText, box,
+                                Qt::AlignCenter | Qt::TextWordWrap, cell.data().toString());
 
         const auto styleOfFailure = [&] {
-            if (outcome == Different) return std::tuple(Icon::Fault, theme.statusError, theme.errorTint);
-            if (outcome == Hang) return std::tuple(Icon::Clock, theme.statusWarning, theme.warningTint);
-            return std::tuple(Icon::Close, theme.text, theme.background);
+            if (outcome == Different) return std::tuple(ui::Icon::Fault, theme.statusError, theme.errorTint);
+            if (outcome == Hang) return std::tuple(ui::Icon::Clock, theme.statusWarning, theme.warningTint);
+            return std::tuple(ui::Icon::Close, theme.text, theme.background);
         };
         const auto [symbol, color, fill] = styleOfFailure();
-        drawRoundedRect(p, Qt::NoPen, fill, box, Radius);
+        ui::drawRoundedRect(p, Qt::NoPen, fill, box, Radius);
         const qreal width = p.fontMetrics().horizontalAdvance(cell.data().toString()) + 4;
         if (width + icon.width() + 4 <= box.width()) {
             icon.translate(-width / 2, 0);
-            drawText(p, p.font(), color, box.adjusted(icon.width() + 4, 0, 0, 0), Qt::AlignCenter,
-                     cell.data().toString());
+            ui::drawText(p, p.font(), color, box.adjusted(icon.width() + 4, 0, 0, 0), Qt::AlignCenter,
+                         cell.data().toString());
         }
         paintIcon(p, symbol, icon, color);
     }
@@ -125,7 +126,7 @@ ResultGrid::ResultGrid(FaultTestSession& session) {
     setAccessibleName(tr("Results"));
     setModel(results);
     setItemDelegate(new ResultDelegate(this));
-    setUpPlainTable(*this, SingleSelection);
+    ui::setUpPlainTable(*this, SingleSelection);
     setSelectionBehavior(SelectItems);
     setFrameShape(NoFrame);
     horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
@@ -145,7 +146,7 @@ ResultGrid::ResultGrid(FaultTestSession& session) {
     connect(&session, &FaultTestSession::changed, this, showSelection);
     connect(selectionModel(), &QItemSelectionModel::currentChanged, this,
             [results, &session](const QModelIndex& cell) { session.selectRun(results->runAt(cell)); });
-    onFontChange(this, [this] { layoutCells(); });
+    ui::onFontChange(this, [this] { layoutCells(); });
 }
 
 void ResultGrid::resizeEvent(QResizeEvent* event) {
@@ -155,16 +156,16 @@ void ResultGrid::resizeEvent(QResizeEvent* event) {
 
 void ResultGrid::layoutCells() {
     const int faults = model()->columnCount() - 1;
-    const int wanted = std::min(scaled(104), (viewport()->width() - scaled(240)) / faults);
+    const int wanted = std::min(ui::scaled(104), (viewport()->width() - ui::scaled(240)) / faults);
     int rest = viewport()->width();
     for (int column = 1; column <= faults; ++column) {
         setColumnWidth(column, std::max(wanted, horizontalHeader()->sectionSizeHint(column)));
         rest -= columnWidth(column);
     }
-    setColumnWidth(0, std::max(rest, scaled(120)));
-    verticalHeader()->setDefaultSectionSize(scaled(40));
+    setColumnWidth(0, std::max(rest, ui::scaled(120)));
+    verticalHeader()->setDefaultSectionSize(ui::scaled(40));
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_result_grid.cpp"

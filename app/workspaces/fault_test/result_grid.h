@@ -5,7 +5,7 @@
 
 #include "app/workspaces/fault_test/fault_test_session.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class ResultGrid : public QTableView {
     Q_OBJECT
@@ -19,4 +19,4 @@ private:
     void layoutCells();
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -15,7 +15,7 @@
 #include "app/ui/widgets/file_dialog.h"
 #include "engine/base/io/read_file.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -39,17 +39,17 @@ QString htmlSection(const QString& title, const QString& rows) {
 
 RunDetails::RunDetails(FaultTestSession& session)
     : m_session(session),
-      m_text(named(new QTextBrowser, u"faultTestDetails"_s)),
-      m_open(named(new QPushButton(tr("Open recording")), u"faultTestOpen"_s)),
-      m_save(named(new QPushButton(tr("Save as a test...")), u"faultTestSave"_s)),
-      m_accept(named(new QPushButton(tr("Accept")), u"faultTestAccept"_s)) {
+      m_text(ui::named(new QTextBrowser, u"faultTestDetails"_s)),
+      m_open(ui::named(new QPushButton(tr("Open recording")), u"faultTestOpen"_s)),
+      m_save(ui::named(new QPushButton(tr("Save as a test...")), u"faultTestSave"_s)),
+      m_accept(ui::named(new QPushButton(tr("Accept")), u"faultTestAccept"_s)) {
     m_text->setAccessibleName(tr("Selected run"));
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->viewport()->setAutoFillBackground(false);
     m_open->setToolTip(tr("Open the recording of this run at its fault"));
     m_save->setToolTip(tr("Save a scenario that fails until the program handles this fault"));
     m_accept->setToolTip(tr("Record this failure in a file, so that it no longer fails the test"));
-    vbox(this, {12, 10, 12, 10}, {{m_text, 1}, hbox({m_open, m_save, m_accept, Spacer{}})});
+    ui::vbox(this, {12, 10, 12, 10}, {{m_text, 1}, ui::hbox({m_open, m_save, m_accept, ui::Spacer{}})});
     m_text->setOpenLinks(false);
     connect(m_text, &QTextBrowser::anchorClicked, this,
             [this](const QUrl& lesson) { emit openRequested(builtInScenarioFile(lesson.path())); });
@@ -73,22 +73,22 @@ void RunDetails::refresh() {
     if (m_resultRun != m_session.selectedRun()) m_result.clear();
     m_open->setEnabled(!run[u"recording"].toString().isEmpty());
     m_save->setEnabled(!run[u"scenario"].toString().isEmpty());
-    m_accept->setEnabled(isFailure(outcomeOf(run)) && !run[u"accepted"].toBool() && !m_session.isRunning());
+    m_accept->setEnabled(testing::isFailure(outcomeOf(run)) && !run[u"accepted"].toBool() && !m_session.isRunning());
     const QString html = run.isEmpty() ? tr("Select a cell to see what happened in that run.") : toHtml(run);
     if (std::exchange(m_html, html) != html) m_text->setHtml(html);
 }
 
 QString RunDetails::toHtml(const QJsonObject& run) const {
     constexpr qsizetype MaxEventLength = 48;
-    const auto& theme = themeOf(palette());
+    const auto& theme = ui::themeOf(palette());
     const auto paragraph = [](const QString& text) { return u"<p>%1</p>"_s.arg(text.toHtmlEscaped()); };
-    QString out = u"<p style='font-size:%1px'><b>%2</b></p>"_s.arg(scaled(17))
-                      .arg(run[u"title"].toString(outcomeTitle(outcomeOf(run))).toHtmlEscaped());
+    QString out = u"<p style='font-size:%1px'><b>%2</b></p>"_s.arg(ui::scaled(17))
+                      .arg(run[u"title"].toString(testing::outcomeTitle(outcomeOf(run))).toHtmlEscaped());
     if (!m_result.isEmpty()) out += u"<div style='color:%1'>%2</div>"_s.arg(theme.accent.name(), paragraph(m_result));
     if (run.contains(u"excludedBy"))
         out += paragraph(tr("The option %1 leaves this run out.").arg(run[u"excludedBy"].toString()));
     out += paragraph(run[u"description"].toString());
-    if (isFailure(outcomeOf(run)))
+    if (testing::isFailure(outcomeOf(run)))
         out += paragraph(tr("It failed %1 of %2 times.").arg(run[u"failures"].toInt()).arg(run[u"attempts"].toInt()));
     if (const QString lesson = run[u"lesson"].toString(); !lesson.isEmpty())
         out += u"<p><a href='%1'>%2</a></p>"_s.arg(lesson, tr("Open the lesson about this bug and its fix"));
@@ -125,9 +125,9 @@ void RunDetails::saveAsTest() {
     const QString source = run[u"scenario"].toString();
     const auto text = io::readFile(nativePath(m_session.absolutePath(source)), MaxScenarioBytes);
     if (!text) return showResult(text.error());
-    const FileRequest request{FileRequest::Save, tr("Save as a test"), tr("Scenarios (*.scenario)"),
-                              QFileInfo(source).fileName(), m_session.absolutePath({})};
-    chooseFile(this, request, [this, run, source, text](const QString& file) {
+    const ui::FileRequest request{ui::FileRequest::Save, tr("Save as a test"), tr("Scenarios (*.scenario)"),
+                                  QFileInfo(source).fileName(), m_session.absolutePath({})};
+    ui::chooseFile(this, request, [this, run, source, text](const QString& file) {
         if (const auto error = saveFile(file, *text).failure()) return showResult(*error);
         showResult(tr("Saved. To run the test, use: %1")
                        .arg(run[u"reproduce"].toString().replace(shellCommand({source}), shellCommand({file}))));
@@ -140,6 +140,6 @@ void RunDetails::showResult(const Result<QString>& result) {
     refresh();
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_run_details.cpp"

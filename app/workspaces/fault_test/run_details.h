@@ -8,7 +8,7 @@
 class QPushButton;
 class QTextBrowser;
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class RunDetails : public QWidget {
     Q_OBJECT
@@ -41,4 +41,4 @@ private:
     qsizetype m_resultRun = -1;  ///< The run to which m_result refers.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -8,7 +8,7 @@
 #include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -44,14 +44,15 @@ void ChoiceButton::setVerdict(Verdict verdict) {
 /// Returns the text rectangle. Space for the check mark or cross is always reserved, so that grading does not reflow
 /// the text.
 QRect ChoiceButton::textBox(const QRect& whole) const {
-    const int left = scaled(IndicatorMargin + IndicatorSize + IndicatorSpacing);
-    return whole.adjusted(left, 0, -scaled(IndicatorSpacing + MarkSize), 0);
+    const int left = ui::scaled(IndicatorMargin + IndicatorSize + IndicatorSpacing);
+    return whole.adjusted(left, 0, -ui::scaled(IndicatorSpacing + MarkSize), 0);
 }
 
 QSize ChoiceButton::sizeHint() const {
-    const QRect bounds = textBox(QRect(0, 0, std::max(width(), scaled(200)), 1 << 16));
-    const int textHeight = QFontMetrics(uiFont(FontSize::Body)).boundingRect(bounds, ChoiceTextFlags, text()).height();
-    return {scaled(200), std::max(scaled(MinChoiceHeight), textHeight + 2 * scaled(ChoicePadding))};
+    const QRect bounds = textBox(QRect(0, 0, std::max(width(), ui::scaled(200)), 1 << 16));
+    const int textHeight =
+        QFontMetrics(ui::uiFont(ui::FontSize::Body)).boundingRect(bounds, ChoiceTextFlags, text()).height();
+    return {ui::scaled(200), std::max(ui::scaled(MinChoiceHeight), textHeight + 2 * ui::scaled(ChoicePadding))};
 }
 
 /// Updates the button's height, because the text wraps differently at a new width.
@@ -63,7 +64,7 @@ void ChoiceButton::resizeEvent(QResizeEvent* event) {
 void ChoiceButton::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     const bool right = m_verdict == Verdict::Correct;
     const bool wrong = m_verdict == Verdict::Incorrect;
     const bool isHighlighted = right || wrong || isChecked();
@@ -82,23 +83,23 @@ void ChoiceButton::paintEvent(QPaintEvent*) {
         fill = theme.raisedSurface;
     }
 
-    paintRoundedBox(p, rect(), fill, isHighlighted ? mark : theme.controlBorder, isHighlighted ? 2 : 1);
-    if (hasFocus()) paintRoundedBox(p, rect().adjusted(3, 3, -3, -3), Qt::transparent, theme.accent, 1);
+    ui::paintRoundedBox(p, rect(), fill, isHighlighted ? mark : theme.controlBorder, isHighlighted ? 2 : 1);
+    if (hasFocus()) ui::paintRoundedBox(p, rect().adjusted(3, 3, -3, -3), Qt::transparent, theme.accent, 1);
 
-    const int side = scaled(IndicatorSize);
-    const QRectF circle(scaled(IndicatorMargin), (height() - side) / 2.0, side, side);
-    drawEllipse(p, QPen(isChecked() ? mark : theme.mutedText, 1.6), Qt::NoBrush, circle.adjusted(1, 1, -1, -1));
+    const int side = ui::scaled(IndicatorSize);
+    const QRectF circle(ui::scaled(IndicatorMargin), (height() - side) / 2.0, side, side);
+    ui::drawEllipse(p, QPen(isChecked() ? mark : theme.mutedText, 1.6), Qt::NoBrush, circle.adjusted(1, 1, -1, -1));
     if (isChecked()) {
-        drawCircle(p, Qt::NoPen, mark, circle.center(), side * 0.26);
+        ui::drawCircle(p, Qt::NoPen, mark, circle.center(), side * 0.26);
     }
     const QRect textRect = textBox(rect());
-    drawText(p, uiFont(FontSize::Body), theme.text, textRect, ChoiceTextFlags, text());
+    ui::drawText(p, ui::uiFont(ui::FontSize::Body), theme.text, textRect, ChoiceTextFlags, text());
     if (!right && !wrong) return;
-    const int size = scaled(MarkSize);
-    paintIcon(p, right ? Icon::Checkmark : Icon::Close,
-              QRectF(textRect.right() + 2, (height() - size) / 2.0, size, size), mark);
+    const int size = ui::scaled(MarkSize);
+    ui::paintIcon(p, right ? ui::Icon::Checkmark : ui::Icon::Close,
+                  QRectF(textRect.right() + 2, (height() - size) / 2.0, size, size), mark);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_choice_button.cpp"

@@ -4,7 +4,7 @@
 
 #include <QAbstractButton>
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class ChoiceButton : public QAbstractButton {
     Q_OBJECT
@@ -28,4 +28,4 @@ private:
     Verdict m_verdict = Verdict::Ungraded;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

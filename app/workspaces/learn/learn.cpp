@@ -2,10 +2,10 @@
 
 #include "app/workspaces/learn/lesson_view.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
-Workspace learnWorkspace(const ViewContext& context, LessonState* lesson, const LearnHooks& hooks) {
-    Workspace out{QStringLiteral("learn"), LessonList::tr("Learn"), 2, {}, {}, false, lesson != nullptr};
+ui::Workspace learnWorkspace(const model::ViewContext& context, LessonState* lesson, const LearnHooks& hooks) {
+    ui::Workspace out{QStringLiteral("learn"), LessonList::tr("Learn"), 2, {}, {}, false, lesson != nullptr};
     if (lesson) {
         out.createView = [context, lesson, hooks] { return new LessonView(context, *lesson, hooks); };
     } else {
@@ -19,4 +19,4 @@ Workspace learnWorkspace(const ViewContext& context, LessonState* lesson, const 
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -8,7 +8,7 @@
 #include "app/ui/frame/workspace.h"
 #include "app/workspaces/learn/lesson_list.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 /// Services that the main window provides to the Learn tab.
 struct LearnHooks {
@@ -16,11 +16,11 @@ struct LearnHooks {
     std::function<void(const QString& file, int page)> openLesson;  ///< Plays a lesson from the start of a page.
     std::function<QWidget*()> createMainView;  ///< Creates the main view of the run, which contains a TopologyCanvas.
     /// The view of a distributed lock. Used by lessons in which clients compete for a lock.
-    ViewFactory lockView;
+    ui::ViewFactory lockView;
     std::function<void(const QString& link, const QString& search)> openGuide;
 };
 
 /// `lesson` is the lesson being played, or null if there is none. It must outlive the workspace.
-Workspace learnWorkspace(const ViewContext& context, LessonState* lesson, const LearnHooks& hooks);
+ui::Workspace learnWorkspace(const model::ViewContext& context, LessonState* lesson, const LearnHooks& hooks);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

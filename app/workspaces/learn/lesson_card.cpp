@@ -9,7 +9,7 @@
 #include "app/ui/style/theme.h"
 #include "app/workspaces/learn/lesson_progress.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -17,9 +17,9 @@ constexpr int LessonCardPadding = 12;
 constexpr int LessonCardIconSize = 14;
 constexpr int QuestionLines = 3;
 
-Icon lessonKindIcon(const LessonEntry& lesson) {
-    if (lesson.isLesson()) return Icon::Clock;
-    return lesson.isInGuide() ? Icon::File : Icon::Resume;
+ui::Icon lessonKindIcon(const LessonEntry& lesson) {
+    if (lesson.isLesson()) return ui::Icon::Clock;
+    return lesson.isInGuide() ? ui::Icon::File : ui::Icon::Resume;
 }
 
 }  // namespace
@@ -48,38 +48,39 @@ QString LessonCard::statusText() const {
 }
 
 QSize LessonCard::sizeHint() const {
-    const int question = QuestionLines * QFontMetrics(uiFont(FontSize::Body, true)).lineSpacing();
-    return {scaled(MinWidth),
-            question + 2 * QFontMetrics(uiFont(FontSize::Table)).height() + scaled(2 * LessonCardPadding + 8)};
+    const int question = QuestionLines * QFontMetrics(ui::uiFont(ui::FontSize::Body, true)).lineSpacing();
+    return {ui::scaled(MinWidth), question + 2 * QFontMetrics(ui::uiFont(ui::FontSize::Table)).height() +
+                                      ui::scaled(2 * LessonCardPadding + 8)};
 }
 
 void LessonCard::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    const Theme theme = themeOf(palette());
-    paintRoundedBox(p, rect(), theme.surface, hasFocus() || underMouse() ? theme.accent : theme.border,
-                    hasFocus() ? 2 : 1);
-    const int padding = scaled(LessonCardPadding);
+    const Theme theme = ui::themeOf(palette());
+    ui::paintRoundedBox(p, rect(), theme.surface, hasFocus() || underMouse() ? theme.accent : theme.border,
+                        hasFocus() ? 2 : 1);
+    const int padding = ui::scaled(LessonCardPadding);
     QRect area = rect().adjusted(padding, padding, -padding, -padding);
     QRect question;
-    p.setFont(uiFont(FontSize::Body, true));
+    p.setFont(ui::uiFont(ui::FontSize::Body, true));
     p.setPen(theme.text);
     p.drawText(area, Qt::TextWordWrap, m_lesson.question, &question);
 
-    p.setFont(uiFont(FontSize::Table));
-    area.setTop(question.bottom() + scaled(3));
+    p.setFont(ui::uiFont(ui::FontSize::Table));
+    area.setTop(question.bottom() + ui::scaled(3));
     p.setPen(theme.accent);
-    p.drawText(area, Qt::AlignTop, elideWords(m_lesson.terms.value(0), p.font(), area.width()));
+    p.drawText(area, Qt::AlignTop, ui::elideWords(m_lesson.terms.value(0), p.font(), area.width()));
 
     area.setTop(area.bottom() - p.fontMetrics().height());
-    const int side = scaled(LessonCardIconSize);
+    const int side = ui::scaled(LessonCardIconSize);
     const auto iconAt = [&](int x) { return QRectF(x, area.center().y() - side / 2.0 + 1, side, side); };
-    paintIcon(p, lessonKindIcon(m_lesson), iconAt(area.left()), theme.mutedText);
+    ui::paintIcon(p, lessonKindIcon(m_lesson), iconAt(area.left()), theme.mutedText);
     p.setPen(theme.mutedText);
-    p.drawText(area.adjusted(side + scaled(4), 0, 0, 0), Qt::AlignVCenter, lengthText());
+    p.drawText(area.adjusted(side + ui::scaled(4), 0, 0, 0), Qt::AlignVCenter, lengthText());
     QRect status;
     p.setPen(isCompleted() ? theme.statusOk : theme.accent);
     p.drawText(area, Qt::AlignVCenter | Qt::AlignRight, statusText(), &status);
-    if (isCompleted()) paintIcon(p, Icon::Checkmark, iconAt(status.left() - side - scaled(4)), theme.statusOk);
+    if (isCompleted())
+        ui::paintIcon(p, ui::Icon::Checkmark, iconAt(status.left() - side - ui::scaled(4)), theme.statusOk);
 }
 
 void LessonCard::keyPressEvent(QKeyEvent* event) {
@@ -87,6 +88,6 @@ void LessonCard::keyPressEvent(QKeyEvent* event) {
     QAbstractButton::keyPressEvent(event);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_lesson_card.cpp"

@@ -3,7 +3,7 @@
 
 #include <QAbstractButton>
 
-namespace qs::app {
+namespace qs::workspaces {
 
 /// A built-in lesson, a demo or a section of the guide, in the UI language.
 struct LessonEntry {
@@ -41,4 +41,4 @@ private:
     const int m_completedPages;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -20,7 +20,7 @@
 #include "app/workspaces/learn/scenario_thumbnail.h"
 #include "app/workspaces/learn/step_bar.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -71,7 +71,7 @@ ChapterHeading headingOf(const QString& chapter) {
     return {chapter};
 }
 
-template <class LabelType = Label>
+template <class LabelType = ui::Label>
 QLabel* listLabel(const QString& text, const QFont& font, QPalette::ColorRole color = QPalette::WindowText) {
     auto* label = new LabelType;
     label->setText(text);
@@ -104,8 +104,8 @@ class Banner : public QWidget {
 protected:
     void paintEvent(QPaintEvent*) override {
         QPainter p(this);
-        const Theme theme = themeOf(palette());
-        paintRoundedBox(p, rect(), theme.selectionBackground, theme.accent);
+        const Theme theme = ui::themeOf(palette());
+        ui::paintRoundedBox(p, rect(), theme.selectionBackground, theme.accent);
     }
 };
 
@@ -113,24 +113,25 @@ protected:
 
 LessonList::LessonList(const QList<LessonEntry>& lessons, const LessonState* current, QWidget* parent)
     : QWidget(parent),
-      m_search(new SearchField(tr("Search lessons, demos and the guide"), this)),
-      m_noResults(listLabel(tr("No lesson, demo or guide section matches the search."), uiFont(FontSize::Body))) {
+      m_search(new ui::SearchField(tr("Search lessons, demos and the guide"), this)),
+      m_noResults(
+          listLabel(tr("No lesson, demo or guide section matches the search."), ui::uiFont(ui::FontSize::Body))) {
     setObjectName(u"lessonList"_s);
     const auto completed = std::ranges::count_if(lessons, [](const LessonEntry& each) {
         return each.isLesson() && completedPageCount(each.filePath) >= each.pageCount;
     });
     const auto total = std::ranges::count_if(lessons, &LessonEntry::isLesson);
-    m_search->setFixedWidth(scaled(LessonSearchWidth));
-    QHBoxLayout* header = hbox({listLabel(tr("Lessons"), uiFont(FontSize::Heading, true)),
-                                listLabel(tr("%1 of %2 completed").arg(completed).arg(total), uiFont(FontSize::Table),
-                                          QPalette::PlaceholderText),
-                                Spacer{1}, m_search});
-    header->setSpacing(scaled(LessonGridGap));
-    QVBoxLayout* top = vbox(nullptr, {0, 0, scaled(LessonListMargin), 0}, {header});
+    m_search->setFixedWidth(ui::scaled(LessonSearchWidth));
+    QHBoxLayout* header = ui::hbox({listLabel(tr("Lessons"), ui::uiFont(ui::FontSize::Heading, true)),
+                                    listLabel(tr("%1 of %2 completed").arg(completed).arg(total),
+                                              ui::uiFont(ui::FontSize::Table), QPalette::PlaceholderText),
+                                    ui::Spacer{1}, m_search});
+    header->setSpacing(ui::scaled(LessonGridGap));
+    QVBoxLayout* top = ui::vbox(nullptr, {0, 0, ui::scaled(LessonListMargin), 0}, {header});
     if (QWidget* banner = createBanner(lessons, current)) top->addWidget(banner);
 
     auto* inside = new QWidget;
-    QVBoxLayout* chapters = vbox(inside, {0, 0, scaled(LessonGridGap), 0}, {m_noResults});
+    QVBoxLayout* chapters = ui::vbox(inside, {0, 0, ui::scaled(LessonGridGap), 0}, {m_noResults});
     chapters->setSpacing(0);
     for (auto first = lessons.begin(); first != lessons.end();) {
         const auto end = std::find_if(first, lessons.end(),
@@ -139,10 +140,10 @@ LessonList::LessonList(const QList<LessonEntry>& lessons, const LessonState* cur
         first = end;
     }
     chapters->addStretch(1);
-    auto* area = new StableScrollArea(this);
+    auto* area = new ui::StableScrollArea(this);
     area->setWidget(inside);
-    vbox(this, {scaled(LessonListMargin), scaled(LessonGridGap), 0, 0}, {top, {area, 1}})
-        ->setSpacing(scaled(LessonGridGap));
+    ui::vbox(this, {ui::scaled(LessonListMargin), ui::scaled(LessonGridGap), 0, 0}, {top, {area, 1}})
+        ->setSpacing(ui::scaled(LessonGridGap));
 
     connect(&m_search->lineEdit(), &QLineEdit::textChanged, this, &LessonList::arrangeCards);
     connect(&m_search->lineEdit(), &QLineEdit::returnPressed, this, &LessonList::openHighlightedLesson);
@@ -164,19 +165,19 @@ QWidget* LessonList::createBanner(const QList<LessonEntry>& lessons, const Lesso
     const int page = current ? static_cast<int>(current->position().pageNumber) : pageToResume(file, pages);
     const bool isFinished = current && current->position().stage == LessonPosition::Stage::Finished;
 
-    auto* banner = named(new Banner, u"lessonBanner"_s);
-    auto* button = named(new PageButton(current ? tr("Return to lesson") : tr("Continue")), u"lessonReturn"_s);
+    auto* banner = ui::named(new Banner, u"lessonBanner"_s);
+    auto* button = ui::named(new ui::PageButton(current ? tr("Return to lesson") : tr("Continue")), u"lessonReturn"_s);
     button->setPrimary(true);
     button->setCompact(true);
     setFocusProxy(button);
     if (current) connect(button, &QPushButton::clicked, this, &LessonList::returnRequested);
     if (!current) connect(button, &QPushButton::clicked, this, [this, lesson = *found] { open(lesson); });
-    const QString title = found != lessons.end() ? found->question : translated(current->lesson().name);
+    const QString title = found != lessons.end() ? found->question : model::translated(current->lesson().name);
     const QString step = isFinished ? LessonCard::tr("Done") : LessonCard::tr("Step %1 of %2").arg(page).arg(pages);
-    hbox(banner, {16, 8, 8, 8},
-         {{listLabel<ElidedLabel>(title, uiFont(FontSize::Body, true)), 1},
-          listLabel(step, uiFont(FontSize::Table), QPalette::PlaceholderText),
-          button})
+    ui::hbox(banner, {16, 8, 8, 8},
+             {{listLabel<ui::ElidedLabel>(title, ui::uiFont(ui::FontSize::Body, true)), 1},
+              listLabel(step, ui::uiFont(ui::FontSize::Table), QPalette::PlaceholderText),
+              button})
         ->setSpacing(16);
     return banner;
 }
@@ -184,36 +185,37 @@ QWidget* LessonList::createBanner(const QList<LessonEntry>& lessons, const Lesso
 QWidget* LessonList::createChapter(const QList<LessonEntry>& lessons) {
     Chapter& chapter = m_chapters.emplace_back(Chapter{new QWidget, new QGridLayout, {}});
     chapter.grid->setAlignment(Qt::AlignTop);
-    chapter.grid->setSpacing(scaled(LessonGridGap));
+    chapter.grid->setSpacing(ui::scaled(LessonGridGap));
     for (const LessonEntry& lesson : lessons) {
         chapter.cards << new LessonCard(lesson, chapter.row);
         connect(chapter.cards.last(), &LessonCard::clicked, this, [this, lesson] { open(lesson); });
     }
     const auto completed = static_cast<int>(std::ranges::count_if(chapter.cards, &LessonCard::isCompleted));
     const auto [titleText, summaryText, scenario, timeMs] = headingOf(lessons.first().chapter);
-    QLabel* title = listLabel(titleText, uiFont(FontSize::Button, true));
-    QLabel* summary = listLabel(summaryText, uiFont(FontSize::Table), QPalette::PlaceholderText);
-    QHBoxLayout* heading = hbox({title, summary, Spacer{1}});
-    heading->setSpacing(scaled(LessonGridGap));
+    QLabel* title = listLabel(titleText, ui::uiFont(ui::FontSize::Button, true));
+    QLabel* summary = listLabel(summaryText, ui::uiFont(ui::FontSize::Table), QPalette::PlaceholderText);
+    QHBoxLayout* heading = ui::hbox({title, summary, ui::Spacer{1}});
+    heading->setSpacing(ui::scaled(LessonGridGap));
     if (lessons.first().isLesson()) {
         auto* bar = new StepBar(static_cast<int>(lessons.size()), nullptr);
         bar->setFilled(completed);
-        bar->setFixedWidth(scaled(ChapterProgressWidth));
-        heading->addWidget(listLabel(tr("%1 of %2").arg(completed).arg(lessons.size()), uiFont(FontSize::Table)));
+        bar->setFixedWidth(ui::scaled(ChapterProgressWidth));
+        heading->addWidget(
+            listLabel(tr("%1 of %2").arg(completed).arg(lessons.size()), ui::uiFont(ui::FontSize::Table)));
         heading->addWidget(bar);
     }
-    QHBoxLayout* body = hbox({{chapter.grid, 1}});
-    body->setSpacing(scaled(LessonGridGap));
+    QHBoxLayout* body = ui::hbox({{chapter.grid, 1}});
+    body->setSpacing(ui::scaled(LessonGridGap));
     if (!scenario.isEmpty())
-        body->insertWidget(0, new ScenarioThumbnail(scenario, VirtualTime::ofMs(timeMs), scaled(ThumbnailWidth)), 0,
+        body->insertWidget(0, new ScenarioThumbnail(scenario, VirtualTime::ofMs(timeMs), ui::scaled(ThumbnailWidth)), 0,
                            Qt::AlignTop);
-    vbox(chapter.row, {0, 0, 0, scaled(LessonListMargin)}, {heading, body})->setSpacing(scaled(8));
+    ui::vbox(chapter.row, {0, 0, 0, ui::scaled(LessonListMargin)}, {heading, body})->setSpacing(ui::scaled(8));
     return chapter.row;
 }
 
 void LessonList::arrangeCards() {
-    const int available = width() - scaled(ThumbnailWidth + 2 * LessonListMargin);
-    const int columns = std::max(1, available / scaled(LessonCard::MinWidth + LessonGridGap));
+    const int available = width() - ui::scaled(ThumbnailWidth + 2 * LessonListMargin);
+    const int columns = std::max(1, available / ui::scaled(LessonCard::MinWidth + LessonGridGap));
     const QStringList words = m_search->lineEdit().text().split(u' ', Qt::SkipEmptyParts);
     bool hasResults = false;
     for (const Chapter& chapter : m_chapters) {
@@ -270,6 +272,6 @@ void LessonList::resizeEvent(QResizeEvent*) {
     arrangeCards();
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_lesson_list.cpp"

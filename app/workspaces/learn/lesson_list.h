@@ -10,11 +10,13 @@
 
 class QGridLayout;
 
-namespace qs::app {
-
+namespace qs::ui {
 class SearchField;
+}
 
-class LessonList : public QWidget, public Searchable {
+namespace qs::workspaces {
+
+class LessonList : public QWidget, public ui::Searchable {
     Q_OBJECT
 public:
     /// The lessons of a chapter must be adjacent in `lessons`. `current` is the lesson being played, or null.
@@ -49,9 +51,9 @@ private:
     void moveHighlight(int step);
     void arrangeCards();
 
-    SearchField* m_search;
+    ui::SearchField* m_search;
     QWidget* m_noResults;
     std::vector<Chapter> m_chapters;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

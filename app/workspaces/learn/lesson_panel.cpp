@@ -24,7 +24,7 @@
 #include "app/workspaces/learn/step_bar.h"
 #include "app/workspaces/learn/task_card.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 using Stage = LessonPosition::Stage;
@@ -58,11 +58,11 @@ TaskCard::State taskStateAt(LessonPosition::Stage stage) {
 
 }  // namespace
 
-LessonPanel::LessonPanel(LessonState& lesson, const TraceIndex& index, QWidget* parent)
+LessonPanel::LessonPanel(LessonState& lesson, const model::TraceIndex& index, QWidget* parent)
     : QWidget(parent), m_lesson(lesson), m_index(index) {
     setObjectName(u"lessonColumn"_s);
-    setFixedWidth(scaled(PanelWidth));
-    auto* column = vbox(this, {ColumnMargin, 8, 0, 10}, {});
+    setFixedWidth(ui::scaled(PanelWidth));
+    auto* column = ui::vbox(this, {ColumnMargin, 8, 0, 10}, {});
     column->setSpacing(0);
     createHeader(*column);
     createBody(*column);
@@ -70,93 +70,94 @@ LessonPanel::LessonPanel(LessonState& lesson, const TraceIndex& index, QWidget* 
     qApp->installEventFilter(this);
     connect(&m_lesson, &LessonState::changed, this, &LessonPanel::refresh);
     // The lesson's position can arrive before the last records of the step.
-    connect(&index, &TraceIndex::updated, this, &LessonPanel::refreshQuorums);
+    connect(&index, &model::TraceIndex::updated, this, &LessonPanel::refreshQuorums);
     refresh();
 }
 
 void LessonPanel::createHeader(QVBoxLayout& column) {
-    m_name = makeToolButton(u"lessonName"_s, toButtonText(translated(m_lesson.lesson().name)), tr("All lessons"), this);
+    m_name = ui::makeToolButton(u"lessonName"_s, toButtonText(model::translated(m_lesson.lesson().name)),
+                                tr("All lessons"), this);
     m_name->setAutoRaise(true);
     m_name->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_name->setIcon(lineIcon(Icon::Back));
-    m_name->setFont(uiFont(FontSize::Table));
+    m_name->setIcon(ui::lineIcon(ui::Icon::Back));
+    m_name->setFont(ui::uiFont(ui::FontSize::Table));
     m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     connect(m_name, &QToolButton::clicked, this, &LessonPanel::lessonListRequested);
-    m_step = muted(new Label(this));
-    m_step->setFont(uiFont(FontSize::Table));
+    m_step = ui::muted(new ui::Label(this));
+    m_step->setFont(ui::uiFont(ui::FontSize::Table));
     m_bar = new StepBar(static_cast<int>(m_lesson.lesson().pages.size()), this);
-    auto* row = hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_name, Spacer{1}, m_step});
-    auto* bar = hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_bar});
+    auto* row = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_name, ui::Spacer{1}, m_step});
+    auto* bar = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_bar});
     column.addLayout(row);
     column.addSpacing(6);
     column.addLayout(bar);
-    column.addSpacing(scaled(10));
+    column.addSpacing(ui::scaled(10));
 }
 
 /// Creates the panel's body, which scrolls in a small window. The scroll bar occupies the panel's right margin.
 void LessonPanel::createBody(QVBoxLayout& column) {
-    m_area = new StableScrollArea(this);
+    m_area = new ui::StableScrollArea(this);
     auto* inside = new QWidget;
     const auto makeLabel = [inside](const QString& name, const QFont& font) {
-        auto* label = named(new WrappedLabel(inside), name);
+        auto* label = ui::named(new ui::WrappedLabel(inside), name);
         label->setFont(font);
         return label;
     };
-    m_question = makeLabel(u"lessonQuestion"_s, uiFont(FontSize::Heading, true));
+    m_question = makeLabel(u"lessonQuestion"_s, ui::uiFont(ui::FontSize::Heading, true));
     m_answers = new QVBoxLayout;
     m_answers->setSpacing(6);
-    m_task = named(new TaskCard(inside), u"lessonTask"_s);
-    m_verdict = makeLabel(u"lessonVerdict"_s, uiFont(FontSize::Body, true));
-    m_explanation = makeLabel(u"lessonWords"_s, uiFont(FontSize::Body));
-    m_situation = makeLabel(u"lessonSituation"_s, uiFont(FontSize::Body));
-    m_quorums = named(new QuorumDiagram(inside), u"lessonQuorums"_s);
+    m_task = ui::named(new TaskCard(inside), u"lessonTask"_s);
+    m_verdict = makeLabel(u"lessonVerdict"_s, ui::uiFont(ui::FontSize::Body, true));
+    m_explanation = makeLabel(u"lessonWords"_s, ui::uiFont(ui::FontSize::Body));
+    m_situation = makeLabel(u"lessonSituation"_s, ui::uiFont(ui::FontSize::Body));
+    m_quorums = ui::named(new QuorumDiagram(inside), u"lessonQuorums"_s);
     m_recap = createRecap();
 
     const int rightMargin = ColumnMargin - m_area->verticalScrollBar()->sizeHint().width();
-    auto* body = vbox(inside, {0, 0, rightMargin, 0},
-                      {m_situation, m_question, m_answers, m_task, m_verdict, m_explanation, m_quorums, m_recap});
-    body->setSpacing(scaled(8));
+    auto* body = ui::vbox(inside, {0, 0, rightMargin, 0},
+                          {m_situation, m_question, m_answers, m_task, m_verdict, m_explanation, m_quorums, m_recap});
+    body->setSpacing(ui::scaled(8));
     body->addStretch(1);
     m_area->setWidget(inside);
     for (const QEvent::Type type : {QEvent::Resize, QEvent::Show})
-        onEvent(m_area->viewport(), type, [this] { collapseToFit(); });
+        ui::onEvent(m_area->viewport(), type, [this] { collapseToFit(); });
     column.addWidget(m_area, 1);
 }
 
 QWidget* LessonPanel::createRecap() {
     const LessonRecap& recap = m_lesson.lesson().recap;
-    auto* out = named(new QWidget, u"lessonRecap"_s);
-    QVBoxLayout* column = vbox(out, NoMargins, {});
+    auto* out = ui::named(new QWidget, u"lessonRecap"_s);
+    QVBoxLayout* column = ui::vbox(out, ui::NoMargins, {});
     column->setSpacing(0);
     const auto add = [&](const QString& heading, const QString& text) {
-        if (column->count() > 0) column->addSpacing(scaled(6));
+        if (column->count() > 0) column->addSpacing(ui::scaled(6));
         for (const bool isHeading : {true, false}) {
-            auto* label = new WrappedLabel(out);
-            label->setFont(uiFont(FontSize::Table, isHeading));
+            auto* label = new ui::WrappedLabel(out);
+            label->setFont(ui::uiFont(ui::FontSize::Table, isHeading));
             label->setForegroundRole(isHeading ? QPalette::Link : QPalette::WindowText);
             label->setWrappedText(isHeading ? heading : text);
             column->addWidget(label);
         }
     };
     for (const LessonTerm& term : recap.terms)
-        add(translated(term.name), translated(term.definition));
-    if (!recap.source.text.empty()) add(tr("Further reading"), translated(recap.source));
+        add(model::translated(term.name), model::translated(term.definition));
+    if (!recap.source.text.empty()) add(tr("Further reading"), model::translated(recap.source));
     return out;
 }
 
 void LessonPanel::createFooter(QVBoxLayout& column) {
-    m_back = named(new PageButton(tr("Back"), this), u"lessonBack"_s);
-    m_doIt = named(new PageButton(tr("Do it for me"), this), u"lessonDoIt"_s);
-    m_next = named(new PageButton(tr("Next"), this), u"lessonNext"_s);
+    m_back = ui::named(new ui::PageButton(tr("Back"), this), u"lessonBack"_s);
+    m_doIt = ui::named(new ui::PageButton(tr("Do it for me"), this), u"lessonDoIt"_s);
+    m_next = ui::named(new ui::PageButton(tr("Next"), this), u"lessonNext"_s);
     m_next->setPrimary(true);
     // The navigation buttons do not take focus on click, because a clicked button may be hidden immediately.
-    for (PageButton* each : {m_back, m_doIt, m_next}) {
+    for (ui::PageButton* each : {m_back, m_doIt, m_next}) {
         each->setFocusPolicy(Qt::TabFocus);
         each->setCompact(true);
     }
     // Reserve space for this button while it is hidden, so that the other buttons do not move.
-    keepSpaceWhenHidden(*m_doIt);
-    auto* row = hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_back, Spacer{1}, m_doIt, Spacer{1}, m_next});
+    ui::keepSpaceWhenHidden(*m_doIt);
+    auto* row = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_back, ui::Spacer{1}, m_doIt, ui::Spacer{1}, m_next});
     row->setSpacing(12);
     column.addSpacing(8);
     column.addLayout(row);
@@ -265,7 +266,7 @@ void LessonPanel::restoreFocus() {
 void LessonPanel::loadPage() {
     m_loadedPage = m_lesson.position().pageNumber;
     const LessonPage& page = *m_lesson.page();
-    const QString question = withNonBreakingPaths(translated(page.question));
+    const QString question = withNonBreakingPaths(model::translated(page.question));
     const qsizetype last = lastSentenceStart(question);
     m_situation->setWrappedText(question.left(last).trimmed());
     m_situation->setVisible(last > 0);
@@ -274,7 +275,7 @@ void LessonPanel::loadPage() {
     m_choices.clear();
     QWidget* before = m_name;  // previous widget in the tab order
     for (const LessonChoice& each : page.choices) {
-        auto* button = new ChoiceButton(translated(each.label));
+        auto* button = new ChoiceButton(model::translated(each.label));
         const auto index = static_cast<int>(m_choices.size());
         button->setObjectName(u"lessonChoice%1"_s.arg(index + 1));
         new QShortcut(Qt::Key_1 + index, button, [button] { button->click(); });
@@ -284,7 +285,7 @@ void LessonPanel::loadPage() {
         setTabOrder(before, button);
         before = button;
     }
-    m_task->setTask(translated(page.task));
+    m_task->setTask(model::translated(page.task));
     const auto count = static_cast<int>(m_lesson.lesson().pages.size());
     m_step->setText(tr("step %1 of %2").arg(m_loadedPage).arg(count));
     m_bar->setFilled(static_cast<int>(m_loadedPage));
@@ -331,13 +332,13 @@ void LessonPanel::refreshText() {
     } else if (stage == Stage::Playing) {
         text = tr("Watch the simulation to see the answer.");
     } else if (stage == Stage::Explanation && m_lesson.selectedChoiceIndex() < 0) {
-        text = translated(page->explanation);
+        text = model::translated(page->explanation);
     } else if (stage == Stage::Explanation) {
         const auto guess = static_cast<std::size_t>(m_lesson.selectedChoiceIndex());
         const LessonChoice& chosen = page->choices.at(guess);
         verdict = chosen.isCorrect() ? tr("Correct.") : tr("Not quite.");
-        if (!chosen.isCorrect()) text = translated(chosen.feedback) + u"\n\n"_s;
-        text += translated(page->explanation);
+        if (!chosen.isCorrect()) text = model::translated(chosen.feedback) + u"\n\n"_s;
+        text += model::translated(page->explanation);
     } else if (stage == Stage::Failed) {
         verdict = tr("The simulation did not produce the result expected for this step.");
         text = tr("Click Back to replay the step.");
@@ -346,7 +347,7 @@ void LessonPanel::refreshText() {
         m_situation->hide();
         if (const int correct = correctAnswerCount(m_lesson.lesson().file); correct > 0)
             verdict = tr("You answered %1 of %2 correctly.").arg(correct).arg(m_lesson.lesson().pages.size());
-        text = translated(m_lesson.lesson().recap.summary);
+        text = model::translated(m_lesson.lesson().recap.summary);
     }
     m_recap->setVisible(stage == Stage::Finished);
     m_verdict->setWrappedText(verdict);
@@ -378,7 +379,7 @@ void LessonPanel::refreshButtons() {
     m_back->setEnabled(backPage() > 0);
     m_back->setToolTip(backPage() > 0 ? tr("Replay the lesson up to step %1").arg(backPage()) : QString());
     m_doIt->setVisible(stage == Stage::Task);
-    m_doIt->setToolTip(toStringList(m_lesson.position().taskCommands).join(u'\n'));
+    m_doIt->setToolTip(model::toStringList(m_lesson.position().taskCommands).join(u'\n'));
 }
 
 /// Hides the parts that the current stage needs least, until the rest fits without scrolling.
@@ -420,6 +421,6 @@ void LessonPanel::paintEvent(QPaintEvent*) {
     QPainter(this).fillRect(0, 0, 1, height(), palette().color(QPalette::Mid));
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_lesson_panel.cpp"

@@ -10,15 +10,21 @@ class QScrollArea;
 class QToolButton;
 class QVBoxLayout;
 
-namespace qs::app {
+namespace qs::model {
+class TraceIndex;
+}
+
+namespace qs::ui {
+class PageButton;
+class WrappedLabel;
+}  // namespace qs::ui
+
+namespace qs::workspaces {
 
 class ChoiceButton;
-class TraceIndex;
-class PageButton;
 class QuorumDiagram;
 class StepBar;
 class TaskCard;
-class WrappedLabel;
 
 class LessonPanel : public QWidget {
     Q_OBJECT
@@ -26,7 +32,7 @@ public:
     static constexpr int PanelWidth = 424;  ///< Width of the panel, in pixels at font scale 1.
 
     /// `lesson` and `index`, the trace of its run, must outlive the panel.
-    LessonPanel(LessonState& lesson, const TraceIndex& index, QWidget* parent = nullptr);
+    LessonPanel(LessonState& lesson, const model::TraceIndex& index, QWidget* parent = nullptr);
 
     const QList<ChoiceButton*>& choiceButtons() const { return m_choices; }
     /// The playback state. When paused or viewing history, the panel explains how to continue.
@@ -65,7 +71,7 @@ private:
     void advance();
 
     LessonState& m_lesson;
-    const TraceIndex& m_index;
+    const model::TraceIndex& m_index;
     QString m_nextLesson;
     std::size_t m_loadedPage = 0;  ///< The page whose choices are shown, or 0 before the first page.
     PlaybackState m_playbackState = PlaybackState::Running;
@@ -73,18 +79,18 @@ private:
     QLabel* m_step = nullptr;
     StepBar* m_bar = nullptr;
     QScrollArea* m_area = nullptr;
-    WrappedLabel* m_situation = nullptr;  ///< The introductory sentences of a long question.
-    WrappedLabel* m_question = nullptr;
+    ui::WrappedLabel* m_situation = nullptr;  ///< The introductory sentences of a long question.
+    ui::WrappedLabel* m_question = nullptr;
     QVBoxLayout* m_answers = nullptr;
     QList<ChoiceButton*> m_choices;
     TaskCard* m_task = nullptr;
-    WrappedLabel* m_verdict = nullptr;
-    WrappedLabel* m_explanation = nullptr;
+    ui::WrappedLabel* m_verdict = nullptr;
+    ui::WrappedLabel* m_explanation = nullptr;
     QuorumDiagram* m_quorums = nullptr;
     QWidget* m_recap = nullptr;
-    PageButton* m_back = nullptr;
-    PageButton* m_doIt = nullptr;
-    PageButton* m_next = nullptr;
+    ui::PageButton* m_back = nullptr;
+    ui::PageButton* m_doIt = nullptr;
+    ui::PageButton* m_next = nullptr;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -10,37 +10,37 @@
 #include "app/workspaces/learn/lesson_progress.h"
 #include "app/workspaces/learn/task_hint_overlay.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
 using Stage = LessonPosition::Stage;
 
-LessonView::LessonView(const ViewContext& context, LessonState& lesson, const LearnHooks& hooks)
+LessonView::LessonView(const model::ViewContext& context, LessonState& lesson, const LearnHooks& hooks)
     : m_context(context),
       m_lesson(lesson),
       m_hooks(hooks),
       m_mainView(hooks.createMainView()),
-      m_hint(new TaskHintOverlay(*m_mainView->findChild<TopologyCanvas*>())),
+      m_hint(new TaskHintOverlay(*m_mainView->findChild<views::TopologyCanvas*>())),
       m_player(new QWidget) {
-    m_mainView->findChild<TopologyCanvas*>()->setObjectName(QStringLiteral("lessonPicture"));
-    hbox(m_player, NoMargins, {{m_mainView, 1}})->setSpacing(0);
+    m_mainView->findChild<views::TopologyCanvas*>()->setObjectName(QStringLiteral("lessonPicture"));
+    ui::hbox(m_player, ui::NoMargins, {{m_mainView, 1}})->setSpacing(0);
     addWidget(m_player);
     saveLastOpenedLesson(lesson.lesson().file);
     setFocusProxy(m_mainView);
     connect(&m_lesson, &LessonState::changed, this, &LessonView::onLessonChanged);
     updatePanel();
     onLessonChanged();
-    connect(&context.run.index, &TraceIndex::updated, this, &LessonView::showLock);
-    connect(&context.run.index, &TraceIndex::cursorChanged, this, &LessonView::updatePlaybackState);
-    connect(&context.live, &LiveStatus::playbackChanged, this, &LessonView::updatePlaybackState);
+    connect(&context.run.index, &model::TraceIndex::updated, this, &LessonView::showLock);
+    connect(&context.run.index, &model::TraceIndex::cursorChanged, this, &LessonView::updatePlaybackState);
+    connect(&context.live, &model::LiveStatus::playbackChanged, this, &LessonView::updatePlaybackState);
     showLock();
-    onFontChange(this, [this] { updatePanel(); });
+    ui::onFontChange(this, [this] { updatePanel(); });
 }
 
 /// The panel's width depends on the font size, so the panel is recreated when the font changes.
 void LessonView::updatePanel() {
-    if (std::exchange(m_fontScale, fontScale()) == fontScale()) return;
+    if (std::exchange(m_fontScale, ui::fontScale()) == ui::fontScale()) return;
     if (m_panel) {
         m_panel->hide();
         m_panel->deleteLater();
@@ -80,7 +80,7 @@ void LessonView::onLessonChanged() {
 }
 
 void LessonView::showHint() {
-    const TraceIndex& index = m_context.run.index;
+    const model::TraceIndex& index = m_context.run.index;
     m_hint->setHint(index.isLive() ? hintForTask(m_lesson.position().taskCommands, index.tables()) : TaskHintContent{});
 }
 
@@ -93,8 +93,8 @@ void LessonView::showLock() {
     // Hide the recipe selector, because the lesson chooses the recipe.
     clients->findChild<QWidget*>(u"recipeHead"_s)->hide();
     QWidget* buttons = m_hooks.lockView.createButtonRow();
-    buttons->setFixedHeight(scaled(ButtonRow::Height));
-    vbox(m_lock, NoMargins, {{clients, 1}, buttons})->setSpacing(0);
+    buttons->setFixedHeight(ui::scaled(ui::ButtonRow::Height));
+    ui::vbox(m_lock, ui::NoMargins, {{clients, 1}, buttons})->setSpacing(0);
     delete m_player->layout()->replaceWidget(m_mainView, m_lock);
     m_mainView->hide();
     setFocusProxy(m_lock);
@@ -112,6 +112,6 @@ void LessonView::showList() {
     list->setFocus();
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_lesson_view.cpp"

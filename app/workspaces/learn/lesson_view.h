@@ -6,7 +6,7 @@
 
 #include "app/workspaces/learn/learn.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class LessonPanel;
 class TaskHintOverlay;
@@ -14,7 +14,7 @@ class TaskHintOverlay;
 class LessonView : public QStackedWidget {
     Q_OBJECT
 public:
-    LessonView(const ViewContext& context, LessonState& lesson, const LearnHooks& hooks);
+    LessonView(const model::ViewContext& context, LessonState& lesson, const LearnHooks& hooks);
     void showList();
 
 private:
@@ -24,7 +24,7 @@ private:
     void showHint();
     void showLock();
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     LessonState& m_lesson;
     const LearnHooks m_hooks;
     QWidget* m_mainView;
@@ -39,4 +39,4 @@ private:
     LessonPosition::Stage m_stage = LessonPosition::Stage::Playing;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -5,7 +5,7 @@
 
 #include "app/model/history/trace_index.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 struct QuorumRow {
     QString label;  ///< What the nodes did, such as "Voted for node 2".
@@ -21,7 +21,7 @@ public:
     /// and the nodes that acknowledged the last commit before it. For Paxos, they are the promises for the newest
     /// ballot and the acceptors of the last value before it. If there is no such value, they are the two phases of the
     /// newest ballot.
-    void showLatestQuorums(const TraceIndex& index);
+    void showLatestQuorums(const model::TraceIndex& index);
     const QList<QuorumRow>& rows() const { return m_rows; }
     /// Returns the nodes that belong to both quorums.
     NodeSet intersection() const;
@@ -31,11 +31,11 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    static QList<QuorumRow> zabQuorums(const TraceIndex& index);
-    static QList<QuorumRow> paxosQuorums(const TraceIndex& index);
+    static QList<QuorumRow> zabQuorums(const model::TraceIndex& index);
+    static QList<QuorumRow> paxosQuorums(const model::TraceIndex& index);
 
     QList<QuorumRow> m_rows;
     std::map<NodeId, QString> m_voters;  ///< The name of each voter or acceptor.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -10,7 +10,7 @@
 #include "app/ui/style/theme.h"
 #include "app/views/topology/run_picture.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -25,26 +25,27 @@ ScenarioThumbnail::ScenarioThumbnail(const QString& name, VirtualTime time, int 
     : m_file(builtInScenarioFile(name)), m_time(time) {
     setObjectName(u"chapterThumbnail"_s);
     setFixedSize(ThumbnailSceneSize.scaled(width, width, Qt::KeepAspectRatio));
-    onEvent(this, QEvent::PaletteChange, [this] { m_image = {}; });
+    ui::onEvent(this, QEvent::PaletteChange, [this] { m_image = {}; });
 }
 
 void ScenarioThumbnail::paintEvent(QPaintEvent*) {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     if (!m_playback)
-        m_playback = runAsync(
-            [file = m_file, time = m_time] { return std::make_shared<const Playback>(playScenario(file, time)); });
+        m_playback = runAsync([file = m_file, time = m_time] {
+            return std::make_shared<const Playback>(backend::playScenario(file, time));
+        });
     if (!m_playback->isFinished()) {
         QTimer::singleShot(ThumbnailPollMs, this, [this] { update(); });
     } else if (const Playback& played = *m_playback->result(); played && m_image.isNull()) {
-        RunPicture picture(played->settings);
+        views::RunPicture picture(played->settings);
         picture.canvas.setRequestTracker(picture.run.clients.requests);
         picture.run.append(played->batch);
         m_image = picture.draw(ThumbnailSceneSize, 2 * width() * devicePixelRatioF(), theme);
     }
     QPainter painter(this);
-    paintRoundedBox(painter, rect(), theme.surface, theme.border);
+    ui::paintRoundedBox(painter, rect(), theme.surface, theme.border);
     painter.setRenderHint(QPainter::SmoothPixmapTransform);
     painter.drawImage(rect().adjusted(6, 3, -6, -3), m_image);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

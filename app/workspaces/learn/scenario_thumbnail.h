@@ -7,7 +7,7 @@
 
 #include "app/backend/simulator/scenario_file.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class ScenarioThumbnail : public QWidget {
 public:
@@ -18,7 +18,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    using Playback = Result<ScenarioPlaybackResult>;
+    using Playback = Result<backend::ScenarioPlaybackResult>;
 
     const QString m_file;
     const VirtualTime m_time;
@@ -26,4 +26,4 @@ private:
     QImage m_image;  ///< Null until the scenario has played, and after the theme has changed.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

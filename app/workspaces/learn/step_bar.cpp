@@ -5,10 +5,10 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 StepBar::StepBar(int steps, QWidget* parent) : QWidget(parent), m_steps(steps) {
-    setFixedHeight(scaled(6));
+    setFixedHeight(ui::scaled(6));
 }
 
 void StepBar::setFilled(int steps) {
@@ -21,7 +21,7 @@ void StepBar::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     p.setPen(Qt::NoPen);
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     const qreal segment = (width() - Gap * (m_steps - 1)) / m_steps;
     for (int i = 0; i < m_steps; ++i) {
         p.setBrush(i < m_filled ? theme.accent : theme.border);
@@ -29,4 +29,4 @@ void StepBar::paintEvent(QPaintEvent*) {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class StepBar : public QWidget {
 public:
@@ -19,4 +19,4 @@ private:
     int m_filled = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -9,7 +9,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -20,12 +20,13 @@ constexpr int CheckBoxGap = 14;
 }  // namespace
 
 TaskCard::TaskCard(QWidget* parent)
-    : QWidget(parent), m_title(new WrappedLabel(this)), m_note(muted(new WrappedLabel(this))) {
-    m_title->setFont(uiFont(FontSize::Body, true));
-    m_note->setFont(uiFont(FontSize::Table));
-    auto* column = vbox(
-        this, {scaled(BoxMargin + CheckBoxSide + CheckBoxGap), scaled(BoxMargin), scaled(BoxMargin), scaled(BoxMargin)},
-        {m_title, m_note});
+    : QWidget(parent), m_title(new ui::WrappedLabel(this)), m_note(ui::muted(new ui::WrappedLabel(this))) {
+    m_title->setFont(ui::uiFont(ui::FontSize::Body, true));
+    m_note->setFont(ui::uiFont(ui::FontSize::Table));
+    auto* column = ui::vbox(this,
+                            {ui::scaled(BoxMargin + CheckBoxSide + CheckBoxGap), ui::scaled(BoxMargin),
+                             ui::scaled(BoxMargin), ui::scaled(BoxMargin)},
+                            {m_title, m_note});
     column->setSpacing(2);
 }
 
@@ -47,13 +48,13 @@ void TaskCard::setState(State state) {
 
 void TaskCard::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    const Theme theme = themeOf(palette());
-    paintRoundedBox(p, rect(), theme.surface, m_done ? theme.statusOk : theme.border);
-    const QRect box(scaled(BoxMargin), scaled(BoxMargin), scaled(CheckBoxSide), scaled(CheckBoxSide));
-    paintRoundedBox(p, box, m_done ? theme.statusOk : theme.surface, m_done ? theme.statusOk : theme.accent, 2);
-    if (m_done) paintIcon(p, Icon::Checkmark, box.adjusted(3, 3, -3, -3), theme.surface);
+    const Theme theme = ui::themeOf(palette());
+    ui::paintRoundedBox(p, rect(), theme.surface, m_done ? theme.statusOk : theme.border);
+    const QRect box(ui::scaled(BoxMargin), ui::scaled(BoxMargin), ui::scaled(CheckBoxSide), ui::scaled(CheckBoxSide));
+    ui::paintRoundedBox(p, box, m_done ? theme.statusOk : theme.surface, m_done ? theme.statusOk : theme.accent, 2);
+    if (m_done) ui::paintIcon(p, ui::Icon::Checkmark, box.adjusted(3, 3, -3, -3), theme.surface);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_task_card.cpp"

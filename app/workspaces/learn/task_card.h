@@ -4,9 +4,11 @@
 
 #include <QWidget>
 
-namespace qs::app {
-
+namespace qs::ui {
 class WrappedLabel;
+}
+
+namespace qs::workspaces {
 
 class TaskCard : public QWidget {
     Q_OBJECT
@@ -23,9 +25,9 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    WrappedLabel* m_title;
-    WrappedLabel* m_note;
+    ui::WrappedLabel* m_title;
+    ui::WrappedLabel* m_note;
     bool m_done = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

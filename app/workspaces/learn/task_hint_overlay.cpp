@@ -13,7 +13,7 @@
 #include "app/views/playback/quick_write_controller.h"
 #include "app/views/topology/topology_canvas.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -24,24 +24,25 @@ constexpr int HintPadding = 14;
 
 /// Returns the text of the selected node's button that issues the command, or an empty string if there is none.
 QString nodeButtonFor(const command::Command& command) {
-    if (std::holds_alternative<command::Kill>(command)) return TopologyControls::tr("Crash");
-    if (std::holds_alternative<command::Restart>(command)) return TopologyControls::tr("Restart");
-    if (command::injects(command, FaultKind::Cut)) return TopologyControls::tr("Isolate");
-    if (command::clears(command, FaultKind::Cut)) return TopologyControls::tr("Reconnect");
+    if (std::holds_alternative<command::Kill>(command)) return views::TopologyControls::tr("Crash");
+    if (std::holds_alternative<command::Restart>(command)) return views::TopologyControls::tr("Restart");
+    if (command::injects(command, FaultKind::Cut)) return views::TopologyControls::tr("Isolate");
+    if (command::clears(command, FaultKind::Cut)) return views::TopologyControls::tr("Reconnect");
     return {};
 }
 
 /// Returns the text of the node's context menu item that issues the command, or an empty string if there is none.
 QString menuItemFor(const command::Command& command, const trace::Tables& tables) {
-    if (command::injects(command, FaultKind::Frozen)) return TopologyCanvas::tr("Freeze");
-    if (command::clears(command, FaultKind::Frozen)) return TopologyCanvas::tr("Thaw");
-    if (std::holds_alternative<command::RemoveServer>(command)) return TopologyCanvas::tr("Remove from ensemble");
+    if (command::injects(command, FaultKind::Frozen)) return views::TopologyCanvas::tr("Freeze");
+    if (command::clears(command, FaultKind::Frozen)) return views::TopologyCanvas::tr("Thaw");
+    if (std::holds_alternative<command::RemoveServer>(command))
+        return views::TopologyCanvas::tr("Remove from ensemble");
     if (const auto* request = std::get_if<command::ClientRequest>(&command))
-        return request->verb == command::ClientVerb::Get ? QuickWriteController::tr("Read here")
-                                                         : QuickWriteController::tr("Write here");
+        return request->verb == command::ClientVerb::Get ? views::QuickWriteController::tr("Read here")
+                                                         : views::QuickWriteController::tr("Write here");
     if (const auto* propose = std::get_if<command::Propose>(&command))
-        return ProposalController::tr("Propose %1 at %2")
-            .arg(toQString(propose->value), nodeDisplayName(propose->nodes.set[0].node, tables));
+        return views::ProposalController::tr("Propose %1 at %2")
+            .arg(model::toQString(propose->value), model::nodeDisplayName(propose->nodes.set[0].node, tables));
     return {};
 }
 
@@ -70,7 +71,7 @@ TaskHintContent hintForTask(const std::vector<std::string>& task, const trace::T
         if (!hint.node) hint.node = nodeFor(*command);
         if (const auto* deliver = std::get_if<command::Deliver>(&*command);
             deliver && deliver->messages.kind && hint.text.isEmpty())
-            hint.text = TaskHintOverlay::tr("Double-click its %1").arg(messageName(*deliver->messages.kind));
+            hint.text = TaskHintOverlay::tr("Double-click its %1").arg(views::messageName(*deliver->messages.kind));
         const QString button = nodeButtonFor(*command);
         if (hint.text.isEmpty() && !button.isEmpty())
             hint.text = TaskHintOverlay::tr("Click the node, then %1").arg(button);
@@ -81,7 +82,8 @@ TaskHintContent hintForTask(const std::vector<std::string>& task, const trace::T
     return hint;
 }
 
-TaskHintOverlay::TaskHintOverlay(TopologyCanvas& topologyView) : QWidget(&topologyView), m_topologyView(topologyView) {
+TaskHintOverlay::TaskHintOverlay(views::TopologyCanvas& topologyView)
+    : QWidget(&topologyView), m_topologyView(topologyView) {
     setObjectName(QStringLiteral("taskHint"));
     setAttribute(Qt::WA_TransparentForMouseEvents);
     setFocusPolicy(Qt::NoFocus);
@@ -108,7 +110,7 @@ bool TaskHintOverlay::eventFilter(QObject* watched, QEvent* event) {
 }
 
 QRectF TaskHintOverlay::ringRect() const {
-    const qreal gap = scaled(RingGap);
+    const qreal gap = ui::scaled(RingGap);
     return m_topologyView.nodeBounds(m_hint.node).adjusted(-gap, -gap, gap, gap);
 }
 
@@ -117,10 +119,10 @@ QRectF TaskHintOverlay::ringRect() const {
 QRect TaskHintOverlay::labelRect() const {
     const QPointF center = m_topologyView.nodePosition(m_hint.node);
     const int wide =
-        QFontMetrics(uiFont(FontSize::Body, true)).horizontalAdvance(m_hint.text) + 2 * scaled(HintPadding);
-    const int high = scaled(HintHeight);
-    const qreal offset = ringRect().height() / 2 + scaled(LabelGap);
-    const qreal aside = ringRect().width() / 2 + scaled(LabelGap);
+        QFontMetrics(ui::uiFont(ui::FontSize::Body, true)).horizontalAdvance(m_hint.text) + 2 * ui::scaled(HintPadding);
+    const int high = ui::scaled(HintHeight);
+    const qreal offset = ringRect().height() / 2 + ui::scaled(LabelGap);
+    const qreal aside = ringRect().width() / 2 + ui::scaled(LabelGap);
     const qreal left = std::clamp(center.x() - wide / 2.0, 8.0, std::max(8.0, width() - wide - 8.0));
     const QPointF below(left, center.y() + offset);
     const QPointF above(left, center.y() - offset - high);
@@ -135,19 +137,20 @@ QRect TaskHintOverlay::labelRect() const {
 void TaskHintOverlay::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     m_paintedCenter = m_topologyView.nodePosition(m_hint.node);
     m_paintedLabelRect = labelRect();
     m_topologyView.setOverlayRect(m_paintedLabelRect);
     p.setPen(QPen(theme.accent, 2.5));
     const QRectF ring = ringRect();
     const qreal radius =
-        ring.width() > ring.height() + 1 ? 2 * scaled(RingGap) : ring.height() / 2;  // a card or a circle
+        ring.width() > ring.height() + 1 ? 2 * ui::scaled(RingGap) : ring.height() / 2;  // a card or a circle
     p.drawRoundedRect(ring, radius, radius);
-    paintRoundedBox(p, m_paintedLabelRect, theme.accent, theme.accent);
-    drawText(p, uiFont(FontSize::Body, true), theme.textOnAccent, m_paintedLabelRect, Qt::AlignCenter, m_hint.text);
+    ui::paintRoundedBox(p, m_paintedLabelRect, theme.accent, theme.accent);
+    ui::drawText(p, ui::uiFont(ui::FontSize::Body, true), theme.textOnAccent, m_paintedLabelRect, Qt::AlignCenter,
+                 m_hint.text);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_task_hint_overlay.cpp"

@@ -9,9 +9,11 @@
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::app {
-
+namespace qs::views {
 class TopologyCanvas;
+}
+
+namespace qs::workspaces {
 
 /// The node and context menu item that complete a task.
 struct TaskHintContent {
@@ -26,7 +28,7 @@ class TaskHintOverlay : public QWidget {
     Q_OBJECT
 public:
     /// Creates the overlay as a child of `topologyView` that covers the whole view.
-    explicit TaskHintOverlay(TopologyCanvas& topologyView);
+    explicit TaskHintOverlay(views::TopologyCanvas& topologyView);
 
     void setHint(const TaskHintContent& hint);
 
@@ -38,10 +40,10 @@ private:
     QRectF ringRect() const;
     QRect labelRect() const;
 
-    TopologyCanvas& m_topologyView;
+    views::TopologyCanvas& m_topologyView;
     TaskHintContent m_hint;
     QPointF m_paintedCenter;   ///< Center of the highlight ring when it was last painted.
     QRect m_paintedLabelRect;  ///< Label rectangle when last painted.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -14,7 +14,7 @@
 #include "app/workspaces/learn/lesson_panel.h"
 #include "app/workspaces/learn/task_card.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -26,7 +26,7 @@ constexpr int WorksheetDiagramWidth = 560;
 constexpr std::size_t MaxWorksheetDiagrams = 20;  ///< Bounds the memory for the images.
 
 QString toHtml(const BilingualText& text) {
-    return translated(text).toHtmlEscaped();
+    return model::translated(text).toHtmlEscaped();
 }
 
 /// Returns blank ruled lines for handwritten answers.
@@ -36,19 +36,19 @@ QString ruledLines(int lines) {
 
 /// Draws the topology and the log at the end of `trace`, in the light theme. `width` is in pixels at font scale 1.
 QImage drawRun(const simulator::SimulatorConfig& config, const trace::Batch& trace, int width) {
-    RunPicture picture(simulator::Simulator(config).ensembleSettings());
+    views::RunPicture picture(simulator::Simulator(config).ensembleSettings());
     picture.canvas.setRequestTracker(picture.run.clients.requests);
     picture.canvas.setReducedMotion(true);
     picture.run.append(trace);
     QImage topology = picture.draw({width, WorksheetCanvasSize.height()}, 2 * width, lightTheme());
     if (!traitsOf(config.protocol).hasZnodes) return topology;
 
-    LogPane log(picture.run.index, picture.run.viewState);
-    log.setPalette(paletteOf(lightTheme()));
+    views::LogPane log(picture.run.index, picture.run.viewState);
+    log.setPalette(ui::paletteOf(lightTheme()));
     if (auto* area = log.findChild<QAbstractScrollArea*>()) area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     log.setAttribute(Qt::WA_DontShowOnScreen);  // The log updates only while it is visible.
     log.setAttribute(Qt::WA_QuitOnClose, false);
-    log.setFixedSize(scaled(width), log.sizeHint().height());
+    log.setFixedSize(ui::scaled(width), log.sizeHint().height());
     log.show();
     const qreal scale = static_cast<qreal>(topology.width()) / log.width();
     QImage out = topology.copy(0, 0, topology.width(), topology.height() + static_cast<int>(log.height() * scale));
@@ -72,7 +72,7 @@ Result<QStringList> drawQuestions(const scenario::Scenario& lesson, QList<QImage
         const int sides = rival ? 2 : 1;
         images << drawRun(config, trace, WorksheetCanvasSize.width() / sides);
         return u"<td><b>%1</b><br><img src='%2' width='%3'></td>"_s
-            .arg(BranchState::nameOf({config.protocol, config.variant}), diagramUrl(images.size()))
+            .arg(model::BranchState::nameOf({config.protocol, config.variant}), diagramUrl(images.size()))
             .arg(WorksheetDiagramWidth / sides);
     };
     QStringList out;
@@ -85,11 +85,11 @@ Result<QStringList> drawQuestions(const scenario::Scenario& lesson, QList<QImage
         QString cells = cellOf(lesson.config, history);
         if (rival) {
             const simulator::SimulatorConfig other = scenario::withProtocol(lesson.config, *rival);
-            cells += cellOf(other, repeatCommands(history, tables, other, [](VirtualTime, const QString&) {}));
+            cells += cellOf(other, backend::repeatCommands(history, tables, other, [](VirtualTime, const QString&) {}));
         }
         out << u"<table align='center' cellspacing='6'><tr>%1</tr></table>"_s.arg(cells);
     };
-    QS_TRY(playLessonQuestions(lesson, std::min(MaxWorksheetDiagrams, pages.size()), drawQuestion));
+    QS_TRY(backend::playLessonQuestions(lesson, std::min(MaxWorksheetDiagrams, pages.size()), drawQuestion));
     return out;
 }
 
@@ -173,9 +173,9 @@ Result<void> saveWorksheet(const scenario::Scenario& lesson, const QString& file
     return saveFile(file, [&](QIODevice& out) {
         QPdfWriter paper(&out);
         paper.setPageSize(QPageSize(QPageSize::A4));
-        paper.setTitle(translated(lesson.name));
+        paper.setTitle(model::translated(lesson.name));
         document.print(&paper);
     });
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -6,7 +6,7 @@
 
 #include "engine/simulation/scenario/scenario.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 /// Fills `document` with the worksheet in the UI language. Plays the lesson to draw the diagrams. Requires a
 /// QApplication. Fails if the lesson does.
@@ -21,4 +21,4 @@ QString explanationHtml(const LessonPage& page);
 /// Returns an empty string if the lesson has no recap.
 QString recapHtml(const LessonRecap& recap);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -16,7 +16,7 @@
 #include "app/ui/widgets/wrapped_label.h"
 #include "engine/base/platform/platform.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -27,19 +27,19 @@ constexpr QLatin1StringView DefaultConnectString("127.0.0.1:2181,127.0.0.1:2182,
 
 /// Returns the example's file name, such as lock.py, Lock.java or lock.c.
 QString fileOf(command::Recipe recipe, const QString& extension) {
-    QString name = toQString(recipe);
+    QString name = model::toQString(recipe);
     if (extension == u"java") name[0] = name[0].toUpper();
     return name + u'.' + extension;
 }
 
 }  // namespace
 
-CodePanel::CodePanel(const LiveStatus& live, QWidget* parent)
+CodePanel::CodePanel(const model::LiveStatus& live, QWidget* parent)
     : QWidget(parent),
       m_live(live),
-      m_library(named(new QComboBox(this), u"codeLibrary"_s)),
-      m_code(named(new QPlainTextEdit(this), u"recipeCode"_s)),
-      m_noPorts(named(new WrappedLabel(this), u"recipeNoPorts"_s)) {
+      m_library(ui::named(new QComboBox(this), u"codeLibrary"_s)),
+      m_code(ui::named(new QPlainTextEdit(this), u"recipeCode"_s)),
+      m_noPorts(ui::named(new ui::WrappedLabel(this), u"recipeNoPorts"_s)) {
     setObjectName(u"codePanel"_s);
     m_library->setAccessibleName(tr("Client library"));
     m_library->addItem(u"Python, kazoo"_s, u"py"_s);
@@ -47,22 +47,22 @@ CodePanel::CodePanel(const LiveStatus& live, QWidget* parent)
     m_library->addItem(u"C"_s, u"c"_s);
     m_code->setAccessibleName(tr("Program"));
     m_code->setReadOnly(true);
-    showAsCode(*m_code);
+    ui::showAsCode(*m_code);
     m_code->setTabChangesFocus(true);
     m_noPorts->setWrappedText(tr("This ensemble does not accept external clients. The addresses are only examples."));
-    auto* copy = named(new QPushButton(tr("Copy"), this), u"recipeCodeCopy"_s);
-    auto* head = hbox({m_library, Spacer{1}, copy});
-    auto* column = vbox(this, {24, 16, 24, 16}, {head, m_noPorts, {m_code, 1}});
+    auto* copy = ui::named(new QPushButton(tr("Copy"), this), u"recipeCodeCopy"_s);
+    auto* head = ui::hbox({m_library, ui::Spacer{1}, copy});
+    auto* column = ui::vbox(this, {24, 16, 24, 16}, {head, m_noPorts, {m_code, 1}});
     column->setSpacing(12);
     if (!platform::HasLocalClusters)
         m_noPorts->setText(tr("In the desktop application, this code can connect to the simulated ensemble."));
     connect(copy, &QPushButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(m_code->toPlainText()); });
     connect(m_library, &QComboBox::currentIndexChanged, this, &CodePanel::loadCode);
-    connect(&live, &LiveStatus::connectionsChanged, this, &CodePanel::loadCode);
+    connect(&live, &model::LiveStatus::connectionsChanged, this, &CodePanel::loadCode);
     applyStyle();
     loadCode();
-    onFontChange(this, [this] { applyStyle(); });
+    ui::onFontChange(this, [this] { applyStyle(); });
 }
 
 void CodePanel::showRecipe(command::Recipe recipe) {
@@ -79,16 +79,16 @@ void CodePanel::loadCode() {
 }
 
 void CodePanel::applyStyle() {
-    m_code->setFont(monospaceFont(uiFont(FontSize::Small)));
+    m_code->setFont(ui::monospaceFont(ui::uiFont(ui::FontSize::Small)));
 }
 
 void CodePanel::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     p.fillRect(rect(), theme.background);
     p.fillRect(0, 0, 1, height(), theme.border);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_code_panel.cpp"

@@ -10,14 +10,16 @@
 class QComboBox;
 class QPlainTextEdit;
 
-namespace qs::app {
-
+namespace qs::ui {
 class WrappedLabel;
+}
+
+namespace qs::workspaces {
 
 class CodePanel : public QWidget {
     Q_OBJECT
 public:
-    explicit CodePanel(const LiveStatus& live, QWidget* parent = nullptr);
+    explicit CodePanel(const model::LiveStatus& live, QWidget* parent = nullptr);
 
     void showRecipe(command::Recipe recipe);
 
@@ -28,11 +30,11 @@ private:
     void loadCode();
     void applyStyle();
 
-    const LiveStatus& m_live;
+    const model::LiveStatus& m_live;
     command::Recipe m_recipe = command::Recipe::Lock;
     QComboBox* m_library;
     QPlainTextEdit* m_code;
-    WrappedLabel* m_noPorts;  ///< Shown if the ensemble accepts no external clients.
+    ui::WrappedLabel* m_noPorts;  ///< Shown if the ensemble accepts no external clients.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

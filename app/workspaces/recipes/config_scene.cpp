@@ -6,7 +6,7 @@
 #include "app/model/store/text.h"
 #include "app/workspaces/recipes/framed_scene_builder.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -14,13 +14,13 @@ struct ConfigScene {
     Q_DECLARE_TR_FUNCTIONS(ConfigScene)
 };
 
-QString configValueText(const ConfigValue& value) {
+QString configValueText(const model::ConfigValue& value) {
     return value.text.isEmpty() ? ConfigScene::tr("(empty)", "a value") : value.text;
 }
 
-QString valueStateText(const ConfigState& config, std::size_t i) {
+QString valueStateText(const model::ConfigState& config, std::size_t i) {
     const auto readers = std::ranges::count_if(
-        config.readers, [i](const ConfigReader& each) { return each.valueIndex == i && !each.isUncertain; });
+        config.readers, [i](const model::ConfigReader& each) { return each.valueIndex == i && !each.isUncertain; });
     if (readers > 0) return ConfigScene::tr("cached by %n client(s)", nullptr, static_cast<int>(readers));
 
     const bool isCurrent = i + 1 == config.values.size();
@@ -30,7 +30,7 @@ QString valueStateText(const ConfigState& config, std::size_t i) {
     return isCurrent ? ConfigScene::tr("not read yet") : ConfigScene::tr("never read");
 }
 
-RecipeCard::Style valueStyle(const ConfigState& config, std::size_t i) {
+RecipeCard::Style valueStyle(const model::ConfigState& config, std::size_t i) {
     const bool isCurrent = i + 1 == config.values.size();
     if (isCurrent) return RecipeCard::Style::Good;
 
@@ -38,15 +38,15 @@ RecipeCard::Style valueStyle(const ConfigState& config, std::size_t i) {
     return mayHaveBeenRead ? RecipeCard::Style::Waiting : RecipeCard::Style::Stale;
 }
 
-QString readerStateText(const ConfigState& config, const ConfigReader& reader) {
+QString readerStateText(const model::ConfigState& config, const model::ConfigReader& reader) {
     if (reader.isUncertain) return ConfigScene::tr("value unknown");
     if (!reader.valueIndex) return ConfigScene::tr("has a stale value");
     if (*reader.valueIndex + 1 == config.values.size()) return ConfigScene::tr("up to date");
     return ConfigScene::tr("still has %1").arg(configValueText(config.values[*reader.valueIndex]));
 }
 
-RecipeCard cardOf(const ConfigState& config, std::size_t i, const QRectF& box) {
-    const ConfigValue& value = config.values[i];
+RecipeCard cardOf(const model::ConfigState& config, std::size_t i, const QRectF& box) {
+    const model::ConfigValue& value = config.values[i];
     RecipeCard out;
     out.box = box;
     out.title = configValueText(value);
@@ -57,7 +57,7 @@ RecipeCard cardOf(const ConfigState& config, std::size_t i, const QRectF& box) {
     return out;
 }
 
-RecipeCard cardOf(const ConfigState& config, const ConfigReader& reader, const QRectF& box) {
+RecipeCard cardOf(const model::ConfigState& config, const model::ConfigReader& reader, const QRectF& box) {
     const bool isUpToDate = reader.valueIndex == config.values.size() - 1;
     RecipeCard out;
     out.style = isUpToDate || reader.isUncertain ? RecipeCard::Style::Waiting : RecipeCard::Style::Error;
@@ -73,8 +73,8 @@ RecipeCard cardOf(const ConfigState& config, const ConfigReader& reader, const Q
 
 }  // namespace
 
-RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale) {
-    const std::vector<ConfigValue>& values = config.values;
+RecipeScene configSceneOf(const model::ConfigState& config, QSizeF size, qreal scale) {
+    const std::vector<model::ConfigValue>& values = config.values;
     if (values.empty())
         return FramedSceneBuilder::placeholderScene(
             config.path, ConfigScene::tr("No watch on a value has been seen. Enter a path above to show any znode."));
@@ -87,7 +87,7 @@ RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale) {
         out.addCard(cardOf(config, first + i, boxes[i]));
     const auto clients = out.layoutClients({{196, 84}, {196, 72}}, config.readers.size());
     for (std::size_t i = 0; i < clients.size(); ++i) {
-        const ConfigReader& reader = config.readers[i];
+        const model::ConfigReader& reader = config.readers[i];
         out.addCard(cardOf(config, reader, clients[i]));
         if (reader.isUncertain || !reader.valueIndex || *reader.valueIndex < first) continue;
         const QRectF& value = boxes[*reader.valueIndex - first];
@@ -96,4 +96,4 @@ RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale) {
     return out.scene();
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -4,14 +4,14 @@
 
 #include "app/model/store/text.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 FramedSceneBuilder::FramedSceneBuilder(const std::string& path, const QString& subtitle, QSizeF viewSize, qreal scale)
     : m_size(viewSize / scale),
       m_scale(scale),
       m_isCompact(m_size.height() < CompactHeight),
       m_margin(m_size.width() < 900 ? 24 : 32) {
-    m_out.path = toQString(path);
+    m_out.path = model::toQString(path);
     m_out.subtitle = subtitle;
 }
 
@@ -32,7 +32,7 @@ std::vector<QRectF> FramedSceneBuilder::gridIn(const QRectF& area, QSizeF card) 
 
 RecipeScene FramedSceneBuilder::placeholderScene(const std::string& path, const QString& text) {
     RecipeScene out;
-    out.path = toQString(path);
+    out.path = model::toQString(path);
     out.placeholderText = text;
     return out;
 }
@@ -94,4 +94,4 @@ RecipeScene FramedSceneBuilder::scene() const {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -8,7 +8,7 @@
 
 #include "app/workspaces/recipes/recipe_scene.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class FramedSceneBuilder {
 public:
@@ -62,4 +62,4 @@ private:
     RecipeScene m_out;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

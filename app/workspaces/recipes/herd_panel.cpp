@@ -13,7 +13,7 @@
 #include "app/ui/widgets/segmented_control.h"
 #include "app/ui/widgets/wrapped_label.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -23,7 +23,7 @@ public:
     /// `untried` is shown for a mode that has not been measured yet.
     NotificationChart(const QString& next, const QString& all, const QString& untried, QWidget* parent)
         : QWidget(parent), m_labels{next, all}, m_untried(untried) {}
-    QSize minimumSizeHint() const override { return {0, 2 * scaled(RowHeight)}; }
+    QSize minimumSizeHint() const override { return {0, 2 * ui::scaled(RowHeight)}; }
 
     /// Sets the notification count of a bar. Row 0 is for waking the next waiter, and row 1 is for waking all waiters.
     void setCount(std::size_t row, int number) {
@@ -33,23 +33,23 @@ public:
 protected:
     void paintEvent(QPaintEvent*) override {
         QPainter p(this);
-        const Theme theme = themeOf(palette());
+        const Theme theme = ui::themeOf(palette());
         const int maxCount = std::max({m_numbers[0], m_numbers[1], 1});
-        p.setFont(uiFont(FontSize::Body));
+        p.setFont(ui::uiFont(ui::FontSize::Body));
         const int label =
             std::max(p.fontMetrics().horizontalAdvance(m_labels[0]), p.fontMetrics().horizontalAdvance(m_labels[1])) +
-            scaled(14);
+            ui::scaled(14);
         for (int row = 0; row < 2; ++row) {
             const int number = m_numbers[row];
-            const QRect line(0, row * scaled(RowHeight), width(), scaled(RowHeight));
+            const QRect line(0, row * ui::scaled(RowHeight), width(), ui::scaled(RowHeight));
             p.setPen(theme.mutedText);
             p.drawText(line, Qt::AlignLeft | Qt::AlignVCenter, m_labels[row]);
             p.setPen(number == 0 ? theme.mutedText : theme.text);
             p.drawText(line, Qt::AlignRight | Qt::AlignVCenter, number == 0 ? m_untried : QString::number(number));
             if (number == 0) continue;
-            const int barSpace = width() - label - scaled(34);
-            const QRect bar(label, line.center().y() - scaled(6), std::max(4, barSpace * number / maxCount),
-                            scaled(13));
+            const int barSpace = width() - label - ui::scaled(34);
+            const QRect bar(label, line.center().y() - ui::scaled(6), std::max(4, barSpace * number / maxCount),
+                            ui::scaled(13));
             p.fillRect(bar, row == 0 ? theme.statusOk : theme.statusWarning);
         }
     }
@@ -61,20 +61,20 @@ private:
     int m_numbers[2] = {0, 0};  ///< Notification count for each watch mode, or 0 if not measured yet.
 };
 
-HerdPanel::HerdPanel(const ViewContext& context, QWidget* parent)
+HerdPanel::HerdPanel(const model::ViewContext& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
-      m_question(named(new WrappedLabel(this), u"wakeQuestion"_s)),
-      m_modes(new SegmentedControl(this)),
-      m_note(muted(new WrappedLabel(this))),
-      m_chartTitle(new WrappedLabel(this)),
+      m_question(ui::named(new ui::WrappedLabel(this), u"wakeQuestion"_s)),
+      m_modes(new ui::SegmentedControl(this)),
+      m_note(ui::muted(new ui::WrappedLabel(this))),
+      m_chartTitle(new ui::WrappedLabel(this)),
       m_bars(new NotificationChart(tr("next in line"), tr("all waiters"), tr("not tried yet"), this)),
-      m_explanation(muted(new WrappedLabel(this))),
-      m_many(named(new QToolButton(this), u"wakeMany"_s)) {
+      m_explanation(ui::muted(new ui::WrappedLabel(this))),
+      m_many(ui::named(new QToolButton(this), u"wakeMany"_s)) {
     setObjectName(u"wakePanel"_s);
     m_many->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_many->setIcon(lineIcon(Icon::Resume));
-    auto* column = vbox(this, {24, 16, 24, 16}, {m_question, m_modes, m_note});
+    m_many->setIcon(ui::lineIcon(ui::Icon::Resume));
+    auto* column = ui::vbox(this, {24, 16, 24, 16}, {m_question, m_modes, m_note});
     column->setSpacing(10);
     column->addSpacing(14);
     column->addWidget(m_chartTitle);
@@ -84,11 +84,11 @@ HerdPanel::HerdPanel(const ViewContext& context, QWidget* parent)
     column->addWidget(m_many, 0, Qt::AlignLeft);
     m_modes->addSegment(u"wakeNext"_s, tr("Next in line"));
     m_modes->addSegment(u"wakeAll"_s, tr("All waiters"));
-    connect(m_modes, &SegmentedControl::activated, this, [this](int mode) { setWatchMode(mode == 1); });
+    connect(m_modes, &ui::SegmentedControl::activated, this, [this](int mode) { setWatchMode(mode == 1); });
     connect(m_many, &QToolButton::clicked, this, &HerdPanel::toggleClientCount);
     updateTexts();
     applyStyle();
-    onFontChange(this, [this] { applyStyle(); });
+    ui::onFontChange(this, [this] { applyStyle(); });
 }
 
 /// Sets the text that differs between locks and elections.
@@ -121,7 +121,7 @@ void HerdPanel::toggleClientCount() {
     m_context.sink.submit(wanted);
 }
 
-void HerdPanel::showLock(const LockState& lock, command::Recipe recipe) {
+void HerdPanel::showLock(const model::LockState& lock, command::Recipe recipe) {
     if (std::exchange(m_recipe, recipe) != recipe) {
         m_bars->setCount(0, 0);
         m_bars->setCount(1, 0);
@@ -154,25 +154,25 @@ void HerdPanel::showLock(const LockState& lock, command::Recipe recipe) {
 }
 
 /// Records how many clients the last lock release woke. Ignores a count that was measured in the previous watch mode.
-void HerdPanel::recordNotifications(const LockState& lock, bool herd) {
+void HerdPanel::recordNotifications(const model::LockState& lock, bool herd) {
     if (std::exchange(m_isHerd, herd) != herd) m_staleCount = lock.notifiedClientCount;
     if (lock.notifiedClientCount != m_staleCount) m_staleCount = 0;
     if (lock.notifiedClientCount > 0 && m_staleCount == 0) m_bars->setCount(herd ? 1 : 0, lock.notifiedClientCount);
 }
 
 void HerdPanel::applyStyle() {
-    m_question->setFont(uiFont(FontSize::Caption, true));
-    m_chartTitle->setFont(uiFont(FontSize::Body, true));
-    setFixedWidth(scaled(PanelWidth));
+    m_question->setFont(ui::uiFont(ui::FontSize::Caption, true));
+    m_chartTitle->setFont(ui::uiFont(ui::FontSize::Body, true));
+    setFixedWidth(ui::scaled(PanelWidth));
 }
 
 void HerdPanel::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     p.fillRect(rect(), theme.background);
     p.fillRect(0, 0, 1, height(), theme.border);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_herd_panel.cpp"

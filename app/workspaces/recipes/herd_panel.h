@@ -9,11 +9,14 @@
 
 class QToolButton;
 
-namespace qs::app {
-
-class NotificationChart;
+namespace qs::ui {
 class SegmentedControl;
 class WrappedLabel;
+}  // namespace qs::ui
+
+namespace qs::workspaces {
+
+class NotificationChart;
 
 class HerdPanel : public QWidget {
     Q_OBJECT
@@ -22,10 +25,10 @@ public:
     static constexpr std::uint32_t LargeClientCount = 50;
     static constexpr std::uint32_t SmallClientCount = 4;
 
-    explicit HerdPanel(const ViewContext& context, QWidget* parent = nullptr);
+    explicit HerdPanel(const model::ViewContext& context, QWidget* parent = nullptr);
 
     /// Shows the notification counts for `lock`. `recipe` must be Lock or Election.
-    void showLock(const LockState& lock, command::Recipe recipe);
+    void showLock(const model::LockState& lock, command::Recipe recipe);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -38,23 +41,23 @@ private:
         return m_context.run.index.shownState().recipes().recipeConfig(m_recipe);
     }
     command::RunRecipe baseCommand() const;
-    void recordNotifications(const LockState& lock, bool herd);
+    void recordNotifications(const model::LockState& lock, bool herd);
     void updateTexts();
     void applyStyle();
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     command::Recipe m_recipe = command::Recipe::Lock;
     bool m_isHerd = false;  ///< True if all waiters watched the holder when the lock was last shown.
     /// The notification count left over from the previous watch mode, which is ignored. Reset to 0 once a new count is
     /// available.
     int m_staleCount = 0;
-    WrappedLabel* m_question;
-    SegmentedControl* m_modes;
-    WrappedLabel* m_note;
-    WrappedLabel* m_chartTitle;
+    ui::WrappedLabel* m_question;
+    ui::SegmentedControl* m_modes;
+    ui::WrappedLabel* m_note;
+    ui::WrappedLabel* m_chartTitle;
     NotificationChart* m_bars;
-    WrappedLabel* m_explanation;
+    ui::WrappedLabel* m_explanation;
     QToolButton* m_many;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -9,7 +9,7 @@
 #include "app/model/text/protocol_presenter.h"
 #include "app/workspaces/recipes/recipe_scene.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -62,7 +62,8 @@ struct Dimensions {
 class LockSceneBuilder {
     Q_DECLARE_TR_FUNCTIONS(LockScene)
 public:
-    LockSceneBuilder(const LockState& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size, qreal scale)
+    LockSceneBuilder(const model::LockState& lock, command::Recipe recipe, const model::TraceIndex& index, QSizeF size,
+                     qreal scale)
         : m_lock(lock),
           m_recipe(recipe),
           m_index(index),
@@ -72,7 +73,7 @@ public:
           m_dimensions(size, scale) {}
 
     RecipeScene build() {
-        m_out.path = toQString(m_lock.path);
+        m_out.path = model::toQString(m_lock.path);
         if (m_lock.queue.empty() && !m_lock.recentLosses.empty()) {
             m_out.subtitle = isElection() ? tr("there is no leader") : tr("the lock is free");
             addFormerHolders(m_dimensions.margin, m_dimensions.holderTop);
@@ -93,13 +94,14 @@ public:
         addStaleHolder();
         if (m_lock.notifiedClientCount > 0)
             m_out.subtitle = tr("%n client(s) notified that a znode was deleted", nullptr, m_lock.notifiedClientCount);
-        if (const auto lost = std::ranges::find(m_lock.recentLosses, m_lock.queue.front().token, &LostLock::nextToken);
+        if (const auto lost =
+                std::ranges::find(m_lock.recentLosses, m_lock.queue.front().token, &model::LostLock::nextToken);
             lost != m_lock.recentLosses.end())
             m_out.subtitle = (isElection() ? tr("%1 became leader because %2's session expired")
                                            : tr("%1 acquired the lock because %2's session expired"))
                                  .arg(lost->nextHolderName, lost->clientLabel);
         if (!m_lock.handoverText.isEmpty()) m_out.subtitle = m_lock.handoverText;
-        const QString deadlock = describeDeadlock(m_lock);
+        const QString deadlock = model::describeDeadlock(m_lock);
         m_out.isSubtitleWarning = m_lock.hasMixedLibraries || !deadlock.isEmpty();
         if (!deadlock.isEmpty()) m_out.subtitle = deadlock;
         if (m_lock.hasMixedLibraries)
@@ -109,10 +111,10 @@ public:
 
 private:
     bool isElection() const { return m_recipe == command::Recipe::Election; }
-    bool isSingleZnode() const { return m_lock.kind == LockState::Kind::SingleZnode; }
+    bool isSingleZnode() const { return m_lock.kind == model::LockState::Kind::SingleZnode; }
 
     QString ruleText() const {
-        if (m_lock.kind == LockState::Kind::Semaphore) return tr("a semaphore, held by the lease owners");
+        if (m_lock.kind == model::LockState::Kind::Semaphore) return tr("a semaphore, held by the lease owners");
         if (isSingleZnode())
             return isElection() ? tr("the owner of this ephemeral znode is assumed to be the leader")
                                 : tr("the owner of this ephemeral znode is assumed to hold the lock");
@@ -137,7 +139,7 @@ private:
     std::vector<std::size_t> visiblePositions() const {
         std::vector<std::size_t> out(std::min(visibleCardCount(), m_lock.queue.size()));
         std::iota(out.begin(), out.end(), 0);
-        const auto isExternal = [this](const LockEntry& entry) { return !m_tracker.clientOf(entry.session); };
+        const auto isExternal = [this](const model::LockEntry& entry) { return !m_tracker.clientOf(entry.session); };
         const auto other = std::ranges::find_if(m_lock.queue, isExternal);
         const auto at = static_cast<std::size_t>(other - m_lock.queue.begin());
         if (other != m_lock.queue.end() && at >= out.size() && out.size() > 1) out.back() = at;
@@ -162,8 +164,8 @@ private:
     }
 
     RecipeCard cardOf(std::size_t i, const QRectF& box) const {
-        const LockEntry& entry = m_lock.queue[i];
-        const RecipeClient* builtIn = m_tracker.clientOf(entry.session);
+        const model::LockEntry& entry = m_lock.queue[i];
+        const model::RecipeClient* builtIn = m_tracker.clientOf(entry.session);
         RecipeCard out;
         const bool knowsItHolds =
             // The state of an external client is not observable, so assume that the client knows it holds the lock.
@@ -171,9 +173,9 @@ private:
         const bool wasNotified = knowsItHolds || builtIn->lastToken == entry.token;
         out.style = entry.isHolder && wasNotified ? RecipeCard::Style::Holder : RecipeCard::Style::Waiting;
         out.box = box;
-        if (out.style == RecipeCard::Style::Holder) out.icon = isElection() ? Icon::Checkmark : Icon::Key;
+        if (out.style == RecipeCard::Style::Holder) out.icon = isElection() ? ui::Icon::Checkmark : ui::Icon::Key;
         out.title = entry.clientLabel;
-        out.znodeName = toQString(entry.znodeName);
+        out.znodeName = model::toQString(entry.znodeName);
         out.znodeData = entry.data;
         if (i > 0 && !entry.isHolder && !entry.isUncertain && !entry.isDeadlocked && !isSingleZnode())
             out.badge = m_lock.queue[i - 1].isHolder && i == 1 ? tr("next", "in the queue")
@@ -192,9 +194,9 @@ private:
         const qreal timeout = std::max(1, entry.timeoutMs);
         out.setSessionState(entry.lifetime, entry.timeoutMs);
         if (entry.znodeName.empty()) return out;
-        out.toolTip =
-            tr("%1\nsession %2, timeout %3 s\ntoken (czxid) %4")
-                .arg(out.znodeName, toQString(entry.session), QString::number(timeout / 1000), tokenText(entry.token));
+        out.toolTip = tr("%1\nsession %2, timeout %3 s\ntoken (czxid) %4")
+                          .arg(out.znodeName, model::toQString(entry.session), QString::number(timeout / 1000),
+                               tokenText(entry.token));
         if (!out.znodeData.isEmpty()) out.toolTip += u'\n' + out.znodeData;
         return out;
     }
@@ -205,7 +207,7 @@ private:
         return tr("No lock has been detected. If your program uses one, enter its path above.");
     }
 
-    QString queueStateText(const LockEntry& entry, bool wasNotified, bool knowsItHolds) const {
+    QString queueStateText(const model::LockEntry& entry, bool wasNotified, bool knowsItHolds) const {
         if (!entry.isHolder) return tr("waiting");
         if (!wasNotified) return tr("first, not notified");
         if (!knowsItHolds) return isElection() ? tr("resigning") : tr("releasing the lock");
@@ -213,12 +215,12 @@ private:
         return isElection() ? tr("leader") : tr("holds the lock");
     }
 
-    QString isolatedStateText(const LockEntry& entry) const {
+    QString isolatedStateText(const model::LockEntry& entry) const {
         if (!entry.isHolder) return tr("waiting, isolated");
         return isElection() ? tr("leader, isolated") : tr("holder, isolated");
     }
 
-    QString singleZnodeStateText(const LockEntry& entry) const {
+    QString singleZnodeStateText(const model::LockEntry& entry) const {
         if (entry.isHolder) return isElection() ? tr("assumed leader") : tr("assumed holder");
         if (!entry.isUncertain) return tr("waiting");
         return entry.watchedEntryIndex ? tr("watching") : tr("tried to create it");
@@ -271,12 +273,13 @@ private:
 
     /// Returns true if the client has recently written to the shared resource. A lock holder stops writing when it is
     /// disconnected.
-    bool isWriting(const RecipeClient& client) const {
+    bool isWriting(const model::RecipeClient& client) const {
         return client.state == trace::ClientProcessState::Running &&
                m_index.now() - client.lastWriteAt < WriteActivityWindow;
     }
     QString tokenText(Zxid zxid) const {
-        return zxid == Zxid{} ? tr("none", "a token") : txnIdText(zxid, presenterOf(m_index).txnNotation());
+        return zxid == Zxid{} ? tr("none", "a token")
+                              : model::txnIdText(zxid, model::presenterOf(m_index).txnNotation());
     }
 
     bool hasResource() const { return m_isBuiltIn && !isElection(); }
@@ -290,7 +293,7 @@ private:
         SharedResource resource;
         resource.box = m_dimensions.scaledRect(m_dimensions.margin, m_dimensions.resourceTop(),
                                                {resourceWidth(), m_dimensions.resourceHeight});
-        const LockEntry& holder = m_lock.queue.front();
+        const model::LockEntry& holder = m_lock.queue.front();
         if (!hasResource()) {
             resource.representsResource = false;
             resource.title = tr("Fencing token %1").arg(tokenText(holder.token));
@@ -309,7 +312,7 @@ private:
             m_dimensions.margin + 16, m_dimensions.resourceTop() + m_dimensions.resourceHeight / 2 + 12,
             {resourceWidth() - 24, 24});
         m_out.resource = resource;
-        const RecipeClient* builtIn = m_tracker.clientOf(holder.session);
+        const model::RecipeClient* builtIn = m_tracker.clientOf(holder.session);
         if (!builtIn || builtIn->token != holder.token || !isWriting(*builtIn)) return;
         const QRectF card = m_out.cards.front().box;
         const qreal x = card.center().x();
@@ -344,9 +347,9 @@ private:
         for (std::size_t i = 0; i < shown; ++i) {
             const qreal width =
                 std::min(FormerHolderCardWidth * 1.25, (available + Gap) / static_cast<qreal>(shown) - Gap);
-            const LostLock& lost = m_lock.recentLosses[i];
+            const model::LostLock& lost = m_lock.recentLosses[i];
             addFormerHolderCard(m_dimensions.scaledRect(left, top, {width, m_dimensions.resourceHeight}),
-                                lost.clientLabel, lost.token, describeLostLock(lost));
+                                lost.clientLabel, lost.token, model::describeLostLock(lost));
             left += width + Gap;
         }
         if (shown < all)
@@ -368,25 +371,25 @@ private:
             late && (m_lock.recentLosses.empty() || late->writtenAt > m_lock.recentLosses.front().lostAt);
         const bool isLate = isNewest && late->token < first && m_index.now() - late->writtenAt < LateWriteDisplayTime;
         if (hasResource() && isLate) {
-            addFormerHolderCard(box, toQString(late->client), late->token, lateWriteText(*late));
+            addFormerHolderCard(box, model::toQString(late->client), late->token, lateWriteText(*late));
             return addLateWrite(*late, box);
         }
         const auto staleHolder = std::ranges::find_if(m_tracker.clients(), [&](const auto& client) {
             return client.second.recipe == m_recipe && client.second.token != Zxid{} && client.second.token < first;
         });
         if (m_isBuiltIn && staleHolder != m_tracker.clients().end())
-            return addFormerHolderCard(box, toQString(staleHolder->first), staleHolder->second.token,
+            return addFormerHolderCard(box, model::toQString(staleHolder->first), staleHolder->second.token,
                                        staleHolderText(staleHolder->second));
         addFormerHolders(m_dimensions.margin + resourceWidth() + 24, m_dimensions.resourceTop());
     }
 
-    static QString lateWriteText(const ResourceWrite& late) {
+    static QString lateWriteText(const model::ResourceWrite& late) {
         if (late.isRejected) return tr("This client was never notified that it had lost the lock.");
         if (late.token < late.highestToken) return tr("This client overwrote the new holder's data.");
         return tr("The new holder had not written yet, so the stale token went undetected.");
     }
 
-    QString staleHolderText(const RecipeClient& client) const {
+    QString staleHolderText(const model::RecipeClient& client) const {
         if (client.state == trace::ClientProcessState::Frozen)
             return (isElection() ? tr("Frozen for %1. Still believes it is the leader.")
                                  : tr("Frozen for %1. Still believes it holds the lock."))
@@ -398,12 +401,12 @@ private:
                                                 : tr("Stopped writing when the connection was lost.");
     }
 
-    QString lateWriteResultText(const ResourceWrite& late) const {
+    QString lateWriteResultText(const model::ResourceWrite& late) const {
         if (late.isRejected) return tr("rejected: %1 < %2").arg(tokenText(late.token), tokenText(late.highestToken));
         return late.token < late.highestToken ? tr("accepted: no fencing") : tr("accepted: no newer token");
     }
 
-    void addLateWrite(const ResourceWrite& late, const QRectF& card) {
+    void addLateWrite(const model::ResourceWrite& late, const QRectF& card) {
         const qreal y = card.center().y();
         const QString text = lateWriteResultText(late);
         m_out.arrows.push_back({late.isRejected ? RecipeArrow::Style::RejectedWrite : RecipeArrow::Style::StaleWrite,
@@ -424,11 +427,11 @@ private:
     /// Space for the arrow from a former lock holder to the shared resource.
     static constexpr qreal WriteArrowWidth = 204;
 
-    const LockState& m_lock;
+    const model::LockState& m_lock;
     std::vector<std::size_t> m_positions;  ///< The index in m_lock.queue of each queue card.
     const command::Recipe m_recipe;
-    const TraceIndex& m_index;
-    const RecipeTracker& m_tracker;
+    const model::TraceIndex& m_index;
+    const model::RecipeTracker& m_tracker;
     const trace::RecipeChanged* const m_group;  ///< Null if no built-in client runs the recipe.
     const bool m_isBuiltIn;                     ///< True if the lock is used by the built-in clients.
     const Dimensions m_dimensions;
@@ -437,9 +440,9 @@ private:
 
 }  // namespace
 
-RecipeScene buildLockScene(const LockState& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size,
-                           qreal scale) {
+RecipeScene buildLockScene(const model::LockState& lock, command::Recipe recipe, const model::TraceIndex& index,
+                           QSizeF size, qreal scale) {
     return LockSceneBuilder(lock, recipe, index, size, scale).build();
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -9,7 +9,7 @@
 #include "app/model/store/text.h"
 #include "app/ui/widgets/large_button.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 using command::ClientAction;
@@ -23,31 +23,32 @@ constexpr const char* CleanupClientName = "mop";
 
 /// Returns the number of a value such as "v3", or 0 if it has none.
 int valueNumber(std::string_view value) {
-    return value.starts_with('v') ? toQString(value.substr(1)).toUShort() : 0;
+    return value.starts_with('v') ? model::toQString(value.substr(1)).toUShort() : 0;
 }
 
 }  // namespace
 
-RecipeButtonRow::RecipeButtonRow(const ViewContext& context, std::shared_ptr<const RecipeSelection> shown,
+RecipeButtonRow::RecipeButtonRow(const model::ViewContext& context, std::shared_ptr<const RecipeSelection> shown,
                                  QWidget* parent)
-    : ButtonRow(parent), m_context(context), m_shown(std::move(shown)) {
+    : ui::ButtonRow(parent), m_context(context), m_shown(std::move(shown)) {
     addQueueButtons();
     addRegistryButtons();
     addConfigButtons();
     addNamingButtons();
-    connect(&context.run.index, &TraceIndex::updated, this, [this] { m_refreshTimer.startIfIdle(RowRefreshMs); });
-    connect(&context.run.index, &TraceIndex::cursorChanged, this, &RecipeButtonRow::refresh);
-    connect(&context.live, &LiveStatus::refreshRequested, this, &RecipeButtonRow::refresh);
+    connect(&context.run.index, &model::TraceIndex::updated, this,
+            [this] { m_refreshTimer.startIfIdle(RowRefreshMs); });
+    connect(&context.run.index, &model::TraceIndex::cursorChanged, this, &RecipeButtonRow::refresh);
+    connect(&context.live, &model::LiveStatus::refreshRequested, this, &RecipeButtonRow::refresh);
     refresh();
 }
 
 /// Adds a button for a recipe. The first button added for each recipe is styled as the primary button.
-void RecipeButtonRow::addButton(Recipe recipe, Icon icon, const QString& name, const QString& text,
+void RecipeButtonRow::addButton(Recipe recipe, ui::Icon icon, const QString& name, const QString& text,
                                 std::function<ButtonState()> getState) {
-    LargeButton* button = addLargeButton(icon, name, text);
+    ui::LargeButton* button = addLargeButton(icon, name, text);
     button->setPrimary(m_actions.empty() || m_actions.back().recipe != recipe);
     button->reserveWidthFor(text);
-    connect(button, &LargeButton::clicked, this, [this, getState] {
+    connect(button, &ui::LargeButton::clicked, this, [this, getState] {
         const std::vector<command::Command> commands = getState().commands;
         const auto* last = commands.empty() ? nullptr : std::get_if<command::RunRecipe>(&commands.back());
         if (last && last->value) m_lastValueNumber = valueNumber(*last->value);
@@ -57,7 +58,7 @@ void RecipeButtonRow::addButton(Recipe recipe, Icon icon, const QString& name, c
 }
 
 void RecipeButtonRow::refresh() {
-    const TraceIndex& index = m_context.run.index;
+    const model::TraceIndex& index = m_context.run.index;
     const trace::RecipeChanged* group = tracker().recipeConfig(m_shown->recipe);
     const bool isExternal = group && !m_shown->path.empty() && index.tables().text(group->path) != m_shown->path;
     const command::RunRecipe any = defaultRecipeCommand(m_shown->recipe);
@@ -74,14 +75,14 @@ void RecipeButtonRow::refresh() {
         const ButtonState buttonState = action.getButtonState();
         const QString text = buttonState.text.isEmpty() ? action.text : buttonState.text;
         if (action.button->text() != text) action.button->setText(text);
-        const QStringList commands = toStringList(buttonState.commands, commandText);
+        const QStringList commands = model::toStringList(buttonState.commands, model::commandText);
         setButtonState(*action.button, reason.isEmpty() ? buttonState.disabledReason : reason, commands.join(u'\n'));
     }
     setStatusText(index.isLive() ? QString() : reason);
 }
 
 void RecipeButtonRow::resizeEvent(QResizeEvent* event) {
-    ButtonRow::resizeEvent(event);
+    ui::ButtonRow::resizeEvent(event);
     m_refreshTimer.start(0);
 }
 
@@ -94,9 +95,9 @@ RecipeButtonRow::ButtonState RecipeButtonRow::addClientState() const {
         // If an external program already uses a lock or election at this path, add a single built-in client to its
         // queue. Otherwise, start the default set of clients.
         const bool isQueue = request.recipe == Recipe::Lock || request.recipe == Recipe::Election;
-        const NodeState* node = newestReplica(m_context.run.index);
+        const model::NodeState* node = model::newestReplica(m_context.run.index);
         if (isQueue && node && !node->tree.children(m_shown->path).empty() &&
-            !findSemaphore(node->tree, m_shown->path)) {
+            !model::findSemaphore(node->tree, m_shown->path)) {
             request.path = m_shown->path;
             request.clientCount = 1;
         }
@@ -120,7 +121,7 @@ RecipeButtonRow::ButtonState RecipeButtonRow::freezeButtonState(const std::strin
     if (!frozen.empty())
         return {{ClientAction{ClientAction::Kind::Thaw, frozen}},
                 {},
-                tr("Thaw %1", "a frozen client").arg(toQString(frozen))};
+                tr("Thaw %1", "a frozen client").arg(model::toQString(frozen))};
     if (client.empty()) return {{}, disabledReason};
     return {{ClientAction{ClientAction::Kind::Freeze, client}}};
 }
@@ -143,25 +144,26 @@ RecipeButtonRow::ButtonState RecipeButtonRow::holderActionState(Recipe recipe, C
 
 void RecipeButtonRow::addQueueButtons() {
     using enum ClientAction::Kind;
-    const auto addOnHolder = [this](Recipe recipe, ClientAction::Kind what, Icon icon, const QString& name,
+    const auto addOnHolder = [this](Recipe recipe, ClientAction::Kind what, ui::Icon icon, const QString& name,
                                     const QString& text) {
         addButton(recipe, icon, name, text, [this, recipe, what] { return holderActionState(recipe, what); });
     };
-    addOnHolder(Recipe::Lock, Release, Icon::Key, u"lockRelease"_s, tr("Release", "a lock"));
-    addOnHolder(Recipe::Lock, Kill, Icon::Fault, u"lockCrash"_s, tr("Crash holder"));
-    addOnHolder(Recipe::Lock, Freeze, Icon::Freeze, u"lockFreeze"_s, tr("Freeze holder"));
-    addButton(Recipe::Lock, Icon::Add, u"lockAdd"_s, tr("Add client"), [this] { return addClientState(); });
+    addOnHolder(Recipe::Lock, Release, ui::Icon::Key, u"lockRelease"_s, tr("Release", "a lock"));
+    addOnHolder(Recipe::Lock, Kill, ui::Icon::Fault, u"lockCrash"_s, tr("Crash holder"));
+    addOnHolder(Recipe::Lock, Freeze, ui::Icon::Freeze, u"lockFreeze"_s, tr("Freeze holder"));
+    addButton(Recipe::Lock, ui::Icon::Add, u"lockAdd"_s, tr("Add client"), [this] { return addClientState(); });
 
-    addOnHolder(Recipe::Election, Release, Icon::Forward, u"electionResign"_s, tr("Resign leadership"));
-    addOnHolder(Recipe::Election, Kill, Icon::Fault, u"electionCrash"_s, tr("Crash this leader"));
-    addOnHolder(Recipe::Election, Freeze, Icon::Freeze, u"electionFreeze"_s, tr("Freeze this leader"));
-    addButton(Recipe::Election, Icon::Add, u"electionAdd"_s, tr("Add candidate"), [this] { return addClientState(); });
+    addOnHolder(Recipe::Election, Release, ui::Icon::Forward, u"electionResign"_s, tr("Resign leadership"));
+    addOnHolder(Recipe::Election, Kill, ui::Icon::Fault, u"electionCrash"_s, tr("Crash this leader"));
+    addOnHolder(Recipe::Election, Freeze, ui::Icon::Freeze, u"electionFreeze"_s, tr("Freeze this leader"));
+    addButton(Recipe::Election, ui::Icon::Add, u"electionAdd"_s, tr("Add candidate"),
+              [this] { return addClientState(); });
 }
 
 // --- Registry ------------------------------------------------------------------------------------------------------
 
 std::string RecipeButtonRow::lastProvider() const {
-    const NodeState* node = newestReplica(m_context.run.index);
+    const model::NodeState* node = model::newestReplica(m_context.run.index);
     std::string out;
     for (const auto& [name, each] : tracker().clients()) {
         const bool isInRecipe =
@@ -173,8 +175,9 @@ std::string RecipeButtonRow::lastProvider() const {
 
 std::string RecipeButtonRow::lastWatcher(tree::WatchKind kind) const {
     std::string out;
-    for (const WatchedRead& each : watchedReads(m_shown->path, kind, m_context.run.index, m_context.run.clients)) {
-        const RecipeClient* own = tracker().clientOf(each.session);
+    for (const model::WatchedRead& each :
+         model::watchedReads(m_shown->path, kind, m_context.run.index, m_context.run.clients)) {
+        const model::RecipeClient* own = tracker().clientOf(each.session);
         if (own && own->state == trace::ClientProcessState::Running)
             out = m_context.run.clients.requests.builtInClientNameOf(each.session);
     }
@@ -182,16 +185,17 @@ std::string RecipeButtonRow::lastWatcher(tree::WatchKind kind) const {
 }
 
 void RecipeButtonRow::addRegistryButtons() {
-    addButton(Recipe::Registry, Icon::Fault, u"registryCrash"_s, tr("Crash instance"), [this] {
+    addButton(Recipe::Registry, ui::Icon::Fault, u"registryCrash"_s, tr("Crash instance"), [this] {
         const std::string name = lastProvider();
         if (name.empty()) return ButtonState{{}, tr("No built-in client is providing a service.")};
         return ButtonState{{ClientAction{ClientAction::Kind::Kill, name}}};
     });
-    addButton(Recipe::Registry, Icon::Freeze, u"registryFreeze"_s, tr("Freeze consumer"), [this] {
+    addButton(Recipe::Registry, ui::Icon::Freeze, u"registryFreeze"_s, tr("Freeze consumer"), [this] {
         return freezeButtonState(lastWatcher(tree::WatchKind::ChildWatch),
                                  tr("No built-in client is watching the registry."));
     });
-    addButton(Recipe::Registry, Icon::Add, u"registryAdd"_s, tr("Add instance"), [this] { return addClientState(); });
+    addButton(Recipe::Registry, ui::Icon::Add, u"registryAdd"_s, tr("Add instance"),
+              [this] { return addClientState(); });
 }
 
 // --- Configuration -------------------------------------------------------------------------------------------------
@@ -200,7 +204,7 @@ void RecipeButtonRow::addRegistryButtons() {
 /// Earlier values may not have reached the znode yet, and repeating one would be rejected.
 RecipeButtonRow::ButtonState RecipeButtonRow::publishButtonState(int values) const {
     const trace::RecipeChanged* group = tracker().recipeConfig(Recipe::Config);
-    const NodeState* node = newestReplica(m_context.run.index);
+    const model::NodeState* node = model::newestReplica(m_context.run.index);
     command::RunRecipe request = defaultRecipeCommand(Recipe::Config);
     if (group) request.path = m_context.run.index.tables().text(group->path);
     const tree::Znode* znode = node ? node->tree.find(request.path) : nullptr;
@@ -214,15 +218,15 @@ RecipeButtonRow::ButtonState RecipeButtonRow::publishButtonState(int values) con
 }
 
 void RecipeButtonRow::addConfigButtons() {
-    addButton(Recipe::Config, Icon::Write, u"configPublish"_s, tr("Publish value"),
+    addButton(Recipe::Config, ui::Icon::Write, u"configPublish"_s, tr("Publish value"),
               [this] { return publishButtonState(1); });
-    addButton(Recipe::Config, Icon::Events, u"configBurst"_s, tr("Publish 3 at once"),
+    addButton(Recipe::Config, ui::Icon::Events, u"configBurst"_s, tr("Publish 3 at once"),
               [this] { return publishButtonState(3); });
-    addButton(Recipe::Config, Icon::Freeze, u"configFreeze"_s, tr("Freeze reader"), [this] {
+    addButton(Recipe::Config, ui::Icon::Freeze, u"configFreeze"_s, tr("Freeze reader"), [this] {
         return freezeButtonState(lastWatcher(tree::WatchKind::DataWatch),
                                  tr("No built-in client is watching the value."));
     });
-    addButton(Recipe::Config, Icon::Add, u"configAdd"_s, tr("Add reader"), [this] { return addClientState(); });
+    addButton(Recipe::Config, ui::Icon::Add, u"configAdd"_s, tr("Add reader"), [this] { return addClientState(); });
 }
 
 // --- Names ---------------------------------------------------------------------------------------------------------
@@ -230,7 +234,7 @@ void RecipeButtonRow::addConfigButtons() {
 /// Returns the state of the button that deletes the naming service's sequential znodes and then their parent.
 RecipeButtonRow::ButtonState RecipeButtonRow::deleteParentButtonState() const {
     const trace::RecipeChanged* group = tracker().recipeConfig(Recipe::Names);
-    const NodeState* node = newestReplica(m_context.run.index);
+    const model::NodeState* node = model::newestReplica(m_context.run.index);
     const std::string path = group ? m_context.run.index.tables().text(group->path) : std::string();
     if (path.empty() || path == "/" || !node || !node->tree.find(path))
         return {{}, tr("There is no parent to delete.")};
@@ -244,7 +248,7 @@ RecipeButtonRow::ButtonState RecipeButtonRow::deleteParentButtonState() const {
 }
 
 void RecipeButtonRow::addNamingButtons() {
-    addButton(Recipe::Names, Icon::Add, u"namesTake"_s, tr("Assign names"), [this] {
+    addButton(Recipe::Names, ui::Icon::Add, u"namesTake"_s, tr("Assign names"), [this] {
         const trace::RecipeChanged* group = tracker().recipeConfig(Recipe::Names);
         if (!group) return ButtonState{{defaultRecipeCommand(Recipe::Names)}};
         if (group->namesPerClient >= command::RunRecipe::MaxNamesPerClient)
@@ -253,11 +257,11 @@ void RecipeButtonRow::addNamingButtons() {
         request.namesPerClient = group->namesPerClient + 1;
         return ButtonState{{request}};
     });
-    addButton(Recipe::Names, Icon::Close, u"namesDelete"_s, tr("Delete parent"),
+    addButton(Recipe::Names, ui::Icon::Close, u"namesDelete"_s, tr("Delete parent"),
               [this] { return deleteParentButtonState(); });
-    addButton(Recipe::Names, Icon::Client, u"namesAdd"_s, tr("Add client"), [this] { return addClientState(); });
+    addButton(Recipe::Names, ui::Icon::Client, u"namesAdd"_s, tr("Add client"), [this] { return addClientState(); });
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_recipe_button_row.cpp"

@@ -10,12 +10,12 @@
 #include "app/ui/widgets/single_shot_timer.h"
 #include "app/workspaces/recipes/recipe_selection.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
-class RecipeButtonRow : public ButtonRow {
+class RecipeButtonRow : public ui::ButtonRow {
     Q_OBJECT
 public:
-    RecipeButtonRow(const ViewContext& context, std::shared_ptr<const RecipeSelection> shown,
+    RecipeButtonRow(const model::ViewContext& context, std::shared_ptr<const RecipeSelection> shown,
                     QWidget* parent = nullptr);
 
 protected:
@@ -30,12 +30,12 @@ private:
     };
     struct RecipeAction {
         command::Recipe recipe;
-        LargeButton* button;
+        ui::LargeButton* button;
         QString text;
         std::function<ButtonState()> getButtonState;
     };
 
-    void addButton(command::Recipe recipe, Icon icon, const QString& name, const QString& text,
+    void addButton(command::Recipe recipe, ui::Icon icon, const QString& name, const QString& text,
                    std::function<ButtonState()> getState);
     void addQueueButtons();
     void addRegistryButtons();
@@ -43,7 +43,7 @@ private:
     void addNamingButtons();
     void refresh();
 
-    const RecipeTracker& tracker() const { return m_context.run.index.shownState().recipes(); }
+    const model::RecipeTracker& tracker() const { return m_context.run.index.shownState().recipes(); }
     /// Returns the button state for adding a client to the selected recipe, or for starting the recipe if it is not
     /// running.
     ButtonState addClientState() const;
@@ -62,11 +62,11 @@ private:
     ButtonState publishButtonState(int values) const;
     ButtonState deleteParentButtonState() const;
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     const std::shared_ptr<const RecipeSelection> m_shown;
     std::vector<RecipeAction> m_actions;
     int m_lastValueNumber = 0;  ///< The number of the last configuration value that a button has submitted.
-    SingleShotTimer m_refreshTimer{this, &RecipeButtonRow::refresh};
+    ui::SingleShotTimer m_refreshTimer{this, &RecipeButtonRow::refresh};
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -13,13 +13,13 @@
 #include "app/ui/widgets/builders.h"
 #include "app/workspaces/recipes/scene_painter.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 RecipeCanvas::RecipeCanvas(QWidget* parent)
     : QWidget(parent),
-      m_fencing(named(new QCheckBox(tr("Reject stale fencing tokens"), this), QStringLiteral("lockFence"))),
-      m_resume(named(new QPushButton(tr("Resume"), this), QStringLiteral("recipeGoOn"))),
-      m_start(named(new QPushButton(tr("Run example"), this), QStringLiteral("recipeBegin"))) {
+      m_fencing(ui::named(new QCheckBox(tr("Reject stale fencing tokens"), this), QStringLiteral("lockFence"))),
+      m_resume(ui::named(new QPushButton(tr("Resume"), this), QStringLiteral("recipeGoOn"))),
+      m_start(ui::named(new QPushButton(tr("Run example"), this), QStringLiteral("recipeBegin"))) {
     setObjectName(QStringLiteral("recipeCanvas"));
     setFocusPolicy(Qt::TabFocus);
     setAccessibleName(tr("Clients"));
@@ -45,14 +45,14 @@ qreal RecipeCanvas::zoom() const {
     constexpr qreal MinFontScale = 0.9;
     const qreal byWidth = std::max(width() / MinWidth, MinFontScale);
     constexpr QSizeF FullSize(1020, 480);  // fits four clients with cards of the normal size
-    const qreal growth = std::min(width() / FullSize.width(), height() / FullSize.height()) / fontScale();
+    const qreal growth = std::min(width() / FullSize.width(), height() / FullSize.height()) / ui::fontScale();
     if (growth > 1) return growth;
-    return std::clamp(std::min<qreal>(height() / qreal(RecipeScene::MinHeight), byWidth) / fontScale(), 0.5, 1.0);
+    return std::clamp(std::min<qreal>(height() / qreal(RecipeScene::MinHeight), byWidth) / ui::fontScale(), 0.5, 1.0);
 }
 
 QSizeF RecipeCanvas::sceneSize() const {
     constexpr QSizeF MaxSize(1280, 520);
-    return (QSizeF(size()) / zoom()).boundedTo(MaxSize * fontScale());
+    return (QSizeF(size()) / zoom()).boundedTo(MaxSize * ui::fontScale());
 }
 
 QTransform RecipeCanvas::sceneTransform() const {
@@ -62,12 +62,12 @@ QTransform RecipeCanvas::sceneTransform() const {
 
 void RecipeCanvas::refresh() {
     if (!m_factory) return;
-    RecipeScene scene = m_factory(sceneSize(), fontScale());
+    RecipeScene scene = m_factory(sceneSize(), ui::fontScale());
     const bool hasFencingOption = scene.resource && scene.resource->representsResource;
     m_fencing->setVisible(hasFencingOption);
     if (hasFencingOption) {
         m_fencing->setGeometry(sceneTransform().mapRect(scene.resource->fencingCheckBoxRect).toRect());
-        m_fencing->setFont(scaledFont(font(), zoom()));
+        m_fencing->setFont(ui::scaledFont(font(), zoom()));
         m_fencing->setChecked(scene.resource->hasFencing);
     }
     const bool isSame = scene == m_scene;
@@ -84,10 +84,10 @@ void RecipeCanvas::positionButton(QPushButton& button, bool isShown) {
     // Take focus before hiding the button, or focus would jump to an unrelated button.
     if (!isShown && button.hasFocus()) setFocus(Qt::OtherFocusReason);
     button.setVisible(isShown);
-    const QSize size = button.sizeHint() + QSize(scaled(20), 0);
+    const QSize size = button.sizeHint() + QSize(ui::scaled(20), 0);
     const bool isEmpty = !m_scene.placeholderText.isEmpty();
-    const QPoint at = isEmpty ? QPoint((width() - size.width()) / 2, height() / 2 + scaled(40))
-                              : QPoint(width() - size.width() - scaled(16), scaled(32) - size.height() / 2);
+    const QPoint at = isEmpty ? QPoint((width() - size.width()) / 2, height() / 2 + ui::scaled(40))
+                              : QPoint(width() - size.width() - ui::scaled(16), ui::scaled(32) - size.height() / 2);
     button.setGeometry(QRect(at, size));
 }
 
@@ -113,7 +113,7 @@ bool RecipeCanvas::event(QEvent* event) {
 
 void RecipeCanvas::paintEvent(QPaintEvent*) {
     QPainter painter(this);
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     painter.fillRect(rect(), theme.surface);
     painter.setTransform(sceneTransform());
     paintScene(painter, m_scene, theme, QRectF({}, sceneSize()));
@@ -133,6 +133,6 @@ void RecipeCanvas::resizeEvent(QResizeEvent*) {
     refresh();
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_recipe_canvas.cpp"

@@ -22,7 +22,7 @@
 #include "app/workspaces/recipes/code_panel.h"
 #include "app/workspaces/recipes/herd_panel.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 using command::Recipe;
@@ -58,23 +58,23 @@ command::RunRecipe defaultRecipeCommand(Recipe recipe) {
     return {Recipe::Names, "/names"};
 }
 
-RecipePage::RecipePage(const ViewContext& context, std::shared_ptr<RecipeSelection> shown, RecipeHooks hooks,
+RecipePage::RecipePage(const model::ViewContext& context, std::shared_ptr<RecipeSelection> shown, RecipeHooks hooks,
                        QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_shown(std::move(shown)),
       m_hooks(std::move(hooks)),
-      m_pathBox(named(new QComboBox(this), u"recipePaths"_s)),
+      m_pathBox(ui::named(new QComboBox(this), u"recipePaths"_s)),
       m_canvas(new RecipeCanvas(this)),
       m_herdPanel(new HerdPanel(context, this)),
       m_code(new CodePanel(context.live, this)),
-      m_codeButton(named(new QToolButton(this), u"showCode"_s)) {
+      m_codeButton(ui::named(new QToolButton(this), u"showCode"_s)) {
     setObjectName(u"recipePage"_s);
     setFocusProxy(m_canvas);
     m_header = createHeader();
     fitHeader();
-    auto* body = hbox({{m_canvas, 1}, m_herdPanel, {m_code, 1}});
-    vbox(this, NoMargins, {m_header, {body, 1}})->setSpacing(0);
+    auto* body = ui::hbox({{m_canvas, 1}, m_herdPanel, {m_code, 1}});
+    ui::vbox(this, ui::NoMargins, {m_header, {body, 1}})->setSpacing(0);
     connect(m_canvas, &RecipeCanvas::fencingToggled, this, [this](bool on) {
         command::RunRecipe lock{Recipe::Lock, m_shown->path};
         lock.usesFencing = on;
@@ -88,16 +88,16 @@ RecipePage::RecipePage(const ViewContext& context, std::shared_ptr<RecipeSelecti
         });
     });
     updateSidePanel();
-    const TraceIndex& index = context.run.index;
-    connect(&index, &TraceIndex::restarted, this, [this] { m_paths.rewind(); });
-    connect(&index, &TraceIndex::updated, this, &RecipePage::refreshLater);
-    connect(&index, &TraceIndex::cursorChanged, this, &RecipePage::refresh);
-    connect(&context.live, &LiveStatus::refreshRequested, this, &RecipePage::refresh);
-    connect(&context.live, &LiveStatus::playbackChanged, this, [this] {
+    const model::TraceIndex& index = context.run.index;
+    connect(&index, &model::TraceIndex::restarted, this, [this] { m_paths.rewind(); });
+    connect(&index, &model::TraceIndex::updated, this, &RecipePage::refreshLater);
+    connect(&index, &model::TraceIndex::cursorChanged, this, &RecipePage::refresh);
+    connect(&context.live, &model::LiveStatus::refreshRequested, this, &RecipePage::refresh);
+    connect(&context.live, &model::LiveStatus::playbackChanged, this, [this] {
         const bool isPaused = m_context.live.speedSetting().paused;
         if (std::exchange(m_wasPaused, isPaused) != isPaused) refresh();
     });
-    onFontChange(this, [this] {
+    ui::onFontChange(this, [this] {
         // Defer the layout, because the buttons receive the font change after the page does.
         QTimer::singleShot(0, this, &RecipePage::fitHeader);
         updateSidePanel();
@@ -105,17 +105,17 @@ RecipePage::RecipePage(const ViewContext& context, std::shared_ptr<RecipeSelecti
 }
 
 RecipePage::~RecipePage() {
-    disconnectChildren(*this);
+    ui::disconnectChildren(*this);
 }
 
 // --- Recipe selection ---
 
 QWidget* RecipePage::createHeader() {
-    auto* head = named(new QWidget(this), u"recipeHead"_s);
+    auto* head = ui::named(new QWidget(this), u"recipeHead"_s);
     head->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    auto* recipes = new SegmentedControl(head);
+    auto* recipes = new ui::SegmentedControl(head);
     const auto add = [&](Recipe recipe, const QString& text, const QString& shortText) {
-        QPushButton* button = recipes->addSegment(u"recipe-"_s + toQString(recipe), text);
+        QPushButton* button = recipes->addSegment(u"recipe-"_s + model::toQString(recipe), text);
         button->setAccessibleName(text);
         button->setChecked(recipe == m_shown->recipe);
         connect(button, &QPushButton::clicked, this, [this, recipe] { selectRecipe(recipe); });
@@ -139,7 +139,8 @@ QWidget* RecipePage::createHeader() {
     m_codeButton->setText(tr("Show code"));
     m_codeButton->setCheckable(true);
     connect(m_codeButton, &QToolButton::toggled, this, &RecipePage::updateSidePanel);
-    hbox(head, {12, 8, 12, 8}, {recipes, {hbox({{m_pathBox, 1}, Spacer{1}, m_codeButton}), 1}})->setSpacing(8);
+    ui::hbox(head, {12, 8, 12, 8}, {recipes, {ui::hbox({{m_pathBox, 1}, ui::Spacer{1}, m_codeButton}), 1}})
+        ->setSpacing(8);
     return head;
 }
 
@@ -186,13 +187,13 @@ bool RecipePage::isQueueRecipe() const {
 void RecipePage::updateSidePanel() {
     const bool showsCode = m_codeButton->isChecked();
     m_code->setVisible(showsCode);
-    m_canvas->setVisible(!showsCode || width() >= scaled(MinWidthForPanel));
-    const bool fits = width() >= scaled(MinWidthForPanel) && height() >= scaled(MinHeightForPanel);
+    m_canvas->setVisible(!showsCode || width() >= ui::scaled(MinWidthForPanel));
+    const bool fits = width() >= ui::scaled(MinWidthForPanel) && height() >= ui::scaled(MinHeightForPanel);
     m_herdPanel->setVisible(!showsCode && isQueueRecipe() && fits);
 }
 
 std::string RecipePage::builtInPath(Recipe recipe) const {
-    const TraceIndex& index = m_context.run.index;
+    const model::TraceIndex& index = m_context.run.index;
     const trace::RecipeChanged* group = index.shownState().recipes().recipeConfig(recipe);
     return group ? index.tables().text(group->path) : std::string();
 }
@@ -200,35 +201,37 @@ std::string RecipePage::builtInPath(Recipe recipe) const {
 /// Returns true if clients run the selected recipe under `path`. Locks and elections have the same znode structure, so
 /// the built-in election's path never counts as a lock, and vice versa.
 bool RecipePage::isRecipeAt(const std::string& path) const {
-    const TraceIndex& index = m_context.run.index;
-    const ClientInfo& clients = m_context.run.clients;
-    const auto isQueue = [](const LockState& lock) { return lock.isLockQueue && lock.kind == LockState::Kind::Queue; };
+    const model::TraceIndex& index = m_context.run.index;
+    const model::ClientInfo& clients = m_context.run.clients;
+    const auto isQueue = [](const model::LockState& lock) {
+        return lock.isLockQueue && lock.kind == model::LockState::Kind::Queue;
+    };
     switch (m_shown->recipe) {
         case Recipe::Lock:
-            return path != builtInPath(Recipe::Election) && lockStateOf(path, index, clients).isLockQueue;
+            return path != builtInPath(Recipe::Election) && model::lockStateOf(path, index, clients).isLockQueue;
         case Recipe::Election:
-            return isElectionZnode(path, index, clients) ||
-                   (path != builtInPath(Recipe::Lock) && isQueue(lockStateOf(path, index, clients)));
+            return model::isElectionZnode(path, index, clients) ||
+                   (path != builtInPath(Recipe::Lock) && isQueue(model::lockStateOf(path, index, clients)));
         case Recipe::Registry:
-            return isRegistry(path, index, clients);
+            return model::isRegistry(path, index, clients);
         case Recipe::Config:
-            return !watchedReads(path, tree::WatchKind::DataWatch, index, clients).empty();
+            return !model::watchedReads(path, tree::WatchKind::DataWatch, index, clients).empty();
         case Recipe::Names:
             break;
     }
-    return !namingStateOf(path, index, clients).names.empty();
+    return !model::namingStateOf(path, index, clients).names.empty();
 }
 
 std::vector<std::string> RecipePage::detectedPaths() {
     m_paths.scanNewTxns(m_context.run.index.tables(), m_context.run.clients.locks);
-    const NodeState* node = newestReplica(m_context.run.index);
+    const model::NodeState* node = model::newestReplica(m_context.run.index);
     std::vector<std::string> out;
     std::deque<std::string> candidates = m_paths.pathsFor(m_shown->recipe);
     if (m_shown->recipe == Recipe::Config)
-        std::ranges::copy(watchedZnodes(m_context.run.index, RecipePaths::MaxPathsPerRecipe),
+        std::ranges::copy(model::watchedZnodes(m_context.run.index, model::RecipePaths::MaxPathsPerRecipe),
                           std::back_inserter(candidates));
     for (const std::string& candidate : candidates) {
-        const auto semaphore = node && isQueueRecipe() ? findSemaphore(node->tree, candidate) : std::nullopt;
+        const auto semaphore = node && isQueueRecipe() ? model::findSemaphore(node->tree, candidate) : std::nullopt;
         const std::string& path = semaphore ? semaphore->path : candidate;
         if (std::ranges::count(out, path) == 0 && isRecipeAt(path)) out.push_back(path);
     }
@@ -239,10 +242,11 @@ std::vector<std::string> RecipePage::detectedPaths() {
 
     // The user's programs come before built-in clients, such as those with which a simulation starts.
     std::ranges::stable_partition(out, [&run = m_context.run](const std::string& path) {
-        const auto isExternal = [&run](const WatchedRead& read) {
+        const auto isExternal = [&run](const model::WatchedRead& read) {
             return !run.clients.requests.externalName(read.session).empty();
         };
-        return std::ranges::any_of(watchedReads(path, tree::WatchKind::DataWatch, run.index, run.clients), isExternal);
+        return std::ranges::any_of(model::watchedReads(path, tree::WatchKind::DataWatch, run.index, run.clients),
+                                   isExternal);
     });
     return out;
 }
@@ -259,7 +263,7 @@ std::string RecipePage::pickPath(const std::vector<std::string>& paths) const {
 /// Fills the list of znode paths, unless the user is typing a path.
 void RecipePage::updatePathList(const std::vector<std::string>& paths) {
     if (m_pathBox->hasFocus() && m_pathBox->lineEdit()->isModified()) return;
-    QStringList names = toStringList(paths);
+    QStringList names = model::toStringList(paths);
     names.sort();
     const QSignalBlocker quiet(m_pathBox);
     QStringList listed;
@@ -269,7 +273,7 @@ void RecipePage::updatePathList(const std::vector<std::string>& paths) {
         m_pathBox->clear();
         m_pathBox->addItems(names);
     }
-    const QString shown = toQString(m_shown->path);
+    const QString shown = model::toQString(m_shown->path);
     if (m_pathBox->currentText() == shown) return;
     m_pathBox->setCurrentIndex(static_cast<int>(names.indexOf(shown)));
     m_pathBox->setEditText(shown);
@@ -294,7 +298,7 @@ void RecipePage::refresh() {
     const QString prompt =
         canStart() && m_selectedPaths[m_shown->recipe].empty()
             ? tr("No client has been seen using this recipe. The example adds clients that write under %1.")
-                  .arg(toQString(defaultRecipeCommand(m_shown->recipe).path))
+                  .arg(model::toQString(defaultRecipeCommand(m_shown->recipe).path))
             : QString();
     // Other clients may use the recipe elsewhere. The example must not join them at its own path.
     const bool isExamplePathFree = std::ranges::count(paths, defaultRecipeCommand(m_shown->recipe).path) == 0;
@@ -316,18 +320,18 @@ void RecipePage::refresh() {
 }
 
 RecipePage::PendingClients RecipePage::pendingClients() const {
-    const TraceIndex& index = m_context.run.index;
-    const RecipeTracker& tracker = index.shownState().recipes();
+    const model::TraceIndex& index = m_context.run.index;
+    const model::RecipeTracker& tracker = index.shownState().recipes();
     const trace::RecipeChanged* group = tracker.recipeConfig(m_shown->recipe);
-    const NodeState* node = newestReplica(index);
+    const model::NodeState* node = model::newestReplica(index);
     const bool isPaused = m_context.live.speedSetting().paused && index.isLive();
     if (!isPaused || !group || !node || index.tables().text(group->path) != m_shown->path) return {};
     std::set<SessionId> readers;
-    for (const WatchedRead& each :
-         watchedReads(m_shown->path, tree::WatchKind::ChildWatch, index, m_context.run.clients))
+    for (const model::WatchedRead& each :
+         model::watchedReads(m_shown->path, tree::WatchKind::ChildWatch, index, m_context.run.clients))
         readers.insert(each.session);
     const auto hasJoined = [&](const auto& each) {
-        const RecipeClient& client = each.second;
+        const model::RecipeClient& client = each.second;
         if (client.recipe != m_shown->recipe || client.state == trace::ClientProcessState::Dead) return false;
         if (client.state == trace::ClientProcessState::Frozen) return true;
         const bool hasSession = client.session && node->tree.sessions().find(client.session);
@@ -340,22 +344,22 @@ RecipePage::PendingClients RecipePage::pendingClients() const {
 }
 
 RecipeCanvas::SceneFactory RecipePage::sceneFactoryFor(const std::string& path) {
-    const TraceIndex& index = m_context.run.index;
-    const ClientInfo& clients = m_context.run.clients;
+    const model::TraceIndex& index = m_context.run.index;
+    const model::ClientInfo& clients = m_context.run.clients;
     const Recipe recipe = m_shown->recipe;
     const bool tracesAllReads = m_context.live.capabilities().tracesAllReads;
     switch (recipe) {
         case Recipe::Registry:
-            return std::bind_front(registrySceneOf, registryStateOf(path, tracesAllReads, index, clients));
+            return std::bind_front(registrySceneOf, model::registryStateOf(path, tracesAllReads, index, clients));
         case Recipe::Config:
-            return std::bind_front(configSceneOf, configStateOf(path, tracesAllReads, index, clients));
+            return std::bind_front(configSceneOf, model::configStateOf(path, tracesAllReads, index, clients));
         case Recipe::Names:
-            return std::bind_front(namingSceneOf, namingStateOf(path, index, clients));
+            return std::bind_front(namingSceneOf, model::namingStateOf(path, index, clients));
         case Recipe::Lock:
         case Recipe::Election:
             break;
     }
-    const LockState lock = lockStateOf(path, index, clients);
+    const model::LockState lock = model::lockStateOf(path, index, clients);
     m_herdPanel->showLock(lock, recipe);
     return
         [lock, recipe, &index](QSizeF size, qreal scale) { return buildLockScene(lock, recipe, index, size, scale); };
@@ -371,7 +375,7 @@ void RecipePage::hideEvent(QHideEvent*) {
 }
 
 bool RecipePage::canStart() const {
-    const TraceIndex& index = m_context.run.index;
+    const model::TraceIndex& index = m_context.run.index;
     return !index.shownState().recipes().recipeConfig(m_shown->recipe) &&
            m_context.sink.disabledReason(defaultRecipeCommand(m_shown->recipe)).isEmpty();
 }
@@ -384,11 +388,11 @@ void RecipePage::resizeEvent(QResizeEvent* event) {
 
 void RecipePage::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     p.fillRect(rect(), theme.surface);
     p.fillRect(0, m_header->height() - 1, width(), 1, theme.border);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_recipe_page.cpp"

@@ -19,7 +19,7 @@ class QComboBox;
 class QPushButton;
 class QToolButton;
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class CodePanel;
 class HerdPanel;
@@ -34,7 +34,7 @@ struct RecipeHooks {
 class RecipePage : public QWidget {
     Q_OBJECT
 public:
-    RecipePage(const ViewContext& context, std::shared_ptr<RecipeSelection> shown, RecipeHooks hooks,
+    RecipePage(const model::ViewContext& context, std::shared_ptr<RecipeSelection> shown, RecipeHooks hooks,
                QWidget* parent = nullptr);
     ~RecipePage() override;
 
@@ -76,11 +76,11 @@ private:
     /// Shows the appropriate side panel if there is enough space.
     void updateSidePanel();
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     const std::shared_ptr<RecipeSelection> m_shown;
     const RecipeHooks m_hooks;
     bool m_wasPaused = false;  ///< The last observed pause state.
-    RecipePaths m_paths;
+    model::RecipePaths m_paths;
     std::map<command::Recipe, std::string> m_selectedPaths;
     /// A recipe button with its full and short labels.
     struct RecipeButton {
@@ -95,8 +95,8 @@ private:
     HerdPanel* m_herdPanel;
     CodePanel* m_code;
     QToolButton* m_codeButton;
-    SingleShotTimer m_refreshTimer{this, &RecipePage::refresh};
+    ui::SingleShotTimer m_refreshTimer{this, &RecipePage::refresh};
     QDeadlineTimer m_nextRefresh;  ///< The earliest time for the next refresh.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -15,12 +15,12 @@ struct RecipeCardText {
 
 /// The timeout bar is omitted for a connected external client, because the trace does not show whether that client is
 /// still sending heartbeats.
-void RecipeCard::setSessionState(const SessionLifetime& session, std::int32_t timeoutMs) {
-    isExpiring = session.state != SessionLifetime::State::Renewed;
+void RecipeCard::setSessionState(const model::SessionLifetime& session, std::int32_t timeoutMs) {
+    isExpiring = session.state != model::SessionLifetime::State::Renewed;
     const bool isKnown = isExpiring || !session.isExternal;
 
     if (isExpiring) {
-        sessionText = lifetimeText(session);
+        sessionText = model::lifetimeText(session);
     } else if (isKnown) {
         sessionText = RecipeCardText::tr("session");
     } else {
@@ -32,4 +32,4 @@ void RecipeCard::setSessionState(const SessionLifetime& session, std::int32_t ti
             std::clamp(static_cast<qreal>(session.remaining.ms()) / std::max(1, timeoutMs), 0.0, 1.0);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -13,7 +13,7 @@
 #include "app/model/recipes/registry_state.h"
 #include "app/ui/style/icons.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 struct RecipeCard {
     enum class Style {
@@ -25,7 +25,7 @@ struct RecipeCard {
     };
     Style style = Style::Waiting;
     QRectF box;
-    std::optional<Icon> icon;  ///< Drawn before `title`.
+    std::optional<ui::Icon> icon;  ///< Drawn before `title`.
     QString title;
     QString badge;      ///< Secondary text next to `title`.
     QString znodeName;  ///< The znode's name. May be empty.
@@ -39,7 +39,7 @@ struct RecipeCard {
     bool isExpiring = false;       ///< True if the client has stopped renewing its session.
     QString toolTip;
     /// Sets `remainingTimeoutFraction`, `sessionText` and `isExpiring`.
-    void setSessionState(const SessionLifetime& session, std::int32_t timeoutMs);
+    void setSessionState(const model::SessionLifetime& session, std::int32_t timeoutMs);
     bool operator==(const RecipeCard&) const = default;
 };
 
@@ -101,10 +101,10 @@ struct RecipeScene {
 
 // In the following functions, `size` is the available space and `scale` is the font scale factor (fontScale()).
 /// Builds the scene for a lock or leader election. `recipe` must be Lock or Election.
-RecipeScene buildLockScene(const LockState& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size,
-                           qreal scale);
-RecipeScene registrySceneOf(const RegistryState& registry, QSizeF size, qreal scale);
-RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale);
-RecipeScene namingSceneOf(const NamingState& names, QSizeF size, qreal scale);
+RecipeScene buildLockScene(const model::LockState& lock, command::Recipe recipe, const model::TraceIndex& index,
+                           QSizeF size, qreal scale);
+RecipeScene registrySceneOf(const model::RegistryState& registry, QSizeF size, qreal scale);
+RecipeScene configSceneOf(const model::ConfigState& config, QSizeF size, qreal scale);
+RecipeScene namingSceneOf(const model::NamingState& names, QSizeF size, qreal scale);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -4,14 +4,14 @@
 
 #include "app/workspaces/recipes/recipe_button_row.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
-ViewFactory recipesView(const ViewContext& context, const RecipeHooks& hooks) {
-    ViewFactory out;
+ui::ViewFactory recipesView(const model::ViewContext& context, const RecipeHooks& hooks) {
+    ui::ViewFactory out;
     const auto shown = std::make_shared<RecipeSelection>();
     out.createView = [context, shown, hooks] { return new RecipePage(context, shown, hooks); };
     out.createButtonRow = [context, shown] { return new RecipeButtonRow(context, shown); };
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

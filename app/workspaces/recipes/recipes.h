@@ -4,8 +4,8 @@
 #include "app/ui/frame/workspace.h"
 #include "app/workspaces/recipes/recipe_page.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
-ViewFactory recipesView(const ViewContext& context, const RecipeHooks& hooks);
+ui::ViewFactory recipesView(const model::ViewContext& context, const RecipeHooks& hooks);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

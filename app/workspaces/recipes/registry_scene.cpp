@@ -7,7 +7,7 @@
 #include "app/model/store/text.h"
 #include "app/workspaces/recipes/framed_scene_builder.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -15,7 +15,7 @@ struct RegistryScene {
     Q_DECLARE_TR_FUNCTIONS(RegistryScene)
 };
 
-QString cachedViewText(const RegistryConsumer& consumer) {
+QString cachedViewText(const model::RegistryConsumer& consumer) {
     if (consumer.isUncertain) return RegistryScene::tr("Was notified of a change. Its later reads were not recorded.");
     if (!consumer.staleInstances.isEmpty())
         return RegistryScene::tr("Still sees %1 as up.").arg(percentDecoded(consumer.staleInstances.join(u", ")));
@@ -26,7 +26,7 @@ QString cachedViewText(const RegistryConsumer& consumer) {
                              static_cast<int>(consumer.cachedInstanceCount));
 }
 
-RecipeCard cardOf(const RegisteredService& service, const QRectF& box) {
+RecipeCard cardOf(const model::RegisteredService& service, const QRectF& box) {
     using enum trace::ClientProcessState;
     RecipeCard out;
     out.box = box;
@@ -49,13 +49,13 @@ RecipeCard cardOf(const RegisteredService& service, const QRectF& box) {
     if (out.isExpiring) out.badge = silent;
     const qreal timeout = std::max(1, service.timeoutMs);
     constexpr qsizetype MaxToolTipName = 200;
-    out.toolTip =
-        abbreviated(out.title, MaxToolTipName) + u'\n' +
-        RegistryScene::tr("session %1, timeout %2 s").arg(toQString(service.session), QString::number(timeout / 1000));
+    out.toolTip = abbreviated(out.title, MaxToolTipName) + u'\n' +
+                  RegistryScene::tr("session %1, timeout %2 s")
+                      .arg(model::toQString(service.session), QString::number(timeout / 1000));
     return out;
 }
 
-RecipeCard cardOf(const RegistryConsumer& consumer, const QRectF& box) {
+RecipeCard cardOf(const model::RegistryConsumer& consumer, const QRectF& box) {
     const bool isUpToDate = consumer.staleInstances.isEmpty() && consumer.missingInstances.isEmpty();
     RecipeCard out;
     out.style = isUpToDate || consumer.isUncertain ? RecipeCard::Style::Waiting : RecipeCard::Style::Error;
@@ -69,9 +69,9 @@ RecipeCard cardOf(const RegistryConsumer& consumer, const QRectF& box) {
 
 }  // namespace
 
-RecipeScene registrySceneOf(const RegistryState& registry, QSizeF size, qreal scale) {
-    const std::vector<RegisteredService>& services = registry.services;
-    const std::vector<RegistryConsumer>& consumers = registry.consumers;
+RecipeScene registrySceneOf(const model::RegistryState& registry, QSizeF size, qreal scale) {
+    const std::vector<model::RegisteredService>& services = registry.services;
+    const std::vector<model::RegistryConsumer>& consumers = registry.consumers;
     if (services.empty() && consumers.empty())
         return FramedSceneBuilder::placeholderScene(
             registry.path,
@@ -93,4 +93,4 @@ RecipeScene registrySceneOf(const RegistryState& registry, QSizeF size, qreal sc
     return out.scene();
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -4,7 +4,7 @@
 #include "app/ui/style/icons.h"
 #include "app/ui/style/painting.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -20,29 +20,30 @@ public:
 
     void drawTitle(const RecipeScene& scene, const QRectF& bounds) {
         const QRectF& first = scene.frames.empty() ? scene.cards.front().box : scene.frames.front().box;
-        QRectF line(first.left(), scaled(20), bounds.width(), scaled(24));
-        line.setLeft(drawTextLine(line, scene.path, monospaceFont(uiFont(FontSize::Caption, true)), m_theme.text) +
-                     scaled(16));
+        QRectF line(first.left(), ui::scaled(20), bounds.width(), ui::scaled(24));
+        line.setLeft(
+            drawTextLine(line, scene.path, ui::monospaceFont(ui::uiFont(ui::FontSize::Caption, true)), m_theme.text) +
+            ui::scaled(16));
         constexpr int StartButtonSpace = 150;
-        line.setRight(bounds.right() - scaled(scene.showsStartButton ? StartButtonSpace : 16));
-        drawTextLine(line, scene.subtitle, uiFont(FontSize::Body, scene.isSubtitleWarning),
+        line.setRight(bounds.right() - ui::scaled(scene.showsStartButton ? StartButtonSpace : 16));
+        drawTextLine(line, scene.subtitle, ui::uiFont(ui::FontSize::Body, scene.isSubtitleWarning),
                      scene.isSubtitleWarning ? m_theme.statusError : m_theme.mutedText);
     }
 
     void drawFrame(const RecipeFrame& frame) {
         constexpr qreal FrameRadius = 24;
-        drawRoundedRect(m_p, QPen(m_theme.border, 1), m_theme.background, frame.box, FrameRadius);
-        const QRectF line = frame.box.adjusted(scaled(20), scaled(8), -scaled(20), 0);
-        drawTextLine({line.topLeft(), QSizeF(line.width(), scaled(32))}, frame.title, uiFont(FontSize::Body, true),
-                     m_theme.text);
+        ui::drawRoundedRect(m_p, QPen(m_theme.border, 1), m_theme.background, frame.box, FrameRadius);
+        const QRectF line = frame.box.adjusted(ui::scaled(20), ui::scaled(8), -ui::scaled(20), 0);
+        drawTextLine({line.topLeft(), QSizeF(line.width(), ui::scaled(32))}, frame.title,
+                     ui::uiFont(ui::FontSize::Body, true), m_theme.text);
     }
 
     void drawCard(const RecipeCard& card) {
         using enum RecipeCard::Style;
         const bool dashed = card.style == Stale || card.style == Error;
         const QColor line = colorOf(card.style);
-        drawRoundedRect(m_p, QPen(line, card.style == Holder ? 3 : 1.5, dashed ? Qt::DashLine : Qt::SolidLine),
-                        card.style == Holder ? m_theme.okTint : m_theme.surface, card.box, Radius);
+        ui::drawRoundedRect(m_p, QPen(line, card.style == Holder ? 3 : 1.5, dashed ? Qt::DashLine : Qt::SolidLine),
+                            card.style == Holder ? m_theme.okTint : m_theme.surface, card.box, Radius);
         if (card.isTextOnly) {
             drawTextCard(card);
         } else {
@@ -59,53 +60,60 @@ public:
         const QPointF middle = arrow.line.center();
         const bool isVertical = qAbs(arrow.line.dy()) > qAbs(arrow.line.dx());
         if (arrow.style == RecipeArrow::Style::Watch && !isVertical && !arrow.label.isEmpty()) {
-            const int side = scaled(20);
-            paintIcon(m_p, Icon::Watch, QRectF(middle.x() - side / 2.0, middle.y() - side - 8, side, side), line);
+            const int side = ui::scaled(20);
+            ui::paintIcon(m_p, ui::Icon::Watch, QRectF(middle.x() - side / 2.0, middle.y() - side - 8, side, side),
+                          line);
         }
         if (!arrow.boxedLabel.isEmpty()) drawBoxedLabel(arrow, middle, isVertical, line);
         if (arrow.style == RecipeArrow::Style::Watch && isVertical && !arrow.label.isEmpty()) {
-            const int side = scaled(20);
-            const QRectF eye(middle.x() + scaled(10), middle.y() - side / 2.0, side, side);
-            paintIcon(m_p, Icon::Watch, eye, line);
-            drawTextLine({eye.right() + scaled(6), eye.top(), qreal(scaled(120)), eye.height()}, arrow.label,
-                         uiFont(FontSize::Small), line);
+            const int side = ui::scaled(20);
+            const QRectF eye(middle.x() + ui::scaled(10), middle.y() - side / 2.0, side, side);
+            ui::paintIcon(m_p, ui::Icon::Watch, eye, line);
+            drawTextLine({eye.right() + ui::scaled(6), eye.top(), qreal(ui::scaled(120)), eye.height()}, arrow.label,
+                         ui::uiFont(ui::FontSize::Small), line);
             return;
         }
-        const QRectF below(arrow.line.x2(), middle.y() + scaled(6), arrow.line.x1() - arrow.line.x2(), scaled(20));
-        const QFont font = uiFont(arrow.style == RecipeArrow::Style::Watch ? FontSize::Small : FontSize::Table,
-                                  arrow.style != RecipeArrow::Style::Watch);
+        const QRectF below(arrow.line.x2(), middle.y() + ui::scaled(6), arrow.line.x1() - arrow.line.x2(),
+                           ui::scaled(20));
+        const QFont font =
+            ui::uiFont(arrow.style == RecipeArrow::Style::Watch ? ui::FontSize::Small : ui::FontSize::Table,
+                       arrow.style != RecipeArrow::Style::Watch);
         if (!arrow.label.isEmpty()) drawTextLine(below, arrow.label, font, line, Qt::AlignCenter);
     }
 
     void drawResource(const SharedResource& resource) {
-        drawRoundedRect(m_p, QPen(m_theme.followerNode, resource.representsResource ? 2 : 1),
-                        resource.representsResource ? m_theme.followerTint : m_theme.surface, resource.box, Radius);
-        const int step = scaled(24);
-        QRectF line = resource.box.adjusted(scaled(Inset), (resource.box.height() - 3 * step) / 2, -scaled(8), 0);
+        ui::drawRoundedRect(m_p, QPen(m_theme.followerNode, resource.representsResource ? 2 : 1),
+                            resource.representsResource ? m_theme.followerTint : m_theme.surface, resource.box, Radius);
+        const int step = ui::scaled(24);
+        QRectF line =
+            resource.box.adjusted(ui::scaled(Inset), (resource.box.height() - 3 * step) / 2, -ui::scaled(8), 0);
         line.setHeight(step);
-        const int side = scaled(22);
-        const Icon icon = resource.representsResource ? Icon::Disk : Icon::Key;
-        paintIcon(m_p, icon, QRectF(line.left(), line.top() + 1, side, side), m_theme.followerNode);
-        const QRectF besideIcon = line.adjusted(side + scaled(10), 0, 0, 0);
-        const qreal end = drawTextLine(besideIcon, resource.title, uiFont(FontSize::Caption, true), m_theme.text);
+        const int side = ui::scaled(22);
+        const ui::Icon icon = resource.representsResource ? ui::Icon::Disk : ui::Icon::Key;
+        ui::paintIcon(m_p, icon, QRectF(line.left(), line.top() + 1, side, side), m_theme.followerNode);
+        const QRectF besideIcon = line.adjusted(side + ui::scaled(10), 0, 0, 0);
+        const qreal end =
+            drawTextLine(besideIcon, resource.title, ui::uiFont(ui::FontSize::Caption, true), m_theme.text);
         if (resource.representsResource) {
-            drawTextLine(line.translated(0, step), resource.tokenText, uiFont(FontSize::Body, true), m_theme.text);
+            drawTextLine(line.translated(0, step), resource.tokenText, ui::uiFont(ui::FontSize::Body, true),
+                         m_theme.text);
             return;
         }
-        const QRectF rest = line.adjusted(end - line.left() + scaled(10), 0, 0, 0);
-        if (QFontMetricsF(uiFont(FontSize::Small)).horizontalAdvance(resource.tokenText) <= rest.width())
-            drawTextLine(rest, resource.tokenText, uiFont(FontSize::Small), m_theme.mutedText);
-        drawParagraph(line.adjusted(0, step + scaled(4), 0, 2 * step + scaled(8)), resource.note, m_theme.mutedText);
+        const QRectF rest = line.adjusted(end - line.left() + ui::scaled(10), 0, 0, 0);
+        if (QFontMetricsF(ui::uiFont(ui::FontSize::Small)).horizontalAdvance(resource.tokenText) <= rest.width())
+            drawTextLine(rest, resource.tokenText, ui::uiFont(ui::FontSize::Small), m_theme.mutedText);
+        drawParagraph(line.adjusted(0, step + ui::scaled(4), 0, 2 * step + ui::scaled(8)), resource.note,
+                      m_theme.mutedText);
     }
 
     void drawOverflow(const RecipeOverflowMarker& overflow) {
-        drawTextLine(overflow.box, u'+' + QString::number(overflow.count), uiFont(FontSize::Caption, true),
+        drawTextLine(overflow.box, u'+' + QString::number(overflow.count), ui::uiFont(ui::FontSize::Caption, true),
                      m_theme.mutedText, Qt::AlignCenter);
     }
 
     void drawPlaceholder(const QString& text, const QRectF& bounds) {
-        drawText(m_p, uiFont(FontSize::Caption), m_theme.mutedText, bounds.adjusted(scaled(32), 0, -scaled(32), 0),
-                 Qt::AlignCenter | Qt::TextWordWrap, text);
+        ui::drawText(m_p, ui::uiFont(ui::FontSize::Caption), m_theme.mutedText,
+                     bounds.adjusted(ui::scaled(32), 0, -ui::scaled(32), 0), Qt::AlignCenter | Qt::TextWordWrap, text);
     }
 
 private:
@@ -114,79 +122,81 @@ private:
                        Qt::Alignment align = Qt::AlignLeft | Qt::AlignVCenter) {
         const QFontMetricsF metrics(font);
         const QString shown =
-            elideWords(text, font, box.width(), text.contains(u' ') ? Qt::ElideRight : Qt::ElideMiddle);
-        drawText(m_p, font, color, box, static_cast<int>(align) | Qt::TextSingleLine, shown);
+            ui::elideWords(text, font, box.width(), text.contains(u' ') ? Qt::ElideRight : Qt::ElideMiddle);
+        ui::drawText(m_p, font, color, box, static_cast<int>(align) | Qt::TextSingleLine, shown);
         return box.left() + metrics.horizontalAdvance(shown);
     }
 
     /// Draws up to five lines: the name, the znode, its data, the state and the session timeout.
     void drawCardLines(const RecipeCard& card, const QColor& color) {
         const bool holds = card.style == RecipeCard::Style::Holder;
-        const QRectF inside = card.box.adjusted(scaled(Inset), scaled(10), -scaled(Inset), -scaled(10));
+        const QRectF inside = card.box.adjusted(ui::scaled(Inset), ui::scaled(10), -ui::scaled(Inset), -ui::scaled(10));
         const QStringList optional{card.znodeName, card.znodeData, card.sessionText};
         const qreal step = inside.height() / static_cast<qreal>(2 + optional.size() - optional.count(QString()));
         QRectF line(inside.left(), inside.top(), inside.width(), step);
-        const QFont small = uiFont(FontSize::Small);
+        const QFont small = ui::uiFont(ui::FontSize::Small);
         const qreal corner = QFontMetricsF(small).horizontalAdvance(card.badge);
         drawTextLine(line, card.badge, small, m_theme.mutedText, Qt::AlignRight | Qt::AlignVCenter);
-        QRectF name = line.adjusted(0, 0, card.badge.isEmpty() ? 0 : -corner - scaled(6), 0);
+        QRectF name = line.adjusted(0, 0, card.badge.isEmpty() ? 0 : -corner - ui::scaled(6), 0);
         if (card.icon) {
-            const int side = scaled(20);
-            paintIcon(m_p, *card.icon, QRectF(name.left(), name.center().y() - side / 2.0, side, side), color);
-            name.adjust(side + scaled(8), 0, 0, 0);
+            const int side = ui::scaled(20);
+            ui::paintIcon(m_p, *card.icon, QRectF(name.left(), name.center().y() - side / 2.0, side, side), color);
+            name.adjust(side + ui::scaled(8), 0, 0, 0);
         }
-        drawTextLine(name, card.title, uiFont(holds ? FontSize::Heading : FontSize::Caption, true), m_theme.text);
+        drawTextLine(name, card.title, ui::uiFont(holds ? ui::FontSize::Heading : ui::FontSize::Caption, true),
+                     m_theme.text);
         line.translate(0, step);
         for (const QString& ofZnode : {card.znodeName, card.znodeData}) {
             if (ofZnode.isEmpty()) continue;
-            drawTextLine(line, ofZnode, monospaceFont(uiFont(FontSize::Small)), m_theme.mutedText);
+            drawTextLine(line, ofZnode, ui::monospaceFont(ui::uiFont(ui::FontSize::Small)), m_theme.mutedText);
             line.translate(0, step);
         }
-        drawTextLine(line, card.holdDurationText, uiFont(FontSize::Table), m_theme.mutedText,
+        drawTextLine(line, card.holdDurationText, ui::uiFont(ui::FontSize::Table), m_theme.mutedText,
                      Qt::AlignRight | Qt::AlignVCenter);
-        drawTextLine(line, card.stateText, uiFont(FontSize::Body, holds), holds ? color : m_theme.mutedText);
+        drawTextLine(line, card.stateText, ui::uiFont(ui::FontSize::Body, holds), holds ? color : m_theme.mutedText);
         line.translate(0, step);
         if (!card.sessionText.isEmpty()) drawSessionTimeout(card, line, color);
     }
 
     /// Draws the remaining session timeout as a bar, with its label above or beside it.
     void drawSessionTimeout(const RecipeCard& card, const QRectF& line, const QColor& color) {
-        const QFont small = uiFont(FontSize::Small);
+        const QFont small = ui::uiFont(ui::FontSize::Small);
         const qreal end =
             drawTextLine(line, card.sessionText, small, card.isExpiring ? m_theme.statusWarning : m_theme.mutedText);
         if (!card.remainingTimeoutFraction) return;
-        const qreal height = scaled(6);
+        const qreal height = ui::scaled(6);
         QRectF bar(line.left(), line.bottom() - height / 2, line.width(), height);
         if (!card.isExpiring) {
-            bar.setLeft(end + scaled(10));
+            bar.setLeft(end + ui::scaled(10));
             bar.moveTop(line.center().y() - height / 2);
         }
-        drawRoundedRect(m_p, Qt::NoPen, m_theme.border, bar, 2);
+        ui::drawRoundedRect(m_p, Qt::NoPen, m_theme.border, bar, 2);
         bar.setWidth(bar.width() * *card.remainingTimeoutFraction);
         m_p.setBrush(card.isExpiring ? m_theme.statusWarning : color);
         m_p.drawRoundedRect(bar, 2, 2);
     }
 
     void drawTextCard(const RecipeCard& card) {
-        QRectF inside = card.box.adjusted(scaled(Inset), scaled(10), -scaled(Inset), -scaled(8));
-        QRectF line(inside.left(), inside.top(), inside.width(), scaled(24));
-        line.setLeft(drawTextLine(line, card.title, uiFont(FontSize::Caption, true), m_theme.text) + scaled(10));
-        drawTextLine(line, card.badge, uiFont(FontSize::Table), m_theme.mutedText);
-        inside.setTop(line.bottom() + scaled(4));
+        QRectF inside = card.box.adjusted(ui::scaled(Inset), ui::scaled(10), -ui::scaled(Inset), -ui::scaled(8));
+        QRectF line(inside.left(), inside.top(), inside.width(), ui::scaled(24));
+        line.setLeft(drawTextLine(line, card.title, ui::uiFont(ui::FontSize::Caption, true), m_theme.text) +
+                     ui::scaled(10));
+        drawTextLine(line, card.badge, ui::uiFont(ui::FontSize::Table), m_theme.mutedText);
+        inside.setTop(line.bottom() + ui::scaled(4));
         drawParagraph(inside, card.stateText, m_theme.text);
     }
 
     /// Wraps the text. If it does not fit, uses a smaller font, and then omits the last words.
     void drawParagraph(const QRectF& box, const QString& text, const QColor& color) {
-        QFont font = uiFont(FontSize::Body);
+        QFont font = ui::uiFont(ui::FontSize::Body);
         QString shown = text;
         const auto fits = [&] {
             return QFontMetricsF(font).boundingRect(box, Qt::TextWordWrap, shown).height() <= box.height();
         };
-        if (!fits()) font = uiFont(FontSize::Small);
+        if (!fits()) font = ui::uiFont(ui::FontSize::Small);
         for (int quarterLines = 20; quarterLines > 0 && !fits(); --quarterLines)
-            shown = elideWords(text, font, box.width() * quarterLines / 4);
-        drawText(m_p, font, color, box, Qt::TextWordWrap, shown);
+            shown = ui::elideWords(text, font, box.width() * quarterLines / 4);
+        ui::drawText(m_p, font, color, box, Qt::TextWordWrap, shown);
     }
 
     QColor colorOf(RecipeCard::Style look) const {
@@ -212,24 +222,25 @@ private:
 
     void drawArrowhead(const QLineF& shaft, const QColor& color) {
         const QLineF unit = shaft.unitVector();
-        const QPointF along(unit.dx() * scaled(ArrowheadLength), unit.dy() * scaled(ArrowheadLength));
+        const QPointF along(unit.dx() * ui::scaled(ArrowheadLength), unit.dy() * ui::scaled(ArrowheadLength));
         const QPointF across(-along.y() / 2, along.x() / 2);
-        drawPolygon(m_p, Qt::NoPen, color,
-                    QPolygonF({shaft.p2(), shaft.p2() - along + across, shaft.p2() - along - across}));
+        ui::drawPolygon(m_p, Qt::NoPen, color,
+                        QPolygonF({shaft.p2(), shaft.p2() - along + across, shaft.p2() - along - across}));
     }
 
     void drawBoxedLabel(const RecipeArrow& arrow, const QPointF& middle, bool isVertical, const QColor& color) {
-        const QFont font = uiFont(FontSize::Table, true);
-        const int side = scaled(16);
-        const qreal width = QFontMetricsF(font).horizontalAdvance(arrow.boxedLabel) + side + scaled(30);
-        const qreal height = scaled(32);
-        const QRectF box = isVertical ? QRectF(middle.x() + scaled(14), middle.y() - height / 2, width, height)
-                                      : QRectF(middle.x() - width / 2, middle.y() - height - scaled(8), width, height);
-        drawRoundedRect(m_p, QPen(color, 1.5), m_theme.surface, box, Radius);
-        drawTextLine(box.adjusted(scaled(10), 0, 0, 0), arrow.boxedLabel, font, m_theme.text);
+        const QFont font = ui::uiFont(ui::FontSize::Table, true);
+        const int side = ui::scaled(16);
+        const qreal width = QFontMetricsF(font).horizontalAdvance(arrow.boxedLabel) + side + ui::scaled(30);
+        const qreal height = ui::scaled(32);
+        const QRectF box = isVertical
+                               ? QRectF(middle.x() + ui::scaled(14), middle.y() - height / 2, width, height)
+                               : QRectF(middle.x() - width / 2, middle.y() - height - ui::scaled(8), width, height);
+        ui::drawRoundedRect(m_p, QPen(color, 1.5), m_theme.surface, box, Radius);
+        drawTextLine(box.adjusted(ui::scaled(10), 0, 0, 0), arrow.boxedLabel, font, m_theme.text);
         const bool refused = arrow.style == RecipeArrow::Style::RejectedWrite;
-        const QRectF mark(box.right() - side - scaled(9), box.center().y() - side / 2.0, side, side);
-        paintIcon(m_p, refused ? Icon::Close : Icon::Checkmark, mark, color);
+        const QRectF mark(box.right() - side - ui::scaled(9), box.center().y() - side / 2.0, side, side);
+        ui::paintIcon(m_p, refused ? ui::Icon::Close : ui::Icon::Checkmark, mark, color);
     }
 
     QPainter& m_p;
@@ -254,4 +265,4 @@ void paintScene(QPainter& painter, const RecipeScene& scene, const Theme& theme,
         out.drawOverflow(each);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -11,7 +11,7 @@
 #include "app/common/plain_text.h"
 #include "app/model/znodes/subtree.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -20,11 +20,13 @@ constexpr int CooldownFactor = 20;   ///< The cooldown as a multiple of the late
 
 }  // namespace
 
-ClientZnodeSource::ClientZnodeSource(RemoteClient& client, QObject* parent) : ZnodeSource(parent), m_client(client) {
-    connect(&client, &RemoteClient::watchFired, this, [this](const std::string& path, tree::WatchEventType type) {
-        if (type == tree::WatchEventType::NodeChildrenChanged) refetch(path);
-    });
-    connect(&client, &RemoteClient::resyncNeeded, this, [this] {
+ClientZnodeSource::ClientZnodeSource(client::RemoteClient& client, QObject* parent)
+    : views::ZnodeSource(parent), m_client(client) {
+    connect(&client, &client::RemoteClient::watchFired, this,
+            [this](const std::string& path, tree::WatchEventType type) {
+                if (type == tree::WatchEventType::NodeChildrenChanged) refetch(path);
+            });
+    connect(&client, &client::RemoteClient::resyncNeeded, this, [this] {
         for (const auto& [path, folder] : m_folders)
             refetch(path);
     });
@@ -57,7 +59,7 @@ void ClientZnodeSource::fetch(const std::string& path) {
         ChildListing& folder = m_folders[path];
         const bool isTimed = latency.isValid() && !response.withdrawn && !response.connectionLoss;
         folder.cooldownMs = std::max(MinCooldownMs, isTimed ? static_cast<int>(latency.elapsed()) * CooldownFactor : 0);
-        folder.error = failureReason(response);
+        folder.error = client::failureReason(response);
         if (!folder.error.isEmpty()) {
             finishFetch(path, folder);
             return emit fetchFailed(path);
@@ -69,7 +71,7 @@ void ClientZnodeSource::fetch(const std::string& path) {
 }
 
 void ClientZnodeSource::dropDeleted(const std::string& path, const std::vector<std::string>& names) {
-    const std::string prefix = childPath(path, {});
+    const std::string prefix = model::childPath(path, {});
     for (auto it = m_folders.upper_bound(prefix); it != m_folders.end() && it->first.starts_with(prefix);) {
         const std::string name = it->first.substr(prefix.size(), it->first.find('/', prefix.size()) - prefix.size());
         it = std::ranges::binary_search(names, name) ? std::next(it) : m_folders.erase(it);
@@ -86,11 +88,11 @@ void ClientZnodeSource::finishFetch(const std::string& path, ChildListing& folde
     });
 }
 
-std::optional<ZnodeSource::Entry> ClientZnodeSource::entry(const std::string& path) const {
+std::optional<views::ZnodeSource::Entry> ClientZnodeSource::entry(const std::string& path) const {
     return path == "/" ? std::optional(Entry{path}) : std::nullopt;
 }
 
-std::optional<ZnodeSource::Page> ClientZnodeSource::children(const std::string& path, const std::string& from) {
+std::optional<views::ZnodeSource::Page> ClientZnodeSource::children(const std::string& path, const std::string& from) {
     ChildListing& folder = m_folders[path];
     if (!folder.childNames) {
         fetch(path);
@@ -107,8 +109,8 @@ std::optional<ZnodeSource::Page> ClientZnodeSource::children(const std::string& 
     return page;
 }
 
-ZnodeWalk* ClientZnodeSource::startWalk(const std::string& root, bool withData, QObject* parent) {
-    return new SubtreeWalk(m_client, root, {.fetchesData = withData, .skipsProtectedZnodes = true}, parent);
+model::ZnodeWalk* ClientZnodeSource::startWalk(const std::string& root, bool withData, QObject* parent) {
+    return new client::SubtreeWalk(m_client, root, {.fetchesData = withData, .skipsProtectedZnodes = true}, parent);
 }
 
 QStringList ClientZnodeSource::columnTitles() const {
@@ -116,16 +118,16 @@ QStringList ClientZnodeSource::columnTitles() const {
 }
 
 QVariant ClientZnodeSource::data(const std::string& path, int column, int role) const {
-    if (role == Qt::DisplayRole && column == Name) return percentDecoded(QString::fromUtf8(znodeName(path)));
+    if (role == Qt::DisplayRole && column == Name) return percentDecoded(QString::fromUtf8(views::znodeName(path)));
     if (role == Qt::TextAlignmentRole && column == Children) return int(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
     const ChildListing& folder = listingAt(path);
     if (!folder.error.isEmpty()) return folder.error;
-    if (role == Qt::ToolTipRole) return pathToolTip(path);
+    if (role == Qt::ToolTipRole) return views::pathToolTip(path);
     if (!folder.hasFetched) return folder.isBusy ? tr("loading...") : QString();
     return folder.childCount == 0 ? QString() : QLocale().toString(folder.childCount);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_client_znode_source.cpp"

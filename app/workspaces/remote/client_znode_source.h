@@ -8,14 +8,14 @@
 #include "app/client/remote_client.h"
 #include "app/views/znodes/browser/znode_source.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
-class ClientZnodeSource : public ZnodeSource {
+class ClientZnodeSource : public views::ZnodeSource {
     Q_OBJECT
 public:
     enum Column { Name, Children };
 
-    explicit ClientZnodeSource(RemoteClient& client, QObject* parent = nullptr);
+    explicit ClientZnodeSource(client::RemoteClient& client, QObject* parent = nullptr);
 
     /// Fetches the children of `path` again. Does nothing if they have never been fetched.
     void refetch(const std::string& path);
@@ -27,7 +27,7 @@ public:
     bool isRemote() const override { return true; }
     std::optional<Entry> entry(const std::string& path) const override;
     std::optional<Page> children(const std::string& path, const std::string& from) override;
-    ZnodeWalk* startWalk(const std::string& root, bool withData, QObject* parent) override;
+    model::ZnodeWalk* startWalk(const std::string& root, bool withData, QObject* parent) override;
     QStringList columnTitles() const override;
     QVariant data(const std::string& path, int column, int role) const override;
 
@@ -51,8 +51,8 @@ private:
     void dropDeleted(const std::string& path, const std::vector<std::string>& names);
     void finishFetch(const std::string& path, ChildListing& folder);
 
-    RemoteClient& m_client;
+    client::RemoteClient& m_client;
     std::map<std::string, ChildListing> m_folders;  ///< Keyed by path.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

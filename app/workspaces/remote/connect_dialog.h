@@ -14,19 +14,21 @@ class QLineEdit;
 class QListWidget;
 class QPushButton;
 
-namespace qs::app {
-
+namespace qs::ui {
 class WrappedLabel;
+}
+
+namespace qs::workspaces {
 
 class ConnectDialog : public QDialog {
     Q_OBJECT
 public:
     explicit ConnectDialog(QWidget* parent = nullptr);
 
-    void setConnection(const SavedConnection& connection);
-    SavedConnection connection() const;
+    void setConnection(const client::SavedConnection& connection);
+    client::SavedConnection connection() const;
     /// Returns the loaded TLS files. Valid only after the dialog was accepted.
-    const std::optional<TlsOptions>& tlsOptions() const { return m_tls; }
+    const std::optional<net::TlsOptions>& tlsOptions() const { return m_tls; }
 
 public slots:
     /// Loads the TLS files, and keeps the dialog open if any of them is invalid.
@@ -50,10 +52,10 @@ private:
     QLineEdit* m_key = nullptr;
     QLineEdit* m_passphrase = nullptr;
     QCheckBox* m_verifyHostName = nullptr;
-    WrappedLabel* m_errorLabel;
+    ui::WrappedLabel* m_errorLabel;
     QPushButton* m_removeButton = nullptr;
     QPushButton* m_connect = nullptr;
-    std::optional<TlsOptions> m_tls;
+    std::optional<net::TlsOptions> m_tls;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -5,13 +5,14 @@
 
 #include "app/client/saved_connection.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 /// Returns a background for white text, or an invalid color for Color::None.
-inline QColor backgroundColorOf(SavedConnection::Color color) {
-    constexpr std::array<QRgb, SavedConnection::Colors.size()> Shades{0,        0xb3261e, 0xa8560b,
-                                                                      0x2b7148, 0x2a66ab, 0x7448a0};
-    return color == SavedConnection::Color::None ? QColor() : QColor(Shades.at(static_cast<std::size_t>(color)));
+inline QColor backgroundColorOf(client::SavedConnection::Color color) {
+    constexpr std::array<QRgb, client::SavedConnection::Colors.size()> Shades{0,        0xb3261e, 0xa8560b,
+                                                                              0x2b7148, 0x2a66ab, 0x7448a0};
+    return color == client::SavedConnection::Color::None ? QColor()
+                                                         : QColor(Shades.at(static_cast<std::size_t>(color)));
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -26,7 +26,7 @@
 #include "app/workspaces/remote/server_table.h"
 #include "app/workspaces/remote/sign_in_dialog.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -37,7 +37,7 @@ constexpr int FrameWidth = 5;         ///< Width of the colored frame, in pixels
 constexpr int MessageTimeoutMs = 20'000;
 
 QStringList namesOf(const client::ConnectString& ensemble) {
-    return toStringList(ensemble.servers, [](const client::ServerAddress& server) { return nameOf(server); });
+    return model::toStringList(ensemble.servers, [](const client::ServerAddress& server) { return nameOf(server); });
 }
 
 /// Returns the window's visible dialogs, children before their parents.
@@ -50,24 +50,25 @@ QList<QPointer<QDialog>> openDialogsOf(const QWidget& window) {
 
 }  // namespace
 
-RemoteEnsemblePage::RemoteEnsemblePage(const SavedConnection& connection, const std::optional<TlsOptions>& tls)
+RemoteEnsemblePage::RemoteEnsemblePage(const client::SavedConnection& connection,
+                                       const std::optional<net::TlsOptions>& tls)
     : m_connection(connection),
       m_ensemble(client::parseConnectString(connection.address.toStdString()).value()),
       m_client(m_ensemble, tls, this),
       m_servers(new ServerTableModel(m_ensemble.servers, tls, this)),
-      m_state(named(new ElidedLabel(this), u"attachState"_s)),
-      m_messageLabel(named(new ElidedLabel(this), u"attachSaid"_s)),
-      m_accessLabel(named(new Label(this), u"attachLock"_s)),
-      m_allow(named(new QAction(tr("&Allow changes"), this), u"attachAllow"_s)),
-      m_signIn(named(new QAction(this), u"attachWho"_s)),
+      m_state(ui::named(new ui::ElidedLabel(this), u"attachState"_s)),
+      m_messageLabel(ui::named(new ui::ElidedLabel(this), u"attachSaid"_s)),
+      m_accessLabel(ui::named(new ui::Label(this), u"attachLock"_s)),
+      m_allow(ui::named(new QAction(tr("&Allow changes"), this), u"attachAllow"_s)),
+      m_signIn(ui::named(new QAction(this), u"attachWho"_s)),
       m_znodes(new RemoteZnodePanel(m_client, m_ensemble.chroot, this)),
       m_sessions(new RemoteSessionPage(m_client, m_ensemble.servers, tls, this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"attachWindow"_s);
     setUpActions();
-    QHBoxLayout* tools = hbox({{m_state, 1}});
+    QHBoxLayout* tools = ui::hbox({{m_state, 1}});
     if (!backgroundColorOf(connection.color).isValid()) tools->addWidget(m_accessLabel);
-    auto* disconnect = named(new QAction(tr("Disconnect"), this), u"attachDisconnect"_s);
+    auto* disconnect = ui::named(new QAction(tr("Disconnect"), this), u"attachDisconnect"_s);
     connect(disconnect, &QAction::triggered, this, [this] { confirmClose([] {}); });
     for (QAction* action : {m_allow, m_signIn, disconnect}) {
         auto* button = new QToolButton(this);
@@ -76,7 +77,7 @@ RemoteEnsemblePage::RemoteEnsemblePage(const SavedConnection& connection, const 
     }
     auto* inner = new QWidget(this);
     inner->setAutoFillBackground(true);
-    vbox(inner, {tools, {createTabs(tls), 1}, m_messageLabel});
+    ui::vbox(inner, {tools, {createTabs(tls), 1}, m_messageLabel});
     auto* whole = new QVBoxLayout(this);
     const int frame = backgroundColorOf(connection.color).isValid() ? FrameWidth : 0;
     whole->setContentsMargins(frame, 0, frame, frame);
@@ -85,7 +86,7 @@ RemoteEnsemblePage::RemoteEnsemblePage(const SavedConnection& connection, const 
     whole->addWidget(inner, 1);
     m_messageTimer.setSingleShot(true);
     connect(&m_messageTimer, &QTimer::timeout, m_messageLabel, &QLabel::clear);
-    connect(&m_client, &RemoteClient::stateChanged, this, &RemoteEnsemblePage::showState);
+    connect(&m_client, &client::RemoteClient::stateChanged, this, &RemoteEnsemblePage::showState);
     showState();
     setChangesAllowed(false);
 }
@@ -96,19 +97,19 @@ void RemoteEnsemblePage::setUpActions() {
     m_signIn->setToolTip(
         tr("Authenticate the session with a user name and password to access znodes protected by an ACL."));
     connect(m_allow, &QAction::toggled, this, &RemoteEnsemblePage::setChangesAllowed);
-    connect(m_allow, &QAction::triggered, this, &ignoreSecondClick);
+    connect(m_allow, &QAction::triggered, this, &ui::ignoreSecondClick);
     connect(m_signIn, &QAction::triggered, this, &RemoteEnsemblePage::showSignInDialog);
 }
 
 /// Creates the banner at the top of the frame, which shows the ensemble's name.
 QWidget* RemoteEnsemblePage::createBanner() {
-    auto* band = named(new QWidget(this), u"attachBand"_s);
-    auto* name = new ElidedLabel(band);
+    auto* band = ui::named(new QWidget(this), u"attachBand"_s);
+    auto* name = new ui::ElidedLabel(band);
     name->setText(m_connection.title());
     QFont bold = name->font();
     bold.setBold(true);
     name->setFont(bold);
-    hbox(band, {8, 4, 8, 4}, {{name, 1}, m_accessLabel});
+    ui::hbox(band, {8, 4, 8, 4}, {{name, 1}, m_accessLabel});
     for (QLabel* label : {static_cast<QLabel*>(name), m_accessLabel}) {
         QPalette white = label->palette();
         white.setColor(QPalette::WindowText, Qt::white);
@@ -118,10 +119,10 @@ QWidget* RemoteEnsemblePage::createBanner() {
 }
 
 QWidget* RemoteEnsemblePage::createServerTable() {
-    auto* view = named(new QTableView(this), u"attachServers"_s);
+    auto* view = ui::named(new QTableView(this), u"attachServers"_s);
     view->setAccessibleName(tr("Servers"));
     view->setModel(m_servers);
-    setUpPlainTable(*view, QAbstractItemView::NoSelection);
+    ui::setUpPlainTable(*view, QAbstractItemView::NoSelection);
     view->setFocusPolicy(Qt::TabFocus);
     view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     view->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
@@ -138,23 +139,23 @@ QWidget* RemoteEnsemblePage::createServerTable() {
 
 QWidget* RemoteEnsemblePage::createTopology() {
     auto* out = new QWidget(this);
-    auto* note = muted(new ElidedLabel(out));
+    auto* note = ui::muted(new ui::ElidedLabel(out));
     note->setText(
         tr("Each server is polled every five seconds. The lag is the approximate number of transactions behind the "
            "leader."));
-    const TopologyScene first = remoteSceneOf(*m_servers);
+    const views::TopologyScene first = remoteSceneOf(*m_servers);
     // Observers are placed like voters, so that a server does not move when it stops responding.
     const Membership members = Membership::ofSize(static_cast<int>(first.nodes.size()), 0);
-    auto* topology = new TopologyView(members);
+    auto* topology = new views::TopologyView(members);
     topology->setScene(first, members, false);
     connect(m_servers, &QAbstractItemModel::dataChanged, topology,
             [this, topology, members] { topology->setScene(remoteSceneOf(*m_servers), members, false); });
-    vbox(out, {0, 8, 0, 0}, {{topology, 1}, createServerTable(), note});
+    ui::vbox(out, {0, 8, 0, 0}, {{topology, 1}, createServerTable(), note});
     return out;
 }
 
-QTabWidget* RemoteEnsemblePage::createTabs(const std::optional<TlsOptions>& tls) {
-    auto* pages = named(new QTabWidget(this), u"attachPages"_s);
+QTabWidget* RemoteEnsemblePage::createTabs(const std::optional<net::TlsOptions>& tls) {
+    auto* pages = ui::named(new QTabWidget(this), u"attachPages"_s);
     pages->setDocumentMode(true);
     auto* charts = new ServerCharts(namesOf(m_ensemble), this);
     auto* watches = new RemoteWatchPage(m_ensemble.servers, tls, this);
@@ -165,7 +166,7 @@ QTabWidget* RemoteEnsemblePage::createTabs(const std::optional<TlsOptions>& tls)
     pages->addTab(m_sessions, tr("Sess&ions"));
     pages->addTab(watches, tr("&Watches"));
     connect(m_servers, &ServerTableModel::reportReceived, charts,
-            qOverload<int, const std::optional<ServerReport>&>(&ServerCharts::addSample));
+            qOverload<int, const std::optional<client::ServerReport>&>(&ServerCharts::addSample));
     connect(m_znodes, &RemoteZnodePanel::statusMessageChanged, this, &RemoteEnsemblePage::showMessage);
     const auto showSession = [this, pages](SessionId session) {
         pages->setCurrentWidget(m_sessions);
@@ -189,14 +190,14 @@ void RemoteEnsemblePage::setChangesAllowed(bool allowed) {
 
 void RemoteEnsemblePage::showState() {
     m_state->setText(m_client.statusText());
-    const QStringList users = userNamesOf(m_client.identities());
+    const QStringList users = views::userNamesOf(m_client.identities());
     m_signIn->setText(users.isEmpty() ? tr("&Sign in...")
                                       : tr("&Signed in: %1").arg(toButtonText(users.join(u", "_s))));
 }
 
 /// The password is sent to the server with the next request and is stored only in the session.
 void RemoteEnsemblePage::showSignInDialog() {
-    auto* dialog = new SignInDialog(userNamesOf(m_client.identities()), m_client.isRefused(), this);
+    auto* dialog = new SignInDialog(views::userNamesOf(m_client.identities()), m_client.isRefused(), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &SignInDialog::signOutRequested, this, [this] { m_client.signOut(); });
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
@@ -238,9 +239,9 @@ void RemoteEnsemblePage::confirmClose(const std::function<void()>& onClosed) {
         tr("Disconnect from %1? These unsaved changes will be lost: %2").arg(m_connection.title(), unsaved),
         QMessageBox::Cancel, this);
     connect(box->addButton(tr("Discard"), QMessageBox::DestructiveRole), &QPushButton::clicked, this, finish);
-    openConfirmation(box);
+    ui::openConfirmation(box);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_remote_ensemble_page.cpp"

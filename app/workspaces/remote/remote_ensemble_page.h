@@ -13,9 +13,12 @@ class QAction;
 class QLabel;
 class QTabWidget;
 
-namespace qs::app {
-
+namespace qs::ui {
 class ElidedLabel;
+}
+
+namespace qs::workspaces {
+
 class RemoteZnodePanel;
 class ServerTableModel;
 class RemoteSessionPage;
@@ -25,9 +28,10 @@ class RemoteEnsemblePage : public QWidget {
 public:
     /// The page deletes itself when it is closed, which ends its session. `tls` is loaded from the connection's files,
     /// or is nullopt for plain TCP. The connection's address must be valid.
-    explicit RemoteEnsemblePage(const SavedConnection& connection, const std::optional<TlsOptions>& tls = {});
+    explicit RemoteEnsemblePage(const client::SavedConnection& connection,
+                                const std::optional<net::TlsOptions>& tls = {});
 
-    const SavedConnection& connection() const { return m_connection; }
+    const client::SavedConnection& connection() const { return m_connection; }
 
     bool hasUnsavedInput() const;
     /// Closes the page and calls `onClosed`, after asking whether to discard any unsaved editor text. If a dialog has
@@ -42,19 +46,19 @@ private:
     QWidget* createBanner();
     QWidget* createServerTable();
     QWidget* createTopology();
-    QTabWidget* createTabs(const std::optional<TlsOptions>& tls);
+    QTabWidget* createTabs(const std::optional<net::TlsOptions>& tls);
 
     void setChangesAllowed(bool allowed);
     void showState();
     void showSignInDialog();
     void showMessage(const QString& message);
 
-    const SavedConnection m_connection;
+    const client::SavedConnection m_connection;
     const client::ConnectString m_ensemble;
-    RemoteClient m_client;
+    client::RemoteClient m_client;
     ServerTableModel* m_servers;
-    ElidedLabel* m_state;
-    ElidedLabel* m_messageLabel;
+    ui::ElidedLabel* m_state;
+    ui::ElidedLabel* m_messageLabel;
     QLabel* m_accessLabel;  ///< Shows whether changes are allowed, in the banner or next to the buttons.
     QAction* m_allow;
     QAction* m_signIn;
@@ -63,4 +67,4 @@ private:
     QTimer m_messageTimer;  ///< Clears the status message after a delay.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -2,7 +2,7 @@
 
 #include "app/workspaces/remote/connect_dialog.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 RemoteEnsembles::~RemoteEnsembles() {
     blockSignals(true);
@@ -18,9 +18,9 @@ RemoteEnsemblePage* RemoteEnsembles::find(const QString& address) const {
 
 void RemoteEnsembles::connectTo(const QString& address, QWidget* parent) {
     if (find(address)) return emit showRequested(address);
-    const SavedConnection connection = connectionFor(address);
+    const client::SavedConnection connection = client::connectionFor(address);
     if (!connection.tls.enabled) return open(connection, std::nullopt);
-    if (const TlsLoadResult loaded = loadTls(connection.tls, {}); loaded.error.isEmpty())
+    if (const client::TlsLoadResult loaded = client::loadTls(connection.tls, {}); loaded.error.isEmpty())
         return open(connection, loaded.tls);
     ConnectDialog* dialog = makeDialog(parent);
     dialog->setConnection(connection);
@@ -40,13 +40,13 @@ ConnectDialog* RemoteEnsembles::makeDialog(QWidget* parent) {
 }
 
 /// Replaces an existing page for the same address, because the settings may have changed.
-void RemoteEnsembles::open(const SavedConnection& connection, const std::optional<TlsOptions>& tls) {
+void RemoteEnsembles::open(const client::SavedConnection& connection, const std::optional<net::TlsOptions>& tls) {
     if (RemoteEnsemblePage* previous = find(connection.address))
         return close(previous, [this, connection, tls] { open(connection, tls); });
     m_pages.removeAll(nullptr);
     m_pages << new RemoteEnsemblePage(connection, tls);
     connect(m_pages.last(), &QObject::destroyed, this, &RemoteEnsembles::pageClosed, Qt::QueuedConnection);
-    saveConnection(connection);
+    client::saveConnection(connection);
     emit showRequested(connection.address);
 }
 
@@ -64,6 +64,6 @@ void RemoteEnsembles::closeAll(const std::function<void()>& onClosed) {
     close(m_pages.first(), [this, onClosed] { closeAll(onClosed); });
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_remote_ensembles.cpp"

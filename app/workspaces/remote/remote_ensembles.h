@@ -7,7 +7,7 @@
 
 #include "app/workspaces/remote/remote_ensemble_page.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class ConnectDialog;
 
@@ -34,9 +34,9 @@ private:
     /// Shows the page first if it may ask the user.
     void close(RemoteEnsemblePage* page, const std::function<void()>& onClosed);
     ConnectDialog* makeDialog(QWidget* parent);
-    void open(const SavedConnection& connection, const std::optional<TlsOptions>& tls);
+    void open(const client::SavedConnection& connection, const std::optional<net::TlsOptions>& tls);
 
     QList<QPointer<RemoteEnsemblePage>> m_pages;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

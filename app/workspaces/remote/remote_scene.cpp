@@ -2,7 +2,7 @@
 
 #include <QCoreApplication>
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -24,15 +24,15 @@ trace::Role roleOfMode(const QString& mode) {
     return trace::Role::Looking;
 }
 
-NodeItem nodeOf(const ServerTableModel& servers, int row) {
+views::NodeItem nodeOf(const ServerTableModel& servers, int row) {
     const auto cell = [&](ServerTableModel::Column column) { return servers.index(row, column).data().toString(); };
-    NodeItem out;
+    views::NodeItem out;
     out.id = nodeIdOfRow(row);
     out.name = QString::number(row + 1);
     out.roleText = cell(ServerTableModel::Role);
     out.data.path = RemoteSceneText::tr("address");
     out.data.value = cell(ServerTableModel::Address);
-    const std::optional<ServerReport>& report = servers.reportAt(row);
+    const std::optional<client::ServerReport>& report = servers.reportAt(row);
     if (!report) return out;
     out.hasStarted = out.alive = true;
     out.isVoter = report->mode != u"observer";
@@ -45,8 +45,8 @@ NodeItem nodeOf(const ServerTableModel& servers, int row) {
 
 }  // namespace
 
-TopologyScene remoteSceneOf(const ServerTableModel& servers) {
-    TopologyScene out;
+views::TopologyScene remoteSceneOf(const ServerTableModel& servers) {
+    views::TopologyScene out;
     const int count = std::min(servers.rowCount(), MaxDrawnServers);
     const int leader = servers.leaderRow();
     for (int row = 0; row < count; ++row) {
@@ -59,4 +59,4 @@ TopologyScene remoteSceneOf(const ServerTableModel& servers) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -5,8 +5,8 @@
 #include "app/views/topology/topology_scene.h"
 #include "app/workspaces/remote/server_table.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
-TopologyScene remoteSceneOf(const ServerTableModel& servers);
+views::TopologyScene remoteSceneOf(const ServerTableModel& servers);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

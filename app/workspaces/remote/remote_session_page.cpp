@@ -12,7 +12,7 @@
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -22,34 +22,35 @@ constexpr int SessionPollMs = 10'000;
 
 }  // namespace
 
-RemoteSessionPage::RemoteSessionPage(const RemoteClient& client, const std::vector<client::ServerAddress>& servers,
-                                     const std::optional<TlsOptions>& tls, QWidget* parent)
+RemoteSessionPage::RemoteSessionPage(const client::RemoteClient& client,
+                                     const std::vector<client::ServerAddress>& servers,
+                                     const std::optional<net::TlsOptions>& tls, QWidget* parent)
     : QWidget(parent),
       m_client(client),
       m_table(new SessionTableModel(servers, tls, this)),
       m_proxy(new QSortFilterProxyModel(this)),
-      m_view(named(new QTableView(this), u"attachSessions"_s)),
-      m_filter(named(new QLineEdit(this), u"sessionFilter"_s)),
-      m_ephemerals(named(new QListWidget(this), u"sessionOwned"_s)),
-      m_warning(named(new WrappedLabel(this), u"sessionSilent"_s)) {
-    setUpFilterField(*m_filter, tr("Address, session or server"));
+      m_view(ui::named(new QTableView(this), u"attachSessions"_s)),
+      m_filter(ui::named(new QLineEdit(this), u"sessionFilter"_s)),
+      m_ephemerals(ui::named(new QListWidget(this), u"sessionOwned"_s)),
+      m_warning(ui::named(new ui::WrappedLabel(this), u"sessionSilent"_s)) {
+    ui::setUpFilterField(*m_filter, tr("Address, session or server"));
     m_proxy->setSourceModel(m_table);
     m_proxy->setFilterKeyColumn(-1);
     m_proxy->setFilterCaseSensitivity(Qt::CaseInsensitive);
     m_view->setAccessibleName(tr("Sessions"));
     m_view->setModel(m_proxy);
     m_view->setSelectionBehavior(QAbstractItemView::SelectRows);
-    setUpPlainTable(*m_view, QAbstractItemView::SingleSelection);
+    ui::setUpPlainTable(*m_view, QAbstractItemView::SingleSelection);
     m_view->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_view->horizontalHeader()->setStretchLastSection(true);
     m_warning->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* right = new QWidget(this);
-    auto* owned = new Label(tr("Ephemera&l znodes"), right);
+    auto* owned = new ui::Label(tr("Ephemera&l znodes"), right);
     owned->setBuddy(m_ephemerals);
-    vbox(right, NoMargins, {owned, {m_ephemerals, 1}});
+    ui::vbox(right, ui::NoMargins, {owned, {m_ephemerals, 1}});
     auto* parts = new QSplitter(this);
-    addPanes(*parts, {{m_view, 3}, {right, 1}});
-    vbox(this, {0, 8, 0, 0}, {m_filter, {parts, 1}, m_warning});
+    ui::addPanes(*parts, {{m_view, 3}, {right, 1}});
+    ui::vbox(this, {0, 8, 0, 0}, {m_filter, {parts, 1}, m_warning});
     connect(&m_timer, &QTimer::timeout, this, &RemoteSessionPage::poll);
     connect(m_filter, &QLineEdit::textChanged, m_proxy, &QSortFilterProxyModel::setFilterFixedString);
     connect(m_table, &SessionTableModel::pollFinished, this, &RemoteSessionPage::onTableUpdated);
@@ -109,6 +110,6 @@ void RemoteSessionPage::hideEvent(QHideEvent* event) {
     m_timer.stop();
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_remote_session_page.cpp"

@@ -12,16 +12,21 @@ class QListWidget;
 class QSortFilterProxyModel;
 class QTableView;
 
-namespace qs::app {
-
+namespace qs::client {
 class RemoteClient;
+}
+
+namespace qs::ui {
 class WrappedLabel;
+}
+
+namespace qs::workspaces {
 
 class RemoteSessionPage : public QWidget {
     Q_OBJECT
 public:
-    RemoteSessionPage(const RemoteClient& client, const std::vector<client::ServerAddress>& servers,
-                      const std::optional<TlsOptions>& tls, QWidget* parent = nullptr);
+    RemoteSessionPage(const client::RemoteClient& client, const std::vector<client::ServerAddress>& servers,
+                      const std::optional<net::TlsOptions>& tls, QWidget* parent = nullptr);
 
     /// Selects the session as soon as a server reports it.
     void selectSession(SessionId session);
@@ -39,15 +44,15 @@ private:
     void onTableUpdated();
     void updateEphemerals();
 
-    const RemoteClient& m_client;
+    const client::RemoteClient& m_client;
     SessionTableModel* m_table;
     QSortFilterProxyModel* m_proxy;
     QTableView* m_view;
     QLineEdit* m_filter;
     QListWidget* m_ephemerals;
-    WrappedLabel* m_warning;
+    ui::WrappedLabel* m_warning;
     SessionId m_selected;  ///< The selected session, which is preserved when the table is reloaded.
     QTimer m_timer;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -12,14 +12,16 @@
 
 class QPushButton;
 
-namespace qs::app {
-
+namespace qs::ui {
 class WrappedLabel;
+}
+
+namespace qs::workspaces {
 
 class RemoteWatchPage : public QWidget {
     Q_OBJECT
 public:
-    RemoteWatchPage(std::vector<client::ServerAddress> servers, const std::optional<TlsOptions>& tls,
+    RemoteWatchPage(std::vector<client::ServerAddress> servers, const std::optional<net::TlsOptions>& tls,
                     QWidget* parent = nullptr);
 
 signals:
@@ -34,11 +36,11 @@ private:
     void query(std::size_t server, const QByteArray& word);
 
     const std::vector<client::ServerAddress> m_servers;
-    const std::optional<TlsOptions> m_tls;
+    const std::optional<net::TlsOptions> m_tls;
     Model* m_model;
     QPushButton* m_list;
-    WrappedLabel* m_status;
+    ui::WrappedLabel* m_status;
     QStringList m_problems;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

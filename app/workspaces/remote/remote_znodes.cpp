@@ -33,49 +33,50 @@
 #include "app/workspaces/remote/client_znode_source.h"
 #include "engine/client/session/command_adapter.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
-RemoteZnodePanel::RemoteZnodePanel(RemoteClient& client, const std::string& chroot, QWidget* parent)
+RemoteZnodePanel::RemoteZnodePanel(client::RemoteClient& client, const std::string& chroot, QWidget* parent)
     : QWidget(parent),
       m_client(client),
       m_chroot(chroot),
       m_source(new ClientZnodeSource(client)),
       m_batch(std::bind_front(&RemoteZnodePanel::sendBatchRequest, this)),
-      m_pathEdit(named(new QLineEdit(this), u"attachPath"_s)),
-      m_view(named(new QTreeView(this), u"attachTree"_s)),
-      m_browser(new ZnodeBrowser(m_source, m_view, this)),
-      m_unsaved(new UnsavedPathsLabel(this)),
+      m_pathEdit(ui::named(new QLineEdit(this), u"attachPath"_s)),
+      m_view(ui::named(new QTreeView(this), u"attachTree"_s)),
+      m_browser(new views::ZnodeBrowser(m_source, m_view, this)),
+      m_unsaved(new views::UnsavedPathsLabel(this)),
       m_data(new QStackedWidget(this)),
-      m_placeholder(named(wrappingLabel(tr("Select a znode."), this), u"attachUnread"_s)),
-      m_editor(new ZnodeEditor(this)),
-      m_stat(new StatView(this)),
-      m_acl(named(new WrappedLabel(this), u"attachAcl"_s)),
-      m_search(named(new QAction(lineIcon(Icon::Search), tr("Search"), this), u"attachSearch"_s)),
-      m_create(named(new QAction(tr("&New child..."), this), u"attachCreate"_s)),
-      m_delete(named(new QAction(tr("&Delete..."), this), u"attachDelete"_s)),
-      m_changeAcl(named(new QAction(tr("C&hange..."), this), u"attachChangeAcl"_s)),
-      m_actions(new SubtreeActions(
-          m_batch, remoteTreeReader(client), {.hasChroot = client.hasChroot()},
+      m_placeholder(ui::named(ui::wrappingLabel(tr("Select a znode."), this), u"attachUnread"_s)),
+      m_editor(new views::ZnodeEditor(this)),
+      m_stat(new views::StatView(this)),
+      m_acl(ui::named(new ui::WrappedLabel(this), u"attachAcl"_s)),
+      m_search(ui::named(new QAction(ui::lineIcon(ui::Icon::Search), tr("Search"), this), u"attachSearch"_s)),
+      m_create(ui::named(new QAction(tr("&New child..."), this), u"attachCreate"_s)),
+      m_delete(ui::named(new QAction(tr("&Delete..."), this), u"attachDelete"_s)),
+      m_changeAcl(ui::named(new QAction(tr("C&hange..."), this), u"attachChangeAcl"_s)),
+      m_actions(new views::SubtreeActions(
+          m_batch, client::remoteTreeReader(client), {.hasChroot = client.hasChroot()},
           [this] { return m_znode ? &*m_znode : nullptr; }, this)) {
     auto* parts = new QSplitter(this);
-    addPanes(*parts, {{createTree(), 2}, {createDetails(), 3}});
-    vbox(this, {0, 8, 0, 0}, {createToolBar(), {parts, 1}, m_unsaved, new BatchProgressBar(m_batch, this)});
-    connect(m_unsaved, &UnsavedPathsLabel::pathClicked, this, [this](const std::string& path) {
+    ui::addPanes(*parts, {{createTree(), 2}, {createDetails(), 3}});
+    ui::vbox(this, {0, 8, 0, 0}, {createToolBar(), {parts, 1}, m_unsaved, new views::BatchProgressBar(m_batch, this)});
+    connect(m_unsaved, &views::UnsavedPathsLabel::pathClicked, this, [this](const std::string& path) {
         if (!m_dialogs.reopen(path)) goTo(path);
     });
-    connect(&m_dialogs, &PendingDialogTracker::submitted, this, &RemoteZnodePanel::submitDialog);
-    connect(&m_dialogs, &PendingDialogTracker::pathsChanged, this, &RemoteZnodePanel::updateUnsavedList);
-    connect(m_editor, &ZnodeEditor::stateChanged, this, &RemoteZnodePanel::updateUnsavedList);
-    connect(&m_client, &RemoteClient::stateChanged, m_editor,
+    connect(&m_dialogs, &views::PendingDialogTracker::submitted, this, &RemoteZnodePanel::submitDialog);
+    connect(&m_dialogs, &views::PendingDialogTracker::pathsChanged, this, &RemoteZnodePanel::updateUnsavedList);
+    connect(m_editor, &views::ZnodeEditor::stateChanged, this, &RemoteZnodePanel::updateUnsavedList);
+    connect(&m_client, &client::RemoteClient::stateChanged, m_editor,
             [this] { m_editor->setSaveDelayReason(pendingReason()); });
-    connect(&m_client, &RemoteClient::resyncNeeded, this, &RemoteZnodePanel::loadSelected);
-    connect(&m_client, &RemoteClient::watchFired, this, [this](const std::string& path, tree::WatchEventType type) {
-        if (path == m_path && type != tree::WatchEventType::NodeChildrenChanged) loadSelected();
-    });
-    connect(&m_batch, &WriteBatch::changed, this, &RemoteZnodePanel::refresh);
-    connect(&m_batch, &WriteBatch::finished, this, [this](bool ok, const QString& message) {
+    connect(&m_client, &client::RemoteClient::resyncNeeded, this, &RemoteZnodePanel::loadSelected);
+    connect(&m_client, &client::RemoteClient::watchFired, this,
+            [this](const std::string& path, tree::WatchEventType type) {
+                if (path == m_path && type != tree::WatchEventType::NodeChildrenChanged) loadSelected();
+            });
+    connect(&m_batch, &views::WriteBatch::changed, this, &RemoteZnodePanel::refresh);
+    connect(&m_batch, &views::WriteBatch::finished, this, [this](bool ok, const QString& message) {
         const std::string created = std::exchange(m_batchTarget, {});
         if (ok && !created.empty() && created != "/") goToCreatedZnode(created);
         emit statusMessageChanged(message);
@@ -98,25 +99,25 @@ void RemoteZnodePanel::setUpActions() {
     });
     addAction(QString(), QKeySequence(Qt::CTRL | Qt::Key_L), this, toPath);
     addAction(m_search);
-    showActionsInContextMenu(*m_view);
+    ui::showActionsInContextMenu(*m_view);
     m_view->addActions(QList{m_create} + m_actions->allActions() + QList{m_delete});
-    connect(m_actions, &SubtreeActions::statusMessage, this, &RemoteZnodePanel::statusMessageChanged);
-    connect(m_actions, &SubtreeActions::aboutToCreate, this, [this](const std::string& path) {
+    connect(m_actions, &views::SubtreeActions::statusMessage, this, &RemoteZnodePanel::statusMessageChanged);
+    connect(m_actions, &views::SubtreeActions::aboutToCreate, this, [this](const std::string& path) {
         m_batchTarget = path;
         m_input.startMonitoring();
     });
-    connect(m_actions, &SubtreeActions::dataImported, this, [this](const std::string& bytes) {
+    connect(m_actions, &views::SubtreeActions::dataImported, this, [this](const std::string& bytes) {
         if (m_editor->path() == m_path) m_editor->editBytesWithConfirmation(bytes);
     });
-    connect(&m_dialogs, &PendingDialogTracker::succeeded, this, [this](const RequestDialog& dialog) {
-        const auto* access = qobject_cast<const AclDialog*>(&dialog);
+    connect(&m_dialogs, &views::PendingDialogTracker::succeeded, this, [this](const views::RequestDialog& dialog) {
+        const auto* access = qobject_cast<const views::AclDialog*>(&dialog);
         if (access && access->isRecursive()) m_actions->applyAclBelow(access->request().path, access->acl());
     });
 }
 
 QWidget* RemoteZnodePanel::createToolBar() {
     auto* bar = new QWidget(this);
-    QHBoxLayout* row = hbox(bar, NoMargins, {{m_pathEdit, 1}});
+    QHBoxLayout* row = ui::hbox(bar, ui::NoMargins, {{m_pathEdit, 1}});
     m_pathEdit->setPlaceholderText(tr("Znode path"));
     m_pathEdit->setAccessibleName(tr("Znode path"));
     m_search->setToolTip(tr("Search names or data in the selected subtree (Ctrl+Shift+F)"));
@@ -126,12 +127,13 @@ QWidget* RemoteZnodePanel::createToolBar() {
         button->setDefaultAction(action);
         row->addWidget(button);
     }
-    QToolButton* more = makeToolButton(u"attachMore"_s, tr("More"), tr("Copy, move, import and export znodes"), bar);
-    openMenuOnPress(*more);
+    QToolButton* more =
+        ui::makeToolButton(u"attachMore"_s, tr("More"), tr("Copy, move, import and export znodes"), bar);
+    ui::openMenuOnPress(*more);
     more->setMenu(new QMenu(more));
     more->menu()->addActions(m_actions->allActions());
     row->addWidget(more);
-    connect(m_search, &QAction::triggered, m_browser, &ZnodeBrowser::openSearch);
+    connect(m_search, &QAction::triggered, m_browser, &views::ZnodeBrowser::openSearch);
     connect(m_create, &QAction::triggered, this, &RemoteZnodePanel::showCreateDialog);
     connect(m_delete, &QAction::triggered, this, &RemoteZnodePanel::prepareDeletion);
     connect(m_pathEdit, &QLineEdit::returnPressed, this, [this] { goTo(m_pathEdit->text().trimmed().toStdString()); });
@@ -150,21 +152,21 @@ QWidget* RemoteZnodePanel::createTree() {
         setSearchRoot(m_path);
         m_browser->showTree();
     });
-    connect(m_browser, &ZnodeBrowser::resultSelected, this, [this](const std::string& path) {
+    connect(m_browser, &views::ZnodeBrowser::resultSelected, this, [this](const std::string& path) {
         m_editor->setSearchTerms(m_browser->dataSearchTerms());
         selectWithoutRow(path);
     });
     // Keep showing a deleted znode, so that the user's text remains visible.
-    connect(m_browser, &ZnodeBrowser::currentAboutToBeRemoved, this, [this] {
+    connect(m_browser, &views::ZnodeBrowser::currentAboutToBeRemoved, this, [this] {
         m_view->setCurrentIndex({});
         emit statusMessageChanged(tr("%1 was deleted.").arg(abbreviated(serverPath(m_path))));
     });
-    connect(m_browser, &ZnodeBrowser::findBarClosed, this, [this] {
+    connect(m_browser, &views::ZnodeBrowser::findBarClosed, this, [this] {
         m_browser->showTree();
         m_view->setFocus();
         if (!m_path.empty() && !m_view->currentIndex().isValid()) goTo(m_path);
     });
-    connect(&m_browser->model(), &ZnodeTreeModel::fetchFinished, this, &RemoteZnodePanel::continueNavigation);
+    connect(&m_browser->model(), &views::ZnodeTreeModel::fetchFinished, this, &RemoteZnodePanel::continueNavigation);
     return m_browser;
 }
 
@@ -177,14 +179,14 @@ QTabWidget* RemoteZnodePanel::createDetails() {
     details->addTab(m_data, tr("&Data"));
     details->addTab(m_stat, tr("St&at"));
     details->addTab(createAclPage(), tr("A&CL"));
-    connect(m_editor, &ZnodeEditor::saveRequested, this, &RemoteZnodePanel::save);
-    connect(m_editor, &ZnodeEditor::statusMessage, this, &RemoteZnodePanel::statusMessageChanged);
-    connect(m_editor, &ZnodeEditor::createRequested, this,
+    connect(m_editor, &views::ZnodeEditor::saveRequested, this, &RemoteZnodePanel::save);
+    connect(m_editor, &views::ZnodeEditor::statusMessage, this, &RemoteZnodePanel::statusMessageChanged);
+    connect(m_editor, &views::ZnodeEditor::createRequested, this,
             [this](const std::string& path, const std::string& bytes, const std::string& acl) {
-                write(createRequest(path, bytes, CreateMode::Persistent, 0, acl));
+                write(model::createRequest(path, bytes, model::CreateMode::Persistent, 0, acl));
             });
-    connect(m_stat, &StatView::sessionClicked, this, &RemoteZnodePanel::showSessionRequested);
-    connect(m_stat, &StatView::zxidClicked, this, [this] {
+    connect(m_stat, &views::StatView::sessionClicked, this, &RemoteZnodePanel::showSessionRequested);
+    connect(m_stat, &views::StatView::zxidClicked, this, [this] {
         emit statusMessageChanged(tr("Cannot jump to this zxid because the ensemble's history is not recorded."));
     });
     return details;
@@ -192,7 +194,7 @@ QTabWidget* RemoteZnodePanel::createDetails() {
 
 QWidget* RemoteZnodePanel::createAclPage() {
     auto* whole = new QWidget(this);
-    auto* scrolled = new StableScrollArea(whole);
+    auto* scrolled = new ui::StableScrollArea(whole);
     m_acl->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_acl->setAlignment(Qt::AlignTop);
     m_acl->setMargin(8);
@@ -200,7 +202,7 @@ QWidget* RemoteZnodePanel::createAclPage() {
     auto* button = new QToolButton(whole);
     button->setDefaultAction(m_changeAcl);
     connect(m_changeAcl, &QAction::triggered, this, &RemoteZnodePanel::showAclDialog);
-    vbox(whole, {{scrolled, 1}, button});
+    ui::vbox(whole, {{scrolled, 1}, button});
     return whole;
 }
 
@@ -249,11 +251,11 @@ void RemoteZnodePanel::loadSelected() {
 }
 
 void RemoteZnodePanel::onDataLoaded(const client::Response& response) {
-    const QString problem = failureReason(response);
+    const QString problem = client::failureReason(response);
     const bool isGone = response.error == tree::ErrorCode::NoNode;
     m_znode.reset();
     if (problem.isEmpty()) {
-        m_znode = znodeOf(response.stat);
+        m_znode = client::znodeOf(response.stat);
         m_znode->data = tree::Data(response.data);
     }
     const tree::Znode* znode = m_znode ? &*m_znode : nullptr;
@@ -272,8 +274,8 @@ void RemoteZnodePanel::onDataLoaded(const client::Response& response) {
 }
 
 void RemoteZnodePanel::onAclLoaded(const client::Response& response) {
-    const QString problem = failureReason(response);
-    m_withAcl = znodeWithAcl(response);
+    const QString problem = client::failureReason(response);
+    m_withAcl = client::znodeWithAcl(response);
     if (m_withAcl) m_editor->recordAcl(m_path, m_withAcl->acl);
     // Combine the earlier getData response, which contains no ACL, with the ACL from the getACL response.
     std::optional<tree::Znode> shown = m_znode;
@@ -318,7 +320,7 @@ void RemoteZnodePanel::continueNavigation() {
         if (!m_pathEdit->hasFocus()) m_pathEdit->setText(QString::fromStdString(m_path));
         return m_targetPath.clear();
     }
-    ZnodeTreeModel& model = m_browser->model();
+    views::ZnodeTreeModel& model = m_browser->model();
     std::string nearest = m_targetPath;
     while (!model.indexOf(nearest).isValid())
         nearest = tree::parentPath(nearest);
@@ -358,7 +360,8 @@ void RemoteZnodePanel::refresh() {
 }
 
 QString RemoteZnodePanel::unsavedChangesSummary() const {
-    return m_batch.appendRemainingWork(formatPathList(unionOfPaths(m_editor->exactUnsavedPaths(), m_dialogs.paths())));
+    return m_batch.appendRemainingWork(
+        views::formatPathList(views::unionOfPaths(m_editor->exactUnsavedPaths(), m_dialogs.paths())));
 }
 
 bool RemoteZnodePanel::hasUnsavedText(const std::string& path) const {
@@ -376,7 +379,7 @@ void RemoteZnodePanel::selectWithoutRow(const std::string& path) {
 void RemoteZnodePanel::updateUnsavedList() {
     std::vector<std::string> elsewhere = m_editor->unsavedPaths();
     if (m_editor->path() == m_path) std::erase(elsewhere, m_path);
-    m_unsaved->setPaths(unionOfPaths(std::move(elsewhere), m_dialogs.paths()));
+    m_unsaved->setPaths(views::unionOfPaths(std::move(elsewhere), m_dialogs.paths()));
 }
 
 QString RemoteZnodePanel::pendingReason() const {
@@ -390,11 +393,11 @@ QString RemoteZnodePanel::pendingReason() const {
 void RemoteZnodePanel::save(const std::string& path, const std::string& bytes, std::int32_t version, Zxid created) {
     const client::Request check{client::Verb::Exists, path};
     m_client.sendRequest(check, this, [this, path, bytes, version, created](const client::Response& response) {
-        QString problem = failureReason(response);
+        QString problem = client::failureReason(response);
         if (problem.isEmpty() && response.stat.czxid != created)
             problem = tr("the znode has since been deleted and recreated");
         if (!problem.isEmpty()) return finishSave(path, bytes, problem, true);
-        write(setRequest(path, bytes, version));
+        write(model::setRequest(path, bytes, version));
     });
 }
 
@@ -402,7 +405,7 @@ void RemoteZnodePanel::save(const std::string& path, const std::string& bytes, s
 void RemoteZnodePanel::write(const command::ClientRequest& request) {
     if (!m_changesAllowed) return finishSave(request.path, request.data, tr("changes are no longer allowed"), true);
     m_client.sendRequest(client::requestOf(request), this, [this, request](const client::Response& response) {
-        finishSave(request.path, request.data, failureReason(response, request), !response.connectionLoss);
+        finishSave(request.path, request.data, client::failureReason(response, request), !response.connectionLoss);
     });
 }
 
@@ -417,7 +420,7 @@ void RemoteZnodePanel::finishSave(const std::string& path, const std::string& by
 }
 
 void RemoteZnodePanel::showCreateDialog() {
-    auto* dialog = new CreateZnodeDialog(m_path.empty() ? "/" : m_path, this);
+    auto* dialog = new views::CreateZnodeDialog(m_path.empty() ? "/" : m_path, this);
     m_dialogs.track(dialog);
     dialog->open();
 }
@@ -431,35 +434,35 @@ void RemoteZnodePanel::prepareDeletion() {
     const auto subtree = std::make_shared<Subtree>();
     for (std::string ancestor = m_path; ancestor != "/";) {
         ancestor = tree::parentPath(ancestor);
-        subtree->znodes.add(ancestor, znodeOf(tree::Stat{}));
+        subtree->znodes.add(ancestor, client::znodeOf(tree::Stat{}));
     }
-    auto* walk = new SubtreeWalk(m_client, m_path, {}, this);
+    auto* walk = new client::SubtreeWalk(m_client, m_path, {}, this);
     auto* progress = new QProgressDialog(tr("Counting znodes..."), tr("Cancel"), 0, 0, this);
     // An indeterminate QProgressDialog does not appear automatically.
     QTimer::singleShot(500, progress, &QWidget::show);
     connect(walk, &QObject::destroyed, progress, &QObject::deleteLater);
     connect(progress, &QProgressDialog::canceled, walk, &QObject::deleteLater);
-    connect(walk, &ZnodeWalk::znodeVisited, progress,
+    connect(walk, &model::ZnodeWalk::znodeVisited, progress,
             [subtree, progress](const std::string& path, const tree::Znode& znode) {
                 subtree->znodes.add(path, znode);
                 progress->setLabelText(tr("Counting znodes: %1").arg(++subtree->count));
             });
-    connect(walk, &ZnodeWalk::finished, this, [this, walk, subtree, path = m_path](const QString& problem) {
+    connect(walk, &model::ZnodeWalk::finished, this, [this, walk, subtree, path = m_path](const QString& problem) {
         walk->deleteLater();
         if (!problem.isEmpty()) return emit statusMessageChanged(problem);
-        m_deletion.submit(subtree->count > LargeSubtreeZnodeCount, [path, subtree] {
-            return std::pair(path, planDeletion(std::move(subtree->znodes).build(Zxid{}).value(), {path}));
+        m_deletion.submit(subtree->count > model::LargeSubtreeZnodeCount, [path, subtree] {
+            return std::pair(path, model::planDeletion(std::move(subtree->znodes).build(Zxid{}).value(), {path}));
         });
     });
 }
 
 void RemoteZnodePanel::showDeleteDialog() {
-    std::pair<std::string, WritePlan> made = m_deletion.takeResult();
+    std::pair<std::string, model::WritePlan> made = m_deletion.takeResult();
     const std::string& path = made.first;
-    WritePlan& plan = made.second;
+    model::WritePlan& plan = made.second;
     if (!m_changesAllowed) return;
     if (plan.deleteCount == 0) return emit statusMessageChanged(tr("%1 cannot be deleted.").arg(serverPath(path)));
-    auto* dialog = new DeleteDialog({serverPath(path)}, plan, this);
+    auto* dialog = new views::DeleteDialog({serverPath(path)}, plan, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this, [this, path, requests = std::move(plan.requests)]() mutable {
         m_batch.start(tr("Deleting %1").arg(serverPath(path)), std::move(requests));
@@ -471,7 +474,7 @@ void RemoteZnodePanel::showDeleteDialog() {
 void RemoteZnodePanel::sendBatchRequest(const command::ClientRequest& request, const client::Request& exact) {
     m_client.sendRequest(exact, this, [this, request](const client::Response& response) {
         analysis::RequestOutcome out;
-        out.client = GuiClient::ClientName;
+        out.client = model::GuiClient::ClientName;
         out.request = request;
         out.isOutcomeKnown = !response.connectionLoss && !response.withdrawn;
         out.error = response.error;
@@ -480,30 +483,30 @@ void RemoteZnodePanel::sendBatchRequest(const command::ClientRequest& request, c
 }
 
 void RemoteZnodePanel::showAclDialog() {
-    auto* dialog = new AclDialog(m_path, *m_withAcl, m_client.identities(), this);
-    if (m_withAcl->childCount > 0 && !isReservedPath(m_path)) dialog->enableRecursiveOption(std::nullopt);
-    connect(dialog, &AclDialog::signInRequested, this, [this](const std::string& credentials) {
+    auto* dialog = new views::AclDialog(m_path, *m_withAcl, m_client.identities(), this);
+    if (m_withAcl->childCount > 0 && !model::isReservedPath(m_path)) dialog->enableRecursiveOption(std::nullopt);
+    connect(dialog, &views::AclDialog::signInRequested, this, [this](const std::string& credentials) {
         const QString both = QString::fromStdString(credentials);
         m_client.signIn(both.section(u':', 0, 0), both.section(u':', 1), this, [this](const QString& problem) {
             if (!problem.isEmpty()) emit statusMessageChanged(problem);
         });
     });
-    connect(dialog, &AclDialog::signOutRequested, this, [this] { m_client.signOut(); });
+    connect(dialog, &views::AclDialog::signOutRequested, this, [this] { m_client.signOut(); });
     m_dialogs.track(dialog);
     dialog->open();
 }
 
-void RemoteZnodePanel::submitDialog(const RequestDialog& dialog) {
+void RemoteZnodePanel::submitDialog(const views::RequestDialog& dialog) {
     const command::ClientRequest request = dialog.request();
     emit statusMessageChanged({});
     m_input.startMonitoring();
-    const QPointer access = qobject_cast<const AclDialog*>(&dialog);
+    const QPointer access = qobject_cast<const views::AclDialog*>(&dialog);
     if (!access) return send(request, std::nullopt);
     const client::Request check{client::Verb::GetAcl, request.path};
     m_client.sendRequest(check, this, [this, request, access](const client::Response& response) {
         if (!access) return;  // the user closed the dialog in the meantime
-        const std::optional<tree::Znode> current = znodeWithAcl(response);
-        const QString problem = current ? access->znodeMismatchError(&*current) : failureReason(response);
+        const std::optional<tree::Znode> current = client::znodeWithAcl(response);
+        const QString problem = current ? access->znodeMismatchError(&*current) : client::failureReason(response);
         if (problem.isEmpty()) {
             send(request, current);
         } else {
@@ -516,7 +519,7 @@ void RemoteZnodePanel::send(const command::ClientRequest& request, const std::op
     if (!m_changesAllowed) return reportFailure(request, tr("changes are no longer allowed"), true, current);
     m_client.sendRequest(client::requestOf(request), this, [this, request, current](const client::Response& response) {
         if (request.path == m_path) loadSelected();
-        const QString problem = failureReason(response, request);
+        const QString problem = client::failureReason(response, request);
         if (!problem.isEmpty()) return reportFailure(request, problem, !response.connectionLoss, current);
         m_dialogs.handleResponse(request, {});
         if (request.verb != command::ClientVerb::Create)
@@ -533,6 +536,6 @@ void RemoteZnodePanel::reportFailure(const command::ClientRequest& request, cons
     emit statusMessageChanged(text.arg(serverPath(request.path), problem));
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_remote_znodes.cpp"

@@ -20,21 +20,27 @@ class QStackedWidget;
 class QTabWidget;
 class QTreeView;
 
-namespace qs::app {
+namespace qs::ui {
+class WrappedLabel;
+}
 
-class ClientZnodeSource;
+namespace qs::views {
 class StatView;
 class SubtreeActions;
 class UnsavedPathsLabel;
-class WrappedLabel;
 class ZnodeBrowser;
 class ZnodeEditor;
+}  // namespace qs::views
+
+namespace qs::workspaces {
+
+class ClientZnodeSource;
 
 class RemoteZnodePanel : public QWidget {
     Q_OBJECT
 public:
     /// `chroot` is the client's chroot. Paths shown to the user include it.
-    RemoteZnodePanel(RemoteClient& client, const std::string& chroot, QWidget* parent = nullptr);
+    RemoteZnodePanel(client::RemoteClient& client, const std::string& chroot, QWidget* parent = nullptr);
 
     void setChangesAllowed(bool allowed);
     /// Selects a znode by its server-side path, which includes the chroot.
@@ -79,7 +85,7 @@ private:
     void showDeleteDialog();
     void showAclDialog();
     /// Sends a dialog's request and reports the result. Before an ACL is changed, the current ACL is read.
-    void submitDialog(const RequestDialog& dialog);
+    void submitDialog(const views::RequestDialog& dialog);
     /// Sends the request to the server. `current` is the target znode with its current ACL, or nullopt if the request
     /// creates a znode.
     void send(const command::ClientRequest& request, const std::optional<tree::Znode>& current);
@@ -88,28 +94,28 @@ private:
     void sendBatchRequest(const command::ClientRequest& request, const client::Request& exact);
     QString serverPath(const std::string& path) const;
 
-    RemoteClient& m_client;
+    client::RemoteClient& m_client;
     const std::string m_chroot;
     ClientZnodeSource* m_source;
-    WriteBatch m_batch;  ///< The batch of requests that deletes, copies or imports a subtree.
+    views::WriteBatch m_batch;  ///< The batch of requests that deletes, copies or imports a subtree.
     QLineEdit* m_pathEdit;
     QTreeView* m_view;
-    ZnodeBrowser* m_browser;
-    UnsavedPathsLabel* m_unsaved;  ///< Lists unsaved znodes other than the visible one.
+    views::ZnodeBrowser* m_browser;
+    views::UnsavedPathsLabel* m_unsaved;  ///< Lists unsaved znodes other than the visible one.
     /// The root of the subtree to delete and the planned delete requests, computed asynchronously.
-    LatestAsyncResult<std::pair<std::string, WritePlan>> m_deletion{[this] { showDeleteDialog(); }};
-    PendingDialogTracker m_dialogs{*this};
-    InputMonitor m_input{*this};  ///< Detects user input while a navigation or create request is pending.
-    QStackedWidget* m_data;       ///< Shows the editor, or a placeholder that explains why there is nothing to edit.
+    views::LatestAsyncResult<std::pair<std::string, model::WritePlan>> m_deletion{[this] { showDeleteDialog(); }};
+    views::PendingDialogTracker m_dialogs{*this};
+    views::InputMonitor m_input{*this};  ///< Detects user input while a navigation or create request is pending.
+    QStackedWidget* m_data;  ///< Shows the editor, or a placeholder that explains why there is nothing to edit.
     QLabel* m_placeholder;
-    ZnodeEditor* m_editor;
-    StatView* m_stat;
-    WrappedLabel* m_acl;
+    views::ZnodeEditor* m_editor;
+    views::StatView* m_stat;
+    ui::WrappedLabel* m_acl;
     QAction* m_search;
     QAction* m_create;
     QAction* m_delete;
     QAction* m_changeAcl;
-    SubtreeActions* m_actions;
+    views::SubtreeActions* m_actions;
     bool m_changesAllowed = false;
     std::string m_path;                  ///< The selected znode, or empty if there is none.
     std::optional<tree::Znode> m_znode;  ///< The most recently read state of the selected znode.
@@ -119,4 +125,4 @@ private:
     std::string m_targetPath;   ///< The znode to select once its ancestors have been listed.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -8,7 +8,7 @@
 #include "app/views/history/charts/plot_view.h"
 #include "app/views/history/charts/time_chart.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -19,16 +19,16 @@ ServerCharts::ServerCharts(const QStringList& names, QWidget* parent)
     auto* grid = new QGridLayout(this);
     grid->setSpacing(12);
     for (int i = 0; i < MetricCount; ++i) {
-        auto* chart = new TimeChart(chartDescriptors()[static_cast<std::size_t>(i)], this);
-        chart->plot().control(m_window, [this] { return fromSeconds(m_now); });
-        connect(&chart->plot(), &PlotView::windowMoved, this, &ServerCharts::draw);
+        auto* chart = new views::TimeChart(chartDescriptors()[static_cast<std::size_t>(i)], this);
+        chart->plot().control(m_window, [this] { return views::fromSeconds(m_now); });
+        connect(&chart->plot(), &views::PlotView::windowMoved, this, &ServerCharts::draw);
         grid->addWidget(chart, i / 2, i % 2);
         m_charts[static_cast<std::size_t>(i)] = chart;
     }
-    onEvent(this, QEvent::Show, [this] { draw(); });
+    ui::onEvent(this, QEvent::Show, [this] { draw(); });
 }
 
-std::array<ChartDescriptor, ServerCharts::MetricCount> ServerCharts::chartDescriptors() {
+std::array<views::ChartDescriptor, ServerCharts::MetricCount> ServerCharts::chartDescriptors() {
     const QString empty = tr("Each server is polled every five seconds.");
     const QString latency =
         tr("Mean server-side request latency between two polls. The curve has a gap where the server handled too few "
@@ -41,15 +41,15 @@ std::array<ChartDescriptor, ServerCharts::MetricCount> ServerCharts::chartDescri
              {u"serverZnodes"_s, tr("Znodes"), {}, tr("Number of znodes on each server."), empty, true}}};
 }
 
-void ServerCharts::addSample(int server, const std::optional<ServerReport>& report) {
+void ServerCharts::addSample(int server, const std::optional<client::ServerReport>& report) {
     addSample(server, report, static_cast<double>(m_elapsed.elapsed()) / 1000);
 }
 
-void ServerCharts::addSample(int server, const std::optional<ServerReport>& report, double second) {
+void ServerCharts::addSample(int server, const std::optional<client::ServerReport>& report, double second) {
     std::vector<Sample>& series = m_samples[static_cast<std::size_t>(server)];
     Sample now{second, report, {}};
     if (report && !series.empty() && series.back().report)
-        now.latencyMs = meanLatencyMsBetween(*series.back().report, *report);
+        now.latencyMs = client::meanLatencyMsBetween(*series.back().report, *report);
     series.push_back(now);
     std::erase_if(series, [second](const Sample& sample) { return sample.elapsedSeconds < second - RetentionSeconds; });
     m_now = second;
@@ -63,12 +63,12 @@ std::optional<double> ServerCharts::valueOf(const Sample& sample, Metric metric)
     return static_cast<double>(sample.report->znodeCount);
 }
 
-ChartContent ServerCharts::contentOf(Metric metric) const {
-    ChartContent out;
+views::ChartContent ServerCharts::contentOf(Metric metric) const {
+    views::ChartContent out;
     for (std::size_t server = 0; server < m_samples.size(); ++server) {
         const QString& name = m_names[static_cast<qsizetype>(server)];
         const int number = static_cast<int>(server) + 1;
-        Curve curve{name, QString::number(number), {CurveStyle::Kind::Node, number}, {}};
+        views::Curve curve{name, QString::number(number), {views::CurveStyle::Kind::Node, number}, {}};
         bool isGap = false;
         for (const Sample& sample : m_samples[server]) {
             const std::optional<double> value = valueOf(sample, metric);
@@ -91,8 +91,8 @@ ChartContent ServerCharts::contentOf(Metric metric) const {
 // --- Drawing -------------------------------------------------------------------------------------------------------
 
 void ServerCharts::draw() {
-    TimeSpan span = m_window.span(fromSeconds(m_now));
-    span.from = std::max(span.from, fromSeconds(m_now - RetentionSeconds));
+    views::TimeSpan span = m_window.span(views::fromSeconds(m_now));
+    span.from = std::max(span.from, views::fromSeconds(m_now - RetentionSeconds));
     for (int i = 0; i < MetricCount; ++i)
         m_charts[static_cast<std::size_t>(i)]->setContent(contentOf(static_cast<Metric>(i)), {}, span);
     for (std::size_t i = 0; i < m_charts.size(); i += 2) {
@@ -102,6 +102,6 @@ void ServerCharts::draw() {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_server_charts.cpp"

@@ -12,9 +12,11 @@
 #include "app/views/history/charts/chart_content.h"
 #include "app/views/history/charts/time_window.h"
 
-namespace qs::app {
-
+namespace qs::views {
 class TimeChart;
+}
+
+namespace qs::workspaces {
 
 class ServerCharts : public QWidget {
     Q_OBJECT
@@ -27,29 +29,29 @@ public:
 
     /// Adds a sample at the current time. A `report` of nullopt means that the server did not respond, which leaves a
     /// gap in that server's curves.
-    void addSample(int server, const std::optional<ServerReport>& report);
+    void addSample(int server, const std::optional<client::ServerReport>& report);
     /// Adds a sample at the given number of seconds since the window was opened. Times must be ascending.
-    void addSample(int server, const std::optional<ServerReport>& report, double second);
+    void addSample(int server, const std::optional<client::ServerReport>& report, double second);
 
 private:
     enum Metric { Latency, Connections, Outstanding, Znodes, MetricCount };
     struct Sample {
         double elapsedSeconds = 0;
-        std::optional<ServerReport> report;
+        std::optional<client::ServerReport> report;
         std::optional<double> latencyMs;  ///< Mean latency since the previous sample, or nullopt if unknown.
     };
 
-    static std::array<ChartDescriptor, MetricCount> chartDescriptors();
+    static std::array<views::ChartDescriptor, MetricCount> chartDescriptors();
     static std::optional<double> valueOf(const Sample& sample, Metric metric);
-    ChartContent contentOf(Metric metric) const;
+    views::ChartContent contentOf(Metric metric) const;
     void draw();
 
     const QStringList m_names;
     QElapsedTimer m_elapsed;
     double m_now = 0;                            ///< Time of the latest sample.
     std::vector<std::vector<Sample>> m_samples;  ///< Per server, oldest first.
-    TimeWindow m_window;
-    std::array<TimeChart*, MetricCount> m_charts{};
+    views::TimeWindow m_window;
+    std::array<views::TimeChart*, MetricCount> m_charts{};
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -7,7 +7,7 @@
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -16,10 +16,10 @@ constexpr int ServerPollMs = 5000;
 }  // namespace
 
 ServerTableModel::ServerTableModel(const std::vector<client::ServerAddress>& servers,
-                                   const std::optional<TlsOptions>& tls, QObject* parent)
-    : TableModel({tr("Server"), tr("Role"), tr("Last zxid"), tr("Lag"), tr("Latency"), tr("Connections"),
-                  tr("Outstanding"), tr("Znodes"), tr("Version")},
-                 parent),
+                                   const std::optional<net::TlsOptions>& tls, QObject* parent)
+    : ui::TableModel({tr("Server"), tr("Role"), tr("Last zxid"), tr("Lag"), tr("Latency"), tr("Connections"),
+                      tr("Outstanding"), tr("Znodes"), tr("Version")},
+                     parent),
       m_tls(tls) {
     for (const client::ServerAddress& server : servers)
         m_rows.push_back({server});
@@ -36,23 +36,24 @@ void ServerTableModel::pollAll() {
 void ServerTableModel::poll(std::size_t row) {
     Row& entry = m_rows[row];
     entry.isPolling = true;
-    sendFourLetterWord({QString::fromStdString(entry.address.host), entry.address.port}, m_tls, "srvr",
-                       MaxSrvrResponseBytes, this, [this, row](const QByteArray& response, const QString& problem) {
-                           m_rows[row].isPolling = false;
-                           onResponse(row, response, problem);
-                       });
+    client::sendFourLetterWord({QString::fromStdString(entry.address.host), entry.address.port}, m_tls, "srvr",
+                               client::MaxSrvrResponseBytes, this,
+                               [this, row](const QByteArray& response, const QString& problem) {
+                                   m_rows[row].isPolling = false;
+                                   onResponse(row, response, problem);
+                               });
 }
 
 void ServerTableModel::onResponse(std::size_t row, const QByteArray& response, const QString& why) {
     Row& entry = m_rows[row];
-    entry.report = parseServerReport(response);
+    entry.report = client::parseServerReport(response);
     entry.errorSummary.clear();
     entry.errorDetails = response.isEmpty() ? why : QString::fromUtf8(response).trimmed();
     if (entry.report) {
         entry.errorDetails.clear();
     } else if (response.isEmpty()) {
         entry.errorSummary = tr("unreachable");
-    } else if (isWhitelistRejection(response)) {
+    } else if (client::isWhitelistRejection(response)) {
         entry.errorSummary = tr("srvr not allowed");
         entry.errorDetails = tr("Add this line to the server's zoo.cfg: 4lw.commands.whitelist=srvr");
     } else {
@@ -81,18 +82,18 @@ QVariant ServerTableModel::data(const QModelIndex& index, int role) const {
     return row.errorSummary.isEmpty() ? tr("querying...") : row.errorSummary;
 }
 
-QString ServerTableModel::cellText(const ServerReport& report, int column) const {
+QString ServerTableModel::cellText(const client::ServerReport& report, int column) const {
     const QLocale locale;
     switch (column) {
         case Role:
             return report.mode;
         case Zxid:
-            return toQString(report.zxid);
+            return model::toQString(report.zxid);
         case Lag: {
             const int leader = leaderRow();
             if (report.mode == u"leader" || report.mode == u"standalone") return QString(QChar(0x2013));
             const auto lag =
-                leader < 0 || report.mode == u"read-only" ? std::nullopt : lagBehind(*reportAt(leader), report);
+                leader < 0 || report.mode == u"read-only" ? std::nullopt : client::lagBehind(*reportAt(leader), report);
             return lag ? locale.toString(*lag) : tr("unknown", "lag");
         }
         case Latency:
@@ -109,6 +110,6 @@ QString ServerTableModel::cellText(const ServerReport& report, int column) const
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_server_table.cpp"

@@ -10,7 +10,7 @@
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -21,10 +21,10 @@ constexpr int AdminTimeoutMs = 4000;
 }  // namespace
 
 SessionTableModel::SessionTableModel(const std::vector<client::ServerAddress>& servers,
-                                     const std::optional<TlsOptions>& tls, QObject* parent)
-    : TableModel({tr("Client"), tr("Server"), tr("Session"), tr("Ephemerals"), tr("Requests"), tr("Last request"),
-                  tr("Latency")},
-                 parent),
+                                     const std::optional<net::TlsOptions>& tls, QObject* parent)
+    : ui::TableModel({tr("Client"), tr("Server"), tr("Session"), tr("Ephemerals"), tr("Requests"), tr("Last request"),
+                      tr("Latency")},
+                     parent),
       m_tls(tls) {
     for (const client::ServerAddress& server : servers)
         m_servers.push_back({server});
@@ -32,7 +32,7 @@ SessionTableModel::SessionTableModel(const std::vector<client::ServerAddress>& s
 
 // --- Queries ---
 
-ServerEndpoint SessionTableModel::endpointOf(std::size_t server) const {
+net::ServerEndpoint SessionTableModel::endpointOf(std::size_t server) const {
     const client::ServerAddress& address = m_servers[server].address;
     return {QString::fromStdString(address.host), address.port};
 }
@@ -48,30 +48,31 @@ void SessionTableModel::poll() {
 
 /// Records only size limit errors, because the server table already shows all other errors.
 void SessionTableModel::recordError(std::size_t server, const QString& problem) {
-    if (problem != responseTooLargeMessage(MaxListingResponseBytes)) return;
+    if (problem != client::responseTooLargeMessage(client::MaxListingResponseBytes)) return;
     m_limitError = tr("%1: %2. This list is incomplete.").arg(nameOf(m_servers[server].address), problem);
 }
 
 void SessionTableModel::queryFourLetterWords(std::size_t server) {
-    sendFourLetterWord(endpointOf(server), m_tls, "cons", MaxListingResponseBytes, this,
-                       [this, server](const QByteArray& response, const QString& problem) {
-                           recordError(server, problem);
-                           m_servers[server].clients = parseConnections(response);
-                           m_servers[server].isRestricted = isWhitelistRejection(response);
-                           if (m_servers[server].isRestricted) return queryAdminServer(server);
-                           if (response.isEmpty() || m_hasOwners) return finishServer();
-                           m_hasOwners = true;
-                           sendFourLetterWord(endpointOf(server), m_tls, "dump", MaxListingResponseBytes, this,
-                                              [this, server](const QByteArray& dump, const QString& dumpProblem) {
-                                                  recordError(server, dumpProblem);
-                                                  if (dump.isEmpty() || isWhitelistRejection(dump)) {
-                                                      m_hasOwners = false;
-                                                  } else {
-                                                      m_owners = parseEphemerals(dump);
-                                                  }
-                                                  finishServer();
-                                              });
-                       });
+    client::sendFourLetterWord(endpointOf(server), m_tls, "cons", client::MaxListingResponseBytes, this,
+                               [this, server](const QByteArray& response, const QString& problem) {
+                                   recordError(server, problem);
+                                   m_servers[server].clients = client::parseConnections(response);
+                                   m_servers[server].isRestricted = client::isWhitelistRejection(response);
+                                   if (m_servers[server].isRestricted) return queryAdminServer(server);
+                                   if (response.isEmpty() || m_hasOwners) return finishServer();
+                                   m_hasOwners = true;
+                                   client::sendFourLetterWord(
+                                       endpointOf(server), m_tls, "dump", client::MaxListingResponseBytes, this,
+                                       [this, server](const QByteArray& dump, const QString& dumpProblem) {
+                                           recordError(server, dumpProblem);
+                                           if (dump.isEmpty() || client::isWhitelistRejection(dump)) {
+                                               m_hasOwners = false;
+                                           } else {
+                                               m_owners = client::parseEphemerals(dump);
+                                           }
+                                           finishServer();
+                                       });
+                               });
 }
 
 /// Queries a server's AdminServer on the default port. Skips servers that share a host, because the port could belong
@@ -81,13 +82,13 @@ void SessionTableModel::queryAdminServer(std::size_t server) {
     const auto sharesHost = [&host](const ServerEntry& other) { return other.address.host == host; };
     if (std::ranges::count_if(m_servers, sharesHost) > 1) return finishServer();
     queryAdminServer(server, u"connections"_s, [this, server](const QByteArray& response) {
-        const auto clients = parseAdminConnections(response);
+        const auto clients = client::parseAdminConnections(response);
         if (!clients) return finishServer();
         m_servers[server].isRestricted = false;
         m_servers[server].clients = *clients;
         if (std::exchange(m_hasOwners, true)) return finishServer();
         queryAdminServer(server, u"dump"_s, [this](const QByteArray& dump) {
-            const auto owners = parseAdminEphemerals(dump);
+            const auto owners = client::parseAdminEphemerals(dump);
             m_hasOwners = owners.has_value();
             if (owners) m_owners = *owners;
             finishServer();
@@ -107,10 +108,10 @@ void SessionTableModel::queryAdminServer(std::size_t server, const QString& comm
     request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
     request.setRawHeader("Accept-Encoding", "identity");  // Turns off automatic decompression.
     QNetworkReply* reply = m_network.get(request);
-    reply->setReadBufferSize(MaxListingResponseBytes + 1);
+    reply->setReadBufferSize(client::MaxListingResponseBytes + 1);
     connect(reply, &QNetworkReply::readyRead, this, [this, server, reply] {
-        if (reply->bytesAvailable() <= MaxListingResponseBytes) return;
-        recordError(server, responseTooLargeMessage(MaxListingResponseBytes));
+        if (reply->bytesAvailable() <= client::MaxListingResponseBytes) return;
+        recordError(server, client::responseTooLargeMessage(client::MaxListingResponseBytes));
         reply->abort();
     });
     connect(reply, &QNetworkReply::finished, this, [reply, then] {
@@ -125,9 +126,9 @@ void SessionTableModel::finishServer() {
     if (!m_hasOwners) m_owners.clear();
     beginResetModel();
     m_rows.clear();
-    EphemeralsBySession others = m_owners;
+    client::EphemeralsBySession others = m_owners;
     for (const ServerEntry& server : m_servers) {
-        for (const ConnectedClient& client : server.clients) {
+        for (const client::ConnectedClient& client : server.clients) {
             m_rows.push_back({client, nameOf(server.address)});
             others.erase(client.session);
         }
@@ -169,8 +170,8 @@ QVariant SessionTableModel::data(const QModelIndex& index, int role) const {
 
 QString SessionTableModel::cellText(const Row& row, int column) const {
     const QLocale locale;
-    const ConnectedClient& client = row.client;
-    if (column == Session) return toQString(client.session);
+    const client::ConnectedClient& client = row.client;
+    if (column == Session) return model::toQString(client.session);
     if (column == Ephemerals) return locale.toString(ephemeralsOf(client.session).size());
     if (row.serverName.isEmpty()) return column == Client ? tr("unknown") : QString();
     switch (column) {
@@ -187,6 +188,6 @@ QString SessionTableModel::cellText(const Row& row, int column) const {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_session_table.cpp"

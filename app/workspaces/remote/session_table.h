@@ -11,15 +11,15 @@
 #include "app/ui/widgets/table_model.h"
 #include "engine/client/session/connect_string.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
-class SessionTableModel : public TableModel {
+class SessionTableModel : public ui::TableModel {
     Q_OBJECT
 public:
     enum Column { Client, Server, Session, Ephemerals, Requests, LastRequest, Latency };
     static constexpr int AdminPort = 8080;  ///< ZooKeeper's default.
 
-    SessionTableModel(const std::vector<client::ServerAddress>& servers, const std::optional<TlsOptions>& tls,
+    SessionTableModel(const std::vector<client::ServerAddress>& servers, const std::optional<net::TlsOptions>& tls,
                       QObject* parent = nullptr);
 
     /// Polls all servers, unless a poll is already in progress.
@@ -48,15 +48,15 @@ private:
     struct ServerEntry {
         client::ServerAddress address;
         bool isRestricted = false;  ///< True if the server does not allow session queries.
-        QList<ConnectedClient> clients = {};
+        QList<client::ConnectedClient> clients = {};
     };
     struct Row {
-        ConnectedClient client;
+        client::ConnectedClient client;
         /// The server that the session is connected to, or empty if no server reports a connection.
         QString serverName;
     };
 
-    ServerEndpoint endpointOf(std::size_t server) const;
+    net::ServerEndpoint endpointOf(std::size_t server) const;
     void recordError(std::size_t server, const QString& problem);
     void queryFourLetterWords(std::size_t server);
     void queryAdminServer(std::size_t server);
@@ -66,15 +66,15 @@ private:
     QString cellText(const Row& row, int column) const;
 
     std::vector<ServerEntry> m_servers;
-    const std::optional<TlsOptions> m_tls;
+    const std::optional<net::TlsOptions> m_tls;
     QNetworkAccessManager m_network;
     int m_pendingServers = 0;  ///< Number of servers with queries in flight.
     /// True once the owners of ephemeral znodes have been requested or received in the current poll.
     bool m_hasOwners = false;
-    EphemeralsBySession m_owners;
+    client::EphemeralsBySession m_owners;
     QString m_limitError;
     SessionId m_ownSession;
     std::vector<Row> m_rows;  ///< Sorted by session.
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -4,7 +4,7 @@
 #include "app/workspaces/start/ensemble_form_result.h"
 #include "app/workspaces/start/form_page.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class ApStoreFields {
     Q_DECLARE_TR_FUNCTIONS(ApStoreFields)
@@ -26,4 +26,4 @@ private:
     DurationSpinBox* m_grace;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -8,7 +8,7 @@
 #include "app/net/port_block.h"
 #include "engine/base/io/trusted_path.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -17,7 +17,7 @@ Result<void> exportServerConfigs(const QString& folder, const EnsembleOptions& o
         return Error{folder.toStdString(), "the folder is not empty"};
     QS_TRY(io::checkTrustedPath(nativePath(QDir(folder).absolutePath())));
     const simulator::SimulatorConfig& config = options.simulatorConfig;
-    ServerFilesConfig plan{config.membership()};
+    cluster::ServerFilesConfig plan{config.membership()};
     plan.protocol = config.protocol;
     plan.limits.tick = std::max(config.tickTime, VirtualTime::ofMs(1));
     plan.limits.initLimit = config.initLimit;
@@ -33,7 +33,7 @@ Result<void> exportServerConfigs(const QString& folder, const EnsembleOptions& o
         plan.ports.push_back(
             {static_cast<quint16>(first + i), static_cast<quint16>(quorum), static_cast<quint16>(quorum + 1)});
     }
-    return writeServerFiles(folder, plan);
+    return cluster::writeServerFiles(folder, plan);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -4,7 +4,7 @@
 #include <QStyleOptionSpinBox>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::workspaces {
 
 VirtualTime nextDurationStep(VirtualTime from, bool up) {
     std::int64_t last = 0;
@@ -57,6 +57,6 @@ QSize DurationSpinBox::sizeHint() const {
     return style()->sizeFromContents(QStyle::CT_SpinBox, &option, content, this);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_duration_spin_box.cpp"

@@ -14,7 +14,7 @@
 #include "engine/base/platform/platform.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -65,10 +65,10 @@ ProtocolVariant variantWith(bool hasPreVote, bool hasCheckQuorum) {
 
 EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
     : QWidget(parent),
-      m_protocol(new SegmentedControl(this)),
-      m_sizeLabel(new Label(this)),
-      m_size(named(new QSpinBox(this), u"newVoters"_s)),
-      m_more(makeToolButton(u"newMore"_s, tr("Show &more settings"), {}, this)),
+      m_protocol(new ui::SegmentedControl(this)),
+      m_sizeLabel(new ui::Label(this)),
+      m_size(ui::named(new QSpinBox(this), u"newVoters"_s)),
+      m_more(ui::makeToolButton(u"newMore"_s, tr("Show &more settings"), {}, this)),
       m_page(new FormPage(this)),
       m_simulator(*m_page),
       m_observers(
@@ -165,19 +165,19 @@ EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
     m_sizeLabel->setMinimumWidth(5 * fontMetrics().height());  // The fields must not move when the label changes.
     m_more->setCheckable(true);
     m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_more->setIcon(lineIcon(Icon::DropDown));
+    m_more->setIcon(ui::lineIcon(ui::Icon::DropDown));
     auto* basics = new QFormLayout;
     basics->addRow(tr("Protocol"), m_protocol);
-    basics->addRow(m_sizeLabel, hbox({m_size, Spacer{1}, m_more}));
+    basics->addRow(m_sizeLabel, ui::hbox({m_size, ui::Spacer{1}, m_more}));
     auto* inside = new QWidget;
-    vbox(inside, {0, 8, 4, 0}, {{m_page, 1}, footer});
-    auto* details = new StableScrollArea(this);
+    ui::vbox(inside, {0, 8, 4, 0}, {{m_page, 1}, footer});
+    auto* details = new ui::StableScrollArea(this);
     details->setWidget(inside);
     details->hide();
-    vbox(this, NoMargins, {basics, {details, 1}});
+    ui::vbox(this, ui::NoMargins, {basics, {details, 1}});
     connect(m_more, &QToolButton::toggled, details, &QWidget::setVisible);
     connect(m_more, &QToolButton::toggled, this, &EnsembleForm::unfolded);
-    connect(m_protocol, &SegmentedControl::activated, this, &EnsembleForm::showProtocol);
+    connect(m_protocol, &ui::SegmentedControl::activated, this, &EnsembleForm::showProtocol);
     connect(m_size, &QSpinBox::valueChanged, this, &EnsembleForm::changed);
     connect(m_page, &FormPage::changed, this, &EnsembleForm::changed);
     setOptions({});
@@ -267,9 +267,9 @@ void EnsembleForm::readLeaderOptionsInto(EnsembleFormResult& out) const {
     readList(*m_weights, scenario::parseWeights, simulator.weights, out);
     readList(*m_groups, scenario::parseGroups, simulator.groups, out);
     const Text membershipError = simulator.membership().validate();
-    if (!membershipError.empty()) out.setError(tr("Weights and groups: %1.").arg(translated(membershipError)));
+    if (!membershipError.empty()) out.setError(tr("Weights and groups: %1.").arg(model::translated(membershipError)));
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_ensemble_form.cpp"

@@ -12,7 +12,7 @@
 #include "app/workspaces/start/protocol_choices.h"
 #include "app/workspaces/start/simulator_fields.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class EnsembleForm : public QWidget {
     Q_OBJECT
@@ -36,8 +36,8 @@ private:
     void readLeaderOptionsInto(EnsembleFormResult& out) const;
 
     const QList<ProtocolChoice> m_choices = protocolChoices();
-    SegmentedControl* m_protocol;
-    Label* m_sizeLabel;
+    ui::SegmentedControl* m_protocol;
+    ui::Label* m_sizeLabel;
     QSpinBox* m_size;
     QToolButton* m_more;
     FormPage* m_page;
@@ -61,4 +61,4 @@ private:
     ApStoreFields m_store;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -9,7 +9,7 @@
 #include "app/workspaces/start/ensemble_options.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 struct EnsembleFormResult {
     Q_DECLARE_TR_FUNCTIONS(EnsembleFormResult)
@@ -41,4 +41,4 @@ public:
     }
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

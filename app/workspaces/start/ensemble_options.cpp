@@ -4,7 +4,7 @@
 
 #include "engine/simulation/scenario/ensemble_line.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -12,7 +12,7 @@ QString scenarioEnsembleLine(const EnsembleOptions& options) {
     return QString::fromStdString(scenario::formatEnsembleLine(options.simulatorConfig));
 }
 
-std::optional<QString> shellCommand(const EnsembleOptions& options) {
+std::optional<QString> commandLineOf(const EnsembleOptions& options) {
     simulator::SimulatorConfig expressible;
     const Protocol protocol = options.simulatorConfig.protocol;
     if (traitsOf(protocol).hasLeader) expressible.protocol = protocol;
@@ -49,4 +49,4 @@ void saveEnsembleOptions(QSettings& settings, const EnsembleOptions& options) {
     settings.setValue(u"newEnsemble/paused"_s, options.startsPaused);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -9,7 +9,7 @@
 
 class QSettings;
 
-namespace qs::app {
+namespace qs::workspaces {
 
 struct EnsembleOptions {
     simulator::SimulatorConfig simulatorConfig;
@@ -21,11 +21,11 @@ struct EnsembleOptions {
 QString scenarioEnsembleLine(const EnsembleOptions& options);
 /// Returns the shell command that starts an ensemble with these settings, or nullopt if the command-line options cannot
 /// express them.
-std::optional<QString> shellCommand(const EnsembleOptions& options);
+std::optional<QString> commandLineOf(const EnsembleOptions& options);
 
 /// Returns the settings stored by saveEnsembleOptions(), or the defaults. The port number is not stored, so clientPort
 /// is the default port, or 0 if external clients were disabled.
 EnsembleOptions loadEnsembleOptions(const QSettings& settings);
 void saveEnsembleOptions(QSettings& settings, const EnsembleOptions& options);
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

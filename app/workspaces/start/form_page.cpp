@@ -9,7 +9,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -22,9 +22,9 @@ void applySpec(QWidget& field, const FormPage::FieldSpec& spec) {
 }  // namespace
 
 FormPage::FormPage(QWidget* parent) : QWidget(parent), m_columns{new QFormLayout, new QFormLayout} {
-    auto* columns = hbox({{m_columns[Left], 1}, {m_columns[Right], 1}});
+    auto* columns = ui::hbox({{m_columns[Left], 1}, {m_columns[Right], 1}});
     columns->setSpacing(fontMetrics().height());
-    vbox(this, NoMargins, {columns, Spacer{1}});
+    ui::vbox(this, ui::NoMargins, {columns, ui::Spacer{1}});
     for (QFormLayout* column : m_columns)
         column->setVerticalSpacing(4);
 }
@@ -64,9 +64,9 @@ QLineEdit* FormPage::addLineEdit(Column column, const FieldSpec& spec, const QSt
     line->setPlaceholderText(hint);
     applySpec(*line, spec);
     connect(line, &QLineEdit::textChanged, this, &FormPage::changed);
-    QHBoxLayout* row = hbox({{line, 1}});
+    QHBoxLayout* row = ui::hbox({{line, 1}});
     if (button) row->addWidget(button);
-    auto* label = new Label(spec.label, this);
+    auto* label = new ui::Label(spec.label, this);
     label->setBuddy(line);
     m_columns[column]->addRow(label, row);
     m_specs[column] << spec;
@@ -118,6 +118,6 @@ void FormPage::showFieldsOf(const ProtocolTraits& protocol) {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_form_page.cpp"

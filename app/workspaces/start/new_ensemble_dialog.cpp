@@ -11,7 +11,7 @@
 #include "app/ui/widgets/window_placement.h"
 #include "app/workspaces/start/ensemble_form.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -23,20 +23,20 @@ constexpr int UnfoldedHeight = 590;
 }  // namespace
 
 NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* parent)
-    : QDialog(parent), m_problem(named(wrappingLabel(this), u"newProblem"_s)) {
+    : QDialog(parent), m_problem(ui::named(ui::wrappingLabel(this), u"newProblem"_s)) {
     setWindowTitle(tr("New ensemble"));
 
-    QDialogButtonBox* buttons = makeDialogButtons(this);
+    QDialogButtonBox* buttons = ui::makeDialogButtons(this);
     const QPushButton* restore = buttons->addButton(QDialogButtonBox::RestoreDefaults);
-    m_start = named(buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole), u"newStart"_s);
+    m_start = ui::named(buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole), u"newStart"_s);
     m_start->setDefault(true);
     auto* texts = new QFormLayout;
     m_form = new EnsembleForm(texts, this);
     m_scenario = addText(*texts, tr("Scenario line"), u"newScenarioLine"_s);
     m_command = addText(*texts, tr("Command"), u"newCommandLine"_s);
     m_command->setPlaceholderText(tr("use a scenario file that starts with the line above"));
-    vbox(this, {{m_form, 1}, m_problem, buttons})->addStrut(scaled(FormWidth));
-    const int unfoldedHeight = std::min(scaled(UnfoldedHeight), maxSizeOnScreen(*this).height());
+    ui::vbox(this, {{m_form, 1}, m_problem, buttons})->addStrut(ui::scaled(FormWidth));
+    const int unfoldedHeight = std::min(ui::scaled(UnfoldedHeight), ui::maxSizeOnScreen(*this).height());
     connect(m_form, &EnsembleForm::unfolded, this, [this, unfoldedHeight](bool isUnfolded) {
         m_form->layout()->activate();
         layout()->activate();
@@ -56,9 +56,9 @@ NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* pa
 }
 
 QPlainTextEdit* NewEnsembleDialog::addText(QFormLayout& form, const QString& label, const QString& name) {
-    auto* text = named(new CodeSnippetBox(this), name);
+    auto* text = ui::named(new ui::CodeSnippetBox(this), name);
     text->setAccessibleName(label);
-    auto* row = hbox({{text, 1}, {text->makeCopyButton(tr("Copy: %1").arg(label)), 0, Qt::AlignTop}});
+    auto* row = ui::hbox({{text, 1}, {text->makeCopyButton(tr("Copy: %1").arg(label)), 0, Qt::AlignTop}});
     form.addRow(label, row);
     return text;
 }
@@ -74,9 +74,9 @@ void NewEnsembleDialog::refresh() {
     m_problem->setText(problem);
 
     m_scenario->setPlainText(good ? scenarioEnsembleLine(value) : QString());
-    m_command->setPlainText(good ? shellCommand(value).value_or(QString()) : QString());
+    m_command->setPlainText(good ? commandLineOf(value).value_or(QString()) : QString());
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_new_ensemble_dialog.cpp"

@@ -11,7 +11,7 @@ class QLabel;
 class QPlainTextEdit;
 class QPushButton;
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class EnsembleForm;
 
@@ -35,4 +35,4 @@ private:
     QPushButton* m_start;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -5,7 +5,7 @@
 #include <QSpinBox>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -80,4 +80,4 @@ void PaxosFields::readOptionsInto(EnsembleFormResult& out, int acceptors) const 
         out.setError(tr("The \"half is a quorum\" variant requires an even number of acceptors."));
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

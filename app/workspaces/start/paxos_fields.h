@@ -4,7 +4,7 @@
 #include "app/workspaces/start/ensemble_form_result.h"
 #include "app/workspaces/start/form_page.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class PaxosFields {
     Q_DECLARE_TR_FUNCTIONS(PaxosFields)
@@ -25,4 +25,4 @@ private:
     DurationSpinBox* m_retry;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

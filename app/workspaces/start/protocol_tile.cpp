@@ -5,7 +5,7 @@
 #include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -33,8 +33,8 @@ void paintSketch(QPainter& p, const QList<SketchNode>& nodes, const QRectF& area
     for (const SketchNode& node : nodes) {
         const auto [line, fill] = sketchColorsOf(node.role, theme);
         const QRectF box(centerOf(node) - QPointF(radius, radius), QSizeF(radius, radius) * 2);
-        drawRoundedRect(p, QPen(line, node.role == Leader ? 2.5 : 1.5), fill, box,
-                        node.role == Acceptor ? radius / 3 : radius);
+        ui::drawRoundedRect(p, QPen(line, node.role == Leader ? 2.5 : 1.5), fill, box,
+                            node.role == Acceptor ? radius / 3 : radius);
     }
 }
 
@@ -50,16 +50,17 @@ ProtocolTile::ProtocolTile(const ProtocolChoice& choice) : m_choice(choice) {
 
 void ProtocolTile::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    const Theme theme = themeOf(palette());
-    paintRoundedBox(p, rect(), isDown() ? theme.selectionBackground : theme.surface,
-                    hasFocus() || underMouse() ? theme.accent : theme.border, hasFocus() ? 2 : 1);
+    const Theme theme = ui::themeOf(palette());
+    ui::paintRoundedBox(p, rect(), isDown() ? theme.selectionBackground : theme.surface,
+                        hasFocus() || underMouse() ? theme.accent : theme.border, hasFocus() ? 2 : 1);
     const qreal em = font().pixelSize();
     const QRectF inside = QRectF(rect()).adjusted(em, 0.9 * em, -em, -0.8 * em);
     paintSketch(p, m_choice.sketch, inside.adjusted(0, 0, 0, -2.6 * em), theme);
-    drawText(p, font(), theme.text, inside.adjusted(0, 0, 0, -1.1 * em), Qt::AlignBottom, text());
-    QFont small = scaledFont(font(), 0.82);
+    ui::drawText(p, font(), theme.text, inside.adjusted(0, 0, 0, -1.1 * em), Qt::AlignBottom, text());
+    QFont small = ui::scaledFont(font(), 0.82);
     small.setBold(false);
-    drawText(p, small, theme.mutedText, inside, Qt::AlignBottom, elideWords(m_choice.summary, small, inside.width()));
+    ui::drawText(p, small, theme.mutedText, inside, Qt::AlignBottom,
+                 ui::elideWords(m_choice.summary, small, inside.width()));
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -5,7 +5,7 @@
 
 #include "app/workspaces/start/protocol_choices.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class ProtocolTile : public QAbstractButton {
 public:
@@ -18,4 +18,4 @@ private:
     const ProtocolChoice m_choice;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

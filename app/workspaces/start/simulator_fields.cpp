@@ -8,7 +8,7 @@
 
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
@@ -20,7 +20,7 @@ constexpr quint32 MaxRandomSeed = 1'000'000;  ///< Keeps random seeds short enou
 
 SimulatorFields::SimulatorFields(FormPage& page) {
     using enum FormPage::Column;
-    auto* dice = makeToolButton(u"newSeedDice"_s, u"\u2684"_s, tr("Generate a random seed"), &page);
+    auto* dice = ui::makeToolButton(u"newSeedDice"_s, u"\u2684"_s, tr("Generate a random seed"), &page);
     dice->setAccessibleName(dice->toolTip());
     dice->setFocusPolicy(Qt::StrongFocus);
     m_seed = page.addLineEdit(
@@ -58,4 +58,4 @@ void SimulatorFields::readOptionsInto(EnsembleFormResult& out) const {
     out.readDuration(*m_fsync, out.options.simulatorConfig.fsyncTime);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -4,7 +4,7 @@
 #include "app/workspaces/start/ensemble_form_result.h"
 #include "app/workspaces/start/form_page.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class SimulatorFields {
     Q_DECLARE_TR_FUNCTIONS(SimulatorFields)
@@ -22,4 +22,4 @@ private:
     DurationSpinBox* m_fsync;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -8,14 +8,17 @@
 #include "app/ui/style/icons.h"
 #include "engine/base/protocol.h"
 
-namespace qs::app {
-
+namespace qs::ui {
 class PageButton;
+}
+
+namespace qs::workspaces {
+
 class StartSimulation;
 
 /// A lesson in progress, a running cluster or a recent file.
 struct ContinueEntry {
-    Icon icon;
+    ui::Icon icon;
     QString name;
     QString note;  ///< Such as "run, 2 min".
     std::function<void()> open;
@@ -45,7 +48,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    PageButton* createButton(const QString& name, const QString& text, void (StartPage::*request)());
+    ui::PageButton* createButton(const QString& name, const QString& text, void (StartPage::*request)());
     QWidget* createIntroduction();
     QLayout* createProtocolRow();
     QLayout* createProgramRow();
@@ -54,10 +57,10 @@ private:
     void updateContinueRow();
 
     StartSimulation* m_simulation;
-    PageButton* m_lesson = nullptr;
+    ui::PageButton* m_lesson = nullptr;
     QWidget* m_continueLabel = nullptr;
     QWidget* m_continueButtons = nullptr;  ///< Has no layout, so that long names cannot widen the page.
     QList<ContinueEntry> m_entries;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

@@ -7,7 +7,7 @@
 
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 namespace {
 
@@ -128,11 +128,11 @@ void StartSimulation::mousePressEvent(QMouseEvent* event) {
 void StartSimulation::paintEvent(QPaintEvent*) {
     const QRect area = pictureRect();
     if (area.isEmpty()) return;
-    QImage image = m_picture->draw(StartSceneSize, area.width() * devicePixelRatioF(), themeOf(palette()));
+    QImage image = m_picture->draw(StartSceneSize, area.width() * devicePixelRatioF(), ui::themeOf(palette()));
     image.setDevicePixelRatio(devicePixelRatioF());
     QPainter(this).drawImage(area.topLeft(), image);
 }
 
-}  // namespace qs::app
+}  // namespace qs::workspaces
 
 #include "moc_start_simulation.cpp"

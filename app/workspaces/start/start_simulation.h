@@ -9,7 +9,7 @@
 #include "app/backend/simulator/simulator_clock.h"
 #include "app/views/topology/run_picture.h"
 
-namespace qs::app {
+namespace qs::workspaces {
 
 class StartSimulation : public QWidget {
     Q_OBJECT
@@ -23,7 +23,7 @@ public:
     bool isRunning() const { return m_timer.isActive(); }
     /// Plays one frame that lasts `wallUs` of real time.
     void advance(qint64 wallUs);
-    const TraceIndex& index() const { return m_picture->run.index; }
+    const model::TraceIndex& index() const { return m_picture->run.index; }
     /// Returns the card of the node in widget coordinates.
     QRectF nodeBounds(NodeId node) const;
 
@@ -45,8 +45,8 @@ private:
     QRect pictureRect() const;
 
     simulator::Simulator m_simulator{simulator::SimulatorConfig()};
-    SimulatorClock m_clock;
-    std::optional<RunPicture> m_picture;
+    backend::SimulatorClock m_clock;
+    std::optional<views::RunPicture> m_picture;
     QTimer m_timer;
     QElapsedTimer m_frameTime;
     qint64 m_idleUs = 0;  ///< Real time since the last input.
@@ -55,4 +55,4 @@ private:
     bool m_reducedMotion = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::workspaces

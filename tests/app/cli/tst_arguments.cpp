@@ -7,7 +7,9 @@
 namespace tst_arguments {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::cli;
+using namespace qs::testing;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -8,7 +8,7 @@
 namespace tst_connection {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::client;
 using namespace Qt::StringLiterals;
 
 class TstConnection : public QObject {

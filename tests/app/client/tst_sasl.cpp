@@ -5,7 +5,8 @@
 
 namespace tst_sasl {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::client;
 using Status = qs::client::SaslStep::Status;
 
 const std::string Challenge = "realm=\"zk-sasl-md5\",nonce=\"a+b/c=\",charset=utf-8,algorithm=md5-sess";

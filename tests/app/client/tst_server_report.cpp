@@ -6,7 +6,7 @@
 namespace tst_server_report {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::client;
 
 class TstServerReport : public QObject {
     Q_OBJECT

@@ -6,7 +6,7 @@
 namespace tst_session_report {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::client;
 using namespace Qt::StringLiterals;
 
 class TstSessionReport : public QObject {

@@ -12,7 +12,8 @@
 namespace tst_tls_files {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::client;
+using namespace qs::net;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -9,7 +9,8 @@
 
 namespace tst_line_input {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::process;
 
 class LineInputTest : public QObject {
     Q_OBJECT

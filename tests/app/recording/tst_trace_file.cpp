@@ -11,7 +11,7 @@
 namespace tst_trace_file {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::recording;
 
 class TestTraceFile : public QObject {
     Q_OBJECT

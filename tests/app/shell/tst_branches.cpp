@@ -30,7 +30,11 @@
 namespace tst_branches {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::shell;
+using namespace qs::ui;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 class TestBranches : public QObject {

@@ -5,7 +5,7 @@
 namespace tst_canvas_clock {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::shell;
 
 class TestCanvasClock : public QObject {
     Q_OBJECT

@@ -15,7 +15,8 @@
 namespace tst_captions_fit {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::ui;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -70,8 +71,8 @@ private slots:
         QCoreApplication::installTranslator(&translator);
         QAction back;
         QAction forward;
-        QAction why(QCoreApplication::translate("qs::app::CaptionController", "Why?"));
-        QAction goToLive(QCoreApplication::translate("qs::app::CaptionController", "Go to live"));
+        QAction why(QCoreApplication::translate("qs::views::CaptionController", "Why?"));
+        QAction goToLive(QCoreApplication::translate("qs::views::CaptionController", "Go to live"));
         CaptionBar bar({&back, &forward, &why, &goToLive});
         bar.resize(Width, CaptionBar::Height);
         bar.show();

@@ -30,7 +30,13 @@
 namespace tst_client_name_display {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::net;
+using namespace qs::shell;
+using namespace qs::ui;
+using namespace qs::views;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -32,7 +32,10 @@
 namespace tst_dialog_text {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::shell;
+using namespace qs::views;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 class TestDialogText : public QObject {

@@ -14,7 +14,9 @@
 namespace tst_ensemble_controls {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::shell;
+using namespace qs::ui;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -14,7 +14,10 @@
 namespace tst_example_tree {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::shell;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 class TstExampleTree : public QObject {

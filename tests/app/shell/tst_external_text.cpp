@@ -25,7 +25,10 @@
 namespace tst_external_text {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::client;
+using namespace qs::shell;
+using namespace qs::ui;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 namespace {

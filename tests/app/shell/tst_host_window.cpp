@@ -15,7 +15,9 @@
 namespace tst_host_window {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::shell;
 using namespace Qt::StringLiterals;
 
 class TestHostWindow : public QObject {

@@ -22,7 +22,9 @@
 namespace tst_live_session {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::backend_factory;
+using namespace qs::shell;
 using namespace Qt::StringLiterals;
 
 class TestLiveSession : public QObject {
@@ -32,7 +34,7 @@ private slots:
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
-        options.speed = app::SpeedSettings{false, false, 1};  // in slow motion, the election takes ten seconds
+        options.speed = SpeedSettings{false, false, 1};  // in slow motion, the election takes ten seconds
         LiveSession session(options, m_host, m_theme, language, {});
         QTRY_VERIFY(session.run().index.liveState().leader());
         m_host.resize(m_host.width(), Height);
@@ -110,7 +112,7 @@ private slots:
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
-        options.speed = app::SpeedSettings{false, false, 1};
+        options.speed = SpeedSettings{false, false, 1};
         LiveSession session(options, m_host, m_theme, language, {}, LiveSession::StartMode::OnDemand);
         test::finishLayout();
         QVERIFY(!session.hasStarted());

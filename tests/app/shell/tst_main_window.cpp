@@ -50,7 +50,12 @@
 namespace tst_main_window {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::shell;
+using namespace qs::ui;
+using namespace qs::views;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -873,7 +878,7 @@ private slots:
         m_window.reset();
         m_language.reset();
         const LanguageManager system{QString()};  // the locale of the tests is C, which has no translation
-        QCOMPARE(QCoreApplication::translate("qs::app::TreePage", "%1 of %n child(ren)", nullptr, 1).arg(1),
+        QCOMPARE(QCoreApplication::translate("qs::views::TreePage", "%1 of %n child(ren)", nullptr, 1).arg(1),
                  u"1 of 1 child"_s);
     }
 

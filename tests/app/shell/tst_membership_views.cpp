@@ -8,7 +8,8 @@
 namespace tst_membership_views {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::shell;
 using namespace Qt::StringLiterals;
 
 class TestMembershipViews : public QObject {

@@ -12,7 +12,9 @@
 namespace tst_moments {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::ui;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -6,7 +6,9 @@
 namespace tst_open_request {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::shell;
+using namespace qs::workspaces;
 
 class TestOpenRequest : public QObject {
     Q_OBJECT

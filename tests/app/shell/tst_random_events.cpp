@@ -42,7 +42,11 @@
 namespace tst_random_events {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::shell;
+using namespace qs::ui;
+using namespace qs::views;
 
 namespace {
 

@@ -32,7 +32,12 @@
 namespace tst_run_files {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::cluster;
+using namespace qs::model;
+using namespace qs::shell;
+using namespace qs::ui;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 class TestRunFiles : public QObject {

@@ -10,7 +10,7 @@
 namespace tst_settings_file {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::shell;
 using namespace Qt::StringLiterals;
 
 class TstSettingsFile : public QObject {

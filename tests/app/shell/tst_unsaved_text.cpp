@@ -25,7 +25,11 @@
 namespace tst_unsaved_text {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::shell;
+using namespace qs::views;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 class TestUnsavedText : public QObject {

@@ -14,7 +14,10 @@
 namespace tst_workspace_keys {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::shell;
+using namespace qs::ui;
 using namespace Qt::StringLiterals;
 
 namespace {

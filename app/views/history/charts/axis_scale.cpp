@@ -2,7 +2,7 @@
 
 #include <initializer_list>
 
-namespace qs::app {
+namespace qs::views {
 
 double roundUpAxisValue(double value) {
     double unit = 1;
@@ -36,4 +36,4 @@ int decimalPlacesFor(double step) {
     return decimals;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -5,7 +5,7 @@
 
 #include "engine/base/virtual_time.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// Converts virtual time to seconds for display.
 inline double inSeconds(VirtualTime t) {
@@ -24,4 +24,4 @@ double timeTickInterval(double seconds, int maxTicks);
 /// Returns the number of decimal places needed to label multiples of `step`, which must come from timeTickInterval().
 int decimalPlacesFor(double step);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -10,7 +10,7 @@
 #include "app/model/store/text.h"
 #include "app/views/history/charts/time_window.h"
 
-namespace qs::app {
+namespace qs::views {
 
 enum class ChartKind { Throughput, Latency, Lag, Elections, Queues, Availability };
 inline constexpr std::array ChartKinds{ChartKind::Throughput, ChartKind::Latency, ChartKind::Lag,
@@ -42,7 +42,7 @@ struct AvailabilityLane {
     struct Interval {
         double from = 0;
         double to = 0;
-        ServiceState service = ServiceState::Serving;
+        model::ServiceState service = model::ServiceState::Serving;
     };
     QList<Interval> intervals;  ///< Contiguous intervals, in virtual seconds, that cover the visible time range.
 };
@@ -62,8 +62,8 @@ struct FaultBand {
     NodeId to;
     double begin = 0;  ///< The start time in virtual seconds, clamped to the visible range.
     double end = 0;    ///< The end time in virtual seconds, clamped to the visible range and the current time.
-    QString fromName = toQString(from);
-    QString toName = toQString(to);
+    QString fromName = model::toQString(from);
+    QString toName = model::toQString(to);
 };
 
 /// The labels and the number format of a chart.
@@ -83,7 +83,7 @@ class ChartText {
     Q_DECLARE_TR_FUNCTIONS(ChartText)
 public:
     static ChartDescriptor descriptor(ChartKind kind);
-    static QString serviceLabel(ServiceState serviceLabel);
+    static QString serviceLabel(model::ServiceState serviceLabel);
     static QString faultBandLabel(const FaultBand& band);
     static QString pendingProposalsLabel();
 };
@@ -93,7 +93,7 @@ inline constexpr int MaxCurvePoints = 300;
 
 /// Computes the content of a chart for `span`. `now` is the latest time to show. Curves end with the last time bucket
 /// that is complete at `now`.
-ChartContent chartContentOf(ChartKind kind, const TraceIndex& index, const TimeSpan& span, VirtualTime now);
-QList<FaultBand> faultBandsIn(const TraceIndex& index, const TimeSpan& span, VirtualTime now);
+ChartContent chartContentOf(ChartKind kind, const model::TraceIndex& index, const TimeSpan& span, VirtualTime now);
+QList<FaultBand> faultBandsIn(const model::TraceIndex& index, const TimeSpan& span, VirtualTime now);
 
-}  // namespace qs::app
+}  // namespace qs::views

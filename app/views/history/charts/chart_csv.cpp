@@ -5,11 +5,11 @@
 
 #include "app/views/history/charts/axis_scale.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
-using Outage = Band<ServiceState>;
+using Outage = model::Band<model::ServiceState>;
 
 QByteArray number(double value) {
     return QByteArray::number(value, 'f', 3);
@@ -19,7 +19,7 @@ QByteArray secondsCell(VirtualTime t) {
     return number(inSeconds(t));
 }
 
-QByteArray faultsCell(const ActivityHistory& activity, const ActivityBucket& bucket) {
+QByteArray faultsCell(const model::ActivityHistory& activity, const model::ActivityBucket& bucket) {
     QByteArrayList out;
     for (const auto& fault : activity.faults().bandsBetween(bucket.begin, bucket.end())) {
         QByteArray text = QByteArray::fromStdString(std::string(toString(fault.key.kind))) + ' ' +
@@ -30,7 +30,7 @@ QByteArray faultsCell(const ActivityHistory& activity, const ActivityBucket& buc
     return out.join("; ");
 }
 
-double servingFraction(const std::vector<Outage>& outages, NodeId node, const ActivityBucket& bucket) {
+double servingFraction(const std::vector<Outage>& outages, NodeId node, const model::ActivityBucket& bucket) {
     std::int64_t lost = 0;
     for (const Outage& outage : outages) {
         if (outage.key.from != node) continue;
@@ -39,7 +39,7 @@ double servingFraction(const std::vector<Outage>& outages, NodeId node, const Ac
     return 1 - static_cast<double>(lost) / static_cast<double>(bucket.width.us);
 }
 
-QByteArray header(const ActivityHistory& activity) {
+QByteArray header(const model::ActivityHistory& activity) {
     QByteArray out =
         "begin_s,width_s,committed,elections,writes,write_p50_ms,write_p90_ms,write_p99_ms,write_max_ms,"
         "open_proposals";
@@ -50,7 +50,7 @@ QByteArray header(const ActivityHistory& activity) {
     return out + ",faults\r\n";
 }
 
-QByteArrayList latencies(const LatencyHistogram& writes) {
+QByteArrayList latencies(const model::LatencyHistogram& writes) {
     if (writes.count() == 0) return {{}, {}, {}, {}};
     QByteArrayList out;
     for (const int percent : {50, 90, 99})
@@ -60,10 +60,10 @@ QByteArrayList latencies(const LatencyHistogram& writes) {
 
 }  // namespace
 
-QByteArray activityToCsv(const ActivityHistory& activity, VirtualTime now) {
+QByteArray activityToCsv(const model::ActivityHistory& activity, VirtualTime now) {
     QByteArray out = header(activity);
-    for (const ActivityBucket& bucket :
-         activity.bucketsBetween({}, now, BucketWidth, std::numeric_limits<int>::max())) {
+    for (const model::ActivityBucket& bucket :
+         activity.bucketsBetween({}, now, model::BucketWidth, std::numeric_limits<int>::max())) {
         if (bucket.end() > now) continue;
         QByteArrayList cells{secondsCell(bucket.begin), secondsCell(bucket.width),
                              QByteArray::number(bucket.commitCount), QByteArray::number(bucket.electionCount),
@@ -82,4 +82,4 @@ QByteArray activityToCsv(const ActivityHistory& activity, VirtualTime now) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -2,7 +2,7 @@
 
 #include <QPainter>
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -57,43 +57,43 @@ QPen penOf(FaultKind kind, const Theme& theme) {
     }
 }
 
-QColor colorOf(ServiceState service, const Theme& theme) {
+QColor colorOf(model::ServiceState service, const Theme& theme) {
     switch (service) {
-        case ServiceState::Serving:
+        case model::ServiceState::Serving:
             return theme.statusOk;
-        case ServiceState::ReadOnly:
+        case model::ServiceState::ReadOnly:
             return theme.observerNode;
-        case ServiceState::NotServing:
+        case model::ServiceState::NotServing:
             return theme.lookingNode;
-        case ServiceState::Frozen:
+        case model::ServiceState::Frozen:
             return theme.frozenNode;
-        case ServiceState::Down:
-        case ServiceState::Absent:
+        case model::ServiceState::Down:
+        case model::ServiceState::Absent:
             break;
     }
     return theme.downNode;
 }
 
-void paintServiceState(QPainter& p, const QRectF& where, ServiceState service, const Theme& theme) {
+void paintServiceState(QPainter& p, const QRectF& where, model::ServiceState service, const Theme& theme) {
     const QColor color = colorOf(service, theme);
     const double middle = where.center().y();
     switch (service) {
-        case ServiceState::Serving:
+        case model::ServiceState::Serving:
             p.fillRect(where, color);
             return;
-        case ServiceState::ReadOnly:
+        case model::ServiceState::ReadOnly:
             p.fillRect(where, QBrush(color, Qt::Dense4Pattern));
             return;
-        case ServiceState::Frozen:
+        case model::ServiceState::Frozen:
             p.fillRect(where, QBrush(color, Qt::BDiagPattern));
             p.setPen(QPen(color, 1));
             p.drawRect(where);
             return;
-        case ServiceState::NotServing:
+        case model::ServiceState::NotServing:
             p.setPen(QPen(color, 2));
             break;
-        case ServiceState::Down:
-        case ServiceState::Absent:
+        case model::ServiceState::Down:
+        case model::ServiceState::Absent:
             p.setPen(QPen(color, 2, Qt::DotLine));
             break;
     }
@@ -114,21 +114,21 @@ QString legendSymbolOf(const QPen& pen) {
     }
 }
 
-QString legendSymbolOf(ServiceState service) {
+QString legendSymbolOf(model::ServiceState service) {
     switch (service) {
-        case ServiceState::Serving:
+        case model::ServiceState::Serving:
             return u"█"_s;
-        case ServiceState::ReadOnly:
+        case model::ServiceState::ReadOnly:
             return u"▒"_s;
-        case ServiceState::NotServing:
+        case model::ServiceState::NotServing:
             return u"━"_s;
-        case ServiceState::Frozen:
+        case model::ServiceState::Frozen:
             return u"▨"_s;
-        case ServiceState::Down:
-        case ServiceState::Absent:
+        case model::ServiceState::Down:
+        case model::ServiceState::Absent:
             break;
     }
     return u"┅"_s;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -4,7 +4,7 @@
 #include "app/model/text/fault_text.h"
 #include "app/views/history/charts/chart_content.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -60,25 +60,25 @@ ChartDescriptor ChartText::descriptor(ChartKind kind) {
             .hasLanes = true};
 }
 
-QString ChartText::serviceLabel(ServiceState serviceLabel) {
+QString ChartText::serviceLabel(model::ServiceState serviceLabel) {
     switch (serviceLabel) {
-        case ServiceState::Serving:
+        case model::ServiceState::Serving:
             return tr("serving");
-        case ServiceState::ReadOnly:
+        case model::ServiceState::ReadOnly:
             return tr("read-only");
-        case ServiceState::NotServing:
+        case model::ServiceState::NotServing:
             return tr("not serving");
-        case ServiceState::Frozen:
+        case model::ServiceState::Frozen:
             return tr("frozen");
-        case ServiceState::Down:
-        case ServiceState::Absent:
+        case model::ServiceState::Down:
+        case model::ServiceState::Absent:
             break;
     }
     return tr("not running");
 }
 
 QString ChartText::faultBandLabel(const FaultBand& band) {
-    return faultTableText(typeOf(band.kind).texts.band, band.fromName, band.toName);
+    return model::faultTableText(typeOf(band.kind).texts.band, band.fromName, band.toName);
 }
 
 QString ChartText::pendingProposalsLabel() {
@@ -89,4 +89,4 @@ QString ChartDescriptor::formatValue(double value) const {
     return QLocale::c().toString(value, 'f', hasIntegerValues || value >= 100 ? 0 : 1);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,7 +8,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/views/history/charts/plot_view.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -16,11 +16,11 @@ ChartsBar::ChartsBar(const QList<ChartKind>& kinds, QWidget* parent)
     : QWidget(parent),
       m_chips(makeChips(kinds)),
       m_chooser(makeMenuButton(u"chartsChooser"_s, tr("Charts"))),
-      m_mode(named(new QComboBox(this), u"chartsMode"_s)),
-      m_pause(named(new QToolButton(this), u"chartsPause"_s)) {
+      m_mode(ui::named(new QComboBox(this), u"chartsMode"_s)),
+      m_pause(ui::named(new QToolButton(this), u"chartsPause"_s)) {
     for (const auto& [kind, action] : m_chartActions)
         m_chooser->menu()->addAction(action);
-    auto* row = hbox(this, NoMargins, {m_chips, m_chooser, Spacer{}, m_mode, m_pause, makeMoreButton()});
+    auto* row = ui::hbox(this, ui::NoMargins, {m_chips, m_chooser, ui::Spacer{}, m_mode, m_pause, makeMoreButton()});
     row->setSpacing(4);
     // Disable the size constraint. Otherwise, the layout could reserve space for the chart toggle buttons even while
     // they are hidden.
@@ -41,7 +41,7 @@ ChartsBar::ChartsBar(const QList<ChartKind>& kinds, QWidget* parent)
 
 QWidget* ChartsBar::makeChips(const QList<ChartKind>& kinds) {
     auto* chips = new QWidget(this);
-    auto* row = hbox(chips, NoMargins, {});
+    auto* row = ui::hbox(chips, ui::NoMargins, {});
     row->setSpacing(4);
     for (const ChartKind kind : kinds) {
         const ChartDescriptor chart = ChartText::descriptor(kind);
@@ -50,7 +50,7 @@ QWidget* ChartsBar::makeChips(const QList<ChartKind>& kinds) {
         action->setToolTip(chart.description);
         connect(action, &QAction::triggered, this, [this, kind](bool on) { emit chartToggled(kind, on); });
         m_chartActions.emplace(kind, action);
-        auto* chip = named(new QToolButton(chips), u"chip_%1"_s.arg(chart.id));
+        auto* chip = ui::named(new QToolButton(chips), u"chip_%1"_s.arg(chart.id));
         chip->setDefaultAction(action);
         chip->setAutoRaise(true);  // Show a frame only while the button is checked or hovered.
         row->addWidget(chip);
@@ -59,9 +59,9 @@ QWidget* ChartsBar::makeChips(const QList<ChartKind>& kinds) {
 }
 
 QToolButton* ChartsBar::makeMenuButton(const QString& name, const QString& title) {
-    auto* button = named(new QToolButton(this), name);
+    auto* button = ui::named(new QToolButton(this), name);
     button->setText(title);
-    openMenuOnPress(*button);
+    ui::openMenuOnPress(*button);
     button->setMenu(new QMenu(button));
     return button;
 }
@@ -109,6 +109,6 @@ void ChartsBar::setMode(TimeWindow::Mode mode) {
     m_mode->setCurrentIndex(m_mode->findData(int(mode)));
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_charts_bar.cpp"

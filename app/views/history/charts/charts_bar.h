@@ -11,7 +11,7 @@ class QAction;
 class QComboBox;
 class QToolButton;
 
-namespace qs::app {
+namespace qs::views {
 
 class ChartsBar : public QWidget {
     Q_OBJECT
@@ -47,4 +47,4 @@ private:
     QToolButton* m_pause;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -15,7 +15,7 @@
 #include "app/views/history/charts/plot_view.h"
 #include "app/views/history/charts/time_chart.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -44,7 +44,7 @@ QList<ChartKind> savedSelection(const QList<ChartKind>& available) {
 
 }  // namespace
 
-ChartsPanel::ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* parent)
+ChartsPanel::ChartsPanel(const model::TraceIndex& index, model::ViewState& state, QWidget* parent)
     : QWidget(parent),
       m_index(index),
       m_state(state),
@@ -52,18 +52,18 @@ ChartsPanel::ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* par
       m_area(new QWidget(this)),
       m_row(new QBoxLayout(QBoxLayout::LeftToRight, m_area)),
       m_selectedCharts(savedSelection(chartKindsOf(index.settings().protocol))) {
-    vbox(this, {16, 0, 16, 16}, {m_bar, {m_area, 1}})->setSpacing(8);
+    ui::vbox(this, {16, 0, 16, 16}, {m_bar, {m_area, 1}})->setSpacing(8);
     m_row->setContentsMargins(0, 0, 0, 0);
     m_row->setSpacing(12);
-    connect(&m_index, &TraceIndex::updated, this, &ChartsPanel::scheduleRefresh);
-    connect(&m_index, &TraceIndex::cursorChanged, this, &ChartsPanel::scheduleRefresh);
+    connect(&m_index, &model::TraceIndex::updated, this, &ChartsPanel::scheduleRefresh);
+    connect(&m_index, &model::TraceIndex::cursorChanged, this, &ChartsPanel::scheduleRefresh);
     connectBar();
     if (QSettings().value(WholeRunKey).toBool()) m_window.showWholeRun();
     m_bar->setMode(m_window.mode());
     showSelectedCharts();
     // Defer the refresh, because the charts receive the new palette after the panel does.
-    onEvent(this, QEvent::PaletteChange, [this] { m_timer.start(0); });
-    onEvent(this, QEvent::Show, [this] { refreshNow(); });
+    ui::onEvent(this, QEvent::PaletteChange, [this] { m_timer.start(0); });
+    ui::onEvent(this, QEvent::Show, [this] { refreshNow(); });
 }
 
 void ChartsPanel::connectBar() {
@@ -216,21 +216,21 @@ void ChartsPanel::resizeEvent(QResizeEvent* event) {
 
 void ChartsPanel::askForFile(const QString& title, const QString& filter, const QString& suggestedName,
                              void (ChartsPanel::*save)(const QString&)) {
-    chooseFile(this, {FileRequest::Save, title, filter, suggestedName}, std::bind_front(save, this));
+    ui::chooseFile(this, {ui::FileRequest::Save, title, filter, suggestedName}, std::bind_front(save, this));
 }
 
 void ChartsPanel::savePng(const QString& file) {
     const Result<void> saved = saveFile(file, [this](QIODevice& out) { m_area->grab().save(&out, "PNG"); });
     emit statusMessage(saved.ok() ? tr("Saved the charts to %1").arg(file)
-                                  : tr("Could not save %1").arg(translated(saved.error())));
+                                  : tr("Could not save %1").arg(model::translated(saved.error())));
 }
 
 void ChartsPanel::saveCsv(const QString& file) {
     const Result<void> saved = saveFile(file, activityToCsv(m_index.activity(), m_index.liveState().now()));
     emit statusMessage(saved.ok() ? tr("Exported the run's metrics to %1").arg(file)
-                                  : tr("Could not save %1").arg(translated(saved.error())));
+                                  : tr("Could not save %1").arg(model::translated(saved.error())));
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_charts_panel.cpp"

@@ -13,7 +13,7 @@
 
 class QBoxLayout;
 
-namespace qs::app {
+namespace qs::views {
 
 class ChartsBar;
 class TimeChart;
@@ -23,7 +23,7 @@ class ChartsPanel : public QWidget {
 public:
     static constexpr int MaxVisibleCharts = 3;
 
-    ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
+    ChartsPanel(const model::TraceIndex& index, model::ViewState& state, QWidget* parent = nullptr);
 
     void refreshNow();
 
@@ -57,8 +57,8 @@ private:
     /// Returns the latest time that the charts show.
     VirtualTime latestTime() const { return m_frozenAt.value_or(m_index.liveState().now()); }
 
-    const TraceIndex& m_index;
-    ViewState& m_state;
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
     ChartsBar* m_bar;
     QWidget* m_area;
     QBoxLayout* m_row;
@@ -66,7 +66,7 @@ private:
     QList<ChartKind> m_selectedCharts;         ///< The visible charts, in order of selection.
     TimeWindow m_window;
     std::optional<VirtualTime> m_frozenAt;
-    SingleShotTimer m_timer{this, &ChartsPanel::refreshNow};
+    ui::SingleShotTimer m_timer{this, &ChartsPanel::refreshNow};
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

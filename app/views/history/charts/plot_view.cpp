@@ -16,7 +16,7 @@
 #include "app/views/history/charts/axis_scale.h"
 #include "app/views/history/charts/chart_style.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -26,7 +26,7 @@ constexpr double PanStep = 0.2;
 constexpr double StripHeight = 6;
 
 QFont smallFont(const QFont& base) {
-    return scaledFont(base, 0.85);
+    return ui::scaledFont(base, 0.85);
 }
 
 }  // namespace
@@ -131,7 +131,7 @@ double PlotView::faultLabelHeight() const {
 }
 
 void PlotView::paintFaults(QPainter& p, const QRectF& plot) const {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     QColor shade = theme.statusError;
     shade.setAlphaF(theme.isDark() ? 0.16F : 0.10F);
     p.setFont(smallFont(font()));
@@ -153,7 +153,7 @@ void PlotView::paintFaults(QPainter& p, const QRectF& plot) const {
 }
 
 void PlotView::paintLanes(QPainter& p, const QRectF& plot) const {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     p.setFont(smallFont(font()));
     const double top = plot.top() + faultLabelHeight();  // Leave space for the fault labels.
     const double height = (plot.bottom() - top) / static_cast<double>(m_content.lanes.size());
@@ -177,14 +177,14 @@ void PlotView::paintLanes(QPainter& p, const QRectF& plot) const {
 
 void PlotView::paintDrag(QPainter& p, const QRectF& plot) const {
     if (!m_pressedAt || std::abs(m_draggedTo - *m_pressedAt) < QApplication::startDragDistance()) return;
-    QColor shade = themeOf(palette()).accent;
+    QColor shade = ui::themeOf(palette()).accent;
     shade.setAlphaF(0.2F);
     const auto [left, right] = std::minmax(*m_pressedAt, m_draggedTo);
     p.fillRect(QRectF(left, plot.top(), right - left, plot.height()).intersected(plot), shade);
 }
 
 void PlotView::drawForeground(QPainter* p, const QRectF&) {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     const QRectF plot = chart()->plotArea();
     p->save();
     p->setRenderHint(QPainter::Antialiasing, false);
@@ -207,7 +207,7 @@ void PlotView::drawForeground(QPainter* p, const QRectF&) {
         const int wrapped = Qt::AlignCenter | Qt::TextWordWrap;
         const bool fits = p->boundingRect(textRect, wrapped, m_placeholder).height() <= textRect.height();
         const int flags = fits ? wrapped : Qt::AlignCenter;
-        const QString text = fits ? m_placeholder : elideWords(m_placeholder, p->font(), textRect.width());
+        const QString text = fits ? m_placeholder : ui::elideWords(m_placeholder, p->font(), textRect.width());
         p->fillRect(p->boundingRect(textRect, flags, text).adjusted(-4, 0, 4, 0), palette().window());
         p->setPen(theme.mutedText);
         p->drawText(textRect, flags, text);
@@ -307,6 +307,6 @@ bool PlotView::viewportEvent(QEvent* event) {
     return true;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_plot_view.cpp"

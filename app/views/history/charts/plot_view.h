@@ -8,7 +8,7 @@
 
 #include "app/views/history/charts/chart_content.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// An interval of overlapping or adjacent faults, in virtual seconds.
 struct FaultInterval {
@@ -73,4 +73,4 @@ private:
     int m_draggedTo = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -17,7 +17,7 @@
 #include "app/views/history/charts/chart_style.h"
 #include "app/views/history/charts/plot_view.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -37,7 +37,7 @@ QString colored(const QColor& color, const QString& text) {
 TimeChart::TimeChart(const ChartDescriptor& descriptor, QWidget* parent)
     : QWidget(parent),
       m_descriptor(descriptor),
-      m_heading(new WrappedLabel(this)),
+      m_heading(new ui::WrappedLabel(this)),
       m_gap(new QSpacerItem(0, 0)),
       m_chart(new QChart),
       m_view(new PlotView(m_chart, this)),
@@ -55,13 +55,13 @@ TimeChart::TimeChart(const ChartDescriptor& descriptor, QWidget* parent)
     m_time->setTickType(QValueAxis::TicksDynamic);
     m_time->setTickAnchor(0);
     m_value->setLabelFormat(u"%g"_s);
-    auto* column = vbox(this, NoMargins, {m_heading});
+    auto* column = ui::vbox(this, ui::NoMargins, {m_heading});
     column->setSpacing(2);
     column->addSpacerItem(m_gap);
     column->addWidget(m_view, 1);
     applyPalette();
-    onFontChange(this, [this] { applyPalette(); });
-    onEvent(this, QEvent::PaletteChange, [this] { applyPalette(); });
+    ui::onFontChange(this, [this] { applyPalette(); });
+    ui::onEvent(this, QEvent::PaletteChange, [this] { applyPalette(); });
 }
 
 QString TimeChart::heading() const {
@@ -146,11 +146,11 @@ void TimeChart::syncSeries() {
         m_series.append(series);
     }
     for (qsizetype i = 0; i < m_content.curves.size(); ++i)
-        m_series[i]->setPen(penOf(m_content.curves[i].style, themeOf(palette())));
+        m_series[i]->setPen(penOf(m_content.curves[i].style, ui::themeOf(palette())));
 }
 
 QString TimeChart::legend(bool brief, bool widest) const {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     QStringList parts;
     for (const Curve& curve : m_content.curves) {
         if (curve.continuesInNextCurve) continue;
@@ -164,8 +164,9 @@ QString TimeChart::legend(bool brief, bool widest) const {
         parts << u"<nobr>%1 %2</nobr>"_s.arg(colored(pen.color(), legendSymbolOf(pen)), name.toHtmlEscaped());
     }
     if (m_content.lanes.isEmpty()) return parts.join(u"&nbsp; "_s);
-    for (const ServiceState service : {ServiceState::Serving, ServiceState::NotServing, ServiceState::ReadOnly,
-                                       ServiceState::Frozen, ServiceState::Down}) {
+    for (const model::ServiceState service :
+         {model::ServiceState::Serving, model::ServiceState::NotServing, model::ServiceState::ReadOnly,
+          model::ServiceState::Frozen, model::ServiceState::Down}) {
         const bool occurs = std::ranges::any_of(m_content.lanes, [service](const AvailabilityLane& lane) {
             return std::ranges::count(lane.intervals, service, &AvailabilityLane::Interval::service) > 0;
         });
@@ -177,8 +178,8 @@ QString TimeChart::legend(bool brief, bool widest) const {
 }
 
 void TimeChart::applyPalette() {
-    const Theme theme = themeOf(palette());
-    const QFont small = scaledFont(font(), 0.85);
+    const Theme theme = ui::themeOf(palette());
+    const QFont small = ui::scaledFont(font(), 0.85);
     for (QValueAxis* axis : {m_time, m_value}) {
         axis->setLabelsBrush(theme.mutedText);
         axis->setGridLineColor(theme.gridLine);
@@ -200,6 +201,6 @@ void TimeChart::resizeEvent(QResizeEvent* event) {
     if (m_span.to > m_span.from) updateTimeAxis(m_span);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_time_chart.cpp"

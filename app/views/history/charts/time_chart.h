@@ -10,10 +10,13 @@ class QSpacerItem;
 class QValueAxis;
 class QChart;
 
-namespace qs::app {
+namespace qs::ui {
+class WrappedLabel;
+}
+
+namespace qs::views {
 
 class PlotView;
-class WrappedLabel;
 
 class TimeChart : public QWidget {
     Q_OBJECT
@@ -45,7 +48,7 @@ private:
     const ChartDescriptor m_descriptor;
     ChartContent m_content;
     TimeSpan m_span{};
-    WrappedLabel* m_heading;
+    ui::WrappedLabel* m_heading;
     /// Cache key for m_brief and m_maxHeadingHeight: the widest heading text and the chart size.
     std::pair<QString, QSize> m_layoutKey;
     bool m_brief = false;  ///< True if the heading uses short names.
@@ -60,4 +63,4 @@ private:
     QList<QLineSeries*> m_series;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::views {
 
 TimeSpan TimeWindow::span(VirtualTime now) const {
     switch (m_mode) {
@@ -57,4 +57,4 @@ void TimeWindow::zoomToRange(VirtualTime a, VirtualTime b, VirtualTime now) {
     setZoomed({from, to}, now);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -4,7 +4,7 @@
 
 #include "engine/base/virtual_time.h"
 
-namespace qs::app {
+namespace qs::views {
 
 struct TimeSpan {
     VirtualTime from;
@@ -47,4 +47,4 @@ private:
     TimeSpan m_zoomed{};
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -17,7 +17,7 @@
 #include "app/ui/widgets/long_line_edit.h"
 #include "app/views/history/events/completion.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -62,24 +62,26 @@ QStringList storedHistory() {
 
 }  // namespace
 
-CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveStatus& live, QWidget* parent)
+CommandConsole::CommandConsole(const model::TraceIndex& index, model::CommandSink& sink, model::LiveStatus& live,
+                               QWidget* parent)
     : QWidget(parent),
       m_index(index),
       m_sink(sink),
       m_live(live),
-      m_line(named(new QLineEdit(this), u"console"_s)),
-      m_response(named(wrappingLabel(this), u"consoleAnswer"_s)),
-      m_log(named(new LongLineEdit(this), u"consoleLog"_s)),
-      m_more(named(new QToolButton(this), u"consoleMore"_s)),
+      m_line(ui::named(new QLineEdit(this), u"console"_s)),
+      m_response(ui::named(ui::wrappingLabel(this), u"consoleAnswer"_s)),
+      m_log(ui::named(new ui::LongLineEdit(this), u"consoleLog"_s)),
+      m_more(ui::named(new QToolButton(this), u"consoleMore"_s)),
       m_candidates(new QStringListModel(this)),
       m_completer(new QCompleter(m_candidates, this)),
       m_history(storedHistory()),
       m_historyIndex(m_history.size()) {
     makeLog();
     makeInput();
-    vbox(this, {16, 0, 16, 16}, {m_log, hbox({m_more, {m_line, 1}}), m_response})->setSpacing(4);
-    connect(&m_live, &LiveStatus::consoleLineAppended, this, [this] { m_flushTimer.startIfIdle(FlushIntervalMs); });
-    connect(&m_live, &LiveStatus::commandFinished, this, [this](const QString&, bool ok, const QString& text) {
+    ui::vbox(this, {16, 0, 16, 16}, {m_log, ui::hbox({m_more, {m_line, 1}}), m_response})->setSpacing(4);
+    connect(&m_live, &model::LiveStatus::consoleLineAppended, this,
+            [this] { m_flushTimer.startIfIdle(FlushIntervalMs); });
+    connect(&m_live, &model::LiveStatus::commandFinished, this, [this](const QString&, bool ok, const QString& text) {
         if (!ok) showError(text);
     });
     flushLog();
@@ -89,7 +91,7 @@ void CommandConsole::makeLog() {
     m_log->setAccessibleName(tr("Command log"));
     m_log->setReadOnly(true);
     m_log->setUndoRedoEnabled(false);
-    m_log->setMaximumBlockCount(static_cast<int>(LiveStatus::MaxConsoleLines));
+    m_log->setMaximumBlockCount(static_cast<int>(model::LiveStatus::MaxConsoleLines));
     m_log->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_log->setFixedHeight(QFontMetrics(m_log->font()).lineSpacing() * LinesShown);
     m_log->setPlaceholderText(tr("Every command, typed or clicked, is logged here with its response."));
@@ -156,7 +158,7 @@ void CommandConsole::run() {
     if (text == u"help") return showResponse(m_line->toolTip());
     if (text == u"status") return showResponse(statusText());
     const auto command = command::parse(text.toStdString());
-    if (!command) return showError(translated(command.error()));
+    if (!command) return showError(model::translated(command.error()));
     m_line->clear();
     m_draft.clear();
     m_response->hide();
@@ -238,7 +240,7 @@ void CommandConsole::complete() {
         if (!vocabulary.clients.contains(name)) vocabulary.clients.append(name);
     }
     if (m_requests) {
-        for (const PlacedClient& client : clientsAt(m_index.liveState(), *m_requests))
+        for (const model::PlacedClient& client : model::clientsAt(m_index.liveState(), *m_requests))
             if (command::isValidClientName(client.name)) vocabulary.clients.append(QString::fromStdString(client.name));
     }
     for (const Fault& fault : m_index.liveState().faults().all())
@@ -271,6 +273,6 @@ void CommandConsole::navigateHistory(int step) {
     m_line->setText(m_historyIndex == m_history.size() ? m_draft : m_history.at(m_historyIndex));
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_command_console.cpp"

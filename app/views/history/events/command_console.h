@@ -21,14 +21,17 @@ namespace qs::analysis {
 class RequestTracker;
 }
 
-namespace qs::app {
-
+namespace qs::ui {
 class LongLineEdit;
+}
+
+namespace qs::views {
 
 class CommandConsole : public QWidget {
     Q_OBJECT
 public:
-    CommandConsole(const TraceIndex& index, CommandSink& sink, LiveStatus& live, QWidget* parent = nullptr);
+    CommandConsole(const model::TraceIndex& index, model::CommandSink& sink, model::LiveStatus& live,
+                   QWidget* parent = nullptr);
 
     /// Enables tab completion for the names of all clients in the run. `requests` must outlive the console.
     void setRequestTracker(const analysis::RequestTracker& requests) { m_requests = &requests; }
@@ -54,24 +57,24 @@ private:
     void complete();
     void applyCompletion(const QString& word);
 
-    const TraceIndex& m_index;
-    CommandSink& m_sink;
-    LiveStatus& m_live;
+    const model::TraceIndex& m_index;
+    model::CommandSink& m_sink;
+    model::LiveStatus& m_live;
     /// Provides client names for tab completion. If null, only names that the user has typed are completed.
     const analysis::RequestTracker* m_requests = nullptr;
     QLineEdit* m_line;
     QPointer<QWidget> m_previousFocus;  ///< The widget that had focus before focusInput().
     QLabel* m_response;
-    LongLineEdit* m_log;
+    ui::LongLineEdit* m_log;
     QToolButton* m_more;
     QStringListModel* m_candidates;
     QCompleter* m_completer;
     qsizetype m_completedFrom = 0;
     quint64 m_written = 0;  ///< Number of LiveStatus lines that have been appended to the log or skipped.
-    SingleShotTimer m_flushTimer{this, &CommandConsole::flushLog};
+    ui::SingleShotTimer m_flushTimer{this, &CommandConsole::flushLog};
     QStringList m_history;
     qsizetype m_historyIndex = 0;  ///< Equals m_history.size() while a new command is being edited.
     QString m_draft;               ///< The new command, saved while the user browses the history.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -5,7 +5,7 @@
 
 #include "engine/base/protocol.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// Names that can appear in a command, in addition to the keywords.
 struct CompletionVocabulary {
@@ -22,4 +22,4 @@ struct Completions {
 /// Returns the completions for the word that ends at `cursor`.
 Completions completionsOf(const QString& line, qsizetype cursor, const CompletionVocabulary& vocabulary);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -12,7 +12,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -33,10 +33,11 @@ void styleTable(QTableView& view) {
     view.horizontalHeader()->setStretchLastSection(true);
     view.horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     view.horizontalHeader()->setHighlightSections(false);
-    const std::pair<EventLogModel::Column, QString> samples[]{{EventLogModel::Time, u"000.000 s"_s},
-                                                              {EventLogModel::Node, u"A9"_s},
-                                                              {EventLogModel::Type, u"EpochEstablished"_s},
-                                                              {EventLogModel::TxnId, u"00:00"_s}};
+    const std::pair<model::EventLogModel::Column, QString> samples[]{
+        {model::EventLogModel::Time, u"000.000 s"_s},
+        {model::EventLogModel::Node, u"A9"_s},
+        {model::EventLogModel::Type, u"EpochEstablished"_s},
+        {model::EventLogModel::TxnId, u"00:00"_s}};
     for (const auto& [column, sample] : samples)
         view.horizontalHeader()->resizeSection(column,
                                                std::max(view.horizontalHeader()->sectionSizeHint(column),
@@ -44,33 +45,34 @@ void styleTable(QTableView& view) {
 }
 
 /// Returns the row of the record, or -1 if the model does not list the record.
-int exactRowOf(const EventLogModel& model, quint64 seq) {
+int exactRowOf(const model::EventLogModel& model, quint64 seq) {
     const int row = model.rowOf(seq);
-    const bool exact = row >= 0 && model.index(row, 0).data(EventLogModel::SeqRole).toULongLong() == seq;
+    const bool exact = row >= 0 && model.index(row, 0).data(model::EventLogModel::SeqRole).toULongLong() == seq;
     return exact ? row : -1;
 }
 
 }  // namespace
 
-EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState& state, QWidget* parent)
+EventList::EventList(const model::RecordStore& records, model::EventLogModel& model, model::ViewState& state,
+                     QWidget* parent)
     : QWidget(parent),
       m_records(records),
       m_model(model),
       m_state(state),
-      m_filter(named(new QLineEdit(this), u"eventFilter"_s)),
-      m_all(named(new QCheckBox(tr("Show heartbeats and &timers"), this), u"eventShowAll"_s)),
-      m_view(named(new QTableView(this), u"eventTable"_s)),
-      m_empty(muted(new Label(m_view))) {
-    setUpFilterField(*m_filter, tr("Filter events (Ctrl+F)"), tr("Filter events"));
+      m_filter(ui::named(new QLineEdit(this), u"eventFilter"_s)),
+      m_all(ui::named(new QCheckBox(tr("Show heartbeats and &timers"), this), u"eventShowAll"_s)),
+      m_view(ui::named(new QTableView(this), u"eventTable"_s)),
+      m_empty(ui::muted(new ui::Label(m_view))) {
+    ui::setUpFilterField(*m_filter, tr("Filter events (Ctrl+F)"), tr("Filter events"));
     m_all->setToolTip(tr("Show all records, including routine protocol messages"));
     m_view->setAccessibleName(tr("Events"));
     m_view->setModel(&m_model);
     styleTable(*m_view);
     m_empty->setAlignment(Qt::AlignCenter);
-    vbox(m_view->viewport(), {m_empty});
+    ui::vbox(m_view->viewport(), {m_empty});
 
     // The spacer absorbs the space that fitTable() does not use.
-    vbox(this, {16, 0, 16, 8}, {m_filter, m_all, {m_view, 1}, Spacer{}});
+    ui::vbox(this, {16, 0, 16, 8}, {m_filter, m_all, {m_view, 1}, ui::Spacer{}});
 
     connect(m_filter, &QLineEdit::textChanged, this, [this] { m_filterTimer.start(FilterDelayMs); });
     connect(m_filter, &QLineEdit::returnPressed, this, &EventList::applyFilter);
@@ -86,22 +88,22 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
     connect(m_view->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
         if (!now.isValid()) return;
         m_follow = false;  // Stop scrolling, so that the second click of a double-click hits the same row.
-        m_state.selectRecord(now.data(EventLogModel::SeqRole).toULongLong());
+        m_state.selectRecord(now.data(model::EventLogModel::SeqRole).toULongLong());
     });
     connect(m_view, &QTableView::activated, this, [this](const QModelIndex& row) {
-        const quint64 seq = row.data(EventLogModel::SeqRole).toULongLong();
+        const quint64 seq = row.data(model::EventLogModel::SeqRole).toULongLong();
         m_state.selectRecord(seq);
         m_state.setCursor(Cursor{m_records.at(seq).at, seq});
     });
-    connect(&m_state, &ViewState::selectionChanged, this, &EventList::syncSelection);
-    connect(&m_state, &ViewState::cursorChanged, this, [this] {
+    connect(&m_state, &model::ViewState::selectionChanged, this, &EventList::syncSelection);
+    connect(&m_state, &model::ViewState::cursorChanged, this, [this] {
         if (!m_state.cursor()) followLatest();
     });
     connect(&m_model, &QAbstractItemModel::rowsInserted, this, &EventList::updatePlaceholder);
     connect(&m_model, &QAbstractItemModel::modelReset, this, &EventList::updatePlaceholder);
     updatePlaceholder();
-    onEvent(this, QEvent::Show, [this] { fitTable(); });
-    onEvent(this, QEvent::Resize, [this] { fitTable(); });
+    ui::onEvent(this, QEvent::Show, [this] { fitTable(); });
+    ui::onEvent(this, QEvent::Resize, [this] { fitTable(); });
 }
 
 void EventList::applyFilter() {
@@ -141,8 +143,8 @@ void EventList::showRecord(quint64 seq) {
 /// Rounds the table's height down to a whole number of rows. A narrow table leaves its width to the descriptions.
 void EventList::fitTable() {
     constexpr int MinWidthForAllColumns = 560;
-    for (const int column : {EventLogModel::Type, EventLogModel::TxnId})
-        m_view->setColumnHidden(column, width() < scaled(MinWidthForAllColumns));
+    for (const int column : {model::EventLogModel::Type, model::EventLogModel::TxnId})
+        m_view->setColumnHidden(column, width() < ui::scaled(MinWidthForAllColumns));
     const int available = contentsRect().bottom() + 1 - layout()->contentsMargins().bottom() - m_view->y();
     const int row = m_view->verticalHeader()->defaultSectionSize();
     const int around = m_view->horizontalHeader()->sizeHint().height() + 2 * m_view->frameWidth();
@@ -158,11 +160,11 @@ void EventList::followLatest() {
 
 void EventList::syncSelection() {
     const quint64 seq = m_state.selectedRecord();
-    const quint64 shown = m_view->currentIndex().data(EventLogModel::SeqRole).toULongLong();
+    const quint64 shown = m_view->currentIndex().data(model::EventLogModel::SeqRole).toULongLong();
     if (seq == 0 || seq == shown) return;
     if (exactRowOf(m_model, seq) >= 0) showRecord(seq);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_event_list.cpp"

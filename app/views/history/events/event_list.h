@@ -15,13 +15,14 @@ class QLabel;
 class QLineEdit;
 class QTableView;
 
-namespace qs::app {
+namespace qs::views {
 
-class EventList : public QWidget, public Searchable {
+class EventList : public QWidget, public ui::Searchable {
     Q_OBJECT
 public:
     /// `model` must present the records in `records`.
-    EventList(const RecordStore& records, EventLogModel& model, ViewState& state, QWidget* parent = nullptr);
+    EventList(const model::RecordStore& records, model::EventLogModel& model, model::ViewState& state,
+              QWidget* parent = nullptr);
 
     /// Selects the record's row and scrolls to it. If the filter hides the record, clears the filter first.
     void showRecord(quint64 seq);
@@ -34,15 +35,15 @@ private:
     void followLatest();
     void updatePlaceholder();
 
-    const RecordStore& m_records;
-    EventLogModel& m_model;
-    ViewState& m_state;
+    const model::RecordStore& m_records;
+    model::EventLogModel& m_model;
+    model::ViewState& m_state;
     QLineEdit* m_filter;
     QCheckBox* m_all;
     QTableView* m_view;
     QLabel* m_empty;
     bool m_follow = true;
-    SingleShotTimer m_filterTimer{this, &EventList::applyFilter};
+    ui::SingleShotTimer m_filterTimer{this, &EventList::applyFilter};
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

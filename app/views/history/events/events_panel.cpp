@@ -4,15 +4,15 @@
 #include "app/views/history/events/command_console.h"
 #include "app/views/history/events/event_list.h"
 
-namespace qs::app {
+namespace qs::views {
 
-EventsPanel::EventsPanel(const ViewContext& context, QWidget* messages)
+EventsPanel::EventsPanel(const model::ViewContext& context, QWidget* messages)
     : m_list(new EventList(context.run.index.records(), context.run.eventLog, context.run.viewState, this)),
       m_console(new CommandConsole(context.run.index, context.sink, context.live, this)) {
     m_console->setRequestTracker(context.run.clients.requests);
 
     auto* log = new QWidget;
-    vbox(log, {0, 8, 0, 0}, {{m_list, 1}, m_console})->setSpacing(0);
+    ui::vbox(log, {0, 8, 0, 0}, {{m_list, 1}, m_console})->setSpacing(0);
     setDocumentMode(true);
     addTab(log, tr("Log"));
     addTab(messages, tr("Pending messages"));
@@ -23,9 +23,9 @@ EventsPanel::EventsPanel(const ViewContext& context, QWidget* messages)
         wasManual = isManual;
     };
     followDelivery();
-    connect(&context.live, &LiveStatus::playbackChanged, this, followDelivery);
+    connect(&context.live, &model::LiveStatus::playbackChanged, this, followDelivery);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_events_panel.cpp"

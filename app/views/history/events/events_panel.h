@@ -5,7 +5,7 @@
 
 #include "app/model/run/view_context.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class CommandConsole;
 class EventList;
@@ -14,7 +14,7 @@ class EventsPanel : public QTabWidget {
     Q_OBJECT
 public:
     /// Takes ownership of `messages`, the second page.
-    EventsPanel(const ViewContext& context, QWidget* messages);
+    EventsPanel(const model::ViewContext& context, QWidget* messages);
 
     void showLog() { setCurrentIndex(0); }
     void showMessages() { setCurrentIndex(1); }
@@ -27,4 +27,4 @@ private:
     CommandConsole* m_console;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -9,9 +9,10 @@
 #include <QToolTip>
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::views {
 
-SequenceDiagram::SequenceDiagram(const TraceIndex& index, const ClientInfo& clients, ViewState& state, QWidget* parent)
+SequenceDiagram::SequenceDiagram(const model::TraceIndex& index, const model::ClientInfo& clients,
+                                 model::ViewState& state, QWidget* parent)
     : QAbstractScrollArea(parent), m_index(index), m_clients(clients), m_state(state) {
     setFocusPolicy(Qt::StrongFocus);
     setFrameShape(QFrame::NoFrame);
@@ -19,12 +20,12 @@ SequenceDiagram::SequenceDiagram(const TraceIndex& index, const ClientInfo& clie
     setAccessibleName(tr("Sequence diagram"));
     setAccessibleDescription(tr("Press Up or Down to go to the previous or next message, and End to go live."));
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
-    connect(&index, &TraceIndex::restarted, this, &SequenceDiagram::rebuild);
-    connect(&index, &TraceIndex::updated, this, &SequenceDiagram::readNewRecords);
-    connect(&index, &TraceIndex::cursorChanged, this, &SequenceDiagram::revealCursor);
-    connect(&state, &ViewState::messageFilterChanged, this, &SequenceDiagram::rebuild);
+    connect(&index, &model::TraceIndex::restarted, this, &SequenceDiagram::rebuild);
+    connect(&index, &model::TraceIndex::updated, this, &SequenceDiagram::readNewRecords);
+    connect(&index, &model::TraceIndex::cursorChanged, this, &SequenceDiagram::revealCursor);
+    connect(&state, &model::ViewState::messageFilterChanged, this, &SequenceDiagram::rebuild);
     rebuild();
-    onEvent(this, QEvent::Show, [this] {
+    ui::onEvent(this, QEvent::Show, [this] {
         readNewRecords();
         revealCursor();
     });
@@ -95,7 +96,7 @@ std::optional<std::size_t> SequenceDiagram::rowAt(QPointF point) const {
 }
 
 void SequenceDiagram::paintEvent(QPaintEvent* event) {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     QPainter p(viewport());
     if (m_sequence->lastReadSeq() + MaxRecordsBehind < m_index.shownState().seq())
         return paintCatchingUp(p, viewport()->rect(), theme);
@@ -141,6 +142,6 @@ bool SequenceDiagram::viewportEvent(QEvent* event) {
     return true;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_sequence_diagram.cpp"

@@ -9,12 +9,13 @@
 #include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/history/sequence/sequence_painter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class SequenceDiagram : public QAbstractScrollArea {
     Q_OBJECT
 public:
-    SequenceDiagram(const TraceIndex& index, const ClientInfo& clients, ViewState& state, QWidget* parent = nullptr);
+    SequenceDiagram(const model::TraceIndex& index, const model::ClientInfo& clients, model::ViewState& state,
+                    QWidget* parent = nullptr);
 
     const SequenceIndex& sequenceIndex() const { return *m_sequence; }
     bool isCatchingUp() const { return m_catchUpTimer.isActive(); }
@@ -35,12 +36,12 @@ private:
     void goToRow(std::size_t row);
     std::optional<std::size_t> rowAt(QPointF point) const;
 
-    const TraceIndex& m_index;
-    const ClientInfo& m_clients;
-    ViewState& m_state;
+    const model::TraceIndex& m_index;
+    const model::ClientInfo& m_clients;
+    model::ViewState& m_state;
     std::optional<SequenceIndex> m_sequence;  ///< Always set. It is replaced when pings are shown or hidden.
     /// Calls readNewRecords() again while there are records left to index.
-    SingleShotTimer m_catchUpTimer{this, &SequenceDiagram::readNewRecords};
+    ui::SingleShotTimer m_catchUpTimer{this, &SequenceDiagram::readNewRecords};
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -4,7 +4,7 @@
 
 #include "app/model/store/time_slice.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -40,10 +40,11 @@ std::optional<trace::SentVote> voteIn(const trace::MessageSent& message) {
 
 }  // namespace
 
-SequenceIndex::SequenceIndex(const RecordStore& records, const trace::EnsembleSettings& settings, bool foldsPings)
+SequenceIndex::SequenceIndex(const model::RecordStore& records, const trace::EnsembleSettings& settings,
+                             bool foldsPings)
     : m_records(records),
       m_hasLeader(traitsOf(settings.protocol).hasLeader),
-      m_phases(presenterOf(settings.protocol).sequencePhases()),
+      m_phases(model::presenterOf(settings.protocol).sequencePhases()),
       m_foldsPings(foldsPings) {
     // The retained records provide the initial roles, but get no rows.
     for (const trace::Record& r : records.checkpoint().retained)
@@ -54,7 +55,7 @@ SequenceIndex::SequenceIndex(const RecordStore& records, const trace::EnsembleSe
 }
 
 bool SequenceIndex::readNewRecords() {
-    const TimeSlice slice;
+    const model::TimeSlice slice;
     while (m_read < m_records.lastSeq() && !slice.hasExpired())
         apply(m_records.at(++m_read));
     return m_read == m_records.lastSeq();
@@ -201,4 +202,4 @@ bool SequenceIndex::isPartOfSynchronization(const trace::MessageSent& message) {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -14,7 +14,7 @@
 #include "engine/analysis/projection.h"
 #include "engine/trace/record/ensemble_settings.h"
 
-namespace qs::app {
+namespace qs::views {
 
 struct SequenceRow {
     enum class Kind : std::uint8_t {
@@ -38,7 +38,7 @@ struct SequenceRow {
 class SequenceIndex final : private analysis::Projection {
 public:
     /// If `foldsPings` is false, every heartbeat gets its own row.
-    SequenceIndex(const RecordStore& records, const trace::EnsembleSettings& settings, bool foldsPings);
+    SequenceIndex(const model::RecordStore& records, const trace::EnsembleSettings& settings, bool foldsPings);
 
     /// Reads new records for at most a few milliseconds. Returns true if it has caught up.
     bool readNewRecords();
@@ -65,9 +65,9 @@ private:
     bool isPartOfSynchronization(const trace::MessageSent& message);
     SequencePhase lastPhase() const { return m_rows.empty() ? SequencePhase::None : m_rows.back().phase; }
 
-    const RecordStore& m_records;
+    const model::RecordStore& m_records;
     const bool m_hasLeader;
-    const SequencePhases m_phases;
+    const model::SequencePhases m_phases;
     const bool m_foldsPings;
     std::deque<SequenceRow> m_rows;
     std::vector<std::map<NodeId, trace::Role>> m_roles{1};          ///< The roles of all nodes after each change.
@@ -80,4 +80,4 @@ private:
     std::uint64_t m_revision = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

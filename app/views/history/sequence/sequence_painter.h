@@ -9,7 +9,7 @@
 
 class QPainter;
 
-namespace qs::app {
+namespace qs::views {
 
 /// The positions within the viewport, in device-independent pixels.
 struct SequenceGeometry {
@@ -36,8 +36,9 @@ class SequencePainter {
     Q_DECLARE_TR_FUNCTIONS(SequencePainter)
 public:
     /// With `excerptEnd`, paints only the rows before that one, and does not show the cursor.
-    SequencePainter(QPainter& p, const TraceIndex& index, const ClientInfo& clients, const SequenceIndex& sequence,
-                    const SequenceGeometry& geometry, const Theme& theme, std::optional<std::size_t> excerptEnd = {});
+    SequencePainter(QPainter& p, const model::TraceIndex& index, const model::ClientInfo& clients,
+                    const SequenceIndex& sequence, const SequenceGeometry& geometry, const Theme& theme,
+                    std::optional<std::size_t> excerptEnd = {});
 
     /// Paints the header and the rows that intersect `area`.
     void paint(const QRect& area);
@@ -53,7 +54,7 @@ private:
     qreal widthOf(const QString& text, bool isBold) const;
 
     QPainter& m_p;
-    const TraceIndex& m_index;
+    const model::TraceIndex& m_index;
     const SequenceIndex& m_sequence;
     const SequenceText m_text;
     const SequenceGeometry m_geometry;
@@ -64,4 +65,4 @@ private:
     const QFont m_boldFont;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

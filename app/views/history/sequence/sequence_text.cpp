@@ -10,11 +10,11 @@
 #include "app/model/text/slot_text.h"
 #include "engine/trace/record/multi_operations.h"
 
-namespace qs::app {
+namespace qs::views {
 
 SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
     constexpr qsizetype MaxNoteLength = 160;
-    const RecordStore& records = m_index.records();
+    const model::RecordStore& records = m_index.records();
     const trace::Record& record = records.at(row.seq);
     switch (row.kind) {
         case SequenceRow::Kind::Message:
@@ -26,19 +26,19 @@ SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
         case SequenceRow::Kind::Network:
             if (const auto* command =
                     record.cause ? trace::as<trace::CommandIssued>(records.at(record.cause)) : nullptr)
-                return {{}, {}, {}, abbreviated(toQString(m_index.tables().text(command->text)), MaxNoteLength)};
+                return {{}, {}, {}, abbreviated(model::toQString(m_index.tables().text(command->text)), MaxNoteLength)};
             break;
         case SequenceRow::Kind::Note:
             break;
     }
-    const QString note = abbreviated(RecordText::describe(record, m_index.tables(), &m_clients), MaxNoteLength);
+    const QString note = abbreviated(model::RecordText::describe(record, m_index.tables(), &m_clients), MaxNoteLength);
     const bool isInferred = m_index.settings().coverage.evidenceFor(record.event) == trace::Evidence::Inferred;
     return {record.node, {}, {}, isInferred ? tr("%1 (inferred)").arg(note) : note};
 }
 
 QString SequenceText::lifelineName(NodeId node) const {
     if (!node) return tr("Clients");
-    const QString name = nodeDisplayName(node, m_index.tables());
+    const QString name = model::nodeDisplayName(node, m_index.tables());
     return name.front().isDigit() ? tr("Node %1").arg(name) : name;
 }
 
@@ -49,7 +49,7 @@ SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
     const auto& message = std::get<trace::MessageSent>(record.event);
     SequenceRowContent out{record.node, message.to, messageName(message), messageDetail(message),
                            typeOf(message.kind).purpose};
-    const ClusterState& state =
+    const model::ClusterState& state =
         !m_ignoresCursor && row.seq <= m_index.shownState().seq() ? m_index.shownState() : m_index.liveState();
     if (const auto flight = state.inFlightMessages().find(row.seq); flight != state.inFlightMessages().end()) {
         out.delivery = flight->second.isBlocked ? Blocked : InFlight;
@@ -65,48 +65,52 @@ SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
     if (out.delivery == Blocked) pattern = tr("%1 (to %2, blocked)");
     if (out.delivery == Superseded) pattern = tr("%1 (to %2, superseded)");
     if (out.delivery == Unrecorded) pattern = tr("%1 (to %2, arrival not recorded)");
-    out.detail = pattern.arg(out.detail, nodeDisplayName(message.to, m_index.tables())).trimmed();
+    out.detail = pattern.arg(out.detail, model::nodeDisplayName(message.to, m_index.tables())).trimmed();
     return out;
 }
 
 QString SequenceText::messageDetail(const trace::MessageSent& message) const {
     const trace::Tables& tables = m_index.tables();
-    if (message.slot()) return slotMessageDetail(message.kind, *message.slot(), tables);
+    if (message.slot()) return model::slotMessageDetail(message.kind, *message.slot(), tables);
     QString brief = messageLabel(message).mid(messageName(message.kind).size()).trimmed();
     if (const trace::SentVote* vote = message.vote(); vote && vote->voteFor)
         return candidateOf(message) ? tr("for node %1, epoch %2, zxid %3")
-                                          .arg(toQString(vote->voteFor), toQString(vote->epoch), toQString(vote->zxid))
+                                          .arg(model::toQString(vote->voteFor), model::toQString(vote->epoch),
+                                               model::toQString(vote->zxid))
                                     : tr("node %1 already leads").arg(vote->voteFor.value);
     if (const trace::SentBallot* ballot = message.ballot(); ballot && ballot->value.index != 0)
-        return QStringLiteral("%1 \"%2\"").arg(brief, abbreviated(toQString(tables.text(ballot->value))));
-    if (message.txn()) return brief + u' ' + TxnText::summarize(tables.txn(message.txn())->body);
+        return QStringLiteral("%1 \"%2\"").arg(brief, abbreviated(model::toQString(tables.text(ballot->value))));
+    if (message.txn()) return brief + u' ' + model::TxnText::summarize(tables.txn(message.txn())->body);
     const trace::SentPacket* packet = message.packet();
     if (!packet) return brief;
 
     const MessageSubject subject = typeOf(message.kind).subject;
     if (subject == MessageSubject::AcceptedEpoch) return tr("accepted epoch %1").arg(packet->zxid.epoch().value);
     if (subject == MessageSubject::NewEpoch) return tr("new epoch %1").arg(packet->zxid.epoch().value);
-    if (subject == MessageSubject::LastZxid) return tr("last zxid %1").arg(toQString(packet->zxid));
+    if (subject == MessageSubject::LastZxid) return tr("last zxid %1").arg(model::toQString(packet->zxid));
     return message.kind == MessageKind::End ? tr("(connection closed)") : brief;
 }
 
 SequenceRowContent SequenceText::clientContent(const trace::Record& record) const {
-    const auto pathOf = [this](trace::TextRef path) { return TxnText::elidedPath(m_index.tables().text(path)); };
-    const auto nameOf = [this](SessionId session) { return shortSessionName(session, m_clients.requests); };
+    const auto pathOf = [this](trace::TextRef path) { return model::TxnText::elidedPath(m_index.tables().text(path)); };
+    const auto nameOf = [this](SessionId session) { return model::shortSessionName(session, m_clients.requests); };
     if (const auto* call = trace::as<trace::ClientCall>(record))
         return {{},
                 record.node,
-                toQString(trace::opcodeName(call->opcode)),
+                model::toQString(trace::opcodeName(call->opcode)),
                 tr("%1 from %2")
                     .arg(trace::hasOperations(call->opcode) ? QString() : pathOf(call->path), nameOf(call->session))
                     .trimmed()};
     if (const auto* fired = trace::as<trace::WatchFired>(record))
-        return {
-            record.node, {}, toQString(fired->type), tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session))};
+        return {record.node,
+                {},
+                model::toQString(fired->type),
+                tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session))};
     const auto& response = std::get<trace::ClientReturn>(record.event);
-    const QString result = response.error == tree::ErrorCode::Ok ? QStringLiteral("OK") : toQString(response.error);
+    const QString result =
+        response.error == tree::ErrorCode::Ok ? QStringLiteral("OK") : model::toQString(response.error);
     // An AP store sends no zxid. That of Multi-Paxos is a slot, which the adjacent rows show.
-    const QString zxid = response.zxid.epoch() == Epoch{0} ? QString() : toQString(response.zxid);
+    const QString zxid = response.zxid.epoch() == Epoch{0} ? QString() : model::toQString(response.zxid);
     return {record.node, {}, result, tr("%1 to %2").arg(zxid, nameOf(response.session)).trimmed()};
 }
 
@@ -123,7 +127,7 @@ QString SequenceText::toolTip(const SequenceRow& row) const {
     if (row.kind == SequenceRow::Kind::Fold) return foldText(row);
     QStringList lines;
     for (const std::uint64_t seq : {row.seq, row.endSeq})
-        if (seq != 0) lines << RecordText::describeLine(m_index.records().at(seq), m_index.tables(), &m_clients);
+        if (seq != 0) lines << model::RecordText::describeLine(m_index.records().at(seq), m_index.tables(), &m_clients);
     return lines.join(u'\n');
 }
 
@@ -153,4 +157,4 @@ PhaseText SequenceText::phaseText(SequencePhase phase) {
     return {};
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

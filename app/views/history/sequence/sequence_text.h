@@ -8,7 +8,7 @@
 #include "app/views/common/message_style.h"
 #include "app/views/history/sequence/sequence_index.h"
 
-namespace qs::app {
+namespace qs::views {
 
 struct SequenceRowContent {
     enum class Delivery { Delivered, InFlight, Blocked, Superseded, Lost, Unrecorded };
@@ -30,7 +30,7 @@ class SequenceText {
     Q_DECLARE_TR_FUNCTIONS(SequenceText)
 public:
     /// If `ignoresCursor` is true, the cursor is taken to be at the end of the trace.
-    SequenceText(const TraceIndex& index, const ClientInfo& clients, bool ignoresCursor = false)
+    SequenceText(const model::TraceIndex& index, const model::ClientInfo& clients, bool ignoresCursor = false)
         : m_index(index), m_clients(clients), m_ignoresCursor(ignoresCursor) {}
 
     /// A row after the cursor is described as it is at the end of the trace.
@@ -47,9 +47,9 @@ private:
     QString messageDetail(const trace::MessageSent& message) const;
     static QString foldText(const SequenceRow& row);
 
-    const TraceIndex& m_index;
-    const ClientInfo& m_clients;
+    const model::TraceIndex& m_index;
+    const model::ClientInfo& m_clients;
     const bool m_ignoresCursor;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -9,7 +9,7 @@
 #include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -27,8 +27,8 @@ struct ActivityColumn {
 
 }  // namespace
 
-HistoryBar::HistoryBar(const TraceIndex& index, ViewState& state, QWidget* parent)
-    : TimeStrip(parent), m_index(index), m_state(state) {
+HistoryBar::HistoryBar(const model::TraceIndex& index, model::ViewState& state, QWidget* parent)
+    : ui::TimeStrip(parent), m_index(index), m_state(state) {
     setObjectName(QStringLiteral("historyBar"));
     setFocusPolicy(Qt::TabFocus);
     setCursor(Qt::PointingHandCursor);
@@ -38,14 +38,14 @@ HistoryBar::HistoryBar(const TraceIndex& index, ViewState& state, QWidget* paren
     m_repaintTimer.setSingleShot(true);
     m_repaintTimer.setInterval(HistoryRepaintMs);
     connect(&m_repaintTimer, &QTimer::timeout, this, qOverload<>(&QWidget::update));
-    connect(&index, &TraceIndex::updated, this, &HistoryBar::refresh);
-    connect(&index, &TraceIndex::cursorChanged, this, qOverload<>(&QWidget::update));
+    connect(&index, &model::TraceIndex::updated, this, &HistoryBar::refresh);
+    connect(&index, &model::TraceIndex::cursorChanged, this, qOverload<>(&QWidget::update));
     hide();
     refresh();
 }
 
 QSize HistoryBar::sizeHint() const {
-    return {scaled(StartLabelWidth), scaled(HistoryBarHeight)};
+    return {ui::scaled(StartLabelWidth), ui::scaled(HistoryBarHeight)};
 }
 
 /// Once the bar has appeared, it stays, so that the layout does not jump.
@@ -58,14 +58,14 @@ void HistoryBar::refresh() {
 
 QString HistoryBar::startLabel() const {
     const HistoryExtent& extent = m_index.extent();
-    const QString start = timeText(extent.startTime, extent.startUnixMs);
+    const QString start = model::timeText(extent.startTime, extent.startUnixMs);
     if (extent.isIncomplete) return tr("Partial history from %1").arg(start);
     return extent.firstSeq > 1 ? tr("History begins at %1").arg(start) : tr("Whole history");
 }
 
 QRectF HistoryBar::barRect() const {
-    const int labelWidth = QFontMetrics(uiFont(FontSize::Small)).horizontalAdvance(startLabel());
-    return QRectF(rect()).adjusted(labelWidth + scaled(10), scaled(4), -scaled(30), -1);
+    const int labelWidth = QFontMetrics(ui::uiFont(ui::FontSize::Small)).horizontalAdvance(startLabel());
+    return QRectF(rect()).adjusted(labelWidth + ui::scaled(10), ui::scaled(4), -ui::scaled(30), -1);
 }
 
 double HistoryBar::pixelOf(VirtualTime time) const {
@@ -87,10 +87,11 @@ VirtualTime HistoryBar::timeAt(double x) const {
 
 void HistoryBar::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     const QRectF bar = barRect();
-    drawText(p, uiFont(FontSize::Small), m_index.extent().isIncomplete ? theme.statusError : theme.mutedText,
-             QRectF(0, bar.top(), bar.left(), bar.height()), Qt::AlignVCenter, startLabel());
+    ui::drawText(p, ui::uiFont(ui::FontSize::Small),
+                 m_index.extent().isIncomplete ? theme.statusError : theme.mutedText,
+                 QRectF(0, bar.top(), bar.left(), bar.height()), Qt::AlignVCenter, startLabel());
     p.fillRect(bar, theme.followerTint);
     paintActivity(p);
     const double left = pixelOf(m_index.records().checkpoint().time);
@@ -131,21 +132,21 @@ void HistoryBar::paintActivity(QPainter& p) const {
     };
     if (extent.earlierSegments) std::ranges::for_each(*extent.earlierSegments, add);
     add(extent.lastSegment);
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     QColor commits = theme.followerNode;
     commits.setAlphaF(0.4F);
     for (std::size_t i = 0; i < columns.size(); ++i) {
         const double height = bar.height() * columns[i].commitsPerSecond / highest;
         p.fillRect(QRectF(bar.left() + static_cast<double>(i), bar.bottom() - height, 1, height), commits);
     }
-    const double size = scaled(12);
+    const double size = ui::scaled(12);
     double freeFrom = 0;  // Symbols do not overlap.
     for (std::size_t i = 0; i < columns.size(); ++i) {
         const QRectF symbol(bar.left() + static_cast<double>(i) - size / 2, bar.center().y() - size / 2, size, size);
         if ((!columns[i].hasFault && !columns[i].hasElection) || symbol.left() < freeFrom) continue;
         freeFrom = symbol.right();
-        paintIcon(p, columns[i].hasFault ? Icon::Fault : Icon::Topology, symbol,
-                  columns[i].hasFault ? theme.statusError : theme.lookingNode);
+        ui::paintIcon(p, columns[i].hasFault ? ui::Icon::Fault : ui::Icon::Topology, symbol,
+                      columns[i].hasFault ? theme.statusError : theme.lookingNode);
     }
 }
 
@@ -187,13 +188,13 @@ QString HistoryBar::toolTipAt(QPointF point) const {
     if (point.x() >= barRect().left())
         return tr("Click to go to %1. The bars show the commit rate, and the symbols show elections and faults. The "
                   "other views show the framed part.")
-            .arg(timeText(timeAt(point.x()), m_index.extent().startUnixMs));
+            .arg(model::timeText(timeAt(point.x()), m_index.extent().startUnixMs));
     if (m_index.extent().isIncomplete) return tr("The recording is damaged, or it could not be written to disk.");
     return m_index.extent().firstSeq > 1
                ? tr("Older history was dropped, because the disk quota was reached or the disk was full.")
                : tr("Older history is read from disk when you go back to it.");
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_history_bar.cpp"

@@ -9,12 +9,12 @@
 #include "app/model/store/view_state.h"
 #include "app/ui/widgets/time_strip.h"
 
-namespace qs::app {
+namespace qs::views {
 
-class HistoryBar : public TimeStrip {
+class HistoryBar : public ui::TimeStrip {
     Q_OBJECT
 public:
-    HistoryBar(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
+    HistoryBar(const model::TraceIndex& index, model::ViewState& state, QWidget* parent = nullptr);
 
     /// Returns the text at the left end, which says where the history begins.
     QString startLabel() const;
@@ -36,9 +36,9 @@ private:
     void seekToTime(VirtualTime time);
     void paintActivity(QPainter& p) const;
 
-    const TraceIndex& m_index;
-    ViewState& m_state;
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
     QTimer m_repaintTimer;  ///< Limits the repaints while the history grows.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,7 +8,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/protocol_presenter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -18,18 +18,18 @@ struct HolderBars {
     Q_DECLARE_TR_FUNCTIONS(HolderBars)
 };
 
-QString holderLabel(const QString& holder, Zxid token, const TraceIndex& index) {
+QString holderLabel(const QString& holder, Zxid token, const model::TraceIndex& index) {
     return HolderBars::tr("held by %1, token %2", "the argument is a lock client")
-        .arg(holder, txnIdText(token, presenterOf(index).txnNotation()));
+        .arg(holder, model::txnIdText(token, model::presenterOf(index).txnNotation()));
 }
 
 /// Adds the bars of the simulator's built-in clients. If two clients believe that they hold the lock, the client with
 /// the older fencing token is marked as stale.
-void addBuiltInClientBars(std::vector<LockHolderBar>& out, const TimeBandIndex& band, const TraceIndex& index) {
+void addBuiltInClientBars(std::vector<LockHolderBar>& out, const TimeBandIndex& band, const model::TraceIndex& index) {
     const VirtualTime end = index.liveState().now();
     const std::vector<LockHolderSpan>& holderSpans = band.holderSpans();
     for (auto each = holderSpans.begin(); each != holderSpans.end(); ++each) {
-        const QString holder = toQString(index.tables().text(each->client));
+        const QString holder = model::toQString(index.tables().text(each->client));
         const auto next = std::next(each);
         out.push_back({holder, holderLabel(holder, each->fencingToken, index), each->fencingToken,
                        band.positionOf(each->startTime, end, each->startSeq),
@@ -39,19 +39,19 @@ void addBuiltInClientBars(std::vector<LockHolderBar>& out, const TimeBandIndex& 
 }
 
 void addExternalClientBars(std::vector<LockHolderBar>& out, const std::string& path, const TimeBandIndex& band,
-                           const TraceIndex& index, const ClientInfo& clients) {
+                           const model::TraceIndex& index, const model::ClientInfo& clients) {
     const VirtualTime end = index.liveState().now();
     const auto positionOf = [&](VirtualTime at) { return at >= end ? band.totalWidth() : band.positionOf(at, end); };
-    const std::vector<LockHold>& holds = clients.locks.holdsIncluding(path);
+    const std::vector<model::LockHold>& holds = clients.locks.holdsIncluding(path);
     const std::size_t limit = out.size() + MaxExternalBars;
     for (auto each = holds.rbegin(); each != holds.rend() && out.size() < limit; ++each) {
         if (each->path != path || index.liveState().recipes().clientOf(each->session)) continue;
-        const QString holder = lockHolderName(*each, clients.requests);
+        const QString holder = model::lockHolderName(*each, clients.requests);
         out.push_back({holder, holderLabel(holder, each->token, index), each->token, positionOf(each->acquiredAt),
                        positionOf(each->deletedAt)});
         if (!each->endedBySessionExpiry) continue;
-        const VirtualTime over =
-            std::min(assumedHeldUntil(*each, clients), each->deletedAt + analysis::ExpiryTracker::ReconnectTimeout);
+        const VirtualTime over = std::min(model::assumedHeldUntil(*each, clients),
+                                          each->deletedAt + analysis::ExpiryTracker::ReconnectTimeout);
         if (over <= each->deletedAt) continue;
         const QString label =
             HolderBars::tr("%1 may be unaware of loss", "the argument is a client that has lost the lock").arg(holder);
@@ -77,8 +77,8 @@ void assignLanes(std::vector<LockHolderBar>& bars) {
 
 }  // namespace
 
-std::vector<LockHolderBar> lockHolderBarsOf(const std::string& path, const TimeBandIndex& band, const TraceIndex& index,
-                                            const ClientInfo& clients) {
+std::vector<LockHolderBar> lockHolderBarsOf(const std::string& path, const TimeBandIndex& band,
+                                            const model::TraceIndex& index, const model::ClientInfo& clients) {
     std::vector<LockHolderBar> out;
     const trace::RecipeChanged* own = index.liveState().recipes().recipeConfig(command::Recipe::Lock);
     if (own && index.tables().text(own->path) == path) addBuiltInClientBars(out, band, index);
@@ -88,4 +88,4 @@ std::vector<LockHolderBar> lockHolderBarsOf(const std::string& path, const TimeB
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

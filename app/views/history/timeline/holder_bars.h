@@ -9,7 +9,7 @@
 #include "app/model/clients/client_info.h"
 #include "app/views/history/timeline/time_band_index.h"
 
-namespace qs::app {
+namespace qs::views {
 
 struct LockHolderBar {
     QString holderName;
@@ -23,7 +23,7 @@ struct LockHolderBar {
 
 /// Returns the bars for the lock at `path`, sorted by fencing token. Only the most recent bars of external clients are
 /// included.
-std::vector<LockHolderBar> lockHolderBarsOf(const std::string& path, const TimeBandIndex& band, const TraceIndex& index,
-                                            const ClientInfo& clients);
+std::vector<LockHolderBar> lockHolderBarsOf(const std::string& path, const TimeBandIndex& band,
+                                            const model::TraceIndex& index, const model::ClientInfo& clients);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -7,7 +7,7 @@
 
 #include "app/views/history/charts/axis_scale.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -28,16 +28,16 @@ void addTicks(std::vector<TimeAxis::Tick>& ticks, const TimeBandGeometry& geomet
     const VirtualTime from = geometry.timeAt(left);
     const VirtualTime to = geometry.timeAt(right);
     const double secondsPerPixel = inSeconds(to - from) / (right - left);
-    const VirtualTime step = fromSeconds(timeTickInterval(secondsPerPixel * scaled(PreferredTickDistance), 1));
+    const VirtualTime step = fromSeconds(timeTickInterval(secondsPerPixel * ui::scaled(PreferredTickDistance), 1));
     const VirtualTime first{(from.us + step.us - 1) / step.us * step.us};
 
     for (VirtualTime time = first; time <= to; time = time + step) {
         const double x = geometry.pixelOf(time, 0);
-        if (!ticks.empty() && x < ticks.back().box.right() + scaled(MinTickLabelGap)) continue;
+        if (!ticks.empty() && x < ticks.back().box.right() + ui::scaled(MinTickLabelGap)) continue;
 
         const QString label = tickLabel(time);
-        const double width = QFontMetricsF(uiFont(FontSize::Small)).horizontalAdvance(label) + scaled(4);
-        const QRectF box(x, geometry.axisY() + 1, width, scaled(11));
+        const double width = QFontMetricsF(ui::uiFont(ui::FontSize::Small)).horizontalAdvance(label) + ui::scaled(4);
+        const QRectF box(x, geometry.axisY() + 1, width, ui::scaled(11));
         if (x >= 0 && box.right() <= geometry.size.width()) ticks.push_back({time, label, box});
     }
 }
@@ -63,4 +63,4 @@ TimeAxis timeAxisOf(const TimeBandGeometry& geometry) {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

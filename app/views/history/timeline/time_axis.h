@@ -5,7 +5,7 @@
 
 #include "app/views/history/timeline/time_band_geometry.h"
 
-namespace qs::app {
+namespace qs::views {
 
 struct TimeAxis {
     struct Tick {
@@ -27,4 +27,4 @@ struct TimeAxis {
 /// Returns the visible part of the axis.
 TimeAxis timeAxisOf(const TimeBandGeometry& geometry);
 
-}  // namespace qs::app
+}  // namespace qs::views

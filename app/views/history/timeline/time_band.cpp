@@ -14,7 +14,7 @@
 #include "app/views/history/timeline/time_axis.h"
 #include "app/views/history/timeline/time_band_painter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -22,13 +22,13 @@ constexpr double EndMargin = 16;  ///< Margin to the right of the current time, 
 
 }  // namespace
 
-TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
-    : TimeStrip(parent),
+TimeBand::TimeBand(const model::TraceIndex& index, model::ViewState& state, QWidget* parent)
+    : ui::TimeStrip(parent),
       m_index(index),
       m_state(state),
       m_band(index.records(), index.intervals(), index.settings().membership),
-      m_resetZoom(
-          makeToolButton(QStringLiteral("resetTimelineZoom"), tr("Reset zoom"), tr("Show the whole run (0)"), this)) {
+      m_resetZoom(ui::makeToolButton(QStringLiteral("resetTimelineZoom"), tr("Reset zoom"),
+                                     tr("Show the whole run (0)"), this)) {
     setObjectName(QStringLiteral("timeBand"));
     setFocusPolicy(Qt::WheelFocus);  // The key that resets the zoom must work after zooming with the wheel.
     setCursor(Qt::PointingHandCursor);
@@ -37,25 +37,25 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     m_resetZoom->setAutoFillBackground(true);
     m_resetZoom->hide();
     connect(m_resetZoom, &QToolButton::clicked, this, [this] { zoomBy(-qInf(), 0); });
-    connect(&index, &TraceIndex::restarted, this, [this] {
+    connect(&index, &model::TraceIndex::restarted, this, [this] {
         m_band = TimeBandIndex(m_index.records(), m_index.intervals(), m_index.settings().membership);
         zoomBy(-qInf(), 0);
     });
-    connect(&index, &TraceIndex::updated, this, &TimeBand::readRecords);
-    connect(&index, &TraceIndex::cursorChanged, this, &TimeBand::ensureCursorVisible);
+    connect(&index, &model::TraceIndex::updated, this, &TimeBand::readRecords);
+    connect(&index, &model::TraceIndex::cursorChanged, this, &TimeBand::ensureCursorVisible);
     // Repaint when the selection changes, because a different lock may now be selected.
-    connect(&state, &ViewState::selectionChanged, this, qOverload<>(&QWidget::update));
-    onEvent(this, QEvent::Show, [this] { ensureCursorVisible(); });
+    connect(&state, &model::ViewState::selectionChanged, this, qOverload<>(&QWidget::update));
+    ui::onEvent(this, QEvent::Show, [this] { ensureCursorVisible(); });
 }
 
-void TimeBand::setBranches(const BranchState& branches) {
+void TimeBand::setBranches(const model::BranchState& branches) {
     m_branches = &branches;
-    connect(&branches, &BranchState::changed, this, qOverload<>(&QWidget::update));
+    connect(&branches, &model::BranchState::changed, this, qOverload<>(&QWidget::update));
 }
 
-std::vector<BranchFork> TimeBand::forks() const {
-    std::vector<BranchFork> out = m_branches ? m_branches->forksOfCurrent() : std::vector<BranchFork>();
-    std::erase_if(out, [this](const BranchFork& fork) {
+std::vector<model::BranchFork> TimeBand::forks() const {
+    std::vector<model::BranchFork> out = m_branches ? m_branches->forksOfCurrent() : std::vector<model::BranchFork>();
+    std::erase_if(out, [this](const model::BranchFork& fork) {
         return fork.time < m_index.records().checkpoint().time || fork.time > end();
     });
     return out;
@@ -81,10 +81,10 @@ TimeBandGeometry TimeBand::bandGeometry() const {
 
 void TimeBand::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     TimeBandPainter(m_index, bandGeometry(), text(), theme).paint(p, holderBars(), forks());
     if (!m_showsFocus) return;
-    drawRoundedRect(p, QPen(theme.accent, 2), Qt::NoBrush, QRectF(rect()).adjusted(1, 1, -1, -1), 6);
+    ui::drawRoundedRect(p, QPen(theme.accent, 2), Qt::NoBrush, QRectF(rect()).adjusted(1, 1, -1, -1), 6);
 }
 
 /// Reads new trace records. A hidden band reads them when it is shown.
@@ -223,15 +223,16 @@ void TimeBand::keyPressEvent(QKeyEvent* event) {
 QString TimeBand::toolTipAt(QPointF point) const {
     const TimeBandGeometry geometry = bandGeometry();
     if (const TimeBandEvent* mark = geometry.markAt(point.x()); mark && !geometry.barRowRect().contains(point))
-        return tr("%1 at %2").arg(labelOf(*mark), toQString(mark->startTime));
-    for (const BranchFork& fork : forks()) {
-        if (std::abs(pixelOf(fork.time) - point.x()) < scaled(30) && point.y() > geometry.barRowRect().center().y())
-            return tr("Branch %1 starts at %2.").arg(BranchState::letterOf(fork.branch), toQString(fork.time));
+        return tr("%1 at %2").arg(labelOf(*mark), model::toQString(mark->startTime));
+    for (const model::BranchFork& fork : forks()) {
+        if (std::abs(pixelOf(fork.time) - point.x()) < ui::scaled(30) && point.y() > geometry.barRowRect().center().y())
+            return tr("Branch %1 starts at %2.")
+                .arg(model::BranchState::letterOf(fork.branch), model::toQString(fork.time));
     }
     for (const TimeAxis::CompressedSpan& each : timeAxisOf(geometry).compressedSpans) {
         const bool isOnAxis = point.y() > geometry.barRowRect().bottom();
         if (isOnAxis && point.x() >= each.left && point.x() < each.right)
-            return tr("The zigzag marks compressed time. This stretch lasts %1.").arg(toQString(each.duration));
+            return tr("The zigzag marks compressed time. This stretch lasts %1.").arg(model::toQString(each.duration));
     }
     if (!holderBars().empty())
         return tr("Clients that believed they held the lock. Where two bars overlap, one client was wrong.");
@@ -239,11 +240,11 @@ QString TimeBand::toolTipAt(QPointF point) const {
     if (!span) return {};
     const QString label = text().spanLabel(*span);
     const bool isStartKnown = span->startEventIndex > 0 || m_index.records().firstSeq() == 1;
-    const QString start = toQString(m_band.events()[span->startEventIndex].startTime);
+    const QString start = model::toQString(m_band.events()[span->startEventIndex].startTime);
     return (isStartKnown ? tr("%1, since %2").arg(label, start) : label) + u'\n' +
            tr("Click to go to this time, or scroll to zoom. Double-click to open the sequence diagram.");
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_time_band.cpp"

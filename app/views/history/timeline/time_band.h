@@ -15,18 +15,18 @@
 
 class QToolButton;
 
-namespace qs::app {
+namespace qs::views {
 
-class TimeBand : public TimeStrip {
+class TimeBand : public ui::TimeStrip {
     Q_OBJECT
 public:
-    TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
+    TimeBand(const model::TraceIndex& index, model::ViewState& state, QWidget* parent = nullptr);
 
     const TimeBandIndex& bandIndex() const { return m_band; }
     /// Labels clients with their current names from `clients`, which must outlive this widget.
-    void setClients(const ClientInfo& clients) { m_clients = &clients; }
+    void setClients(const model::ClientInfo& clients) { m_clients = &clients; }
     /// Marks the forks of the current branch. `branches` must outlive this widget.
-    void setBranches(const BranchState& branches);
+    void setBranches(const model::BranchState& branches);
     /// Shows the holders of the selected lock instead of the leaders. Call setClients() first.
     void setShowLockHolders(bool on);
     /// Returns the label of a mark.
@@ -56,7 +56,7 @@ private:
     TimeBandLabels text() const { return {m_index, m_clients}; }
     VirtualTime end() const { return m_index.liveState().now(); }
     /// Returns the forks that are within the records in memory.
-    std::vector<BranchFork> forks() const;
+    std::vector<model::BranchFork> forks() const;
     void readRecords();
     void ensureCursorVisible();
     void scrollBy(double pixels);
@@ -66,14 +66,14 @@ private:
     void seekToEvent(const TimeBandEvent& bandEvent);
     void seekByMarks(int marks);
 
-    const TraceIndex& m_index;
-    ViewState& m_state;
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
     TimeBandIndex m_band;
-    QToolButton* m_resetZoom;               ///< Visible only while the band is zoomed in.
-    double m_zoom = 1;                      ///< The width of the run as a multiple of the visible width.
-    double m_firstShown = 0;                ///< The fraction of the run that is hidden on the left.
-    const ClientInfo* m_clients = nullptr;  ///< Provides the names of clients. May be null.
-    const BranchState* m_branches = nullptr;
+    QToolButton* m_resetZoom;                      ///< Visible only while the band is zoomed in.
+    double m_zoom = 1;                             ///< The width of the run as a multiple of the visible width.
+    double m_firstShown = 0;                       ///< The fraction of the run that is hidden on the left.
+    const model::ClientInfo* m_clients = nullptr;  ///< Provides the names of clients. May be null.
+    const model::BranchState* m_branches = nullptr;
     bool m_showsHolders = false;
     /// A value that changes when a client name changes or positions shift. Used to detect the need for a
     /// repaint.
@@ -82,4 +82,4 @@ private:
     std::optional<Cursor> m_cursorBeforeClick;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -1,11 +1,11 @@
 #include "app/views/history/timeline/time_band_geometry.h"
 
-namespace qs::app {
+namespace qs::views {
 
 QRectF TimeBandGeometry::laneRect(int lane) const {
     const QRectF row = barRowRect();
     const double height = std::round(row.height() * 0.78);
-    return {row.left(), row.top() - scaled(3) + lane * height, row.width(), height};
+    return {row.left(), row.top() - ui::scaled(3) + lane * height, row.width(), height};
 }
 
 double TimeBandGeometry::rightEdgeOf(const LeaderSpan& span) const {
@@ -32,7 +32,7 @@ const LeaderSpan* TimeBandGeometry::leaderSpanAt(QPointF point) const {
 const TimeBandEvent* TimeBandGeometry::markAt(double x) const {
     const TimeBandEvent* best = nullptr;
     constexpr double MaxDistance = 10;
-    double distance = MaxDistance * fontScale();
+    double distance = MaxDistance * ui::fontScale();
     for (const auto* events : {&band.events(), &band.writes()}) {
         for (const TimeBandEvent& event : *events) {
             const double from = std::abs(pixelOf(event.startTime, event.firstSeq) - x);
@@ -45,4 +45,4 @@ const TimeBandEvent* TimeBandGeometry::markAt(double x) const {
     return best;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

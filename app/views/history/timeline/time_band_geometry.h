@@ -8,7 +8,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/views/history/timeline/time_band_index.h"
 
-namespace qs::app {
+namespace qs::views {
 
 struct TimeBandGeometry {
     const TimeBandIndex& band;
@@ -24,11 +24,11 @@ struct TimeBandGeometry {
         return toWidgetX(band.positionOf(time, latestTime, seq));
     }
     VirtualTime timeAt(double x) const { return band.timeAt(toPosition(x), latestTime); }
-    double axisY() const { return scaled(39) + 0.5; }
+    double axisY() const { return ui::scaled(39) + 0.5; }
     /// Returns the y coordinate of the center of the row of event marks.
-    double markCenterY() const { return scaled(9); }
+    double markCenterY() const { return ui::scaled(9); }
     /// Returns the row of the leader bars. The ticks of the writes are below it.
-    QRectF barRowRect() const { return {QPointF(0, scaled(19)), QSizeF(size.width(), scaled(15))}; }
+    QRectF barRowRect() const { return {QPointF(0, ui::scaled(19)), QSizeF(size.width(), ui::scaled(15))}; }
     /// Returns one of the two thin rows used for ballots and lock holders, whose bars may overlap. `lane` is 0 or 1.
     QRectF laneRect(int lane) const;
     /// Returns the right end of the bar.
@@ -39,4 +39,4 @@ struct TimeBandGeometry {
     const TimeBandEvent* markAt(double x) const;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,7 +8,7 @@
 #include "engine/base/phrases.h"
 #include "engine/trace/command/command.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -32,7 +32,8 @@ bool changesZnodes(const tree::TxnBody& body) {
 
 }  // namespace
 
-TimeBandIndex::TimeBandIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership)
+TimeBandIndex::TimeBandIndex(const model::RecordStore& records, const model::IntervalIndex& intervals,
+                             const Membership& membership)
     : m_records(&records), m_intervals(&intervals), m_membership(membership), m_events(1) {
     const trace::Checkpoint& checkpoint = records.checkpoint();
     m_read = m_events.front().firstSeq = m_events.front().lastSeq = checkpoint.lastSeq;
@@ -81,8 +82,8 @@ void TimeBandIndex::apply(const trace::Record& r) {
         trackSessionExpiry(r, session);
     const auto* proposed = trace::as<trace::Proposed>(r);
     const auto* slot = trace::as<trace::SlotProposed>(r);
-    const bool isWrite =
-        proposed ? !opensSession(proposed->txn, m_records->tables()) : slot && slot->kind == trace::EntryKind::Request;
+    const bool isWrite = proposed ? !model::opensSession(proposed->txn, m_records->tables())
+                                  : slot && slot->kind == trace::EntryKind::Request;
     if (isWrite && !reachesQuorum(r.node)) add(TimeBandEvent::Kind::NoQuorum, r);
     const auto* gaveUp = trace::as<trace::RequestAbandoned>(r);
     if (!gaveUp) return;
@@ -246,7 +247,7 @@ bool TimeBandIndex::reachesQuorum(NodeId leader) const {
 // --- Faults --------------------------------------------------------------------------------------------------------
 
 void TimeBandIndex::trackFaults(const trace::Record& r) {
-    for (const FaultSpan& fault : m_intervals->faultsChangedBy(r.seq)) {
+    for (const model::FaultSpan& fault : m_intervals->faultsChangedBy(r.seq)) {
         if (fault.injectedSeq == 0 || fault.injectedSeq > r.seq) continue;
         const auto* killed = trace::as<trace::NodeKilled>(r);
         const bool isShutdown = killed && killed->how == trace::ExitKind::Shutdown;
@@ -275,12 +276,12 @@ void TimeBandIndex::trackClientFault(const trace::Record& r) {
         const auto activeFault = link->clientFault().unreachableNodes.empty() ? Delayed : Cut;
         const auto fault = link->on ? activeFault : Recovered;
         const bool wasFaulty = m_intervals->clientFaults().faultAt(client, r.seq - 1).isActive();
-        if ((fault != Recovered || wasFaulty) && !isCausedByRename(r, *m_records)) mark(fault, client);
+        if ((fault != Recovered || wasFaulty) && !model::isCausedByRename(r, *m_records)) mark(fault, client);
     } else if (const auto* changed = trace::as<trace::ClientChanged>(r)) {
         const bool runs = changed->state == trace::ClientProcessState::Running;
         const auto activeFault = changed->state == trace::ClientProcessState::Frozen ? Frozen : Dead;
         mark(runs ? Recovered : activeFault, tables.text(changed->client));
-    } else if (const auto command = connectionResetOf(r, tables)) {
+    } else if (const auto command = model::connectionResetOf(r, tables)) {
         const auto* reset = std::get_if<command::ResetClient>(&*command);
         mark(ConnectionReset, reset ? reset->client : std::string());
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
@@ -339,4 +340,4 @@ VirtualTime TimeBandIndex::timeAt(double x, VirtualTime end) const {
            VirtualTime{static_cast<std::int64_t>(part * static_cast<double>((to - last.startTime).us))};
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

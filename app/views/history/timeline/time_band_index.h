@@ -13,7 +13,7 @@
 #include "engine/analysis/commit_tracker.h"
 #include "engine/trace/record/membership_tracker.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// An event on the time band, and its position.
 struct TimeBandEvent {
@@ -78,7 +78,8 @@ struct LockHolderSpan {
 
 class TimeBandIndex final : private analysis::Projection {
 public:
-    TimeBandIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership);
+    TimeBandIndex(const model::RecordStore& records, const model::IntervalIndex& intervals,
+                  const Membership& membership);
 
     /// Reads the records appended since the last call. Returns true if the index changed.
     bool readNewRecords();
@@ -118,8 +119,8 @@ private:
     bool canReach(NodeId a, NodeId b) const { return !m_intervals->isCut(a, b, m_read); }
     std::vector<int> sides() const;
 
-    const RecordStore* m_records;
-    const IntervalIndex* m_intervals;
+    const model::RecordStore* m_records;
+    const model::IntervalIndex* m_intervals;
     trace::MembershipTracker m_membership;
     analysis::CommitTracker m_commits;
     std::uint64_t m_read = 0;  ///< Sequence number of the record that is being applied or was applied last.
@@ -134,4 +135,4 @@ private:
     bool m_changed = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,15 +8,15 @@
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
 /// Returns "nodes 1, 2", or only the numbers for a brief label.
 QString nodeNumbers(NodeSet nodes, bool isBrief) {
-    if (isBrief) return nodeListText(nodes);
+    if (isBrief) return model::nodeListText(nodes);
     return (nodes.size() == 1 ? TimeBandLabels::tr("node %1") : TimeBandLabels::tr("nodes %1"))
-        .arg(nodeListText(nodes));
+        .arg(model::nodeListText(nodes));
 }
 
 }  // namespace
@@ -24,21 +24,21 @@ QString nodeNumbers(NodeSet nodes, bool isBrief) {
 QString TimeBandLabels::commitLabel(const TimeBandEvent& event) const {
     constexpr std::size_t MaxDataLength = 12;
     if (const auto* chosen = trace::as<trace::ValueChosen>(m_index.records().at(event.lastSeq)))
-        return tr("chosen: %1").arg(toQString(m_index.tables().text(chosen->value)));
+        return tr("chosen: %1").arg(model::toQString(m_index.tables().text(chosen->value)));
     if (event.occurrenceCount > 1) return tr("%n write(s)", nullptr, event.occurrenceCount);
     const tree::TxnBody& body = m_index.tables().txn(event.txn)->body;
-    const QString path = toQString(tree::pathOf(body));
+    const QString path = model::toQString(tree::pathOf(body));
     const auto* created = std::get_if<tree::CreateTxn>(&body);
     const auto* changed = std::get_if<tree::SetDataTxn>(&body);
     if (std::holds_alternative<tree::DeleteTxn>(body)) return tr("%1 deleted").arg(path);
-    if (path.isEmpty()) return TxnText::describe(body);
+    if (path.isEmpty()) return model::TxnText::describe(body);
 
     std::string_view value;
     if (created) value = *created->data;
     if (changed) value = *changed->data;
     const bool isShort = !value.empty() && value.size() <= MaxDataLength &&
                          std::ranges::all_of(value, [](char c) { return c > ' ' && c <= '~'; });
-    return isShort ? QStringLiteral("%1 = %2").arg(path, toQString(value)) : path;
+    return isShort ? QStringLiteral("%1 = %2").arg(path, model::toQString(value)) : path;
 }
 
 QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) const {
@@ -47,17 +47,17 @@ QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) con
     const QString numbers =
         showsCount ? tr("%n node(s)", nullptr, event.nodes.size()) : nodeNumbers(event.nodes, isBrief);
     const QString nodes =
-        traitsOf(m_index.settings().protocol).hasRoles ? nodesPhrase(event.nodes, m_index.tables()) : numbers;
+        traitsOf(m_index.settings().protocol).hasRoles ? model::nodesPhrase(event.nodes, m_index.tables()) : numbers;
     const bool begins = event.kind == TimeBandEvent::Kind::Fault;
     if (event.fault == FaultKind::Cut && event.sideSizes.size() >= 2) {
-        const QStringList sizes = toStringList(event.sideSizes, [](int size) { return QString::number(size); });
+        const QStringList sizes = model::toStringList(event.sideSizes, [](int size) { return QString::number(size); });
         return tr("partition %1").arg(sizes.join(QStringLiteral(" | ")));
     }
     if (begins && event.fault == FaultKind::Cut && event.nodes.size() > 2) return tr("links cut");
     if (begins && event.fault == FaultKind::Dead && event.isShutdown) return tr("%1 stopped").arg(nodes);
     const FaultTexts& texts = typeOf(event.fault).texts;
     if (!begins && *texts.clearedMarker == 0) return tr("cleared");
-    return faultTableText(begins ? texts.marker : texts.clearedMarker, nodes);
+    return model::faultTableText(begins ? texts.marker : texts.clearedMarker, nodes);
 }
 
 /// Returns the label for a client fault. The brief label is only the client's name, because the icon identifies the
@@ -65,7 +65,7 @@ QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) con
 QString TimeBandLabels::clientFaultLabel(const TimeBandEvent& event, bool isBrief) const {
     if (event.client.empty()) return tr("connection reset");
     QString who =
-        clientListName(m_clients ? m_clients->requests.currentName(event.client, event.lastSeq) : event.client);
+        model::clientListName(m_clients ? m_clients->requests.currentName(event.client, event.lastSeq) : event.client);
     if (isBrief) return who;
     switch (event.clientFault) {
         case TimeBandEvent::ClientFault::ConnectionReset:
@@ -90,7 +90,7 @@ QString TimeBandLabels::expiryLabel(const TimeBandEvent& event, bool isBrief) co
     const SessionId session = event.session;
     if (event.occurrenceCount > 1 || !m_clients || m_clients->requests.clientNameOf(session).empty())
         return tr("%n session(s) expired", nullptr, event.occurrenceCount);
-    const QString who = clientListName(session, m_clients->requests);
+    const QString who = model::clientListName(session, m_clients->requests);
     return isBrief ? who : tr("%1: session expired", "a client").arg(who);
 }
 
@@ -122,7 +122,7 @@ QString TimeBandLabels::markLabel(const TimeBandEvent& event, bool isBrief) cons
 }
 
 QString TimeBandLabels::spanLabel(const LeaderSpan& span) const {
-    return presenterOf(m_index).termLabel(span.leader, span.ballot ? span.ballot.round() : span.epoch.value);
+    return model::presenterOf(m_index).termLabel(span.leader, span.ballot ? span.ballot.round() : span.epoch.value);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -7,13 +7,14 @@
 #include "app/model/history/trace_index.h"
 #include "app/views/history/timeline/time_band_index.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class TimeBandLabels {
     Q_DECLARE_TR_FUNCTIONS(TimeBandLabels)
 public:
     /// `clients` provides the current names of clients, and may be null.
-    TimeBandLabels(const TraceIndex& index, const ClientInfo* clients) : m_index(index), m_clients(clients) {}
+    TimeBandLabels(const model::TraceIndex& index, const model::ClientInfo* clients)
+        : m_index(index), m_clients(clients) {}
 
     QString markLabel(const TimeBandEvent& event, bool isBrief = false) const;
     QString spanLabel(const LeaderSpan& span) const;
@@ -24,8 +25,8 @@ private:
     QString clientFaultLabel(const TimeBandEvent& event, bool isBrief) const;
     QString expiryLabel(const TimeBandEvent& event, bool isBrief) const;
 
-    const TraceIndex& m_index;
-    const ClientInfo* m_clients;
+    const model::TraceIndex& m_index;
+    const model::ClientInfo* m_clients;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

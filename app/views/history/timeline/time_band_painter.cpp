@@ -11,7 +11,7 @@
 #include "app/views/common/fault_icon.h"
 #include "app/views/history/timeline/time_axis.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -20,7 +20,7 @@ constexpr int DiamondRadius = 7;  ///< Half the width of the symbol of a chosen 
 constexpr double MinLaneBarWidth = 4.5;
 constexpr int PlayheadWing = 7;  ///< Half the width of the playhead's triangle.
 
-double playheadX(const TraceIndex& index, const TimeBandGeometry& geometry) {
+double playheadX(const model::TraceIndex& index, const TimeBandGeometry& geometry) {
     if (index.isLive()) return geometry.toWidgetX(geometry.band.totalWidth());
     return geometry.pixelOf(index.now(), index.shownState().seq());
 }
@@ -49,35 +49,35 @@ bool isRecovery(const TimeBandEvent& event) {
            (event.kind == TimeBandEvent::Kind::Client && event.clientFault == TimeBandEvent::ClientFault::Recovered);
 }
 
-Icon iconOf(TimeBandEvent::ClientFault fault) {
+ui::Icon iconOf(TimeBandEvent::ClientFault fault) {
     using enum TimeBandEvent::ClientFault;
-    if (fault == Delayed) return Icon::Slow;
-    if (fault == Frozen) return Icon::Freeze;
-    if (fault == Dead) return Icon::Fault;
-    return Icon::Partition;
+    if (fault == Delayed) return ui::Icon::Slow;
+    if (fault == Frozen) return ui::Icon::Freeze;
+    if (fault == Dead) return ui::Icon::Fault;
+    return ui::Icon::Partition;
 }
 
-Icon iconOf(const TimeBandEvent& event) {
-    if (event.kind == TimeBandEvent::Kind::NoQuorum) return Icon::Warning;
-    if (event.kind == TimeBandEvent::Kind::Refused) return Icon::Close;
-    if (event.kind == TimeBandEvent::Kind::OutcomeUnknown) return Icon::Question;
-    if (isMembershipChange(event)) return Icon::Servers;
-    if (isRecovery(event)) return Icon::Heal;
+ui::Icon iconOf(const TimeBandEvent& event) {
+    if (event.kind == TimeBandEvent::Kind::NoQuorum) return ui::Icon::Warning;
+    if (event.kind == TimeBandEvent::Kind::Refused) return ui::Icon::Close;
+    if (event.kind == TimeBandEvent::Kind::OutcomeUnknown) return ui::Icon::Question;
+    if (isMembershipChange(event)) return ui::Icon::Servers;
+    if (isRecovery(event)) return ui::Icon::Heal;
     if (event.kind == TimeBandEvent::Kind::Client) return iconOf(event.clientFault);
-    if (event.kind == TimeBandEvent::Kind::SessionExpired) return Icon::Clock;
-    return app::iconOf(typeOf(event.fault).category);
+    if (event.kind == TimeBandEvent::Kind::SessionExpired) return ui::Icon::Clock;
+    return views::iconOf(typeOf(event.fault).category);
 }
 
 }  // namespace
 
-TimeBandPainter::TimeBandPainter(const TraceIndex& index, const TimeBandGeometry& geometry, const TimeBandLabels& text,
-                                 const Theme& theme)
+TimeBandPainter::TimeBandPainter(const model::TraceIndex& index, const TimeBandGeometry& geometry,
+                                 const TimeBandLabels& text, const Theme& theme)
     : m_index(index), m_band(geometry.band), m_geometry(geometry), m_text(text), m_theme(theme) {}
 
 void TimeBandPainter::paint(QPainter& p, const std::vector<LockHolderBar>& holders,
-                            const std::vector<BranchFork>& forks) const {
+                            const std::vector<model::BranchFork>& forks) const {
     p.setRenderHint(QPainter::Antialiasing);
-    p.setFont(uiFont(FontSize::Small));
+    p.setFont(ui::uiFont(ui::FontSize::Small));
     paintFaultDurations(p);
     if (m_band.leaderSpans().back().ballot) {
         paintBallots(p);
@@ -87,8 +87,8 @@ void TimeBandPainter::paint(QPainter& p, const std::vector<LockHolderBar>& holde
         paintLeaderSpans(p, m_geometry.toWidgetX(m_band.totalWidth()));
     }
     std::map<VirtualTime, QStringList> letters;
-    for (const BranchFork& fork : forks)
-        letters[fork.time] << BranchState::letterOf(fork.branch);
+    for (const model::BranchFork& fork : forks)
+        letters[fork.time] << model::BranchState::letterOf(fork.branch);
     std::vector<QRectF> flags;
     for (const auto& [time, branches] : letters)
         flags.push_back(paintFork(p, time, branches.join(u' ')));
@@ -101,16 +101,17 @@ void TimeBandPainter::paint(QPainter& p, const std::vector<LockHolderBar>& holde
 /// Paints a dashed line with a flag, which stays below the labels of the bars.
 QRectF TimeBandPainter::paintFork(QPainter& p, VirtualTime time, const QString& letters) const {
     const double x = m_geometry.pixelOf(time);
-    const QFont font = uiFont(FontSize::Small, true);
-    const double side = scaled(12);
+    const QFont font = ui::uiFont(ui::FontSize::Small, true);
+    const double side = ui::scaled(12);
     const QRectF label(x, m_geometry.size.height() - side, side + QFontMetricsF(font).horizontalAdvance(letters) + 8,
                        side);
     p.save();
     p.setPen(QPen(m_theme.accent, 1.5, Qt::DashLine));
     p.drawLine(QPointF(x, 2), QPointF(x, m_geometry.size.height()));
-    drawRoundedRect(p, Qt::NoPen, m_theme.accent, label, 3);
-    paintIcon(p, Icon::Branch, {label.left() + 2, label.top(), side, side}, m_theme.textOnAccent);
-    drawText(p, font, m_theme.textOnAccent, label.adjusted(side, 0, 0, 0), Qt::AlignCenter | Qt::TextDontClip, letters);
+    ui::drawRoundedRect(p, Qt::NoPen, m_theme.accent, label, 3);
+    ui::paintIcon(p, ui::Icon::Branch, {label.left() + 2, label.top(), side, side}, m_theme.textOnAccent);
+    ui::drawText(p, font, m_theme.textOnAccent, label.adjusted(side, 0, 0, 0), Qt::AlignCenter | Qt::TextDontClip,
+                 letters);
     p.restore();
     return label;
 }
@@ -119,7 +120,7 @@ QRectF TimeBandPainter::paintFork(QPainter& p, VirtualTime time, const QString& 
 void TimeBandPainter::paintAxis(QPainter& p, const std::vector<QRectF>& flags) const {
     const TimeAxis axis = timeAxisOf(m_geometry);
     const double y = m_geometry.axisY();
-    const double tooth = scaled(4);
+    const double tooth = ui::scaled(4);
 
     QPolygonF line{QPointF(0, y)};
     for (const TimeAxis::CompressedSpan& span : axis.compressedSpans) {
@@ -135,8 +136,8 @@ void TimeBandPainter::paintAxis(QPainter& p, const std::vector<QRectF>& flags) c
 
     for (const TimeAxis::Tick& tick : axis.ticks) {
         if (std::ranges::any_of(flags, [&tick](const QRectF& flag) { return flag.intersects(tick.box); })) continue;
-        p.fillRect(QRectF(tick.box.left(), y, 1, scaled(6)).toRect(), m_theme.mutedText);
-        drawTextLine(p, tick.box.adjusted(scaled(4), 0, 0, 0), tick.label, Qt::ElideNone);
+        p.fillRect(QRectF(tick.box.left(), y, 1, ui::scaled(6)).toRect(), m_theme.mutedText);
+        ui::drawTextLine(p, tick.box.adjusted(ui::scaled(4), 0, 0, 0), tick.label, Qt::ElideNone);
     }
 }
 
@@ -155,12 +156,12 @@ void TimeBandPainter::paintLeaderSpans(QPainter& p, double stripLeft) const {
         if (!span->leader && span != spans.rbegin()) {
             const VirtualTime length = m_band.events()[std::prev(span)->startEventIndex].startTime -
                                        m_band.events()[span->startEventIndex].startTime;
-            labels = {tr("%1, %2").arg(labels.first(), toQString(length)), labels.first()};
+            labels = {tr("%1, %2").arg(labels.first(), model::toQString(length)), labels.first()};
         }
-        if (span->leader) labels << tr("node %1").arg(span->leader.value) << toQString(span->leader);
+        if (span->leader) labels << tr("node %1").arg(span->leader.value) << model::toQString(span->leader);
 
         const double split = std::clamp(stripLeft, left, right);
-        if (split < right) p.fillRect(QRectF(split, row.bottom() - scaled(2), right - split, scaled(3)), color);
+        if (split < right) p.fillRect(QRectF(split, row.bottom() - ui::scaled(2), right - split, ui::scaled(3)), color);
         paintLabeledBar(p, {left, row.top(), split - left, row.height()},
                         {color, fillOf(color, m_theme), !span->leader && !isLeaderless, 1.2}, labels);
         right = left;
@@ -168,9 +169,9 @@ void TimeBandPainter::paintLeaderSpans(QPainter& p, double stripLeft) const {
 }
 
 void TimeBandPainter::paintFaultDurations(QPainter& p) const {
-    const double half = scaled(SymbolSize) / 2.0 - 1;
+    const double half = ui::scaled(SymbolSize) / 2.0 - 1;
     const NodeSet members = m_index.liveState().membershipTracker().committed().allMembers();
-    for (const FaultSpan& fault : m_index.intervals().faults()) {
+    for (const model::FaultSpan& fault : m_index.intervals().faults()) {
         if (fault.injectedSeq == 0 || !members.contains(fault.from)) continue;
         const double left = m_geometry.pixelOf(fault.beginAt, fault.injectedSeq);
         const double right = fault.endAt > m_geometry.latestTime ? m_geometry.toWidgetX(m_band.totalWidth())
@@ -185,7 +186,7 @@ void TimeBandPainter::paintWrites(QPainter& p) const {
     for (const TimeBandEvent& write : m_band.writes()) {
         const int left = std::max(paintedUpTo, qRound(m_geometry.pixelOf(write.startTime, write.firstSeq)) - 1);
         paintedUpTo = std::max(left, qRound(m_geometry.pixelOf(write.endTime, write.lastSeq)) + 2);
-        if (paintedUpTo > left) p.fillRect(left, top, paintedUpTo - left, scaled(8), m_theme.statusOk);
+        if (paintedUpTo > left) p.fillRect(left, top, paintedUpTo - left, ui::scaled(8), m_theme.statusOk);
     }
 }
 
@@ -196,9 +197,9 @@ void TimeBandPainter::paintBallots(QPainter& p) const {
         const int number = m_index.liveState().paxos().indexOf(span.value);
         const bool isOpen = span.value.index == 0;
         paintThinBar(p, span.lane, m_geometry.toWidgetX(m_band.events()[span.startEventIndex].x),
-                     m_geometry.rightEdgeOf(span), isOpen ? m_theme.followerNode : valueColor(number, m_theme),
-                     isOpen ? m_theme.followerTint : valueFill(number, m_theme),
-                     {m_text.spanLabel(span), toQString(span.ballot)});
+                     m_geometry.rightEdgeOf(span), isOpen ? m_theme.followerNode : ui::valueColor(number, m_theme),
+                     isOpen ? m_theme.followerTint : ui::valueFill(number, m_theme),
+                     {m_text.spanLabel(span), model::toQString(span.ballot)});
     }
 }
 
@@ -218,11 +219,11 @@ void TimeBandPainter::paintHolders(QPainter& p, const std::vector<LockHolderBar>
     }
 }
 
-void TimeBandPainter::paintLabeledBar(QPainter& p, QRectF span, const BarStyle& style,
+void TimeBandPainter::paintLabeledBar(QPainter& p, QRectF span, const ui::BarStyle& style,
                                       const QStringList& labels) const {
     span &= QRectF({}, m_geometry.size).adjusted(-4, 0, 4, 0);
-    const QRectF space = paintBar(p, span, style).adjusted(scaled(7), 0, -4, 0);
-    paintBarLabel(p, labels, partsBeside(space, playheadX(m_index, m_geometry), 4));
+    const QRectF space = ui::paintBar(p, span, style).adjusted(ui::scaled(7), 0, -4, 0);
+    ui::paintBarLabel(p, labels, partsBeside(space, playheadX(m_index, m_geometry), 4));
 }
 
 void TimeBandPainter::paintThinBar(QPainter& p, int lane, double left, double right, const QColor& color,
@@ -234,7 +235,7 @@ void TimeBandPainter::paintThinBar(QPainter& p, int lane, double left, double ri
 
 void TimeBandPainter::paintMarks(QPainter& p) const {
     const auto& events = m_band.events();
-    const double half = scaled(SymbolSize) / 2.0;
+    const double half = ui::scaled(SymbolSize) / 2.0;
     // A label must end before the next symbol.
     double next = std::min<double>(m_geometry.toWidgetX(m_band.totalWidth()), m_geometry.size.width()) + half;
     for (auto event = events.rbegin(); event != events.rend(); ++event) {
@@ -244,8 +245,8 @@ void TimeBandPainter::paintMarks(QPainter& p) const {
         const QRectF space(x + half + 4, m_geometry.markCenterY() - half, next - x - 2 * half - 6, 2 * half);
         p.setPen(m_theme.text);
         if (space.isValid())
-            paintBarLabel(p, {m_text.markLabel(*event), m_text.markLabel(*event, true)},
-                          partsBeside(space, playheadX(m_index, m_geometry), scaled(PlayheadWing)));
+            ui::paintBarLabel(p, {m_text.markLabel(*event), m_text.markLabel(*event, true)},
+                              partsBeside(space, playheadX(m_index, m_geometry), ui::scaled(PlayheadWing)));
         next = x;
     }
 }
@@ -259,17 +260,17 @@ void TimeBandPainter::paintSymbol(QPainter& p, const TimeBandEvent& event, doubl
     p.setPen(QPen(color, 1.5));
     p.drawLine(middle, QPointF(x, m_geometry.barRowRect().top()));
     if (event.kind == TimeBandEvent::Kind::Committed) {
-        const double r = scaled(DiamondRadius);
-        drawPolygon(p, Qt::NoPen, color,
-                    QPolygonF{middle + QPointF(0, -r), middle + QPointF(r, 0), middle + QPointF(0, r),
-                              middle + QPointF(-r, 0)});
+        const double r = ui::scaled(DiamondRadius);
+        ui::drawPolygon(p, Qt::NoPen, color,
+                        QPolygonF{middle + QPointF(0, -r), middle + QPointF(r, 0), middle + QPointF(0, r),
+                                  middle + QPointF(-r, 0)});
         return;
     }
-    const double r = scaled(SymbolSize) / 2.0;
+    const double r = ui::scaled(SymbolSize) / 2.0;
     p.setBrush(fillOf(color, m_theme));
     p.drawEllipse(middle, r, r);
-    const double side = scaled(11);
-    paintIcon(p, iconOf(event), QRectF(middle.x() - side / 2, middle.y() - side / 2, side, side), color);
+    const double side = ui::scaled(11);
+    ui::paintIcon(p, iconOf(event), QRectF(middle.x() - side / 2, middle.y() - side / 2, side, side), color);
 }
 
 /// Paints the playhead. While an earlier time is displayed, also paints a thin line at the current time.
@@ -281,11 +282,11 @@ void TimeBandPainter::paintPlayhead(QPainter& p) const {
         p.drawLine(QPointF(liveX, 4), QPointF(liveX, bottom));
     }
     const double x = playheadX(m_index, m_geometry);
-    const double wing = scaled(PlayheadWing);
+    const double wing = ui::scaled(PlayheadWing);
     p.setPen(QPen(m_theme.accent, 2));
     p.drawLine(QPointF(x, 4), QPointF(x, bottom));
-    drawPolygon(p, Qt::NoPen, m_theme.accent,
-                QPolygonF{QPointF(x - wing, 4), QPointF(x + wing, 4), QPointF(x, 4 + wing * 1.15)});
+    ui::drawPolygon(p, Qt::NoPen, m_theme.accent,
+                    QPolygonF{QPointF(x - wing, 4), QPointF(x + wing, 4), QPointF(x, 4 + wing * 1.15)});
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,17 +8,18 @@
 #include "app/views/history/timeline/time_band_geometry.h"
 #include "app/views/history/timeline/time_band_labels.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class TimeBandPainter {
     Q_DECLARE_TR_FUNCTIONS(TimeBandPainter)
 public:
-    TimeBandPainter(const TraceIndex& index, const TimeBandGeometry& geometry, const TimeBandLabels& text,
+    TimeBandPainter(const model::TraceIndex& index, const TimeBandGeometry& geometry, const TimeBandLabels& text,
                     const Theme& theme);
 
     /// Paints the band. If `holders` is not empty, lock holder bars replace the leader bars, starting at the first
     /// holder.
-    void paint(QPainter& p, const std::vector<LockHolderBar>& holders, const std::vector<BranchFork>& forks) const;
+    void paint(QPainter& p, const std::vector<LockHolderBar>& holders,
+               const std::vector<model::BranchFork>& forks) const;
 
 private:
     void paintLeaderSpans(QPainter& p, double stripLeft) const;
@@ -26,7 +27,7 @@ private:
     void paintWrites(QPainter& p) const;
     void paintBallots(QPainter& p) const;
     void paintHolders(QPainter& p, const std::vector<LockHolderBar>& bars) const;
-    void paintLabeledBar(QPainter& p, QRectF span, const BarStyle& style, const QStringList& labels) const;
+    void paintLabeledBar(QPainter& p, QRectF span, const ui::BarStyle& style, const QStringList& labels) const;
     void paintThinBar(QPainter& p, int lane, double left, double right, const QColor& color, const QColor& fill,
                       const QStringList& labels) const;
     /// Returns the rectangle of the fork's flag.
@@ -37,11 +38,11 @@ private:
     void paintSymbol(QPainter& p, const TimeBandEvent& event, double x) const;
     void paintPlayhead(QPainter& p) const;
 
-    const TraceIndex& m_index;
+    const model::TraceIndex& m_index;
     const TimeBandIndex& m_band;
     const TimeBandGeometry m_geometry;
     const TimeBandLabels m_text;
     const Theme m_theme;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,12 +8,15 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-BallotGrid::BallotGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
-    : QWidget(parent), m_table(index), m_description(muted(new WrappedLabel(this))), m_view(new QTableView(this)) {
+BallotGrid::BallotGrid(const model::TraceIndex& index, model::ViewState& state, QWidget* parent)
+    : QWidget(parent),
+      m_table(index),
+      m_description(ui::muted(new ui::WrappedLabel(this))),
+      m_view(new QTableView(this)) {
     m_view->setObjectName(u"ballotGrid"_s);
     m_view->setAccessibleName(tr("Acceptor votes by ballot"));
     m_view->setModel(&m_table);
@@ -22,16 +25,16 @@ BallotGrid::BallotGrid(const TraceIndex& index, ViewState& state, QWidget* paren
     m_view->setTabKeyNavigation(false);
     m_view->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_view->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    m_view->horizontalHeader()->setMinimumSectionSize(scaled(72));
+    m_view->horizontalHeader()->setMinimumSectionSize(ui::scaled(72));
     m_view->horizontalHeader()->setHighlightSections(false);
     m_view->verticalHeader()->setHighlightSections(false);
     setFocusProxy(m_view);
-    vbox(this, {16, 0, 16, 16}, {m_description, {m_view, 1}});
-    connect(&index, &TraceIndex::restarted, this, [this] { m_table.refresh(); });
-    connect(&index, &TraceIndex::updated, this, [this] {
+    ui::vbox(this, {16, 0, 16, 16}, {m_description, {m_view, 1}});
+    connect(&index, &model::TraceIndex::restarted, this, [this] { m_table.refresh(); });
+    connect(&index, &model::TraceIndex::updated, this, [this] {
         if (isVisible()) refresh();
     });
-    connect(&index, &TraceIndex::cursorChanged, this, &BallotGrid::refresh);
+    connect(&index, &model::TraceIndex::cursorChanged, this, &BallotGrid::refresh);
     connect(m_view, &QTableView::activated, this, [this, &index, &state](const QModelIndex& cell) {
         const std::uint64_t record = m_table.recordSeqOf(cell);
         if (record == 0) return;
@@ -39,9 +42,9 @@ BallotGrid::BallotGrid(const TraceIndex& index, ViewState& state, QWidget* paren
         state.setCursor(Cursor{index.records().at(record).at, record});
     });
     refresh();
-    m_table.setTheme(themeOf(palette()));
-    onEvent(this, QEvent::PaletteChange, [this] { m_table.setTheme(themeOf(palette())); });
-    onEvent(this, QEvent::Show, [this] { refresh(); });
+    m_table.setTheme(ui::themeOf(palette()));
+    ui::onEvent(this, QEvent::PaletteChange, [this] { m_table.setTheme(ui::themeOf(palette())); });
+    ui::onEvent(this, QEvent::Show, [this] { refresh(); });
 }
 
 /// Reloads the table and scrolls to any ballot that has just started.
@@ -56,6 +59,6 @@ void BallotGrid::refresh() {
     if (count > before) m_view->scrollTo(m_table.index(0, count - 1));
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_ballot_grid.cpp"

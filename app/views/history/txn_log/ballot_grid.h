@@ -9,21 +9,23 @@
 
 class QTableView;
 
-namespace qs::app {
-
+namespace qs::ui {
 class WrappedLabel;
+}
+
+namespace qs::views {
 
 class BallotGrid : public QWidget {
     Q_OBJECT
 public:
-    BallotGrid(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
+    BallotGrid(const model::TraceIndex& index, model::ViewState& state, QWidget* parent = nullptr);
 
 private:
     void refresh();
 
     BallotTable m_table;
-    WrappedLabel* m_description;
+    ui::WrappedLabel* m_description;
     QTableView* m_view;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

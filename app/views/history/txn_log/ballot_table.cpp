@@ -7,15 +7,15 @@
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/fonts.h"
 
-namespace qs::app {
+namespace qs::views {
 
-BallotTable::BallotTable(const TraceIndex& index, QObject* parent)
+BallotTable::BallotTable(const model::TraceIndex& index, QObject* parent)
     : QAbstractTableModel(parent), m_index(index), m_acceptors(index.settings().paxosRules.acceptors.nodes()) {
     refresh();
 }
 
 std::vector<BallotTable::Column> BallotTable::currentColumns() const {
-    const PaxosState& paxos = m_index.shownState().paxos();
+    const model::PaxosState& paxos = m_index.shownState().paxos();
     std::vector<Column> out;
     for (const auto& [ballot, votes] : paxos.ballots())
         out.push_back({ballot, votes, votes.value.index != 0 && paxos.rules().isQuorum(votes.acceptedBy)});
@@ -40,7 +40,7 @@ void BallotTable::setTheme(const Theme& theme) {
 }
 
 std::uint64_t BallotTable::recordSeqOf(const QModelIndex& cell) const {
-    const RecordStore& records = m_index.records();
+    const model::RecordStore& records = m_index.records();
     const Ballot ballot = at(cell.column()).ballot;
     std::uint64_t promised = 0;
     for (std::uint64_t seq = m_index.shownState().seq(); seq >= records.firstSeq(); --seq) {
@@ -64,21 +64,21 @@ int BallotTable::columnCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_columns.size());
 }
 
-IndexedPaxosValue BallotTable::valueOf(const Column& column) const {
+ui::IndexedPaxosValue BallotTable::valueOf(const Column& column) const {
     if (column.votes.value.index == 0) return {};
-    return {toQString(m_index.tables().text(column.votes.value)),
+    return {model::toQString(m_index.tables().text(column.votes.value)),
             m_index.shownState().paxos().indexOf(column.votes.value)};
 }
 
 QVariant BallotTable::valueIcon(const Column& column) const {
-    const int side = scaled(14);
+    const int side = ui::scaled(14);
     QPixmap out(2 * side, 2 * side);  // Render at twice the size, so that the pixmap stays sharp at 200% scaling.
     out.setDevicePixelRatio(2);
     out.fill(Qt::transparent);
     QPainter p(&out);
     p.setRenderHint(QPainter::Antialiasing);
     const int number = valueOf(column).index;
-    paintValueMarker(p, number, QPointF(side, side) / 2, side * 0.36, valueColor(number, m_theme));
+    ui::paintValueMarker(p, number, QPointF(side, side) / 2, side * 0.36, ui::valueColor(number, m_theme));
     return out;
 }
 
@@ -88,12 +88,12 @@ QString BallotTable::cellText(const Column& column, NodeId acceptor) const {
 }
 
 QString BallotTable::toolTipFor(const Column& column) const {
-    const QString proposer = nodePhrase(column.ballot.proposer(), m_index.tables());
-    const IndexedPaxosValue value = valueOf(column);
-    if (!value) return tr("Ballot %1 from %2 has no value yet.").arg(toQString(column.ballot), proposer);
+    const QString proposer = model::nodePhrase(column.ballot.proposer(), m_index.tables());
+    const ui::IndexedPaxosValue value = valueOf(column);
+    if (!value) return tr("Ballot %1 from %2 has no value yet.").arg(model::toQString(column.ballot), proposer);
     return (column.isChosen ? tr("Ballot %1 from %2: a quorum has accepted %3.")
                             : tr("Ballot %1 from %2: %3 has not been accepted by a quorum."))
-        .arg(toQString(column.ballot), proposer, value.name);
+        .arg(model::toQString(column.ballot), proposer, value.name);
 }
 
 QVariant BallotTable::data(const QModelIndex& cell, int role) const {
@@ -109,9 +109,9 @@ QVariant BallotTable::data(const QModelIndex& cell, int role) const {
         case Qt::DecorationRole:
             return hasAccepted ? valueIcon(column) : QVariant();
         case Qt::ForegroundRole:
-            return hasAccepted ? valueColor(valueOf(column).index, m_theme) : m_theme.mutedText;
+            return hasAccepted ? ui::valueColor(valueOf(column).index, m_theme) : m_theme.mutedText;
         case Qt::BackgroundRole:
-            return hasAccepted && column.isChosen ? valueFill(valueOf(column).index, m_theme) : QVariant();
+            return hasAccepted && column.isChosen ? ui::valueFill(valueOf(column).index, m_theme) : QVariant();
         default:
             return {};
     }
@@ -121,13 +121,14 @@ QVariant BallotTable::headerData(int section, Qt::Orientation orientation, int r
     const int count = orientation == Qt::Vertical ? rowCount() : columnCount();
     if (section < 0 || section >= count) return {};
     if (orientation == Qt::Vertical)
-        return role == Qt::DisplayRole ? nodeDisplayName(acceptorOf(section), m_index.tables()) : QVariant();
+        return role == Qt::DisplayRole ? model::nodeDisplayName(acceptorOf(section), m_index.tables()) : QVariant();
     const Column& column = at(section);
     if (role == Qt::DisplayRole)
-        return column.isChosen ? tr("%1 chosen", "a ballot").arg(toQString(column.ballot)) : toQString(column.ballot);
+        return column.isChosen ? tr("%1 chosen", "a ballot").arg(model::toQString(column.ballot))
+                               : model::toQString(column.ballot);
     return role == Qt::ToolTipRole ? toolTipFor(column) : QVariant();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_ballot_table.cpp"

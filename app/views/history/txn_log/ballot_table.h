@@ -9,12 +9,12 @@
 #include "app/ui/style/theme.h"
 #include "app/ui/style/value_mark.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class BallotTable : public QAbstractTableModel {
     Q_OBJECT
 public:
-    explicit BallotTable(const TraceIndex& index, QObject* parent = nullptr);
+    explicit BallotTable(const model::TraceIndex& index, QObject* parent = nullptr);
 
     void setTheme(const Theme& theme);
     /// Reloads the model from the state at the cursor.
@@ -31,22 +31,22 @@ public:
 private:
     struct Column {
         Ballot ballot;
-        BallotState votes;
+        model::BallotState votes;
         bool isChosen = false;
         bool operator==(const Column&) const = default;
     };
     std::vector<Column> currentColumns() const;
     NodeId acceptorOf(int row) const { return m_acceptors[static_cast<std::size_t>(row)]; }
     const Column& at(int column) const { return m_columns[static_cast<std::size_t>(column)]; }
-    IndexedPaxosValue valueOf(const Column& column) const;
+    ui::IndexedPaxosValue valueOf(const Column& column) const;
     QVariant valueIcon(const Column& column) const;
     QString cellText(const Column& column, NodeId acceptor) const;
     QString toolTipFor(const Column& column) const;
 
-    const TraceIndex& m_index;
+    const model::TraceIndex& m_index;
     const std::vector<NodeId> m_acceptors;
     std::vector<Column> m_columns;  ///< Sorted by ballot, ascending.
     Theme m_theme = lightTheme();
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

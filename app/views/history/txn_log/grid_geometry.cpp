@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::views {
 
 QRect GridGeometry::bodyRect() const {
     return {metrics.rowHeaderWidth, metrics.headerHeight,
@@ -74,4 +74,4 @@ int scrollAfterZoom(const GridGeometry& before, const GridGeometry& after, int x
         0, after.offsetOf(column) + (x - cell.x()) * after.cellRect({0, column}).width() / cell.width() - inside);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

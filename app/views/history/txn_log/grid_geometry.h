@@ -8,7 +8,7 @@
 #include <optional>
 #include <span>
 
-namespace qs::app {
+namespace qs::views {
 
 struct GridCell {
     std::size_t row = 0;
@@ -66,4 +66,4 @@ struct GridGeometry {
 /// width changes.
 int scrollAfterZoom(const GridGeometry& before, const GridGeometry& after, int x);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -12,7 +12,7 @@
 #include "app/ui/style/painting.h"
 #include "app/views/common/message_style.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -53,7 +53,7 @@ int cellFillAlpha(CellState state) {
     return 0;
 }
 
-QColor rowBadgeColor(const NodeState& node, const Theme& theme) {
+QColor rowBadgeColor(const model::NodeState& node, const Theme& theme) {
     if (node.isFrozen) return theme.frozenNode;
     if (node.isAlive) return colorOf(node.role, theme);
     return node.wasShutDown ? theme.downNode : theme.statusError;
@@ -69,7 +69,7 @@ void paintCellBar(QPainter& p, CellState state, QRectF box, const Theme& theme, 
 
 /// A path that cannot be elided between words keeps only its last name.
 QString shortenedContent(const QString& content, const QFont& font, int width) {
-    QString elided = elideWords(content, font, width, Qt::ElideMiddle);
+    QString elided = ui::elideWords(content, font, width, Qt::ElideMiddle);
     if (!elided.isEmpty() || content.lastIndexOf(u'/') <= 0) return elided;
 
     const QString lastName = u'…' + content.sliced(content.lastIndexOf(u'/'));
@@ -86,18 +86,20 @@ bool showsEndNote(const LogFrame::Row& row) {
 
 QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme, const QColor& hue) {
     const QColor color = hue.isValid() ? hue : cellFrameColor(state, theme);
-    paintCached(p, box, qHashMulti(0, static_cast<int>(state), color.rgba()), [&](QPainter& cache, const QRectF& at) {
-        QPen outline(color, state == CellState::Truncated ? 1 : 1.3);
-        if (state == CellState::InFlight || state == CellState::Unsynced) outline.setDashPattern({3, 2});
-        if (state == CellState::Gap) outline.setDashPattern({1, 3});
-        cache.setPen(state == CellState::Committed ? QPen(Qt::NoPen) : outline);
-        QColor fill = color;
-        fill.setAlpha(cellFillAlpha(state));
-        cache.setBrush(fill.alpha() == 0 ? QBrush() : QBrush(fill));
-        cache.drawRoundedRect(at, 3, 3);
-        if (state == CellState::Truncated)
-            cache.drawLine(QLineF(at.left(), at.center().y(), at.right(), at.center().y()));
-    });
+    ui::paintCached(p, box, qHashMulti(0, static_cast<int>(state), color.rgba()),
+                    [&](QPainter& cache, const QRectF& at) {
+                        QPen outline(color, state == CellState::Truncated ? 1 : 1.3);
+                        if (state == CellState::InFlight || state == CellState::Unsynced)
+                            outline.setDashPattern({3, 2});
+                        if (state == CellState::Gap) outline.setDashPattern({1, 3});
+                        cache.setPen(state == CellState::Committed ? QPen(Qt::NoPen) : outline);
+                        QColor fill = color;
+                        fill.setAlpha(cellFillAlpha(state));
+                        cache.setBrush(fill.alpha() == 0 ? QBrush() : QBrush(fill));
+                        cache.drawRoundedRect(at, 3, 3);
+                        if (state == CellState::Truncated)
+                            cache.drawLine(QLineF(at.left(), at.center().y(), at.right(), at.center().y()));
+                    });
     return state == CellState::Committed ? theme.text : color;
 }
 
@@ -114,12 +116,12 @@ QString mergedRowLabel(NodeSet nodes) {
         while (last + 1 < ids.size() && ids[last + 1].value == ids[last].value + 1)
             ++last;
         if (last == first + 1) last = first;
-        ranges << toQString(ids[first]) + (last == first ? QString() : u'–' + toQString(ids[last]));
+        ranges << model::toQString(ids[first]) + (last == first ? QString() : u'–' + model::toQString(ids[last]));
     }
     return (ids.size() == 1 ? GridPainter::tr("Node %1") : GridPainter::tr("Nodes %1")).arg(ranges.join(u", "));
 }
 
-GridPainter::GridPainter(const TraceIndex& index, const LogContent& content, const GridRows& rows,
+GridPainter::GridPainter(const model::TraceIndex& index, const LogContent& content, const GridRows& rows,
                          const GridGeometry& grid, const Theme& theme)
     : m_index(index),
       m_content(content),
@@ -128,8 +130,8 @@ GridPainter::GridPainter(const TraceIndex& index, const LogContent& content, con
       m_frame(content.frame(grid.visibleColumns().first, grid.visibleColumns().second,
                             grid.metrics.cellWidth >= MinLabeledCellWidth)),
       m_theme(theme),
-      m_font(uiFont(FontSize::Small)),
-      m_boldFont(uiFont(FontSize::Small, true)) {}
+      m_font(ui::uiFont(ui::FontSize::Small)),
+      m_boldFont(ui::uiFont(ui::FontSize::Small, true)) {}
 
 std::vector<ColumnHeader> GridPainter::headers() const {
     const QFontMetrics metrics(m_font);
@@ -167,7 +169,7 @@ void GridPainter::paintColumns(QPainter& p) const {
         if (showsEndNote(marks)) continue;
 
         const auto cellAt = [&](std::size_t column) { return QRectF(m_grid.cellRect({row, column})); };
-        const qreal size = scaled(7);
+        const qreal size = ui::scaled(7);
         if (marks.commitColumn) paintCommitMark(p, cellAt(*marks.commitColumn), m_theme);
         // The marks stay clear of the term and of the commit mark. The column after the last one is not fully visible.
         const auto markAt = [&](std::size_t column) {
@@ -176,7 +178,7 @@ void GridPainter::paintColumns(QPainter& p) const {
             return QRectF(isPastEnd ? cell.left() + 4 : std::max(cell.left(), cell.right() - size - 6),
                           cell.center().y() - size / 2, size, size);
         };
-        if (marks.matchColumn) drawEllipse(p, Qt::NoPen, m_theme.text, markAt(*marks.matchColumn));
+        if (marks.matchColumn) ui::drawEllipse(p, Qt::NoPen, m_theme.text, markAt(*marks.matchColumn));
         if (marks.nextColumn) paintArrowhead(p, markAt(*marks.nextColumn).center(), -M_PI_2, size, m_theme.text);
     }
 }
@@ -218,9 +220,9 @@ void GridPainter::paintColumn(QPainter& p, std::size_t column) const {
         p.drawStaticText(start - QPointF(0, heading.size().height() / 2), heading);
         p.setFont(m_font);
         p.drawStaticText(start + QPointF(contentX, -content.size().height() / 2), content);
-        const QRectF icon(start + QPointF(contentX, -scaled(6)), QSizeF(scaled(12), scaled(12)));
+        const QRectF icon(start + QPointF(contentX, -ui::scaled(6)), QSizeF(ui::scaled(12), ui::scaled(12)));
         if (isNarrow && content.text().isEmpty() && icon.right() < box.right())
-            paintIcon(p, Icon::Client, icon, m_theme.mutedText);
+            ui::paintIcon(p, ui::Icon::Client, icon, m_theme.mutedText);
     }
 }
 
@@ -233,8 +235,8 @@ void GridPainter::paintSubject(QPainter& p, std::size_t column) const {
     p.setClipping(false);
     QColor tint = m_theme.accent;
     tint.setAlpha(48);
-    drawRoundedRect(p, Qt::NoPen, tint, QRectF(visible.left(), 1, visible.width() - 1, visible.top()), 4);
-    drawRoundedRect(p, QPen(m_theme.accent, 2), Qt::NoBrush, visible.adjusted(1, -1, -2, 0), 4);
+    ui::drawRoundedRect(p, Qt::NoPen, tint, QRectF(visible.left(), 1, visible.width() - 1, visible.top()), 4);
+    ui::drawRoundedRect(p, QPen(m_theme.accent, 2), Qt::NoBrush, visible.adjusted(1, -1, -2, 0), 4);
     p.restore();
 
     // The frame must not cover the commit marks on its edges.
@@ -244,8 +246,8 @@ void GridPainter::paintSubject(QPainter& p, std::size_t column) const {
 }
 
 void GridPainter::paintCurrentCell(QPainter& p, GridCell current, bool hasFocus) const {
-    drawRoundedRect(p, QPen(m_theme.accent, hasFocus ? 2 : 1), Qt::NoBrush,
-                    QRectF(m_grid.cellRect(current)).adjusted(1.5, 0.5, -1.5, -0.5), 4);
+    ui::drawRoundedRect(p, QPen(m_theme.accent, hasFocus ? 2 : 1), Qt::NoBrush,
+                        QRectF(m_grid.cellRect(current)).adjusted(1.5, 0.5, -1.5, -0.5), 4);
 }
 
 void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
@@ -257,7 +259,7 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
                         std::min(body.width(), m_grid.offsetOf(m_content.shownColumnCount()) - m_grid.scrollX) +
                         3 * CellPadding;
     for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
-        const NodeState& node = m_index.node(m_content.replicas()[m_rows[row].front()]);
+        const model::NodeState& node = m_index.node(m_content.replicas()[m_rows[row].front()]);
         const LogFrame::Row& content = m_frame.rows[m_rows[row].front()];
         NodeSet nodes;
         bool hasOneStatus = true;
@@ -269,15 +271,16 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
         const QRect box(0, cell.y(), body.x(), cell.height());
         if (selected && nodes.contains(selected)) p.fillRect(box, m_theme.selectionBackground);
         const QColor color = rowBadgeColor(node, m_theme);
-        const QRect badge(scaled(16), box.y() + 1, box.height() - 2, box.height() - 2);
+        const QRect badge(ui::scaled(16), box.y() + 1, box.height() - 2, box.height() - 2);
         p.setFont(m_boldFont);
         p.setPen(color);
         if (nodes.size() > 1) {
-            drawTextLine(p, box.adjusted(badge.left(), 0, 0, 0), mergedRowLabel(nodes), Qt::ElideRight);
+            ui::drawTextLine(p, box.adjusted(badge.left(), 0, 0, 0), mergedRowLabel(nodes), Qt::ElideRight);
         } else {
             paintNodeBadge(p, badge, QString::number(node.id.value), color, m_theme);
-            if (box.width() > scaled(BadgeOnlyHeaderWidth))
-                drawTextLine(p, box.adjusted(badge.right() + CellPadding + 2, 0, 0, 0), roleText(node), Qt::ElideNone);
+            if (box.width() > ui::scaled(BadgeOnlyHeaderWidth))
+                ui::drawTextLine(p, box.adjusted(badge.right() + CellPadding + 2, 0, 0, 0), model::roleText(node),
+                                 Qt::ElideNone);
         }
         const QRect status(statusX, cell.y(), m_grid.viewport.width() - statusX, cell.height());
         p.setFont(m_font);
@@ -287,11 +290,12 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
                        content.endNote);
         const auto fits = [&](const QString& text) { return p.fontMetrics().horizontalAdvance(text) < status.width(); };
         const QString& text = fits(content.status) ? content.status : content.shortStatus;
-        if (hasOneStatus && fits(text)) drawTextLine(p, status, text, Qt::ElideNone);
+        if (hasOneStatus && fits(text)) ui::drawTextLine(p, status, text, Qt::ElideNone);
     }
     p.setClipping(false);
     if (const int hidden = static_cast<int>(m_rows.size()) - body.height() / m_grid.metrics.rowHeight; hidden > 0)
-        drawTextLine(p, QRect(scaled(16), 0, body.x(), body.y()), tr("%n more row(s)", nullptr, hidden), Qt::ElideNone);
+        ui::drawTextLine(p, QRect(ui::scaled(16), 0, body.x(), body.y()), tr("%n more row(s)", nullptr, hidden),
+                         Qt::ElideNone);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -9,7 +9,7 @@
 
 class QPainter;
 
-namespace qs::app {
+namespace qs::views {
 
 /// The heading of an epoch or a slot.
 struct ColumnHeader {
@@ -35,8 +35,8 @@ class GridPainter {
     Q_DECLARE_TR_FUNCTIONS(GridPainter)
 
 public:
-    GridPainter(const TraceIndex& index, const LogContent& content, const GridRows& rows, const GridGeometry& grid,
-                const Theme& theme);
+    GridPainter(const model::TraceIndex& index, const LogContent& content, const GridRows& rows,
+                const GridGeometry& grid, const Theme& theme);
 
     /// Returns the headings of the visible columns that existed at the displayed time.
     std::vector<ColumnHeader> headers() const;
@@ -51,7 +51,7 @@ public:
 private:
     void paintColumn(QPainter& p, std::size_t column) const;
 
-    const TraceIndex& m_index;
+    const model::TraceIndex& m_index;
     const LogContent& m_content;
     const GridRows& m_rows;
     const GridGeometry m_grid;
@@ -61,4 +61,4 @@ private:
     const QFont m_boldFont;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

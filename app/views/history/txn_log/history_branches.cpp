@@ -2,7 +2,7 @@
 
 #include "engine/base/check.h"
 
-namespace qs::app {
+namespace qs::views {
 
 void HistoryBranches::extend(const trace::Tables& tables) {
     for (std::size_t i = m_positions.size(); i < tables.txnCount(); ++i) {
@@ -27,4 +27,4 @@ bool HistoryBranches::contains(trace::TxnRef head, trace::TxnRef txn) const {
     return at.branch == target.branch && target.depth <= at.depth;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -6,7 +6,7 @@
 
 #include "engine/trace/record/tables.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class HistoryBranches {
 public:
@@ -29,4 +29,4 @@ private:
     std::vector<trace::TxnRef> m_forkedAt{trace::TxnRef{}};
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -4,9 +4,9 @@
 #include "app/views/history/txn_log/slot_log_content.h"
 #include "app/views/history/txn_log/zab_log_content.h"
 
-namespace qs::app {
+namespace qs::views {
 
-std::unique_ptr<LogContent> makeLogContent(const TraceIndex& index) {
+std::unique_ptr<LogContent> makeLogContent(const model::TraceIndex& index) {
     switch (index.settings().protocol) {
         case Protocol::MultiPaxos:
             return std::make_unique<SlotLogContent>(index);
@@ -20,4 +20,4 @@ std::unique_ptr<LogContent> makeLogContent(const TraceIndex& index) {
     return std::make_unique<ZabLogContent>(index);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

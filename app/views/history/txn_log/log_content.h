@@ -7,7 +7,7 @@
 #include "app/views/history/txn_log/grid_geometry.h"
 #include "app/views/history/txn_log/log_snapshot.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// A range of columns, ready to be painted.
 struct LogFrame {
@@ -79,13 +79,13 @@ public:
     /// Returns the key of the column that the record concerns, or 0 if there is none.
     virtual std::uint64_t keyOf(const trace::Record& record) const = 0;
     /// Returns the key of the column that the caption discusses, or 0 if there is none.
-    virtual std::uint64_t subjectOf(const Caption& caption) const { return keyOf(caption.record); }
+    virtual std::uint64_t subjectOf(const model::Caption& caption) const { return keyOf(caption.record); }
     /// Returns the columns [first, last). The cells have no text unless `hasText` is true.
     virtual LogFrame frame(std::size_t first, std::size_t last, bool hasText) const = 0;
     virtual LogCellDetails details(GridCell cell) const = 0;
 };
 
 /// Creates the content for the protocol of `index`.
-std::unique_ptr<LogContent> makeLogContent(const TraceIndex& index);
+std::unique_ptr<LogContent> makeLogContent(const model::TraceIndex& index);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -18,20 +18,21 @@
 #include "app/ui/style/fonts.h"
 #include "app/views/common/catching_up.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
-std::uint64_t subjectKeyOf(const LogContent& content, const TraceIndex& index, const ViewState& state) {
-    const Replay* replay = state.replay();
-    if (replay && replay->kind == Replay::Kind::Request) return content.keyOf(index.records().at(replay->proposalSeq));
+std::uint64_t subjectKeyOf(const LogContent& content, const model::TraceIndex& index, const model::ViewState& state) {
+    const model::Replay* replay = state.replay();
+    if (replay && replay->kind == model::Replay::Kind::Request)
+        return content.keyOf(index.records().at(replay->proposalSeq));
 
     const std::uint64_t seq = index.shownState().seq();
-    const Caption* caption = index.captions().unmergedCaptionAt(seq);
+    const model::Caption* caption = index.captions().unmergedCaptionAt(seq);
     if (!caption) return 0;
 
     // At a step between two captions, the caption bar describes the input of that step.
-    const RecordStore& records = index.records();
+    const model::RecordStore& records = index.records();
     const trace::Record& input = records.at(records.startOfStep(seq));
     const bool isAtLaterStep = input.seq > caption->lastSeq && input.at == index.now();
     if (isAtLaterStep && !slow_motion::isHeartbeatOrTimerRecord(input)) {
@@ -43,7 +44,7 @@ std::uint64_t subjectKeyOf(const LogContent& content, const TraceIndex& index, c
 
 }  // namespace
 
-LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
+LogGrid::LogGrid(const model::TraceIndex& index, model::ViewState& state, QWidget* parent)
     : QAbstractScrollArea(parent), m_index(index), m_state(state), m_content(makeLogContent(index)) {
     setFocusPolicy(Qt::StrongFocus);
     setFrameShape(QFrame::NoFrame);
@@ -61,20 +62,20 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
         m_follow = true;
         updateMetrics();
     };
-    connect(&index, &TraceIndex::restarted, this, rebuild);
-    connect(&index, &TraceIndex::membershipChanged, this, rebuild);
-    connect(&index, &TraceIndex::updated, this, &LogGrid::onUpdated);
-    connect(&index, &TraceIndex::cursorChanged, this, &LogGrid::onCursorMoved);
-    connect(&state, &ViewState::selectionChanged, this, &LogGrid::syncSelection);
-    connect(&state, &ViewState::cursorChanged, this, [this] {
+    connect(&index, &model::TraceIndex::restarted, this, rebuild);
+    connect(&index, &model::TraceIndex::membershipChanged, this, rebuild);
+    connect(&index, &model::TraceIndex::updated, this, &LogGrid::onUpdated);
+    connect(&index, &model::TraceIndex::cursorChanged, this, &LogGrid::onCursorMoved);
+    connect(&state, &model::ViewState::selectionChanged, this, &LogGrid::syncSelection);
+    connect(&state, &model::ViewState::cursorChanged, this, [this] {
         // Returning to the current time deselects the cell that was selected at an earlier time.
         if (!m_state.cursor()) m_columnKey = 0;
     });
     updateMetrics();
-    onEvent(this, QEvent::Show, [this] { onUpdated(); });
-    onFontChange(this, [this] { updateMetrics(); });
+    ui::onEvent(this, QEvent::Show, [this] { onUpdated(); });
+    ui::onFontChange(this, [this] { updateMetrics(); });
     for (const auto type : {QEvent::FocusIn, QEvent::FocusOut})  // ~QWidget sends FocusOut, so do not capture `this`.
-        onEvent(this, type, [area = viewport()] { area->update(); });
+        ui::onEvent(this, type, [area = viewport()] { area->update(); });
 }
 
 LogLegend LogGrid::legend() const {
@@ -91,7 +92,7 @@ LogLegend LogGrid::legend() const {
 }
 
 void LogGrid::paintEvent(QPaintEvent*) {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     QPainter p(viewport());
     m_showsPlaceholder = m_catchUpTimer.isActive() && m_content->lastActivitySeq() + MaxRecordsBehind < shownSeq();
     if (m_showsPlaceholder) return paintCatchingUp(p, viewport()->rect(), theme);
@@ -348,6 +349,6 @@ bool LogGrid::viewportEvent(QEvent* event) {
     return true;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_log_grid.cpp"

@@ -14,12 +14,12 @@
 
 class QMenu;
 
-namespace qs::app {
+namespace qs::views {
 
 class LogGrid : public QAbstractScrollArea {
     Q_OBJECT
 public:
-    LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
+    LogGrid(const model::TraceIndex& index, model::ViewState& state, QWidget* parent = nullptr);
 
     const LogContent& content() const { return *m_content; }
     bool isCatchingUp() const { return m_catchUpTimer.isActive(); }
@@ -69,13 +69,13 @@ private:
     void goTo(std::uint64_t seq);
     void fillMenu(QMenu& menu, GridCell cell);
     std::uint64_t shownSeq() const { return m_index.shownState().seq(); }
-    GridPainter gridPainter() const { return {m_index, *m_content, rows(), gridGeometry(), themeOf(palette())}; }
+    GridPainter gridPainter() const { return {m_index, *m_content, rows(), gridGeometry(), ui::themeOf(palette())}; }
 
-    const TraceIndex& m_index;
-    ViewState& m_state;
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
     std::unique_ptr<LogContent> m_content;
     /// Calls onUpdated() again while there are records left to index.
-    SingleShotTimer m_catchUpTimer{this, &LogGrid::onUpdated};
+    ui::SingleShotTimer m_catchUpTimer{this, &LogGrid::onUpdated};
     LogGridLayout m_layout{m_index, *m_content, *this};
     bool m_follow = true;
     bool m_showsPlaceholder = false;  ///< Whether the last frame said "Catching up".
@@ -83,4 +83,4 @@ private:
     std::uint64_t m_columnKey = 0;  ///< The current cell's LogContent::keyOf(), or 0. m_row is its row.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

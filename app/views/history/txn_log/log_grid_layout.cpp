@@ -10,7 +10,7 @@
 #include "app/model/text/role_text.h"
 #include "app/ui/style/fonts.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -26,10 +26,10 @@ constexpr int MinWidthForRoles = 560;
 constexpr int MinContentCellWidth = 112;
 
 int widthOfRoleHeaders() {
-    const QFontMetrics metrics(uiFont(FontSize::Small, true));
+    const QFontMetrics metrics(ui::uiFont(ui::FontSize::Small, true));
     int out = 0;
-    for (const QString& role : allRoleLabels())
-        out = std::max(out, metrics.horizontalAdvance(role) + scaled(46));
+    for (const QString& role : model::allRoleLabels())
+        out = std::max(out, metrics.horizontalAdvance(role) + ui::scaled(46));
     return out;
 }
 
@@ -61,41 +61,43 @@ GridGeometry LogGridLayout::geometry() const {
 void LogGridLayout::updateMetrics() {
     m_metrics.cellWidth = cellWidth();
     const bool isWidest = m_zoom == Zoom::LongContent;
-    m_metrics.narrowCellWidth = isWidest ? m_metrics.cellWidth : std::min(m_metrics.cellWidth, scaled(CellWidths[1]));
-    m_metrics.headerHeight = scaled(19);
+    m_metrics.narrowCellWidth =
+        isWidest ? m_metrics.cellWidth : std::min(m_metrics.cellWidth, ui::scaled(CellWidths[1]));
+    m_metrics.headerHeight = ui::scaled(19);
     m_metrics.statusWidth = statusWidth();
     m_metrics.rowHeaderWidth = widthOfRoleHeaders();
 
     // Side by side, three entries say more than the roles, which the topology shows too.
-    const bool isNarrow = m_area.width() < scaled(MinWidthForRoles);
-    const bool fitsAllRows = heightFor(0) + std::ssize(m_content->replicas()) * scaled(MinRowHeight) <= m_area.height();
+    const bool isNarrow = m_area.width() < ui::scaled(MinWidthForRoles);
+    const bool fitsAllRows =
+        heightFor(0) + std::ssize(m_content->replicas()) * ui::scaled(MinRowHeight) <= m_area.height();
     if (m_zoom == Zoom::ShortContent && isNarrow && fitsAllRows) {
-        m_metrics.rowHeaderWidth = scaled(BadgeOnlyHeaderWidth);
+        m_metrics.rowHeaderWidth = ui::scaled(BadgeOnlyHeaderWidth);
         const int third = geometry().bodyRect().width() / 3;
-        m_metrics.cellWidth = std::min(m_metrics.cellWidth, std::max(third, scaled(MinContentCellWidth)));
+        m_metrics.cellWidth = std::min(m_metrics.cellWidth, std::max(third, ui::scaled(MinContentCellWidth)));
     }
 }
 
 int LogGridLayout::cellWidth() const {
-    if (m_zoom == Zoom::ShortContent && m_content->isColoredByTerm()) return scaled(TermCellWidth);
-    return scaled(CellWidths[static_cast<std::size_t>(m_zoom)]);
+    if (m_zoom == Zoom::ShortContent && m_content->isColoredByTerm()) return ui::scaled(TermCellWidth);
+    return ui::scaled(CellWidths[static_cast<std::size_t>(m_zoom)]);
 }
 
 int LogGridLayout::statusWidth() const {
-    const int fullWidth = scaled(MinWidthForRowStatus);
-    if (m_area.width() >= fullWidth) return scaled(RowStatusWidth);
-    if (m_content->isColoredByTerm() && m_area.width() >= fullWidth * 2 / 3) return scaled(ShortRowStatusWidth);
-    return scaled(12);
+    const int fullWidth = ui::scaled(MinWidthForRowStatus);
+    if (m_area.width() >= fullWidth) return ui::scaled(RowStatusWidth);
+    if (m_content->isColoredByTerm() && m_area.width() >= fullWidth * 2 / 3) return ui::scaled(ShortRowStatusWidth);
+    return ui::scaled(12);
 }
 
 int LogGridLayout::heightFor(std::size_t rows) const {
-    return m_metrics.headerHeight + static_cast<int>(rows) * scaled(MaxRowHeight) +
+    return m_metrics.headerHeight + static_cast<int>(rows) * ui::scaled(MaxRowHeight) +
            m_area.horizontalScrollBar()->sizeHint().height();
 }
 
 QSize LogGridLayout::minimumSize() const {
     const int rows = m_content->isColoredByTerm() ? std::min(5, static_cast<int>(m_content->replicas().size())) : 0;
-    return {m_metrics.rowHeaderWidth, std::max(heightFor(1), heightFor(0) + rows * scaled(MinRowHeight))};
+    return {m_metrics.rowHeaderWidth, std::max(heightFor(1), heightFor(0) + rows * ui::scaled(MinRowHeight))};
 }
 
 // --- Columns and rows ----------------------------------------------------------------------------------------------
@@ -110,7 +112,7 @@ void LogGridLayout::findSessionColumns() {
 }
 
 int LogGridLayout::rowCapacity() const {
-    return std::max(1, geometry().bodyRect().height() / scaled(MinRowHeight));
+    return std::max(1, geometry().bodyRect().height() / ui::scaled(MinRowHeight));
 }
 
 void LogGridLayout::updateRows() {
@@ -125,7 +127,7 @@ void LogGridLayout::updateRows() {
     }
 
     const int evenHeight = geometry().bodyRect().height() / std::min(capacity, replicaCount);
-    m_metrics.rowHeight = std::clamp(evenHeight, scaled(MinRowHeight), scaled(MaxRowHeight));
+    m_metrics.rowHeight = std::clamp(evenHeight, ui::scaled(MinRowHeight), ui::scaled(MaxRowHeight));
 }
 
 GridRows LogGridLayout::mergedRows() const {
@@ -133,7 +135,7 @@ GridRows LogGridLayout::mergedRows() const {
     const auto [first, last] = geometry().visibleColumns();
     const LogFrame frame = m_content->frame(first, last, m_zoom != Zoom::Bar);
     const auto looksOf = [&](std::size_t replica) {
-        const NodeState& node = m_index.node(replicas[replica]);
+        const model::NodeState& node = m_index.node(replicas[replica]);
         const LogFrame::Row& row = frame.rows[replica];
         return std::tie(node.role, node.isFrozen, row.cells, row.commitColumn, row.endNote, row.matchColumn,
                         row.nextColumn);
@@ -164,4 +166,4 @@ GridCell LogGridLayout::gridCellOf(GridCell contentCell) const {
     return {static_cast<std::size_t>(row - m_rows.begin()), contentCell.column};
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

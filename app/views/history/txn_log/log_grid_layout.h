@@ -6,12 +6,12 @@
 
 class QAbstractScrollArea;
 
-namespace qs::app {
+namespace qs::views {
 
 class LogGridLayout {
 public:
     /// Keeps references to all arguments. Reads the size and the scroll position of `area`, but never changes them.
-    LogGridLayout(const TraceIndex& index, const LogContent& content, const QAbstractScrollArea& area)
+    LogGridLayout(const model::TraceIndex& index, const LogContent& content, const QAbstractScrollArea& area)
         : m_index(index), m_content(&content), m_area(area) {}
 
     void setContent(const LogContent& content);
@@ -46,7 +46,7 @@ private:
     /// Returns the rows with the leader first, and with one row for all replicas that look the same.
     GridRows mergedRows() const;
 
-    const TraceIndex& m_index;
+    const model::TraceIndex& m_index;
     const LogContent* m_content;
     const QAbstractScrollArea& m_area;
     Zoom m_zoom = Zoom::ShortContent;
@@ -56,4 +56,4 @@ private:
     std::size_t m_examinedColumns = 0;  ///< How many columns findSessionColumns() has examined.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -11,33 +11,33 @@
 #include "app/ui/widgets/builders.h"
 #include "app/views/history/txn_log/version_grid.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-LogPane::LogPane(const TraceIndex& index, ViewState& state, QWidget* parent)
+LogPane::LogPane(const model::TraceIndex& index, model::ViewState& state, QWidget* parent)
     : QWidget(parent),
-      m_title(makeToolButton(u"logTitle"_s, tr("Transaction log"), tr("Show or hide each node's writes"), this)),
+      m_title(ui::makeToolButton(u"logTitle"_s, tr("Transaction log"), tr("Show or hide each node's writes"), this)),
       m_grid(index.liveState().isLeaderless() ? static_cast<QWidget*>(new VersionGrid(index, this))
                                               : new LogGrid(index, state, this)) {
     if (index.liveState().isLeaderless()) m_title->setText(VersionGrid::tr("Stored writes"));
     if (index.settings().coverage.disk == trace::Evidence::Inferred) m_title->setText(tr("Transaction log (inferred)"));
     m_title->setAutoRaise(true);
     m_title->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    QHBoxLayout* titleRow = hbox({m_title, Spacer{1}});
+    QHBoxLayout* titleRow = ui::hbox({m_title, ui::Spacer{1}});
     titleRow->setContentsMargins(10, 0, 0, 0);
-    vbox(this, {0, 1, 0, 0}, {titleRow, {m_grid, 1}})->setSpacing(0);
+    ui::vbox(this, {0, 1, 0, 0}, {titleRow, {m_grid, 1}})->setSpacing(0);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
 
     const auto refresh = [this, &state] {
         m_grid->setVisible(!state.isLogCollapsed());
-        m_title->setIcon(lineIcon(state.isLogCollapsed() ? Icon::Forward : Icon::DropDown));
+        m_title->setIcon(ui::lineIcon(state.isLogCollapsed() ? ui::Icon::Forward : ui::Icon::DropDown));
         update();
     };
     connect(m_title, &QToolButton::clicked, &state, [&state] { state.setLogCollapsed(!state.isLogCollapsed()); });
-    connect(&state, &ViewState::mainViewChanged, this, refresh);
+    connect(&state, &model::ViewState::mainViewChanged, this, refresh);
     if (const auto* log = qobject_cast<const LogGrid*>(m_grid)) {
-        onEvent(log->viewport(), QEvent::Paint, [this, log] {
+        ui::onEvent(log->viewport(), QEvent::Paint, [this, log] {
             const LogLegend legend = log->legend();
             if (std::exchange(m_lastLegend, legend) != legend) update(0, 0, width(), m_grid->y());
         });
@@ -46,25 +46,25 @@ LogPane::LogPane(const TraceIndex& index, ViewState& state, QWidget* parent)
 }
 
 void LogPane::paintEvent(QPaintEvent*) {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     QPainter p(this);
     p.fillRect(rect(), theme.background);
     p.fillRect(0, 0, width(), 1, theme.border);
     QRect legend = m_title->geometry();
-    legend.setLeft(legend.right() + scaled(16));
-    legend.setRight(width() - scaled(16));
+    legend.setLeft(legend.right() + ui::scaled(16));
+    legend.setRight(width() - ui::scaled(16));
     if (!m_grid->isHidden()) paintLegend(p, legend);
 }
 
 /// Paints the legend at the right end of `area`. Omits the less important entries if the area is too narrow.
 void LogPane::paintLegend(QPainter& p, QRect area) const {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     using enum CellState;
     p.setRenderHint(QPainter::Antialiasing);
-    p.setFont(uiFont(FontSize::Small));
-    const int symbolWidth = scaled(26);
+    p.setFont(ui::uiFont(ui::FontSize::Small));
+    const int symbolWidth = ui::scaled(26);
     const auto widthOf = [&](const QString& name) {
-        return symbolWidth + p.fontMetrics().horizontalAdvance(name) + scaled(12);
+        return symbolWidth + p.fontMetrics().horizontalAdvance(name) + ui::scaled(12);
     };
     const auto* log = qobject_cast<const LogGrid*>(m_grid);
     LogLegend entries;
@@ -76,7 +76,7 @@ void LogPane::paintLegend(QPainter& p, QRect area) const {
     }
     std::ranges::sort(entries, {}, [](const auto& entry) { return std::pair(entry.first == Absent, entry.first); });
     for (const auto& [state, name] : entries) {
-        const QRectF symbol(x + 0.5, area.center().y() - scaled(5) + 0.5, scaled(20), scaled(11));
+        const QRectF symbol(x + 0.5, area.center().y() - ui::scaled(5) + 0.5, ui::scaled(20), ui::scaled(11));
         if (state == Absent) {
             paintCommitMark(p, symbol.adjusted(0, -3, -4, 3), theme);
         } else {
@@ -89,6 +89,6 @@ void LogPane::paintLegend(QPainter& p, QRect area) const {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_log_pane.cpp"

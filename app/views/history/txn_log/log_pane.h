@@ -7,12 +7,12 @@
 
 class QToolButton;
 
-namespace qs::app {
+namespace qs::views {
 
 class LogPane : public QWidget {
     Q_OBJECT
 public:
-    LogPane(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
+    LogPane(const model::TraceIndex& index, model::ViewState& state, QWidget* parent = nullptr);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -25,4 +25,4 @@ private:
     LogLegend m_lastLegend;  ///< The legend when the grid was last painted.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

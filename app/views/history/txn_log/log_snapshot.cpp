@@ -4,9 +4,9 @@
 #include "app/model/text/protocol_presenter.h"
 #include "app/views/common/message_style.h"
 
-namespace qs::app {
+namespace qs::views {
 
-LogSnapshot::LogSnapshot(const TraceIndex& index, const TxnLogIndex& logIndex)
+LogSnapshot::LogSnapshot(const model::TraceIndex& index, const TxnLogIndex& logIndex)
     : m_index(index), m_logIndex(logIndex), m_cursor(logIndex.stateAt(index.shownState().seq())) {
     using enum MessageKind;
     for (const auto& [sent, flight] : index.inFlightMessages()) {
@@ -20,7 +20,7 @@ LogSnapshot::LogSnapshot(const TraceIndex& index, const TxnLogIndex& logIndex)
         if (!traffic.synchronization && isAwaited && (kind == Diff || kind == Trunc || kind == Snap))
             traffic.synchronization = &flight;
         // A message may stay blocked after the follower has left that leader or caught up by other means.
-        const NodeState& replica = index.node(follower);
+        const model::NodeState& replica = index.node(follower);
         const bool isObsolete = replica.leader != (kind == Ack ? message.to : flight.from) ||
                                 (kind != Ack && message.zxid() <= index.tables().zxid(replica.lastCommittedTxn));
         const bool isBroadcast = kind == Proposal || kind == Inform || kind == Ack || kind == Commit;
@@ -50,7 +50,7 @@ QString LogSnapshot::stateName(CellState state) {
 CellState LogSnapshot::cellState(std::size_t row, trace::TxnRef txn) const {
     // The index reads records in time slices, so it may not know the newest transactions yet.
     if (!m_logIndex.columnOf(txn)) return CellState::Absent;
-    const NodeState& replica = node(row);
+    const model::NodeState& replica = node(row);
     const EntryStatus status = m_logIndex.entryStatus(m_cursor, row, txn);
     if (status.stage == EntryStage::Absent || status.stage == EntryStage::Removed) {
         if (m_inFlight.contains({replica.id, txn})) return CellState::InFlight;
@@ -60,20 +60,20 @@ CellState LogSnapshot::cellState(std::size_t row, trace::TxnRef txn) const {
         return removal != 0 && trace::as<trace::Persisted>(m_index.records().at(removal)) ? CellState::Truncated
                                                                                           : CellState::Absent;
     }
-    if (m_index.tables().zxid(txn) <= m_index.tables().zxid(knownCommitPoint(replica, m_index.tables())))
+    if (m_index.tables().zxid(txn) <= m_index.tables().zxid(model::knownCommitPoint(replica, m_index.tables())))
         return CellState::Committed;
     return status.isDurable ? CellState::Logged : CellState::Unsynced;
 }
 
 QString LogSnapshot::statusText(std::size_t row) const {
-    const NodeState& replica = node(row);
-    const auto describe = [](const InFlightMessage& flight) {
+    const model::NodeState& replica = node(row);
+    const auto describe = [](const model::InFlightMessage& flight) {
         return (flight.isBlocked ? tr("%1 is blocked") : tr("%1 in flight")).arg(messageLabel(flight.message));
     };
     const auto found = m_traffic.find(replica.id);
     const Traffic traffic = found == m_traffic.end() ? Traffic() : found->second;
     if (traffic.synchronization) return describe(*traffic.synchronization);
-    const QString last = toQString(m_index.tables().zxid(replica.lastLoggedTxn));
+    const QString last = model::toQString(m_index.tables().zxid(replica.lastLoggedTxn));
     const CellState tail = cellState(row, replica.lastLoggedTxn);
     if (replica.isAlive && tail == CellState::Unsynced) return tr("Syncing %1 to disk").arg(last);
     if (traffic.broadcast) return describe(*traffic.broadcast);
@@ -85,4 +85,4 @@ QString LogSnapshot::statusText(std::size_t row) const {
     return isUncommitted ? tr("%1 is not committed").arg(last) : QString();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

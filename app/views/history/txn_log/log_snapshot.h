@@ -8,7 +8,7 @@
 #include "app/model/history/trace_index.h"
 #include "app/views/history/txn_log/txn_log_index.h"
 
-namespace qs::app {
+namespace qs::views {
 
 enum class CellState : std::uint8_t {
     Absent,
@@ -24,12 +24,12 @@ class LogSnapshot {
     Q_DECLARE_TR_FUNCTIONS(LogSnapshot)
 public:
     /// The snapshot is valid until the next batch or seek.
-    LogSnapshot(const TraceIndex& index, const TxnLogIndex& logIndex);
+    LogSnapshot(const model::TraceIndex& index, const TxnLogIndex& logIndex);
 
     /// Returns the name of a state in the legend, or an empty string for Absent.
     static QString stateName(CellState state);
 
-    const NodeState& node(std::size_t row) const { return m_index.node(m_logIndex.replicas()[row]); }
+    const model::NodeState& node(std::size_t row) const { return m_index.node(m_logIndex.replicas()[row]); }
     CellState cellState(std::size_t row, trace::TxnRef txn) const;
     /// Describes what the node's log is waiting for, such as "PROPOSAL 1:3 in flight". May be empty.
     QString statusText(std::size_t row) const;
@@ -37,15 +37,15 @@ public:
 private:
     /// The oldest messages in flight that concern one node's log. Each may be null.
     struct Traffic {
-        const InFlightMessage* synchronization = nullptr;
-        const InFlightMessage* broadcast = nullptr;
+        const model::InFlightMessage* synchronization = nullptr;
+        const model::InFlightMessage* broadcast = nullptr;
     };
 
-    const TraceIndex& m_index;
+    const model::TraceIndex& m_index;
     const TxnLogIndex& m_logIndex;
     const TxnLogIndex::CursorState m_cursor;
     std::set<std::pair<NodeId, trace::TxnRef>> m_inFlight;
     std::map<NodeId, Traffic> m_traffic;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -6,7 +6,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/slot_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -20,24 +20,24 @@ LogLegend RaftLogContent::legend() const {
 }
 
 CellState RaftLogContent::stateAt(NodeId node, std::uint64_t index) const {
-    const RaftNodeState& state = m_index.shownState().raft().node(node);
+    const model::RaftNodeState& state = m_index.shownState().raft().node(node);
     if (index <= shownLog().node(node).lastExecutedSlot) return CellState::Committed;
     if (index > state.log.lastIndex()) return CellState::Absent;
     const std::uint32_t term = state.log.termAt(index);
     return term == 0 || state.disk.log.covers(index, term) ? CellState::Logged : CellState::Unsynced;
 }
 
-const SlotProposal* RaftLogContent::entryOf(NodeId node, std::uint64_t index) const {
-    const SlotInfo& info = shownLog().slot(index);
+const model::SlotProposal* RaftLogContent::entryOf(NodeId node, std::uint64_t index) const {
+    const model::SlotInfo& info = shownLog().slot(index);
     if (const std::uint32_t term = m_index.shownState().raft().node(node).log.termAt(index))
         return info.proposalIn(Ballot::of(term, {}));
     // A snapshot has the committed entries.
-    const auto found = std::ranges::find(info.proposals, info.executedEntry, &SlotProposal::entry);
+    const auto found = std::ranges::find(info.proposals, info.executedEntry, &model::SlotProposal::entry);
     return found != info.proposals.end() && stateAt(node, index) == CellState::Committed ? &*found : nullptr;
 }
 
-std::uint64_t RaftLogContent::subjectOf(const Caption& caption) const {
-    const RaftState& raft = m_index.shownState().raft();
+std::uint64_t RaftLogContent::subjectOf(const model::Caption& caption) const {
+    const model::RaftState& raft = m_index.shownState().raft();
     const auto* changed = trace::as<trace::RoleChanged>(caption.record);
     if (changed && changed->role == trace::Role::Leading) return raft.node(caption.node).noOpIndex;
 
@@ -48,7 +48,7 @@ std::uint64_t RaftLogContent::subjectOf(const Caption& caption) const {
 }
 
 LogFrame RaftLogContent::frame(std::size_t first, std::size_t last, bool hasText) const {
-    const RaftState& raft = m_index.shownState().raft();
+    const model::RaftState& raft = m_index.shownState().raft();
     const NodeId leader = m_index.shownState().actingLeader(m_index.membership().voters);
     std::map<NodeId, trace::SentSlot> inFlight;
     for (const auto& [sent, flight] : m_index.inFlightMessages()) {
@@ -77,10 +77,11 @@ LogFrame RaftLogContent::frame(std::size_t first, std::size_t last, bool hasText
             const bool isArriving = index > end && index <= arriving.slot && index + arriving.count > arriving.slot;
             LogFrame::Cell& cell =
                 row.cells.emplace_back(LogFrame::Cell{isArriving ? CellState::InFlight : stateAt(node, index)});
-            const SlotProposal* entry = entryOf(isArriving ? leader : node, index);
-            if (entry && hasText) cell = {cell.state, toQString(entry->ballot), cellText(index, cell.state, *entry)};
+            const model::SlotProposal* entry = entryOf(isArriving ? leader : node, index);
+            if (entry && hasText)
+                cell = {cell.state, model::toQString(entry->ballot), cellText(index, cell.state, *entry)};
             if (entry && hasText && m_index.tables().text(entry->label).ends_with("Session") &&
-                !cell.content.contains(u'/') && cell.content == slotEntrySummary(entry->label, m_index.tables()))
+                !cell.content.contains(u'/') && cell.content == model::slotEntrySummary(entry->label, m_index.tables()))
                 cell.content = tr("session");
             if (entry) cell.term = entry->ballot.round();
         }
@@ -91,20 +92,22 @@ LogFrame RaftLogContent::frame(std::size_t first, std::size_t last, bool hasText
 LogCellDetails RaftLogContent::details(GridCell cell) const {
     const NodeId node = replicas()[cell.row];
     const std::uint64_t index = keyOf(cell.column);
-    const SlotInfo& info = shownLog().slot(index);
+    const model::SlotInfo& info = shownLog().slot(index);
     LogCellDetails out;
     out.title = tr("Index %1").arg(index);
-    if (const SlotProposal* entry = entryOf(node, index)) {
+    if (const model::SlotProposal* entry = entryOf(node, index)) {
         out.title = tr("Index %1, term %2: %3")
                         .arg(index)
-                        .arg(toQString(entry->ballot), abbreviated(toQString(m_index.tables().text(entry->label)), 80));
+                        .arg(model::toQString(entry->ballot),
+                             abbreviated(model::toQString(m_index.tables().text(entry->label)), 80));
         out.recordSeq = entry->progressOn(node).acceptedSeq;
         const std::pair<std::uint64_t, QString> steps[] = {
             {entry->proposedSeq, tr("appended by the leader")},
             {out.recordSeq, tr("persisted by node %1").arg(node.value)},
             {entry->entry == info.executedEntry ? info.firstExecutedSeq : 0, tr("committed")}};
         for (const auto& [seq, what] : steps)
-            if (seq != 0) out.history.append({tr("%1 at %2").arg(what, toQString(m_index.records().at(seq).at)), seq});
+            if (seq != 0)
+                out.history.append({tr("%1 at %2").arg(what, model::toQString(m_index.records().at(seq).at)), seq});
         std::ranges::sort(out.history, {}, &LogHistoryLine::seq);
     }
     QStringList lines{out.title};
@@ -115,4 +118,4 @@ LogCellDetails RaftLogContent::details(GridCell cell) const {
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,22 +8,22 @@
 #include "app/model/store/text.h"
 #include "app/model/text/slot_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
 /// Returns true if executing the slot resulted in an error. The Applied record after its execution has the result.
-bool hasFailed(const SlotInfo& slot, const RecordStore& records) {
+bool hasFailed(const model::SlotInfo& slot, const model::RecordStore& records) {
     const NodeId node = records.at(slot.firstExecutedSeq).node;
     for (std::uint64_t seq = slot.firstExecutedSeq; records.contains(seq); ++seq)
         if (const auto* applied = trace::as<trace::Applied>(records.at(seq)); applied && records.at(seq).node == node)
-            return isErrorTxn(applied->txn, records.tables());
+            return model::isErrorTxn(applied->txn, records.tables());
     return false;
 }
 
 }  // namespace
 
-SlotLogContent::SlotLogContent(const TraceIndex& index)
+SlotLogContent::SlotLogContent(const model::TraceIndex& index)
     : m_index(index), m_replicas(index.membership().voters.nodes()) {
     std::ranges::copy(index.membership().observers.nodes(), std::back_inserter(m_replicas));
 }
@@ -57,7 +57,7 @@ QString SlotLogContent::stateName(CellState state) {
 
 /// ClusterState has the content, so this only finds out whether it may have changed.
 bool SlotLogContent::readNewRecords() {
-    const RecordStore& records = m_index.records();
+    const model::RecordStore& records = m_index.records();
     std::uint64_t seq = records.lastSeq();
     while (seq > m_lastRead && records.contains(seq) && slow_motion::isHeartbeatOrTimerRecord(records.at(seq)))
         --seq;
@@ -70,7 +70,7 @@ bool SlotLogContent::readNewRecords() {
 
 std::uint64_t SlotLogContent::firstSlot() const {
     constexpr std::uint64_t MaxColumns = 1'000'000;  // The width of the grid in pixels must fit into an int.
-    const SlotState& log = *m_index.liveState().slotLog();
+    const model::SlotState& log = *m_index.liveState().slotLog();
     return std::max({log.firstSlot(), log.lastSlot() - std::min(log.lastSlot(), MaxColumns), std::uint64_t{1}});
 }
 
@@ -80,7 +80,7 @@ std::size_t SlotLogContent::columnsUpTo(std::uint64_t slot) const {
 
 bool SlotLogContent::isSessionColumn(std::size_t column) const {
     const auto& proposals = m_index.liveState().slotLog()->slot(keyOf(column)).proposals;
-    return !proposals.empty() && std::ranges::all_of(proposals, [this](const SlotProposal& each) {
+    return !proposals.empty() && std::ranges::all_of(proposals, [this](const model::SlotProposal& each) {
         return m_index.tables().text(each.label) == "createSession";
     });
 }
@@ -107,36 +107,36 @@ std::uint64_t SlotLogContent::keyOf(const trace::Record& record) const {
 // --- Cells ---------------------------------------------------------------------------------------------------------
 
 SlotLogContent::Entry SlotLogContent::entryAt(NodeId node, std::uint64_t slot) const {
-    const SlotState& log = shownLog();
-    const SlotProposal* vote = log.voteOf(node, slot);
+    const model::SlotState& log = shownLog();
+    const model::SlotProposal* vote = log.voteOf(node, slot);
     if (slot <= log.node(node).lastExecutedSlot) {
-        const SlotInfo& info = log.slot(slot);
+        const model::SlotInfo& info = log.slot(slot);
         // All rows show the proposal that was chosen, even those of nodes that voted in another ballot or not at all.
-        for (const SlotProposal& each : info.proposals)
+        for (const model::SlotProposal& each : info.proposals)
             if (each.entry == info.executedEntry && each.proposedSeq < info.firstExecutedSeq) vote = &each;
         return {info.isSkipped ? CellState::Truncated : CellState::Committed, vote};
     }
-    if (const SlotProposal* pending = log.pendingVoteOf(node, slot)) return {CellState::Unsynced, pending};
+    if (const model::SlotProposal* pending = log.pendingVoteOf(node, slot)) return {CellState::Unsynced, pending};
     if (vote) return {CellState::Logged, vote};
     return {slot < log.node(node).lastAcceptedSlot ? CellState::Gap : CellState::Absent};
 }
 
-QString SlotLogContent::cellText(std::uint64_t slot, CellState state, const SlotProposal& entry) const {
-    const SlotInfo& info = shownLog().slot(slot);
+QString SlotLogContent::cellText(std::uint64_t slot, CellState state, const model::SlotProposal& entry) const {
+    const model::SlotInfo& info = shownLog().slot(slot);
     if (state == CellState::Committed && info.isSkipped) return tr("skipped");
 
     // Every copy of an entry has the same text, also on the nodes that have not executed it yet.
     const bool isExecuted = info.firstExecutedSeq != 0 && entry.entry == info.executedEntry && !info.isSkipped;
     if (isExecuted && hasFailed(info, m_index.records())) return tr("failed");
-    return slotEntrySummary(entry.label, m_index.tables());
+    return model::slotEntrySummary(entry.label, m_index.tables());
 }
 
 QString SlotLogContent::statusText(NodeId node) const {
-    const SlotNodeState& state = shownLog().node(node);
+    const model::SlotNodeState& state = shownLog().node(node);
     const std::uint64_t next = state.lastExecutedSlot + 1;
     if (!m_index.node(node).isAlive) return {};
     if (m_index.shownState().uncommittedProposalCount(node) > 0) {
-        const SlotProposal* later = shownLog().slot(next + 1).proposalIn(ballotOf(m_index.node(node)));
+        const model::SlotProposal* later = shownLog().slot(next + 1).proposalIn(model::ballotOf(m_index.node(node)));
         return later && m_index.membership().isQuorum(later->acknowledgedBy())
                    ? tr("Slot %1 chosen, %2 not yet").arg(next + 1).arg(next)
                    : tr("Slot %1 needs a quorum").arg(next);
@@ -160,7 +160,7 @@ LogFrame SlotLogContent::frame(std::size_t first, std::size_t last, bool hasText
         out.headings.push_back(
             {column, column + 1, {tr("Slot %1").arg(keyOf(column)), QString::number(keyOf(column))}});
     for (const NodeId node : m_replicas) {
-        const SlotNodeState& state = shownLog().node(node);
+        const model::SlotNodeState& state = shownLog().node(node);
         LogFrame::Row& row =
             out.rows.emplace_back(LogFrame::Row{{}, columnOf(state.lastExecutedSlot), statusText(node), {}});
         const std::uint64_t end = std::max(state.lastAcceptedSlot, state.lastExecutedSlot);
@@ -172,7 +172,7 @@ LogFrame SlotLogContent::frame(std::size_t first, std::size_t last, bool hasText
                 entry = {CellState::InFlight, shownLog().slot(keyOf(column)).proposalIn(arriving->second)};
             LogFrame::Cell& cell = row.cells.emplace_back(LogFrame::Cell{entry.state});
             if (hasText && entry.proposal)
-                cell = {entry.state, toQString(entry.proposal->ballot),
+                cell = {entry.state, model::toQString(entry.proposal->ballot),
                         cellText(keyOf(column), entry.state, *entry.proposal)};
         }
     }
@@ -182,33 +182,34 @@ LogFrame SlotLogContent::frame(std::size_t first, std::size_t last, bool hasText
 LogCellDetails SlotLogContent::details(GridCell cell) const {
     const NodeId node = m_replicas[cell.row];
     const std::uint64_t slot = keyOf(cell.column);
-    const SlotInfo& info = shownLog().slot(slot);
-    const auto labelOf = [this](const SlotProposal& p) {
-        return abbreviated(toQString(m_index.tables().text(p.label)), 80);
+    const model::SlotInfo& info = shownLog().slot(slot);
+    const auto labelOf = [this](const model::SlotProposal& p) {
+        return abbreviated(model::toQString(m_index.tables().text(p.label)), 80);
     };
     const Entry entry = entryAt(node, slot);
     LogCellDetails out;
     out.title = entry.proposal ? tr("Slot %1: %2").arg(slot).arg(labelOf(*entry.proposal)) : tr("Slot %1").arg(slot);
     const auto add = [&](std::uint64_t seq, const QString& what) {
-        if (seq != 0) out.history.append({tr("%1 at %2").arg(what, toQString(m_index.records().at(seq).at)), seq});
+        if (seq != 0)
+            out.history.append({tr("%1 at %2").arg(what, model::toQString(m_index.records().at(seq).at)), seq});
     };
-    for (const SlotProposal& each : info.proposals) {
-        const QString ballot = toQString(each.ballot);
+    for (const model::SlotProposal& each : info.proposals) {
+        const QString ballot = model::toQString(each.ballot);
         add(each.proposedSeq, (each.adoptedFrom ? tr("%1 proposed again in ballot %2") : tr("%1 proposed in ballot %2"))
                                   .arg(labelOf(each), ballot));
         const std::uint64_t accepted = each.progressOn(node).acceptedSeq;
-        add(accepted, tr("accepted by node %1 in ballot %2").arg(toQString(node), ballot));
+        add(accepted, tr("accepted by node %1 in ballot %2").arg(model::toQString(node), ballot));
         out.recordSeq = std::max(out.recordSeq, accepted);
     }
     add(info.firstExecutedSeq, info.isSkipped ? tr("chosen and skipped") : tr("chosen and executed"));
     std::ranges::stable_sort(out.history, {}, &LogHistoryLine::seq);
     QStringList lines{out.title, entry.state == CellState::Absent || entry.state == CellState::Gap
-                                     ? tr("Node %1 has no vote in this slot.").arg(toQString(node))
-                                     : tr("On node %1: %2").arg(toQString(node), stateName(entry.state))};
+                                     ? tr("Node %1 has no vote in this slot.").arg(model::toQString(node))
+                                     : tr("On node %1: %2").arg(model::toQString(node), stateName(entry.state))};
     for (const LogHistoryLine& line : out.history)
         lines << line.text;
     out.toolTip = lines.join(u'\n');
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -4,12 +4,12 @@
 
 #include "app/views/history/txn_log/log_content.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class SlotLogContent : public LogContent {
     Q_DECLARE_TR_FUNCTIONS(SlotLogContent)
 public:
-    explicit SlotLogContent(const TraceIndex& index);
+    explicit SlotLogContent(const model::TraceIndex& index);
 
     /// Returns the name of a state in the legend. Executed slots use CellState::Committed, and skipped slots use
     /// CellState::Truncated. CellState::Absent stands for the mark after the last executed slot.
@@ -29,17 +29,17 @@ public:
     LogCellDetails details(GridCell cell) const override;
 
 protected:
-    const SlotState& shownLog() const { return *m_index.shownState().slotLog(); }
+    const model::SlotState& shownLog() const { return *m_index.shownState().slotLog(); }
     /// Returns the summary of an entry. A node that has executed the entry to no effect shows that outcome instead.
-    QString cellText(std::uint64_t slot, CellState state, const SlotProposal& entry) const;
+    QString cellText(std::uint64_t slot, CellState state, const model::SlotProposal& entry) const;
 
-    const TraceIndex& m_index;
+    const model::TraceIndex& m_index;
 
 private:
     /// A cell's state, and the proposal that it shows, if that is known.
     struct Entry {
         CellState state = CellState::Absent;
-        const SlotProposal* proposal = nullptr;
+        const model::SlotProposal* proposal = nullptr;
     };
 
     std::uint64_t firstSlot() const;
@@ -53,4 +53,4 @@ private:
     std::uint64_t m_lastActivity = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

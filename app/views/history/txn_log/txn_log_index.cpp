@@ -6,7 +6,7 @@
 #include "app/model/store/time_slice.h"
 #include "engine/base/overload.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using trace::TxnRef;
 
@@ -18,7 +18,8 @@ std::uint64_t ifReached(std::uint64_t eventSeq, std::uint64_t seq) {
 
 }  // namespace
 
-TxnLogIndex::TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership)
+TxnLogIndex::TxnLogIndex(const model::RecordStore& records, const model::IntervalIndex& intervals,
+                         const Membership& membership)
     : m_records(records), m_intervals(intervals) {
     for (const NodeSet& side : {membership.voters, membership.observers}) {
         for (const NodeId id : side.nodes())
@@ -35,7 +36,7 @@ bool TxnLogIndex::readNewRecords() {
     for (Replica& row : m_rows)
         row.lifetimes.resize(txns);
     if (m_read < m_records.checkpoint().lastSeq) restore(m_records.checkpoint());
-    const TimeSlice slice;
+    const model::TimeSlice slice;
     while (m_read < m_records.lastSeq() && !slice.hasExpired())
         apply(m_records.at(++m_read));
     return m_read == m_records.lastSeq();
@@ -316,7 +317,7 @@ TxnLogIndex::Lifetime TxnLogIndex::lifetimeAt(const Replica& row, TxnRef txn, st
 bool TxnLogIndex::hasCommitted(std::size_t row, TxnRef txn, std::uint64_t seq) const {
     const std::uint64_t committed = commitRecordSeqOf(txn, seq);
     if (committed == 0 || m_records.at(committed).node != m_replicas[row]) return false;
-    const FaultSpan* crash = m_intervals.lastFault(FaultKind::Dead, m_replicas[row], {}, seq);
+    const model::FaultSpan* crash = m_intervals.lastFault(FaultKind::Dead, m_replicas[row], {}, seq);
     return !crash || crash->beginSeq < committed;
 }
 
@@ -364,4 +365,4 @@ EntryHistory TxnLogIndex::entryHistory(std::uint64_t seq, std::size_t row, TxnRe
             lifetime.removed};
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

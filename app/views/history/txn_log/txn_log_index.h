@@ -14,7 +14,7 @@
 #include "app/views/history/txn_log/history_branches.h"
 #include "engine/base/membership.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// State of a transaction on a replica.
 enum class EntryStage : std::uint8_t {
@@ -48,7 +48,7 @@ struct EntryHistory {
 
 class TxnLogIndex final : private analysis::Projection {
 public:
-    TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership);
+    TxnLogIndex(const model::RecordStore& records, const model::IntervalIndex& intervals, const Membership& membership);
 
     /// Reads new records for at most a few milliseconds. Returns true if it has caught up.
     bool readNewRecords();
@@ -133,8 +133,8 @@ private:
     Lifetime lifetimeAt(const Replica& replica, trace::TxnRef txn, std::uint64_t seq) const;
     std::uint64_t appliedSince(const Replica& replica, trace::TxnRef txn, std::uint64_t seq) const;
 
-    const RecordStore& m_records;
-    const IntervalIndex& m_intervals;
+    const model::RecordStore& m_records;
+    const model::IntervalIndex& m_intervals;
     HistoryBranches m_branches;
     std::vector<NodeId> m_replicas;
     std::vector<Replica> m_rows;
@@ -147,4 +147,4 @@ private:
     std::uint64_t m_lastActivity = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -10,7 +10,7 @@
 #include "app/ui/style/painting.h"
 #include "app/views/history/txn_log/grid_painter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -21,14 +21,14 @@ constexpr int VersionRowHeaderWidth = 130;
 
 }  // namespace
 
-VersionGrid::VersionGrid(const TraceIndex& index, QWidget* parent) : QWidget(parent), m_index(index) {
+VersionGrid::VersionGrid(const model::TraceIndex& index, QWidget* parent) : QWidget(parent), m_index(index) {
     setAccessibleName(tr("Stored writes"));
-    connect(&index, &TraceIndex::restarted, this, [this] {
+    connect(&index, &model::TraceIndex::restarted, this, [this] {
         m_storeSeqs.clear();
         m_lastReadSeq = 0;
     });
-    connect(&index, &TraceIndex::updated, this, &VersionGrid::readNewRecords);
-    connect(&index, &TraceIndex::cursorChanged, this, qOverload<>(&QWidget::update));
+    connect(&index, &model::TraceIndex::updated, this, &VersionGrid::readNewRecords);
+    connect(&index, &model::TraceIndex::cursorChanged, this, qOverload<>(&QWidget::update));
     readNewRecords();
 }
 
@@ -63,8 +63,8 @@ std::vector<VersionGrid::Column> VersionGrid::columns(std::size_t maxCount) cons
         const auto* versions =
             m_index.node(record.node).versions.find(std::string(tree::pathOf(tables.txn(txn)->body)));
         if (!versions) continue;
-        const bool isCurrent = std::ranges::count(*versions, txn, &StoredVersion::txn) > 0;
-        const auto isNewer = [&](const StoredVersion& other) { return orderOf(other.txn) > orderOf(txn); };
+        const bool isCurrent = std::ranges::count(*versions, txn, &model::StoredVersion::txn) > 0;
+        const auto isNewer = [&](const model::StoredVersion& other) { return orderOf(other.txn) > orderOf(txn); };
         if (isCurrent || std::ranges::any_of(*versions, isNewer))
             column->cells[record.node] = isCurrent ? CellState::Committed : CellState::Truncated;
     }
@@ -77,16 +77,16 @@ std::vector<VersionGrid::Column> VersionGrid::columns(std::size_t maxCount) cons
 }
 
 QSize VersionGrid::sizeHint() const {
-    return {700, scaled(VersionRowHeight) * (static_cast<int>(m_index.nodes().size()) + 1) + 4};
+    return {700, ui::scaled(VersionRowHeight) * (static_cast<int>(m_index.nodes().size()) + 1) + 4};
 }
 
 void VersionGrid::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     p.fillRect(rect(), theme.surface);
-    const int columnWidth = scaled(VersionColumnWidth);
-    int left = scaled(VersionRowHeaderWidth);
+    const int columnWidth = ui::scaled(VersionColumnWidth);
+    int left = ui::scaled(VersionRowHeaderWidth);
     const std::vector<Column> shown = columns(static_cast<std::size_t>(std::max(1, (width() - left) / columnWidth)));
 
     // Nodes with equal cells share a row if there is no space for all rows.
@@ -101,34 +101,34 @@ void VersionGrid::paintEvent(QPaintEvent*) {
         (same == rows.end() ? rows.emplace_back(own) : *same).second.insert(id);
     }
     const qreal rowHeight =
-        std::min<qreal>(scaled(VersionRowHeight), (height() - 4.0) / static_cast<qreal>(rows.size() + 1));
+        std::min<qreal>(ui::scaled(VersionRowHeight), (height() - 4.0) / static_cast<qreal>(rows.size() + 1));
     std::map<NodeId, qreal> tops;
     for (const auto& [cells, nodes] : rows) {
         const qreal top = rowHeight * static_cast<qreal>(tops.size() + 1);
         tops[nodes.nodes().front()] = top;
-        drawText(p, uiFont(FontSize::Small, true), theme.followerNode, QRectF(16, top, left, rowHeight),
-                 Qt::AlignVCenter, mergedRowLabel(nodes));
+        ui::drawText(p, ui::uiFont(ui::FontSize::Small, true), theme.followerNode, QRectF(16, top, left, rowHeight),
+                     Qt::AlignVCenter, mergedRowLabel(nodes));
     }
-    p.setFont(uiFont(FontSize::Small));
+    p.setFont(ui::uiFont(ui::FontSize::Small));
     const auto write = [&p](const QRectF& box, const QString& text, const QColor& color) {
         p.setPen(color);
         p.drawText(box.adjusted(6, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip,
-                   elideWords(text, p.font(), box.width() - 8, Qt::ElideMiddle));
+                   ui::elideWords(text, p.font(), box.width() - 8, Qt::ElideMiddle));
     };
     for (const Column& column : shown) {
         const tree::Txn& txn = *m_index.tables().txn(column.txn);
         // The epoch field of a version's zxid holds the server that accepted the write.
         write(QRectF(left, 0, columnWidth, rowHeight),
-              tr("%1, node %2").arg(TxnText::timestampText(txn)).arg(txn.zxid.epoch().value), theme.mutedText);
+              tr("%1, node %2").arg(model::TxnText::timestampText(txn)).arg(txn.zxid.epoch().value), theme.mutedText);
         for (const auto& [node, state] : column.cells) {
             if (!tops.contains(node)) continue;
             const QRectF cell(left + 0.5, tops.at(node) + 1.5, columnWidth - 6, rowHeight - 4);
-            write(cell, TxnText::summarize(txn.body), paintCellFrame(p, state, cell, theme));
+            write(cell, model::TxnText::summarize(txn.body), paintCellFrame(p, state, cell, theme));
         }
         left += columnWidth;
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_version_grid.cpp"

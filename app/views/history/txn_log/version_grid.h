@@ -7,14 +7,14 @@
 #include "app/views/history/txn_log/log_content.h"
 #include "app/views/history/txn_log/log_snapshot.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class VersionGrid : public QWidget {
     Q_OBJECT
 public:
     static LogLegend legend();
 
-    explicit VersionGrid(const TraceIndex& index, QWidget* parent = nullptr);
+    explicit VersionGrid(const model::TraceIndex& index, QWidget* parent = nullptr);
 
     struct Column {
         trace::TxnRef txn;
@@ -31,9 +31,9 @@ protected:
 private:
     void readNewRecords();
 
-    const TraceIndex& m_index;
+    const model::TraceIndex& m_index;
     std::vector<std::uint64_t> m_storeSeqs;  ///< The sequence numbers of all VersionStored records.
     std::uint64_t m_lastReadSeq = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -7,7 +7,7 @@
 #include "app/model/store/txn_text.h"
 #include "app/model/text/protocol_presenter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 LogLegend ZabLogContent::legend() const {
     using enum CellState;
@@ -21,7 +21,7 @@ std::optional<std::size_t> ZabLogContent::columnOf(std::uint64_t key) const {
     return m_logIndex.columnOf({static_cast<std::uint32_t>(key)});
 }
 
-std::uint64_t ZabLogContent::subjectOf(const Caption& caption) const {
+std::uint64_t ZabLogContent::subjectOf(const model::Caption& caption) const {
     const auto* sync = trace::as<trace::SyncChosen>(caption.record);
     if (!sync) return keyOf(caption.record);
     if (sync->mode == trace::SyncMode::Diff && sync->replayed == 0) return 0;
@@ -56,18 +56,18 @@ LogFrame ZabLogContent::frame(std::size_t first, std::size_t last, bool hasText)
     std::vector<LogFrame::Cell> cells(last - first);
     for (std::size_t column = first; hasText && column < last; ++column) {
         const tree::Txn& txn = *tables.txn(txnAt(column));
-        cells[column - first] = {{}, toQString(txn.zxid), TxnText::summarize(txn.body)};
+        cells[column - first] = {{}, model::toQString(txn.zxid), model::TxnText::summarize(txn.body)};
     }
     LogFrame out{epochHeadings(first, std::min(last, shownColumnCount())), {}};
     for (std::size_t row = 0; row < replicas().size(); ++row) {
         for (std::size_t column = first; column < last; ++column)
             cells[column - first].state = snapshot.cellState(row, txnAt(column));
-        const NodeState& node = snapshot.node(row);
+        const model::NodeState& node = snapshot.node(row);
         const auto lastColumn = m_logIndex.columnOf(node.lastLoggedTxn);
-        out.rows.push_back({cells, m_logIndex.columnOf(knownCommitPoint(node, tables)),
+        out.rows.push_back({cells, m_logIndex.columnOf(model::knownCommitPoint(node, tables)),
                             shownColumnCount() > 0 ? snapshot.statusText(row) : QString(),
                             lastColumn && *lastColumn < first
-                                ? tr("\u2190 Log ends at %1").arg(toQString(tables.zxid(node.lastLoggedTxn)))
+                                ? tr("\u2190 Log ends at %1").arg(model::toQString(tables.zxid(node.lastLoggedTxn)))
                                 : QString()});
     }
     return out;
@@ -77,9 +77,10 @@ LogFrame ZabLogContent::frame(std::size_t first, std::size_t last, bool hasText)
 /// has no earlier proposal.
 QString ZabLogContent::timeSinceProposal(std::uint64_t seq, trace::TxnRef txn) const {
     const VirtualTime at = m_records.at(seq).at;
-    if (seq == m_records.checkpoint().lastSeq) return tr("before %1").arg(toQString(m_records.checkpoint().time));
+    if (seq == m_records.checkpoint().lastSeq)
+        return tr("before %1").arg(model::toQString(m_records.checkpoint().time));
     const std::uint64_t proposed = m_records.proposalSeqOf(txn);
-    if (proposed == 0 || proposed > seq) return tr("at %1").arg(toQString(at));
+    if (proposed == 0 || proposed > seq) return tr("at %1").arg(model::toQString(at));
     const double ms = static_cast<double>((at - m_records.at(proposed).at).us) / 1000.0;
     return tr("+%1 ms").arg(QString::number(ms, 'f', ms < 10 ? 1 : 0));
 }
@@ -117,8 +118,8 @@ LogCellDetails ZabLogContent::details(GridCell cell) const {
     const tree::Txn& content = *m_records.tables().txn(txn);
     const EntryHistory seqs = m_logIndex.entryHistory(shownSeq(), cell.row, txn);
     const auto node = replicas()[cell.row].value;
-    QStringList lines{tr("%1: %2").arg(toQString(content.zxid), TxnText::describe(content.body))};
-    if (opensSession(txn, m_records.tables()))
+    QStringList lines{tr("%1: %2").arg(model::toQString(content.zxid), model::TxnText::describe(content.body))};
+    if (model::opensSession(txn, m_records.tables()))
         lines << tr("A client opened a session. This is logged as a transaction but does not change any znode.");
     const QList<LogHistoryLine> events = history(seqs, txn);
     const bool here = std::any_of(events.begin(), events.end(),
@@ -139,4 +140,4 @@ LogCellDetails ZabLogContent::details(GridCell cell) const {
             seqs.appliedSeq > seqs.removedSeq || seqs.removedSeq == 0 ? own : seqs.removedSeq};
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

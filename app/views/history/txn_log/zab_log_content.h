@@ -3,12 +3,12 @@
 
 #include "app/views/history/txn_log/log_content.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class ZabLogContent final : public LogContent {
     Q_DECLARE_TR_FUNCTIONS(ZabLogContent)
 public:
-    explicit ZabLogContent(const TraceIndex& index)
+    explicit ZabLogContent(const model::TraceIndex& index)
         : m_index(index), m_records(index.records()), m_logIndex(m_records, index.intervals(), index.membership()) {}
 
     LogLegend legend() const override;
@@ -18,10 +18,12 @@ public:
     std::size_t columnCount() const override { return m_logIndex.columns().size(); }
     std::size_t shownColumnCount() const override { return m_logIndex.columnCountAt(shownSeq()); }
     std::uint64_t keyOf(std::size_t column) const override { return txnAt(column).index; }
-    bool isSessionColumn(std::size_t column) const override { return opensSession(txnAt(column), m_index.tables()); }
+    bool isSessionColumn(std::size_t column) const override {
+        return model::opensSession(txnAt(column), m_index.tables());
+    }
     std::optional<std::size_t> columnOf(std::uint64_t key) const override;
     std::uint64_t keyOf(const trace::Record& record) const override { return m_logIndex.transactionOf(record).index; }
-    std::uint64_t subjectOf(const Caption& caption) const override;
+    std::uint64_t subjectOf(const model::Caption& caption) const override;
     LogFrame frame(std::size_t first, std::size_t last, bool hasText) const override;
     LogCellDetails details(GridCell cell) const override;
 
@@ -33,9 +35,9 @@ private:
     QString removalReason(std::uint64_t seq) const;
     QList<LogHistoryLine> history(const EntryHistory& seqs, trace::TxnRef txn) const;
 
-    const TraceIndex& m_index;
-    const RecordStore& m_records;
+    const model::TraceIndex& m_index;
+    const model::RecordStore& m_records;
     TxnLogIndex m_logIndex;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

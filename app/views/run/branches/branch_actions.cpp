@@ -13,17 +13,18 @@
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-BranchActions::BranchActions(const ViewContext& context, QWidget& window)
+BranchActions::BranchActions(const model::ViewContext& context, QWidget& window)
     : QObject(&window),
       m_branches(context.live.branches()),
       m_state(context.run.viewState),
       m_window(window),
-      m_fork(named(new QAction(lineIcon(Icon::Branch), tr("Bran&ch from here"), this), u"forkBranch"_s)),
-      m_sideBySide(named(new QAction(lineIcon(Icon::Compare), tr("Side b&y side"), this), u"sideBySide"_s)) {
+      m_fork(ui::named(new QAction(ui::lineIcon(ui::Icon::Branch), tr("Bran&ch from here"), this), u"forkBranch"_s)),
+      m_sideBySide(
+          ui::named(new QAction(ui::lineIcon(ui::Icon::Compare), tr("Side b&y side"), this), u"sideBySide"_s)) {
     m_fork->setShortcut(QKeySequence(u"Ctrl+B"_s));
     m_sideBySide->setShortcut(QKeySequence(u"Ctrl+Shift+B"_s));
     m_sideBySide->setToolTip(tr("Show two branches, or two protocols, with one playhead (Ctrl+Shift+B)"));
@@ -33,13 +34,13 @@ BranchActions::BranchActions(const ViewContext& context, QWidget& window)
         if (on && m_branches.all().size() == 1) return emit m_branches.rivalRequested(m_branches.protocols().at(1));
         emit m_branches.comparisonRequested(on ? std::optional(m_branches.closestRelative()) : std::nullopt);
     });
-    connect(&m_branches, &BranchState::changed, this, &BranchActions::refresh);
-    connect(&m_branches, &BranchState::comparisonChanged, this, &BranchActions::refresh);
+    connect(&m_branches, &model::BranchState::changed, this, &BranchActions::refresh);
+    connect(&m_branches, &model::BranchState::comparisonChanged, this, &BranchActions::refresh);
     refresh();
 }
 
 void BranchActions::refresh() {
-    const bool isReady = m_branches.mode() == BranchState::Mode::Ready;
+    const bool isReady = m_branches.mode() == model::BranchState::Mode::Ready;
     m_fork->setEnabled(isReady && !m_branches.isFull());
     if (m_branches.isFull()) {
         m_fork->setToolTip(tr("This run has too many branches. Delete one to start another."));
@@ -57,18 +58,19 @@ void BranchActions::addTo(QMenu& menu) {
 }
 
 QWidget* BranchActions::createButton() {
-    QToolButton* button = makeToolButton(u"timeBranch"_s, {}, tr("Start a branch, or switch to another one"), nullptr);
-    openMenuOnPress(*button);
+    QToolButton* button =
+        ui::makeToolButton(u"timeBranch"_s, {}, tr("Start a branch, or switch to another one"), nullptr);
+    ui::openMenuOnPress(*button);
     button->setMenu(new QMenu(button));
     connect(button->menu(), &QMenu::aboutToShow, this, [this, button] { fillMenu(*button->menu()); });
     const auto showBranch = [this, button] {
-        button->setText(tr("Branch %1").arg(BranchState::letterOf(m_branches.current())));
-        button->setFixedWidth(scaled(92));
+        button->setText(tr("Branch %1").arg(model::BranchState::letterOf(m_branches.current())));
+        button->setFixedWidth(ui::scaled(92));
         // The end of a replay can remove a branch, which would invalidate the index that a menu or dialog holds.
-        button->setEnabled(m_branches.mode() == BranchState::Mode::Ready);
+        button->setEnabled(m_branches.mode() == model::BranchState::Mode::Ready);
     };
-    connect(&m_branches, &BranchState::changed, button, showBranch);
-    onFontChange(button, showBranch);
+    connect(&m_branches, &model::BranchState::changed, button, showBranch);
+    ui::onFontChange(button, showBranch);
     showBranch();
     return button;
 }
@@ -77,8 +79,8 @@ void BranchActions::fillMenu(QMenu& menu) {
     const std::size_t current = m_branches.current();
     menu.clear();
     for (std::size_t i = 0; i < m_branches.all().size(); ++i)
-        addCheckableAction(menu, toButtonText(m_branches.labelOf(i)), i == current,
-                           [this, i] { emit m_branches.switchRequested(i); });
+        ui::addCheckableAction(menu, toButtonText(m_branches.labelOf(i)), i == current,
+                               [this, i] { emit m_branches.switchRequested(i); });
     menu.addSeparator();
     menu.addAction(m_fork);
     menu.addAction(tr("&Rename..."), this, [this, current] { promptForName(current); });
@@ -88,18 +90,19 @@ void BranchActions::fillMenu(QMenu& menu) {
 
 QWidget* BranchActions::createSideBySideControl() {
     auto* control = new QWidget;
-    QToolButton* chooser = makeToolButton(u"sideBySideChooser"_s, tr("Side by side"), m_sideBySide->toolTip(), control);
+    QToolButton* chooser =
+        ui::makeToolButton(u"sideBySideChooser"_s, tr("Side by side"), m_sideBySide->toolTip(), control);
     auto* menu = new QMenu(chooser);
     auto* variants = new QMenu(tr("&Variants and bugs"), chooser);
     chooser->setMenu(menu);
-    openMenuOnPress(*chooser);
+    ui::openMenuOnPress(*chooser);
     connect(menu, &QMenu::aboutToShow, this, [this, menu, variants] { fillSideBySideMenu(*menu, *variants); });
 
-    QToolButton* close = makeToolButton(u"closeSideBySide"_s, {}, tr("Close the second run"), control);
-    close->setIcon(lineIcon(Icon::Close));
+    QToolButton* close = ui::makeToolButton(u"closeSideBySide"_s, {}, tr("Close the second run"), control);
+    close->setIcon(ui::lineIcon(ui::Icon::Close));
     close->setAccessibleName(close->toolTip());
     connect(close, &QToolButton::clicked, m_sideBySide, &QAction::trigger);
-    hbox(control, NoMargins, {chooser, close})->setSpacing(2);
+    ui::hbox(control, ui::NoMargins, {chooser, close})->setSpacing(2);
 
     const auto followAction = [this, control, close] {
         control->setEnabled(m_sideBySide->isEnabled());
@@ -111,22 +114,22 @@ QWidget* BranchActions::createSideBySideControl() {
 }
 
 void BranchActions::fillSideBySideMenu(QMenu& menu, QMenu& variants) {
-    const BranchComparison* comparison = m_branches.comparison();
+    const model::BranchComparison* comparison = m_branches.comparison();
     menu.clear();
     variants.clear();
 
     for (std::size_t i = 0; i < m_branches.all().size(); ++i) {
         if (i == m_branches.current()) continue;
-        addCheckableAction(menu, toButtonText(m_branches.labelOf(i)), comparison && comparison->branch() == i,
-                           [this, i] { emit m_branches.comparisonRequested(i); });
+        ui::addCheckableAction(menu, toButtonText(m_branches.labelOf(i)), comparison && comparison->branch() == i,
+                               [this, i] { emit m_branches.comparisonRequested(i); });
     }
 
     menu.addSeparator();
     for (const RivalProtocol rival : m_branches.protocols()) {
         if (rival == m_branches.protocols().front()) continue;
         QMenu& section = rival.variant == ProtocolVariant::None ? menu : variants;
-        addCheckableAction(section, BranchState::nameOf(rival), comparison && comparison->rival() == rival,
-                           [this, rival] { emit m_branches.rivalRequested(rival); });
+        ui::addCheckableAction(section, model::BranchState::nameOf(rival), comparison && comparison->rival() == rival,
+                               [this, rival] { emit m_branches.rivalRequested(rival); });
     }
     if (!variants.isEmpty()) menu.addMenu(&variants);
 
@@ -137,15 +140,15 @@ void BranchActions::fillSideBySideMenu(QMenu& menu, QMenu& variants) {
 }
 
 void BranchActions::promptForName(std::size_t branch) {
-    auto* dialog = named(new QInputDialog(&m_window), u"renameBranch"_s);
+    auto* dialog = ui::named(new QInputDialog(&m_window), u"renameBranch"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Rename branch"));
-    dialog->setLabelText(tr("Name of branch %1:").arg(BranchState::letterOf(branch)));
-    dialog->setTextValue(translated(m_branches.all()[branch].name));
+    dialog->setLabelText(tr("Name of branch %1:").arg(model::BranchState::letterOf(branch)));
+    dialog->setTextValue(model::translated(m_branches.all()[branch].name));
     connect(dialog, &QInputDialog::textValueSelected, this, [this, branch](const QString& name) {
         if (!name.simplified().isEmpty()) emit m_branches.renameRequested(branch, name.simplified());
     });
-    dialog->resize(scaled(420), dialog->sizeHint().height());
+    dialog->resize(ui::scaled(420), dialog->sizeHint().height());
     dialog->open();
 }
 
@@ -158,9 +161,9 @@ void BranchActions::confirmRemove(std::size_t branch) {
     box->setTextFormat(Qt::PlainText);
     connect(box->addButton(tr("&Delete"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
             [this, branch] { emit m_branches.removeRequested(branch); });
-    openConfirmation(box);
+    ui::openConfirmation(box);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_branch_actions.cpp"

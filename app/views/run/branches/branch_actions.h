@@ -8,13 +8,13 @@
 class QAction;
 class QMenu;
 
-namespace qs::app {
+namespace qs::views {
 
 class BranchActions : public QObject {
     Q_OBJECT
 public:
     /// `window` becomes the parent of this object and of its dialogs.
-    BranchActions(const ViewContext& context, QWidget& window);
+    BranchActions(const model::ViewContext& context, QWidget& window);
 
     /// Adds the actions that have shortcuts.
     void addTo(QMenu& menu);
@@ -30,11 +30,11 @@ private:
     void promptForName(std::size_t branch);
     void confirmRemove(std::size_t branch);
 
-    BranchState& m_branches;
-    ViewState& m_state;
+    model::BranchState& m_branches;
+    model::ViewState& m_state;
     QWidget& m_window;
     QAction* m_fork;
     QAction* m_sideBySide;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

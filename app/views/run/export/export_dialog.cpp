@@ -19,7 +19,7 @@
 #include "app/ui/widgets/disconnect_children.h"
 #include "app/ui/widgets/file_dialog.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -33,8 +33,8 @@ double secondsOf(VirtualTime time) {
 
 /// Returns when the first running node that `leader` could reach at record `seq` began to look for it. After a
 /// partition, that can be long before the old leader steps down.
-VirtualTime electionStart(const TraceIndex& index, NodeId leader, std::uint64_t seq) {
-    const IntervalIndex& intervals = index.intervals();
+VirtualTime electionStart(const model::TraceIndex& index, NodeId leader, std::uint64_t seq) {
+    const model::IntervalIndex& intervals = index.intervals();
     VirtualTime out = index.records().at(seq).at;
     for (const NodeId node : index.liveState().membershipTracker().allServers().nodes()) {
         if (intervals.isCut(node, leader, seq)) continue;
@@ -56,34 +56,34 @@ VirtualTime timeOf(const QDoubleSpinBox& seconds) {
 
 }  // namespace
 
-ExportDialog::ExportDialog(const ViewContext& context, QWidget* view, const QString& title, QWidget* parent)
+ExportDialog::ExportDialog(const model::ViewContext& context, QWidget* view, const QString& title, QWidget* parent)
     : QDialog(parent),
       m_context(context),
       m_title(title),
       m_wasLive(context.run.index.isLive()),
       m_slide(context, view),
       m_contents(new QButtonGroup(this)),
-      m_format(named(new QComboBox, u"exportFormat"_s)),
-      m_spanBox(named(new QComboBox, u"exportSpan"_s)),
-      m_from(named(new QDoubleSpinBox, u"exportFrom"_s)),
-      m_to(named(new QDoubleSpinBox, u"exportTo"_s)),
-      m_preview(named(new Label, u"exportPreview"_s)),
-      m_message(named(wrappingLabel(this), u"exportMessage"_s)),
+      m_format(ui::named(new QComboBox, u"exportFormat"_s)),
+      m_spanBox(ui::named(new QComboBox, u"exportSpan"_s)),
+      m_from(ui::named(new QDoubleSpinBox, u"exportFrom"_s)),
+      m_to(ui::named(new QDoubleSpinBox, u"exportTo"_s)),
+      m_preview(ui::named(new ui::Label, u"exportPreview"_s)),
+      m_message(ui::named(ui::wrappingLabel(this), u"exportMessage"_s)),
       m_progress(new QProgressBar) {
     setObjectName(u"exportDialog"_s);
     setWindowTitle(tr("Export"));
     setAttribute(Qt::WA_DeleteOnClose);
-    const TraceIndex& index = context.run.index;
+    const model::TraceIndex& index = context.run.index;
     if (m_wasLive) context.run.viewState.setCursor(fixedCursorAt(index, index.now()));
-    m_preview->setFixedSize(PreviewSize * fontScale());
+    m_preview->setFixedSize(PreviewSize * ui::fontScale());
     m_preview->setAlignment(Qt::AlignHCenter | Qt::AlignTop);
     m_preview->setFrameShape(QFrame::StyledPanel);
     m_preview->setAccessibleName(tr("Preview"));
-    QDialogButtonBox* buttons = makeDialogButtons(this);
-    m_copy = named(buttons->addButton(tr("&Copy"), QDialogButtonBox::ActionRole), u"exportCopy"_s);
-    m_save = named(buttons->addButton(tr("&Save..."), QDialogButtonBox::ActionRole), u"exportSave"_s);
+    QDialogButtonBox* buttons = ui::makeDialogButtons(this);
+    m_copy = ui::named(buttons->addButton(tr("&Copy"), QDialogButtonBox::ActionRole), u"exportCopy"_s);
+    m_save = ui::named(buttons->addButton(tr("&Save..."), QDialogButtonBox::ActionRole), u"exportSave"_s);
     m_options = createOptions();
-    vbox(this, {hbox({{m_options, 1}, m_preview}), hbox({{m_message, 1}, {m_progress, 1}, buttons})});
+    ui::vbox(this, {ui::hbox({{m_options, 1}, m_preview}), ui::hbox({{m_message, 1}, {m_progress, 1}, buttons})});
     m_save->setDefault(true);
     m_save->setFocus();
     // The timeline of the window is not up to date while it is hidden.
@@ -111,7 +111,7 @@ ExportDialog::ExportDialog(const ViewContext& context, QWidget* view, const QStr
 }
 
 ExportDialog::~ExportDialog() {
-    disconnectChildren(*this);
+    ui::disconnectChildren(*this);
 }
 
 void ExportDialog::offerLessonPage(JobFactory startJob, bool isInProgress) {
@@ -132,7 +132,7 @@ QWidget* ExportDialog::createOptions() {
         form->addRow(button);
     }
     m_contents->button(static_cast<int>(Content::LessonPage))->hide();
-    const TraceIndex& index = m_context.run.index;
+    const model::TraceIndex& index = m_context.run.index;
     for (QDoubleSpinBox* end : {m_from, m_to}) {
         end->setDecimals(3);
         end->setSingleStep(0.01);
@@ -152,7 +152,7 @@ QWidget* ExportDialog::createOptions() {
 void ExportDialog::addSpans(const TimeBandIndex& timeline) {
     constexpr std::size_t MaxElections = 200;
     constexpr VirtualTime LastFollowerDelay = VirtualTime::ofMs(50);  // Followers join after the leader is established.
-    const TraceIndex& index = m_context.run.index;
+    const model::TraceIndex& index = m_context.run.index;
     const VirtualTime end = index.liveState().now();
     m_spans.push_back({index.records().checkpoint().time, end});
     m_spanBox->addItem(index.hasEarlierHistory() || index.hasLaterHistory() ? tr("History in memory")
@@ -171,8 +171,9 @@ void ExportDialog::addSpans(const TimeBandIndex& timeline) {
             start = std::clamp(electionStart(index, leader, timeline.events()[bars[i].startEventIndex].lastSeq),
                                startOf(previous), start);
         m_spans.push_back({start, leader ? std::min(end, startOf(i) + LastFollowerDelay) : end});
-        m_spanBox->addItem(leader ? tr("Election at %1, won by node %2").arg(toQString(start), toQString(leader))
-                                  : tr("Election at %1, not finished").arg(toQString(start)));
+        m_spanBox->addItem(
+            leader ? tr("Election at %1, won by node %2").arg(model::toQString(start), model::toQString(leader))
+                   : tr("Election at %1, not finished").arg(model::toQString(start)));
         if (bars[previous].leader && start <= index.now()) m_lastElection = m_spanBox->count() - 1;
         previous = i;
     }
@@ -239,8 +240,8 @@ void ExportDialog::updatePreview() {
 void ExportDialog::save() {
     const QString extension = extensionOf(request().format);
     const QString filter = u"%1 (*.%2)"_s.arg(m_format->currentText(), extension);
-    chooseFile(this, {FileRequest::Save, tr("Export"), filter, u"quorumscope."_s + extension},
-               std::bind_front(&ExportDialog::start, this));
+    ui::chooseFile(this, {ui::FileRequest::Save, tr("Export"), filter, u"quorumscope."_s + extension},
+                   std::bind_front(&ExportDialog::start, this));
 }
 
 void ExportDialog::start(const QString& file) {
@@ -251,7 +252,7 @@ void ExportDialog::start(const QString& file) {
     m_previewJob.reset();
     const auto job = content() == Content::LessonPage ? m_startLessonJob(file)
                                                       : std::make_shared<ExportJob>(m_context, m_slide, wanted, file);
-    if (!job) return m_message->setText(tr("Export failed: %1").arg(translated(job.error())));
+    if (!job) return m_message->setText(tr("Export failed: %1").arg(model::translated(job.error())));
     m_job = *job;
     showBusy(true);
     connect(m_job.get(), &ExportJob::progressed, m_progress, &QProgressBar::setValue);
@@ -287,6 +288,6 @@ void ExportDialog::done(int result) {
     QDialog::done(result);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_export_dialog.cpp"

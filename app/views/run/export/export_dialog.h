@@ -14,14 +14,14 @@ class QLabel;
 class QProgressBar;
 class QPushButton;
 
-namespace qs::app {
+namespace qs::views {
 
 class ExportDialog : public QDialog {
     Q_OBJECT
 public:
     /// `view` is passed to Slide. The dialog
     /// deletes itself when it closes.
-    ExportDialog(const ViewContext& context, QWidget* view, const QString& title, QWidget* parent);
+    ExportDialog(const model::ViewContext& context, QWidget* view, const QString& title, QWidget* parent);
     ~ExportDialog() override;
 
     using JobFactory = std::function<Result<std::shared_ptr<ExportJob>>(const QString& file)>;
@@ -52,7 +52,7 @@ private:
     void start(const QString& file);
     void showBusy(bool isBusy);
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     const QString m_title;
     const bool m_wasLive;
     Slide m_slide;
@@ -75,4 +75,4 @@ private:
     JobFactory m_startLessonJob;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -4,12 +4,12 @@
 #include "app/common/save_file.h"
 #include "app/model/store/text.h"
 
-namespace qs::app {
+namespace qs::views {
 
-ExportJob::ExportJob(const ViewContext& context, Slide& slide, const ExportRequest& request, const QString& file)
+ExportJob::ExportJob(const model::ViewContext& context, Slide& slide, const ExportRequest& request, const QString& file)
     : m_state(context.run.viewState), m_originalCursor(m_state.cursor()), m_slide(slide), m_path(file) {
     m_exporter = makeExporter(context, slide, request);
-    connect(&context.run.index, &TraceIndex::restarted, this, [this] { m_hasTraceRestarted = true; });
+    connect(&context.run.index, &model::TraceIndex::restarted, this, [this] { m_hasTraceRestarted = true; });
     connect(&m_timer, &QTimer::timeout, this, &ExportJob::step);
     m_timer.start(0);
 }
@@ -23,7 +23,7 @@ void ExportJob::step() {
     const auto error = writeMore().failure();
     if (!error && !m_exporter->isDone()) return emit progressed(m_exporter->percentDone());
     stop();
-    emit finished(error ? translated(*error) : QString());
+    emit finished(error ? model::translated(*error) : QString());
 }
 
 Result<void> ExportJob::writeMore() {
@@ -51,6 +51,6 @@ void ExportJob::stop() {
     if (m_state.cursor() != m_originalCursor) m_state.setCursor(m_originalCursor);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_export_job.cpp"

@@ -7,13 +7,13 @@
 #include "app/views/run/export/exporters.h"
 #include "engine/base/io/output_file.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class ExportJob : public QObject {
     Q_OBJECT
 public:
     /// Starts the export. If `file` is empty, bytes() receives the result. `slide` must outlive the job.
-    ExportJob(const ViewContext& context, Slide& slide, const ExportRequest& request, const QString& file);
+    ExportJob(const model::ViewContext& context, Slide& slide, const ExportRequest& request, const QString& file);
     /// Cancels the export if it has not finished.
     ~ExportJob() override;
 
@@ -29,7 +29,7 @@ private:
     Result<void> writeMore();
     void stop();
 
-    ViewState& m_state;
+    model::ViewState& m_state;
     const std::optional<Cursor> m_originalCursor;
     Slide& m_slide;
     const QString m_path;
@@ -40,4 +40,4 @@ private:
     QTimer m_timer;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -16,7 +16,7 @@
 #include "app/views/run/export/gif_encoder.h"
 #include "app/views/run/export/sequence_excerpt.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -66,7 +66,7 @@ QByteArray paintDocument(const ExportRequest& request, QSize size, int pageCount
         paint(p, 0);
         p.end();
         // A viewer does not have the bundled font. Arial is slightly narrower than Inter, so the text still fits.
-        return wellFormed(out.data()).replace("=\"" + InterfaceFontFamily.toUtf8(), "=\"Inter, Arial, sans-serif");
+        return wellFormed(out.data()).replace("=\"" + ui::InterfaceFontFamily.toUtf8(), "=\"Inter, Arial, sans-serif");
     } else {
         constexpr QSizeF SlidePoints(960, 540);
         QPdfWriter pdf(&out);
@@ -101,7 +101,7 @@ private:
 
 class SequenceExporter : public Exporter {
 public:
-    SequenceExporter(const ViewContext& context, const ExportRequest& request)
+    SequenceExporter(const model::ViewContext& context, const ExportRequest& request)
         : m_request(request), m_excerpt(context, request.from, request.to) {}
 
     Result<QByteArray> next() override {
@@ -129,7 +129,7 @@ private:
 /// The base of the exporters that move the cursor through the span.
 class SpanExporter : public Exporter {
 protected:
-    SpanExporter(const ViewContext& context, Slide& slide, const ExportRequest& request)
+    SpanExporter(const model::ViewContext& context, Slide& slide, const ExportRequest& request)
         : m_index(context.run.index),
           m_state(context.run.viewState),
           m_slide(slide),
@@ -145,8 +145,8 @@ protected:
         m_percentDone = static_cast<int>(100 * (seq - m_firstSeq) / (m_lastSeq - m_firstSeq + 1));
     }
 
-    const TraceIndex& m_index;
-    ViewState& m_state;
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
     Slide& m_slide;
     const ExportRequest m_request;
     const Cursor m_start;  ///< Just before the span, so that the first frame shows the state that its events change.
@@ -157,7 +157,7 @@ protected:
 /// Plays the span in slow motion, as the window does, and lingers on each new caption.
 class AnimationExporter : public SpanExporter {
 public:
-    AnimationExporter(const ViewContext& context, Slide& slide, const ExportRequest& request)
+    AnimationExporter(const model::ViewContext& context, Slide& slide, const ExportRequest& request)
         : SpanExporter(context, slide, request),
           m_player(m_index, m_state, m_slowMotion, nullptr),
           m_gif(slide.size()) {}
@@ -201,7 +201,7 @@ private:
         updateProgress();
     }
 
-    LiveStatus m_slowMotion;  ///< Has the default speed, whatever the user has selected.
+    model::LiveStatus m_slowMotion;  ///< Has the default speed, whatever the user has selected.
     HistoryPlayer m_player;
     GifEncoder m_gif;
     QString m_title;  ///< The title of the caption in the previous frame.
@@ -212,7 +212,7 @@ private:
 /// Writes one step per caption into resources/export/steps.html.
 class WebPageExporter : public SpanExporter {
 public:
-    WebPageExporter(const ViewContext& context, Slide& slide, const ExportRequest& request)
+    WebPageExporter(const model::ViewContext& context, Slide& slide, const ExportRequest& request)
         : SpanExporter(context, slide, request), m_theme(context.live.appearance().theme) {
         if (!request.stops.empty()) enterNextStop();
     }
@@ -265,11 +265,11 @@ private:
     }
 
     QByteArray figure() {
-        const CaptionContent caption = m_slide.caption();
+        const ui::CaptionContent caption = m_slide.caption();
         const QByteArray png =
             paintDocument({}, m_slide.size(false), 1, [this](QPainter& p, int) { m_slide.paint(p, false); });
         const QString text = u"<time>%1</time> <b>%2</b> %3<p class=\"note\">%4</p>"_s.arg(
-            timeText(m_index.now(), m_index.extent().startUnixMs), caption.title.toHtmlEscaped(),
+            model::timeText(m_index.now(), m_index.extent().startUnixMs), caption.title.toHtmlEscaped(),
             caption.description.toHtmlEscaped(), caption.explanation.toHtmlEscaped());
         return u"<figure><img alt=\"\" src=\"data:image/png;base64,%1\"><figcaption>%2</figcaption></figure>\n"_s
             .arg(QString::fromLatin1(png.toBase64()), m_stopHtml.isEmpty() ? text : m_stopHtml)
@@ -295,14 +295,14 @@ std::optional<ExportFormat> exportFormatOf(const QString& file) {
     return static_cast<ExportFormat>(found - Extensions.begin());
 }
 
-Cursor fixedCursorAt(const TraceIndex& index, VirtualTime time) {
+Cursor fixedCursorAt(const model::TraceIndex& index, VirtualTime time) {
     const VirtualTime end = index.liveState().now();
     if (time < end) return {time};
     const std::uint64_t seq = index.records().lastSeq();
     return index.records().at(seq).at == end ? Cursor{end, seq} : Cursor{end - VirtualTime{1}};
 }
 
-std::unique_ptr<Exporter> makeExporter(const ViewContext& context, Slide& slide, const ExportRequest& request) {
+std::unique_ptr<Exporter> makeExporter(const model::ViewContext& context, Slide& slide, const ExportRequest& request) {
     if (request.format == ExportFormat::Gif) return std::make_unique<AnimationExporter>(context, slide, request);
     if (request.format == ExportFormat::Html) return std::make_unique<WebPageExporter>(context, slide, request);
     if (request.format == ExportFormat::Mermaid || request.isSequenceDiagram)
@@ -310,4 +310,4 @@ std::unique_ptr<Exporter> makeExporter(const ViewContext& context, Slide& slide,
     return std::make_unique<ViewExporter>(slide, request);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

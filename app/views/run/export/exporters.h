@@ -10,7 +10,7 @@
 #include "app/views/run/export/slide.h"
 #include "engine/base/result.h"
 
-namespace qs::app {
+namespace qs::views {
 
 enum class ExportFormat { Png, Svg, Pdf, Mermaid, Gif, Html };
 
@@ -53,9 +53,9 @@ protected:
 };
 
 /// `slide` must outlive the exporter. The exporter becomes invalid when the run's TraceIndex restarts.
-std::unique_ptr<Exporter> makeExporter(const ViewContext& context, Slide& slide, const ExportRequest& request);
+std::unique_ptr<Exporter> makeExporter(const model::ViewContext& context, Slide& slide, const ExportRequest& request);
 
 /// Returns a cursor for `time` that stays in history, even if `time` is the end of the trace.
-Cursor fixedCursorAt(const TraceIndex& index, VirtualTime time);
+Cursor fixedCursorAt(const model::TraceIndex& index, VirtualTime time);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -11,7 +11,7 @@
 
 #include "engine/base/check.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -135,4 +135,4 @@ void GifEncoder::encodePendingFrame() {
     m_pendingMs = 0;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -7,7 +7,7 @@
 
 struct GifFileType;
 
-namespace qs::app {
+namespace qs::views {
 
 class GifEncoder {
 public:
@@ -34,4 +34,4 @@ private:
     int m_pendingMs = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -4,7 +4,7 @@
 
 #include "app/ui/style/fonts.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -31,7 +31,7 @@ QString arrowOf(SequenceRowContent::Delivery delivery) {
 
 }  // namespace
 
-SequenceExcerpt::SequenceExcerpt(const ViewContext& context, VirtualTime from, VirtualTime to)
+SequenceExcerpt::SequenceExcerpt(const model::ViewContext& context, VirtualTime from, VirtualTime to)
     : m_context(context),
       m_from(from),
       m_to(to),
@@ -39,21 +39,21 @@ SequenceExcerpt::SequenceExcerpt(const ViewContext& context, VirtualTime from, V
 
 bool SequenceExcerpt::readMore() {
     if (!m_sequence.readNewRecords()) return false;
-    const RecordStore& records = m_context.run.index.records();
+    const model::RecordStore& records = m_context.run.index.records();
     m_firstRow = m_sequence.rowCountAt(records.lastSeqAt(m_from - VirtualTime{1}));
     m_endRow = std::max(m_firstRow, m_sequence.rowCountAt(records.lastSeqAt(m_to)));
     return true;
 }
 
 SequenceGeometry SequenceExcerpt::geometryOf(QSize pageSize, std::size_t firstRow) const {
-    const TraceIndex& index = m_context.run.index;
+    const model::TraceIndex& index = m_context.run.index;
     return {index.settings().protocol, index.liveState().membershipTracker().allServers(), pageSize, firstRow};
 }
 
 QSize SequenceExcerpt::size() const {
     constexpr int Width = 1280;
     const SequenceGeometry geometry = geometryOf({}, 0);
-    return {scaled(Width), geometry.headerHeight + geometry.rowHeight * static_cast<int>(rowCount())};
+    return {ui::scaled(Width), geometry.headerHeight + geometry.rowHeight * static_cast<int>(rowCount())};
 }
 
 int SequenceExcerpt::pageCount(QSize pageSize) const {
@@ -94,4 +94,4 @@ QString SequenceExcerpt::toMermaid() const {
     return lines.join(u"\n    "_s) + u'\n';
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

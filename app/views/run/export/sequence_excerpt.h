@@ -4,12 +4,12 @@
 #include "app/model/run/view_context.h"
 #include "app/views/history/sequence/sequence_painter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class SequenceExcerpt {
 public:
     /// The span includes both ends. The object becomes invalid when the run's TraceIndex restarts.
-    SequenceExcerpt(const ViewContext& context, VirtualTime from, VirtualTime to);
+    SequenceExcerpt(const model::ViewContext& context, VirtualTime from, VirtualTime to);
 
     /// Reads the trace for a few milliseconds. The other functions require that it has returned true.
     bool readMore();
@@ -26,7 +26,7 @@ public:
 private:
     SequenceGeometry geometryOf(QSize pageSize, std::size_t firstRow) const;
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     const VirtualTime m_from;
     const VirtualTime m_to;
     SequenceIndex m_sequence;
@@ -34,4 +34,4 @@ private:
     std::size_t m_endRow = 0;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

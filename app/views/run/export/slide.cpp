@@ -5,7 +5,7 @@
 
 #include "app/ui/style/fonts.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -15,12 +15,12 @@ constexpr QSize SideBySideSlideSize(1280, 720);
 
 }  // namespace
 
-Slide::Slide(const ViewContext& context, QWidget* view)
+Slide::Slide(const model::ViewContext& context, QWidget* view)
     : m_context(context), m_view(view), m_captions(context), m_panes(context) {
     context.run.viewState.selectRecord(0);
     context.run.viewState.selectNode({});
-    const QSize whole = (context.live.branches().comparison() ? SideBySideSlideSize : SlideSize) * fontScale();
-    m_captionBar.setFixedSize(whole.width(), scaled(CaptionBar::Height));
+    const QSize whole = (context.live.branches().comparison() ? SideBySideSlideSize : SlideSize) * ui::fontScale();
+    m_captionBar.setFixedSize(whole.width(), ui::scaled(ui::CaptionBar::Height));
     m_panes.setFixedSize(whole.width(), whole.height() - m_captionBar.height());
     for (QAbstractScrollArea* area : m_panes.findChildren<QAbstractScrollArea*>()) {
         area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -44,7 +44,7 @@ QSize Slide::size(bool hasCaption) const {
     return m_panes.size() + QSize(0, hasCaption ? m_captionBar.height() : 0);
 }
 
-CaptionContent Slide::caption() {
+ui::CaptionContent Slide::caption() {
     m_captions.refreshNow();
     const CaptionController::CaptionParts& text = m_captions.captionText();
     return {text.title, text.description, text.explanation};
@@ -65,4 +65,4 @@ void Slide::paint(QPainter& p, bool hasCaption) {
     m_captionBar.render(&p, QPoint(0, m_panes.height()));
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,12 +8,12 @@
 #include "app/views/playback/caption_controller.h"
 #include "app/views/run/pane/branch_panes.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class Slide {
 public:
     /// If `view` is not null, the slide shows that widget, scaled to fit, instead of the topology or sequence diagram.
-    explicit Slide(const ViewContext& context, QWidget* view = nullptr);
+    explicit Slide(const model::ViewContext& context, QWidget* view = nullptr);
     /// Restores the selection, which is cleared while a slide exists.
     ~Slide();
     Q_DISABLE_COPY_MOVE(Slide)
@@ -22,18 +22,18 @@ public:
     QSize size(bool hasCaption = true) const;
     /// Returns false while a view is still reading a long trace, which needs the event loop.
     bool isReady() const { return m_view || !m_panes.isCatchingUp(); }
-    CaptionContent caption();
+    ui::CaptionContent caption();
     /// Paints the slide at the origin.
     void paint(QPainter& p, bool hasCaption = true);
 
 private:
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     const QPointer<QWidget> m_view;
     const NodeId m_selectedNode = m_context.run.viewState.selectedNode();
     const quint64 m_selectedRecord = m_context.run.viewState.selectedRecord();
     CaptionController m_captions;
     BranchPanes m_panes;
-    CaptionBar m_captionBar{CaptionBar::Actions{}};
+    ui::CaptionBar m_captionBar{ui::CaptionBar::Actions{}};
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -6,22 +6,22 @@
 #include "app/views/playback/caption_controller.h"
 #include "app/views/run/pane/bug_banner.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-BranchPanes::BranchPanes(const ViewContext& context, QWidget* parent)
+BranchPanes::BranchPanes(const model::ViewContext& context, QWidget* parent)
     : QWidget(parent), m_context(context), m_currentPane(new RunPane(context)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     auto* current = new QWidget;
-    m_currentColumn = vbox(current, NoMargins, {{m_currentPane, 1}});
+    m_currentColumn = ui::vbox(current, ui::NoMargins, {{m_currentPane, 1}});
     m_currentColumn->setSpacing(0);
-    m_row = hbox({{current, 1}});
+    m_row = ui::hbox({{current, 1}});
     m_row->setSpacing(0);
-    vbox(this, NoMargins, {new BugBanner(context, this), {m_row, 1}})->setSpacing(0);
+    ui::vbox(this, ui::NoMargins, {new BugBanner(context, this), {m_row, 1}})->setSpacing(0);
     setFocusProxy(m_currentPane);
-    connect(&context.live.branches(), &BranchState::comparisonChanged, this, &BranchPanes::showComparison);
+    connect(&context.live.branches(), &model::BranchState::comparisonChanged, this, &BranchPanes::showComparison);
     showComparison();
 }
 
@@ -31,18 +31,18 @@ bool BranchPanes::isCatchingUp() const {
 
 void BranchPanes::showComparison() {
     qDeleteAll(std::exchange(m_comparisonWidgets, {}));
-    const BranchState& branches = m_context.live.branches();
-    BranchComparison* comparison = branches.comparison();
+    const model::BranchState& branches = m_context.live.branches();
+    model::BranchComparison* comparison = branches.comparison();
     QWidget* current = m_currentPane->parentWidget();
     // Both panes get the same width, whatever their content.
     current->setSizePolicy(comparison ? QSizePolicy::Ignored : QSizePolicy::Preferred, QSizePolicy::Preferred);
     if (!comparison) return;
     QWidget* header = createHeader(m_context, true);
     m_currentColumn->insertWidget(0, header);
-    auto* other = named(new QWidget, u"otherBranch"_s);
+    auto* other = ui::named(new QWidget, u"otherBranch"_s);
     other->setSizePolicy(current->sizePolicy());
-    const ViewContext context = comparison->context();
-    vbox(other, NoMargins, {createHeader(context, false), {new RunPane(context), 1}})->setSpacing(0);
+    const model::ViewContext context = comparison->context();
+    ui::vbox(other, ui::NoMargins, {createHeader(context, false), {new RunPane(context), 1}})->setSpacing(0);
     auto* divider = new QWidget;
     divider->setFixedWidth(1);
     divider->setBackgroundRole(QPalette::Mid);
@@ -53,21 +53,21 @@ void BranchPanes::showComparison() {
     m_comparisonWidgets = {header, divider, other};
 }
 
-QWidget* BranchPanes::createHeader(const ViewContext& context, bool isCurrent) {
-    auto* header = named(new CaptionBar({}), u"branchCaption"_s);
+QWidget* BranchPanes::createHeader(const model::ViewContext& context, bool isCurrent) {
+    auto* header = ui::named(new ui::CaptionBar({}), u"branchCaption"_s);
     auto* captions = new CaptionController(context, header, CaptionController::Scope::Pane);
     const auto refresh = [this, header, captions, isCurrent] {
         const CaptionController::CaptionParts& text = captions->captionText();
         header->setCaption({text.title, text.description, text.explanation});
-        if (const BranchComparison* comparison = m_context.live.branches().comparison())
+        if (const model::BranchComparison* comparison = m_context.live.branches().comparison())
             header->setRunQuestion(comparison->labelOf(isCurrent));
     };
-    connect(&m_context.live.branches(), &BranchState::changed, header, refresh);
+    connect(&m_context.live.branches(), &model::BranchState::changed, header, refresh);
     connect(captions, &CaptionController::changed, header, refresh);
     refresh();
     return header;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_branch_panes.cpp"

@@ -6,12 +6,12 @@
 
 class QBoxLayout;
 
-namespace qs::app {
+namespace qs::views {
 
 class BranchPanes : public QWidget {
     Q_OBJECT
 public:
-    explicit BranchPanes(const ViewContext& context, QWidget* parent = nullptr);
+    explicit BranchPanes(const model::ViewContext& context, QWidget* parent = nullptr);
 
     RunPane& currentPane() const { return *m_currentPane; }
     /// See RunPane::isCatchingUp().
@@ -19,9 +19,9 @@ public:
 
 private:
     void showComparison();
-    QWidget* createHeader(const ViewContext& context, bool isCurrent);
+    QWidget* createHeader(const model::ViewContext& context, bool isCurrent);
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
     RunPane* m_currentPane;
     QBoxLayout* m_row;
     QBoxLayout* m_currentColumn;
@@ -29,4 +29,4 @@ private:
     std::vector<QWidget*> m_comparisonWidgets;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -7,13 +7,14 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::views {
 
-BugBanner::BugBanner(const ViewContext& context, QWidget* parent) : WrappedLabel(parent), m_context(context) {
+BugBanner::BugBanner(const model::ViewContext& context, QWidget* parent)
+    : ui::WrappedLabel(parent), m_context(context) {
     setObjectName(QStringLiteral("bugBanner"));
     setContentsMargins(16, 2, 16, 2);
-    connect(&context.live.branches(), &BranchState::comparisonChanged, this, &BugBanner::refresh);
-    onFontChange(parent, [this] { refresh(); });
+    connect(&context.live.branches(), &model::BranchState::comparisonChanged, this, &BugBanner::refresh);
+    ui::onFontChange(parent, [this] { refresh(); });
     refresh();
 }
 
@@ -52,25 +53,25 @@ QString BugBanner::descriptionOf(ProtocolVariant variant) {
 
 void BugBanner::refresh() {
     const ProtocolVariant own = m_context.run.index.settings().variant;
-    const BranchComparison* comparison = m_context.live.branches().comparison();
+    const model::BranchComparison* comparison = m_context.live.branches().comparison();
     const auto rival = comparison ? comparison->rival() : std::nullopt;
     QStringList sentences;
     if (isBug(own))
         sentences << (rival ? tr("Deliberate bug on the left: %1") : tr("Deliberate bug: %1")).arg(descriptionOf(own));
     if (rival && isBug(rival->variant))
         sentences << tr("Deliberate bug on the right: %1").arg(descriptionOf(rival->variant));
-    setFont(uiFont(FontSize::Small, true));
+    setFont(ui::uiFont(ui::FontSize::Small, true));
     setWrappedText(joinSentences(sentences));
     setVisible(!sentences.isEmpty());
 }
 
 void BugBanner::paintEvent(QPaintEvent* event) {
-    const Theme theme = themeOf(palette());
+    const Theme theme = ui::themeOf(palette());
     QPainter(this).fillRect(rect(), theme.errorTint);
     QPainter(this).fillRect(0, 0, contentsMargins().left() / 2, height(), theme.statusError);
-    WrappedLabel::paintEvent(event);
+    ui::WrappedLabel::paintEvent(event);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_bug_banner.cpp"

@@ -4,12 +4,12 @@
 #include "app/model/run/view_context.h"
 #include "app/ui/widgets/wrapped_label.h"
 
-namespace qs::app {
+namespace qs::views {
 
-class BugBanner : public WrappedLabel {
+class BugBanner : public ui::WrappedLabel {
     Q_OBJECT
 public:
-    BugBanner(const ViewContext& context, QWidget* parent);
+    BugBanner(const model::ViewContext& context, QWidget* parent);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -19,7 +19,7 @@ private:
     static QString descriptionOf(ProtocolVariant variant);
     void refresh();
 
-    const ViewContext m_context;
+    const model::ViewContext m_context;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -7,7 +7,7 @@
 #include "app/views/history/txn_log/log_pane.h"
 #include "app/views/topology/topology_canvas.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -37,37 +37,37 @@ std::map<NodeId, QString> processLabels(const QList<ReplicaEndpoint>& endpoints)
 
 /// Creates the topology view, which displays the trace. The theme, pause state, server resource usage and live time
 /// come from LiveStatus.
-TopologyCanvas* createTopologyView(const ViewContext& context) {
-    TraceIndex& index = context.run.index;
-    LiveStatus& live = context.live;
-    auto* canvas = named(new TopologyCanvas(index, context.run.viewState, context.sink), u"picture"_s);
+TopologyCanvas* createTopologyView(const model::ViewContext& context) {
+    model::TraceIndex& index = context.run.index;
+    model::LiveStatus& live = context.live;
+    auto* canvas = ui::named(new TopologyCanvas(index, context.run.viewState, context.sink), u"picture"_s);
     canvas->setRequestTracker(context.run.clients.requests);
     const auto connectTo = [&](auto signal, auto refresh) {
         QObject::connect(&live, signal, canvas, refresh);
         refresh();
     };
-    connectTo(&LiveStatus::appearanceChanged, [canvas, &live] {
+    connectTo(&model::LiveStatus::appearanceChanged, [canvas, &live] {
         canvas->setTheme(live.appearance().theme);
         canvas->setReducedMotion(live.appearance().reducedMotion);
     });
-    connectTo(&LiveStatus::playbackChanged,
+    connectTo(&model::LiveStatus::playbackChanged,
               [canvas, &live] { canvas->setPaused(live.speed().currentSpeed == 0, live.speedSetting().paused); });
     const auto updateManualDelivery = [canvas, &live] {
         canvas->setManualDelivery(live.speedSetting().manualDelivery, live.hintedCommand().isEmpty());
     };
-    connectTo(&LiveStatus::playbackChanged, updateManualDelivery);
-    connectTo(&LiveStatus::hintChanged, updateManualDelivery);
-    connectTo(&LiveStatus::connectionsChanged,
+    connectTo(&model::LiveStatus::playbackChanged, updateManualDelivery);
+    connectTo(&model::LiveStatus::hintChanged, updateManualDelivery);
+    connectTo(&model::LiveStatus::connectionsChanged,
               [canvas, &live] { canvas->setProcessLabels(processLabels(live.endpoints())); });
-    connectTo(&LiveStatus::replicaUsageChanged,
+    connectTo(&model::LiveStatus::replicaUsageChanged,
               [canvas, &live] { canvas->setNodeToolTipNotes(usageLabels(live.replicaUsage())); });
-    connectTo(&LiveStatus::displayTimeChanged, [canvas, &live, &index] {
+    connectTo(&model::LiveStatus::displayTimeChanged, [canvas, &live, &index] {
         if (index.isLive()) canvas->setTime(live.displayTime());
     });
     const auto showHistory = [canvas, &index] {
         if (!index.isLive()) canvas->setTime(index.now());
     };
-    QObject::connect(&index, &TraceIndex::cursorChanged, canvas, showHistory);
+    QObject::connect(&index, &model::TraceIndex::cursorChanged, canvas, showHistory);
     showHistory();
     return canvas;
 }
@@ -75,18 +75,18 @@ TopologyCanvas* createTopologyView(const ViewContext& context) {
 /// The log merges its rows rather than take the space that the topology needs.
 void limitLogHeight(LogPane& log, int paneHeight) {
     const int limit =
-        std::min(paneHeight - scaled(PreferredTopologyHeight), static_cast<int>(paneHeight * MaxLogHeightRatio));
-    log.setMaximumHeight(std::max({scaled(MinLogHeight), log.minimumSizeHint().height(), limit}));
+        std::min(paneHeight - ui::scaled(PreferredTopologyHeight), static_cast<int>(paneHeight * MaxLogHeightRatio));
+    log.setMaximumHeight(std::max({ui::scaled(MinLogHeight), log.minimumSizeHint().height(), limit}));
 }
 
 }  // namespace
 
-RunPane::RunPane(const ViewContext& context, QWidget* parent)
+RunPane::RunPane(const model::ViewContext& context, QWidget* parent)
     : QWidget(parent),
       m_state(context.run.viewState),
       m_topology(createTopologyView(context)),
       m_sequence(new SequenceDiagram(context.run.index, context.run.clients, context.run.viewState)) {
-    QVBoxLayout* column = vbox(this, NoMargins, {{m_topology, 1}, {m_sequence, 1}});
+    QVBoxLayout* column = ui::vbox(this, ui::NoMargins, {{m_topology, 1}, {m_sequence, 1}});
     column->setSpacing(0);
     // The log gets its preferred height first.
     m_topology->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
@@ -94,9 +94,9 @@ RunPane::RunPane(const ViewContext& context, QWidget* parent)
         m_log = new LogPane(context.run.index, context.run.viewState, this);
         column->addWidget(m_log);
         for (const auto type : {QEvent::Resize, QEvent::LayoutRequest})
-            onEvent(this, type, [this] { limitLogHeight(*m_log, height()); });
+            ui::onEvent(this, type, [this] { limitLogHeight(*m_log, height()); });
     }
-    connect(&m_state, &ViewState::mainViewChanged, this, &RunPane::showMode);
+    connect(&m_state, &model::ViewState::mainViewChanged, this, &RunPane::showMode);
     showMode();
 }
 
@@ -118,6 +118,6 @@ void RunPane::showMode() {
     if (hadFocus) shown->setFocus();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_run_pane.cpp"

@@ -5,7 +5,7 @@
 
 #include "app/model/run/view_context.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class LogPane;
 class SequenceDiagram;
@@ -14,7 +14,7 @@ class TopologyCanvas;
 class RunPane : public QWidget {
     Q_OBJECT
 public:
-    explicit RunPane(const ViewContext& context, QWidget* parent = nullptr);
+    explicit RunPane(const model::ViewContext& context, QWidget* parent = nullptr);
 
     TopologyCanvas& topology() const { return *m_topology; }
     /// Returns true while a view is still reading a long trace.
@@ -23,10 +23,10 @@ public:
 private:
     void showMode();
 
-    const ViewState& m_state;
+    const model::ViewState& m_state;
     TopologyCanvas* m_topology;
     SequenceDiagram* m_sequence;
     LogPane* m_log = nullptr;  ///< Null for Paxos.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

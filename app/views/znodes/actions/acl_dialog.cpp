@@ -21,7 +21,7 @@
 #include "engine/zookeeper/tree/acl.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -55,7 +55,8 @@ bool grants(const tree::Acl& entry, tree::AclPermission perm) {
 }  // namespace
 
 QStringList userNamesOf(const QStringList& identities) {
-    QStringList out = toStringList(identities, [](const QString& identity) { return identity.section(u':', 0, 0); });
+    QStringList out =
+        model::toStringList(identities, [](const QString& identity) { return identity.section(u':', 0, 0); });
     out.removeDuplicates();
     return out;
 }
@@ -66,34 +67,34 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
       m_originalAcl(tree::formatAcl(*znode.acl)),
       m_aversion(znode.aversion),
       m_czxid(znode.czxid),
-      m_table(named(new QTableWidget(0, FirstPerm + static_cast<int>(Perms.size()), this), u"aclTable"_s)),
-      m_user(named(new QLineEdit(this), u"aclUser"_s)),
-      m_password(named(new QLineEdit(this), u"aclPassword"_s)),
+      m_table(ui::named(new QTableWidget(0, FirstPerm + static_cast<int>(Perms.size()), this), u"aclTable"_s)),
+      m_user(ui::named(new QLineEdit(this), u"aclUser"_s)),
+      m_password(ui::named(new QLineEdit(this), u"aclPassword"_s)),
       m_identities(std::move(identities)),
-      m_signInStatus(named(new Label(this), u"aclWho"_s)),
-      m_signOut(named(new QPushButton(tr("Sign ou&t"), this), u"aclSignOut"_s)),
-      m_hint(named(wrappingLabel(this), u"aclHint"_s)),
-      m_errorLabel(named(wrappingLabel(this), u"aclRefusal"_s)),
-      m_recursive(named(new QCheckBox(this), u"aclBelow"_s)) {
+      m_signInStatus(ui::named(new ui::Label(this), u"aclWho"_s)),
+      m_signOut(ui::named(new QPushButton(tr("Sign ou&t"), this), u"aclSignOut"_s)),
+      m_hint(ui::named(ui::wrappingLabel(this), u"aclHint"_s)),
+      m_errorLabel(ui::named(ui::wrappingLabel(this), u"aclRefusal"_s)),
+      m_recursive(ui::named(new QCheckBox(this), u"aclBelow"_s)) {
     setWindowTitle(tr("ACL of %1").arg(abbreviated(QString::fromStdString(path))));
     m_errorLabel->hide();
     m_recursive->hide();
     connect(m_recursive, &QCheckBox::toggled, this, &AclDialog::validate);
-    auto* note = wrappingLabel(tr("An ACL applies only to this znode and is not inherited. Deleting this znode "
-                                  "requires the Delete permission on its parent."),
-                               this);
+    auto* note = ui::wrappingLabel(tr("An ACL applies only to this znode and is not inherited. Deleting this znode "
+                                      "requires the Delete permission on its parent."),
+                                   this);
     note->setForegroundRole(QPalette::PlaceholderText);
-    auto* buttons = makeDialogButtons(this);
-    m_save = named(buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole), u"aclSave"_s);
-    vbox(this, {m_errorLabel,
-                {makeTable(), 1},
-                makePresets(),
-                m_hint,
-                note,
-                m_recursive,
-                makeIdentity(),
-                makeUsers(),
-                buttons});
+    auto* buttons = ui::makeDialogButtons(this);
+    m_save = ui::named(buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole), u"aclSave"_s);
+    ui::vbox(this, {m_errorLabel,
+                    {makeTable(), 1},
+                    makePresets(),
+                    m_hint,
+                    note,
+                    m_recursive,
+                    makeIdentity(),
+                    makeUsers(),
+                    buttons});
     connect(m_table, &QTableWidget::itemChanged, this, [this](QTableWidgetItem* item) {
         hashPassword(item->row());
         validate();
@@ -115,9 +116,9 @@ QWidget* AclDialog::makeTable() {
 
 QWidget* AclDialog::makePresets() {
     auto* bar = new QWidget(this);
-    auto* row = hbox(bar, NoMargins, {});
+    auto* row = ui::hbox(bar, ui::NoMargins, {});
     const auto button = [&](const QString& text, const QString& name, const QString& acl) {
-        auto* b = named(new QPushButton(text, bar), name);
+        auto* b = ui::named(new QPushButton(text, bar), name);
         b->setAutoDefault(false);
         row->addWidget(b);
         b->setToolTip(acl);
@@ -146,19 +147,19 @@ QWidget* AclDialog::makePresets() {
 
 QWidget* AclDialog::makeIdentity() {
     auto* bar = new QWidget(this);
-    auto* label = new Label(tr("&User"), bar);
+    auto* label = new ui::Label(tr("&User"), bar);
     label->setBuddy(m_user);
-    auto* second = new Label(tr("&Password"), bar);
+    auto* second = new ui::Label(tr("&Password"), bar);
     second->setBuddy(m_password);
     m_password->setEchoMode(QLineEdit::Password);
     m_user->installEventFilter(this);
     m_password->installEventFilter(this);
-    auto* add = named(new QPushButton(tr("Add to A&CL"), bar), u"aclAddUser"_s);
+    auto* add = ui::named(new QPushButton(tr("Add to A&CL"), bar), u"aclAddUser"_s);
     add->setToolTip(tr("The ACL stores a hash of the password"));
-    auto* signIn = named(new QPushButton(tr("S&ign in"), bar), u"aclSignIn"_s);
-    signIn->setToolTip(
-        tr("Send your requests as this user: %1").arg(GuiClient::requestPreviewText(authRequest("USER:PASSWORD"))));
-    hbox(bar, NoMargins, {label, m_user, second, m_password, add, signIn});
+    auto* signIn = ui::named(new QPushButton(tr("S&ign in"), bar), u"aclSignIn"_s);
+    signIn->setToolTip(tr("Send your requests as this user: %1")
+                           .arg(model::GuiClient::requestPreviewText(model::authRequest("USER:PASSWORD"))));
+    ui::hbox(bar, ui::NoMargins, {label, m_user, second, m_password, add, signIn});
     const auto refresh = [this, add, signIn] {
         add->setEnabled(hasCredentials());
         signIn->setEnabled(hasCredentials());
@@ -178,7 +179,7 @@ QWidget* AclDialog::makeUsers() {
     auto* bar = new QWidget(this);
     m_signOut->setAutoDefault(false);
     m_signOut->setToolTip(tr("Close your session and delete its ephemeral znodes"));
-    hbox(bar, NoMargins, {{m_signInStatus, 1}, m_signOut});
+    ui::hbox(bar, ui::NoMargins, {{m_signInStatus, 1}, m_signOut});
     connect(m_signOut, &QPushButton::clicked, this, [this] {
         m_identities.clear();
         emit signOutRequested();
@@ -242,7 +243,7 @@ void AclDialog::signIn() {
         return entry.scheme == "digest" && entry.id.starts_with(user + ":");
     };
     const QString who = m_user->text();
-    addIdentity(m_identities, typed);
+    model::addIdentity(m_identities, typed);
     showUsers();
     if (std::ranges::any_of(all, [&](const tree::Acl& entry) { return names(entry) && entry.id == hashed; })) {
         m_hint->setText(tr("The password for %1 matches the ACL.").arg(who));
@@ -377,7 +378,7 @@ void AclDialog::accept() {
     connect(box, &QDialog::finished, this, [this](int button) {
         if (button == QMessageBox::Save) QDialog::accept();
     });
-    openConfirmation(box);
+    ui::openConfirmation(box);
 }
 
 void AclDialog::reject() {
@@ -391,7 +392,7 @@ std::string AclDialog::acl() const {
 }
 
 command::ClientRequest AclDialog::request() const {
-    return setAclRequest(m_path, acl(), m_aversion);
+    return model::setAclRequest(m_path, acl(), m_aversion);
 }
 
 void AclDialog::showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode* current) {
@@ -437,7 +438,7 @@ void AclDialog::validate() {
     const bool good = !all.empty() && parsed && *parsed == all;
     const bool isComplete = std::ranges::all_of(all, hasValidIdentity) && m_password->text().isEmpty();
     m_save->setEnabled(good && isComplete && (text != m_originalAcl || isRecursive()));
-    m_save->setToolTip(good && isComplete ? GuiClient::requestPreviewText(request()) : QString());
+    m_save->setToolTip(good && isComplete ? model::GuiClient::requestPreviewText(request()) : QString());
     if (m_table->rowCount() == 0) {
         m_hint->setText(tr("An ACL needs at least one entry."));
     } else if (!good) {
@@ -454,6 +455,6 @@ void AclDialog::validate() {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_acl_dialog.cpp"

@@ -14,7 +14,7 @@ class QLineEdit;
 class QPushButton;
 class QTableWidget;
 
-namespace qs::app {
+namespace qs::views {
 
 /// Returns the distinct user names of identities in the form "user:HASH" or, for SASL, "user".
 QStringList userNamesOf(const QStringList& identities);
@@ -88,4 +88,4 @@ private:
     QPushButton* m_save = nullptr;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -7,7 +7,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -20,9 +20,9 @@ constexpr int MessageTimeoutMs = 10'000;
 BatchProgressBar::BatchProgressBar(WriteBatch& batch, QWidget* parent)
     : QWidget(parent),
       m_batch(batch),
-      m_label(named(new Label(this), u"runWords"_s)),
-      m_bar(named(new QProgressBar(this), u"runBar"_s)),
-      m_stop(named(new QPushButton(tr("Stop"), this), u"runStop"_s)) {
+      m_label(ui::named(new ui::Label(this), u"runWords"_s)),
+      m_bar(ui::named(new QProgressBar(this), u"runBar"_s)),
+      m_stop(ui::named(new QPushButton(tr("Stop"), this), u"runStop"_s)) {
     m_label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_bar->setFormat(tr("%v of %m"));
     m_stop->setToolTip(tr("Stop sending requests. The request in flight may still be applied."));
@@ -57,6 +57,6 @@ void BatchProgressBar::refresh() {
     m_bar->setValue(m_batch.completedCount());
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_batch_progress_bar.cpp"

@@ -11,7 +11,7 @@ class QLabel;
 class QProgressBar;
 class QPushButton;
 
-namespace qs::app {
+namespace qs::views {
 
 class BatchProgressBar : public QWidget {
     Q_OBJECT
@@ -28,7 +28,7 @@ private:
     QLabel* m_label;
     QProgressBar* m_bar;
     QPushButton* m_stop;
-    SingleShotTimer m_messageTimer{this, &BatchProgressBar::refresh};  ///< Active while a message is shown.
+    ui::SingleShotTimer m_messageTimer{this, &BatchProgressBar::refresh};  ///< Active while a message is shown.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

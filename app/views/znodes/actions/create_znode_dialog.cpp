@@ -18,21 +18,21 @@
 #include "app/views/znodes/editor/discard_prompt.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
 CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* parent)
     : RequestDialog(parent),
       m_parentPath(parentPath),
-      m_name(named(new QLineEdit(this), u"newZnodeName"_s)),
-      m_mode(named(new QComboBox(this), u"newZnodeMode"_s)),
-      m_ttl(named(new QSpinBox(this), u"newZnodeTtl"_s)),
-      m_data(named(new LongLineEdit(this), u"newZnodeData"_s)),
-      m_hex(named(new QCheckBox(tr("Data is &hexadecimal"), this), u"newZnodeHex"_s)),
-      m_acl(named(new QLineEdit(this), u"newZnodeAcl"_s)),
-      m_hint(named(wrappingLabel(this), u"newZnodeHint"_s)),
-      m_later(named(new QPushButton(tr("Late&r"), this), u"newZnodeLater"_s)) {
+      m_name(ui::named(new QLineEdit(this), u"newZnodeName"_s)),
+      m_mode(ui::named(new QComboBox(this), u"newZnodeMode"_s)),
+      m_ttl(ui::named(new QSpinBox(this), u"newZnodeTtl"_s)),
+      m_data(ui::named(new ui::LongLineEdit(this), u"newZnodeData"_s)),
+      m_hex(ui::named(new QCheckBox(tr("Data is &hexadecimal"), this), u"newZnodeHex"_s)),
+      m_acl(ui::named(new QLineEdit(this), u"newZnodeAcl"_s)),
+      m_hint(ui::named(ui::wrappingLabel(this), u"newZnodeHint"_s)),
+      m_later(ui::named(new QPushButton(tr("Late&r"), this), u"newZnodeLater"_s)) {
     setWindowTitle(tr("New znode under %1").arg(abbreviated(QString::fromStdString(parentPath))));
     m_name->setPlaceholderText(tr("name, or a/b"));
     m_name->setToolTip(tr("Enter a/b to create b under the existing znode a"));
@@ -44,7 +44,7 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
     m_data->setTabChangesFocus(true);
     m_data->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_acl->setPlaceholderText(u"world:anyone:cdrwa"_s);
-    auto* buttons = makeDialogButtons(this);
+    auto* buttons = ui::makeDialogButtons(this);
     m_create = buttons->addButton(tr("&Create"), QDialogButtonBox::AcceptRole);
     m_create->setDefault(true);
     m_later->setToolTip(tr("Close this dialog for now. To reopen it, click the path after \"Not saved\"."));
@@ -64,7 +64,7 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
     connect(m_name, &QLineEdit::textChanged, this, &CreateZnodeDialog::validate);
     connect(m_mode, &QComboBox::currentIndexChanged, this, &CreateZnodeDialog::validate);
     connect(m_ttl, &QSpinBox::valueChanged, this, &CreateZnodeDialog::validate);
-    connect(m_data, &LongLineEdit::textChanged, this, &CreateZnodeDialog::validate);
+    connect(m_data, &ui::LongLineEdit::textChanged, this, &CreateZnodeDialog::validate);
     connect(m_hex, &QCheckBox::toggled, this, &CreateZnodeDialog::validate);
     connect(m_acl, &QLineEdit::textChanged, this, &CreateZnodeDialog::validate);
     resize(500, 400);
@@ -72,27 +72,29 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
 }
 
 void CreateZnodeDialog::fillModes() {
-    const auto add = [this](const QString& label, CreateMode mode) { m_mode->addItem(label, static_cast<int>(mode)); };
-    add(tr("Persistent: kept until deleted"), CreateMode::Persistent);
-    add(tr("Persistent sequential: the leader appends a number"), CreateMode::PersistentSequential);
-    add(tr("Ephemeral: deleted when your session ends"), CreateMode::Ephemeral);
-    add(tr("Ephemeral sequential"), CreateMode::EphemeralSequential);
-    add(tr("Container: deleted after its last child"), CreateMode::Container);
-    add(tr("TTL: expires if unmodified and childless"), CreateMode::Ttl);
-    add(tr("TTL sequential"), CreateMode::TtlSequential);
+    const auto add = [this](const QString& label, model::CreateMode mode) {
+        m_mode->addItem(label, static_cast<int>(mode));
+    };
+    add(tr("Persistent: kept until deleted"), model::CreateMode::Persistent);
+    add(tr("Persistent sequential: the leader appends a number"), model::CreateMode::PersistentSequential);
+    add(tr("Ephemeral: deleted when your session ends"), model::CreateMode::Ephemeral);
+    add(tr("Ephemeral sequential"), model::CreateMode::EphemeralSequential);
+    add(tr("Container: deleted after its last child"), model::CreateMode::Container);
+    add(tr("TTL: expires if unmodified and childless"), model::CreateMode::Ttl);
+    add(tr("TTL sequential"), model::CreateMode::TtlSequential);
 }
 
-CreateMode CreateZnodeDialog::mode() const {
-    return static_cast<CreateMode>(m_mode->currentData().toInt());
+model::CreateMode CreateZnodeDialog::mode() const {
+    return static_cast<model::CreateMode>(m_mode->currentData().toInt());
 }
 
 bool CreateZnodeDialog::isSequential() const {
-    return mode() == CreateMode::PersistentSequential || mode() == CreateMode::EphemeralSequential ||
-           mode() == CreateMode::TtlSequential;
+    return mode() == model::CreateMode::PersistentSequential || mode() == model::CreateMode::EphemeralSequential ||
+           mode() == model::CreateMode::TtlSequential;
 }
 
 std::string CreateZnodeDialog::path() const {
-    return childPath(m_parentPath, m_name->text().toStdString());
+    return model::childPath(m_parentPath, m_name->text().toStdString());
 }
 
 std::optional<std::string> CreateZnodeDialog::data() const {
@@ -106,7 +108,8 @@ std::optional<std::string> CreateZnodeDialog::acl() const {
 }
 
 command::ClientRequest CreateZnodeDialog::request() const {
-    return createRequest(path(), data().value_or(std::string()), mode(), m_ttl->value(), acl().value_or(std::string()));
+    return model::createRequest(path(), data().value_or(std::string()), mode(), m_ttl->value(),
+                                acl().value_or(std::string()));
 }
 
 QString CreateZnodeDialog::validationError() const {
@@ -132,10 +135,10 @@ void CreateZnodeDialog::reject() {
 }
 
 void CreateZnodeDialog::validate() {
-    m_ttl->setEnabled(mode() == CreateMode::Ttl || mode() == CreateMode::TtlSequential);
+    m_ttl->setEnabled(mode() == model::CreateMode::Ttl || mode() == model::CreateMode::TtlSequential);
     const QString error = validationError();
     m_create->setEnabled(error.isEmpty());
-    const QString command = error.isEmpty() ? GuiClient::requestPreviewText(request()) : QString();
+    const QString command = error.isEmpty() ? model::GuiClient::requestPreviewText(request()) : QString();
     m_create->setToolTip(command);
     if (!error.isEmpty()) {
         m_hint->setText(error);
@@ -147,6 +150,6 @@ void CreateZnodeDialog::validate() {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_create_znode_dialog.cpp"

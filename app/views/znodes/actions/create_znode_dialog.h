@@ -15,9 +15,11 @@ class QLineEdit;
 class QPushButton;
 class QSpinBox;
 
-namespace qs::app {
-
+namespace qs::ui {
 class LongLineEdit;
+}
+
+namespace qs::views {
 
 class CreateZnodeDialog : public RequestDialog {
     Q_OBJECT
@@ -35,7 +37,7 @@ private:
     void fillModes();
     void validate();
     QString validationError() const;
-    CreateMode mode() const;
+    model::CreateMode mode() const;
     std::optional<std::string> data() const;
     /// Returns the ACL in canonical text form, an empty string for the open ACL, or nullopt if the input is invalid.
     std::optional<std::string> acl() const;
@@ -44,7 +46,7 @@ private:
     QLineEdit* m_name;
     QComboBox* m_mode;
     QSpinBox* m_ttl;
-    LongLineEdit* m_data;
+    ui::LongLineEdit* m_data;
     QCheckBox* m_hex;
     QLineEdit* m_acl;
     QLabel* m_hint;
@@ -53,4 +55,4 @@ private:
     QPushButton* m_later;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,13 +8,13 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-QString atomicityText(const WritePlan& plan) {
+QString atomicityText(const model::WritePlan& plan) {
     if (plan.deleteCount == 1) return DeleteDialog::tr("The znode is deleted only if its version has not changed.");
     if (plan.isAtomic()) {
         return DeleteDialog::tr(
@@ -28,7 +28,7 @@ QString atomicityText(const WritePlan& plan) {
 
 }  // namespace
 
-DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWidget* parent)
+DeleteDialog::DeleteDialog(const QStringList& paths, const model::WritePlan& plan, QWidget* parent)
     : QDialog(parent), m_count(plan.deleteCount) {
     setWindowTitle(tr("Delete"));
     constexpr int MaxListedNames = 5;
@@ -36,26 +36,27 @@ DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWid
     const auto others = static_cast<int>(paths.size()) - MaxListedNames;
     if (others > 0) names = tr("%1 and %n more znode(s)", nullptr, others).arg(names);
     const int below = m_count - static_cast<int>(paths.size());
-    auto* question = named(wrappingLabel(below <= 0 ? tr("Delete %1?").arg(names)
-                                                    : tr("Delete %1 and %n descendant(s)?", nullptr, below).arg(names),
-                                         this),
-                           u"deleteQuestion"_s);
+    auto* question =
+        ui::named(ui::wrappingLabel(below <= 0 ? tr("Delete %1?").arg(names)
+                                               : tr("Delete %1 and %n descendant(s)?", nullptr, below).arg(names),
+                                    this),
+                  u"deleteQuestion"_s);
     QFont bold = question->font();
     bold.setBold(true);
     question->setFont(bold);
-    auto* how = wrappingLabel(tr("%1 A committed deletion cannot be undone.").arg(atomicityText(plan)), this);
-    auto* column = vbox(this, {question, how});
+    auto* how = ui::wrappingLabel(tr("%1 A committed deletion cannot be undone.").arg(atomicityText(plan)), this);
+    auto* column = ui::vbox(this, {question, how});
     if (m_count >= TypedConfirmationThreshold) {
-        auto* ask = new Label(tr("&Type the number of znodes (%1) to confirm:").arg(m_count), this);
-        m_typed = named(new QLineEdit(this), u"deleteCount"_s);
+        auto* ask = new ui::Label(tr("&Type the number of znodes (%1) to confirm:").arg(m_count), this);
+        m_typed = ui::named(new QLineEdit(this), u"deleteCount"_s);
         ask->setBuddy(m_typed);
         column->addWidget(ask);
         column->addWidget(m_typed);
         connect(m_typed, &QLineEdit::textChanged, this, &DeleteDialog::validate);
     }
-    auto* buttons = makeDialogButtons(this);
-    m_delete = named(buttons->addButton(tr("&Delete"), QDialogButtonBox::AcceptRole), u"deleteConfirm"_s);
-    m_delete->setToolTip(GuiClient::requestPreviewText(plan.requests.front()));
+    auto* buttons = ui::makeDialogButtons(this);
+    m_delete = ui::named(buttons->addButton(tr("&Delete"), QDialogButtonBox::AcceptRole), u"deleteConfirm"_s);
+    m_delete->setToolTip(model::GuiClient::requestPreviewText(plan.requests.front()));
     m_delete->setAutoDefault(false);
     // If the user must type the znode count to confirm, Enter triggers Delete instead of Cancel. Delete is disabled
     // until the count is correct.
@@ -72,6 +73,6 @@ void DeleteDialog::validate() {
     m_delete->setEnabled(!m_typed || m_typed->text().trimmed() == QString::number(m_count));
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_delete_dialog.cpp"

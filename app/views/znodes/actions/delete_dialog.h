@@ -9,7 +9,7 @@
 class QLineEdit;
 class QPushButton;
 
-namespace qs::app {
+namespace qs::views {
 
 class DeleteDialog : public QDialog {
     Q_OBJECT
@@ -17,7 +17,7 @@ public:
     /// To delete this many znodes or more, the user must confirm by typing the count.
     static constexpr int TypedConfirmationThreshold = 20;
 
-    DeleteDialog(const QStringList& paths, const WritePlan& plan, QWidget* parent = nullptr);
+    DeleteDialog(const QStringList& paths, const model::WritePlan& plan, QWidget* parent = nullptr);
 
 private:
     void validate();
@@ -27,4 +27,4 @@ private:
     QPushButton* m_delete = nullptr;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -11,49 +11,49 @@
 #include "app/common/plain_text.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-QStringList differenceLines(const SubtreeImport& copy) {
+QStringList differenceLines(const model::SubtreeImport& copy) {
     constexpr qsizetype MaxLines = 1000;
     constexpr qsizetype MaxLineLength = 1000;
     const auto& differences = copy.plan().differences;
 
     QStringList lines;
     for (auto each = differences.begin(); each != differences.end() && lines.size() < MaxLines; ++each)
-        lines << abbreviated(differenceText(each->second), MaxLineLength);
+        lines << abbreviated(model::differenceText(each->second), MaxLineLength);
 
     const int omitted = static_cast<int>(std::ssize(differences) - lines.size());
     if (omitted > 0)
         lines << ImportDialog::tr("Not shown: %1 more. 'quorumscope znode import' lists all differences.").arg(omitted);
-    return lines + uncheckedLines(copy.file());
+    return lines + model::uncheckedLines(copy.file());
 }
 
-ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, TreeReader reader, EnsembleAccess access,
-                           QWidget* parent)
+ImportDialog::ImportDialog(model::SubtreeFile file, const std::string& target, model::TreeReader reader,
+                           model::EnsembleAccess access, QWidget* parent)
     : QDialog(parent),
-      m_file(std::make_shared<SubtreeFile>(std::move(file))),
+      m_file(std::make_shared<model::SubtreeFile>(std::move(file))),
       m_suggestedTarget(QString::fromStdString(target)),
       m_access(access),
       m_destination(std::move(reader), [this] { replan(); }),
-      m_target(named(new QLineEdit(m_suggestedTarget, this), u"importTarget"_s)),
+      m_target(ui::named(new QLineEdit(m_suggestedTarget, this), u"importTarget"_s)),
       m_overwrite(
-          named(new QCheckBox(tr("&Overwrite the data and ACLs of existing znodes"), this), u"importOverwrite"_s)),
-      m_ephemerals(named(new QCheckBox(tr("Import &ephemerals as persistent instead of skipping them"), this),
-                         u"importEphemerals"_s)),
-      m_summary(named(wrappingLabel(this), u"importSummary"_s)),
-      m_differences(named(new QPlainTextEdit(this), u"importDifferences"_s)) {
+          ui::named(new QCheckBox(tr("&Overwrite the data and ACLs of existing znodes"), this), u"importOverwrite"_s)),
+      m_ephemerals(ui::named(new QCheckBox(tr("Import &ephemerals as persistent instead of skipping them"), this),
+                             u"importEphemerals"_s)),
+      m_summary(ui::named(ui::wrappingLabel(this), u"importSummary"_s)),
+      m_differences(ui::named(new QPlainTextEdit(this), u"importDifferences"_s)) {
     m_differences->setReadOnly(true);
     m_differences->setTabChangesFocus(true);
     m_differences->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
 
     setWindowTitle(tr("Import znodes"));
-    auto* from = wrappingLabel(tr("%n znode(s) from %1", nullptr, static_cast<int>(m_file->znodes.size()))
-                                   .arg(QString::fromStdString(m_file->rootPath)),
-                               this);
-    auto* buttons = makeDialogButtons(this);
-    m_import = named(buttons->addButton(tr("&Import"), QDialogButtonBox::AcceptRole), u"importConfirm"_s);
+    auto* from = ui::wrappingLabel(tr("%n znode(s) from %1", nullptr, static_cast<int>(m_file->znodes.size()))
+                                       .arg(QString::fromStdString(m_file->rootPath)),
+                                   this);
+    auto* buttons = ui::makeDialogButtons(this);
+    m_import = ui::named(buttons->addButton(tr("&Import"), QDialogButtonBox::AcceptRole), u"importConfirm"_s);
     auto* form = new QFormLayout(this);
     form->addRow(tr("From"), from);
     form->addRow(tr("Target &znode"), m_target);
@@ -107,27 +107,29 @@ void ImportDialog::lookUpTarget() {
     replan();
     const auto isInFile = [this, target = targetPath()](const std::string& path) {
         if (m_filePaths.empty())
-            for (const SubtreeZnode& znode : m_file->znodes)
+            for (const model::SubtreeZnode& znode : m_file->znodes)
                 m_filePaths.insert(znode.path);
-        return m_filePaths.contains(relativePath(target, path));
+        return m_filePaths.contains(model::relativePath(target, path));
     };
     if (validationError().isEmpty()) m_destination.start(targetPath(), isInFile);
 }
 
 void ImportDialog::replan() {
     m_plan.clear();
-    const auto ephemerals = m_ephemerals->isChecked() ? EphemeralPolicy::MakePersistent : EphemeralPolicy::Skip;
-    const ImportOptions options{targetPath(), m_access, m_overwrite->isChecked(), ephemerals};
+    const auto ephemerals =
+        m_ephemerals->isChecked() ? model::EphemeralPolicy::MakePersistent : model::EphemeralPolicy::Skip;
+    const model::ImportOptions options{targetPath(), m_access, m_overwrite->isChecked(), ephemerals};
     showPlan();
     if (m_destination.tree() && validationError().isEmpty()) {
-        m_plan.submit(
-            m_file->znodes.size() > LargeSubtreeZnodeCount,
-            [file = m_file, tree = *m_destination.tree(), options] { return SubtreeImport(file, tree, options); });
+        m_plan.submit(m_file->znodes.size() > model::LargeSubtreeZnodeCount,
+                      [file = m_file, tree = *m_destination.tree(), options] {
+                          return model::SubtreeImport(file, tree, options);
+                      });
     }
 }
 
 void ImportDialog::showPlan() {
-    const std::optional<SubtreeImport>& copy = m_plan.result();
+    const std::optional<model::SubtreeImport>& copy = m_plan.result();
     const bool hasWork = copy && !copy->plan().steps.empty();
     m_import->setEnabled(hasWork);
     if (!copy) {
@@ -137,7 +139,7 @@ void ImportDialog::showPlan() {
         return m_summary->setText(error.isEmpty() ? tr("Scanning znodes...") : error);
     }
 
-    const ImportPlan& plan = copy->plan();
+    const model::ImportPlan& plan = copy->plan();
     const int skipped = static_cast<int>(m_file->znodes.size()) - plan.createCount - plan.updateCount;
     m_summary->setText(tr("Znodes to create: %1, to change: %2, to skip: %3.")
                            .arg(plan.createCount)
@@ -149,6 +151,6 @@ void ImportDialog::showPlan() {
     if (std::exchange(m_isConfirmed, false) && hasWork) QDialog::accept();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_import_dialog.cpp"

@@ -15,22 +15,24 @@ class QLineEdit;
 class QPlainTextEdit;
 class QPushButton;
 
-namespace qs::app {
+namespace qs::views {
 
 /// Returns one line for each difference of the import, up to a limit that keeps the window responsive.
-QStringList differenceLines(const SubtreeImport& copy);
+QStringList differenceLines(const model::SubtreeImport& copy);
 
 class ImportDialog : public QDialog {
     Q_OBJECT
 public:
     /// `target` is the suggested path. `reader` is used to check which znodes exist.
-    ImportDialog(SubtreeFile file, const std::string& target, TreeReader reader, EnsembleAccess access,
-                 QWidget* parent = nullptr);
+    ImportDialog(model::SubtreeFile file, const std::string& target, model::TreeReader reader,
+                 model::EnsembleAccess access, QWidget* parent = nullptr);
     ~ImportDialog() override;
 
     std::string targetPath() const;
     /// Call only after the dialog has been accepted.
-    std::shared_ptr<SubtreeImport> takeImport() { return std::make_shared<SubtreeImport>(m_plan.takeResult()); }
+    std::shared_ptr<model::SubtreeImport> takeImport() {
+        return std::make_shared<model::SubtreeImport>(m_plan.takeResult());
+    }
 
     /// Reads the destination again before the dialog closes, because the preview may be out of date.
     void accept() override;
@@ -41,14 +43,14 @@ private:
     void showPlan();
     QString validationError() const;
 
-    std::shared_ptr<const SubtreeFile> m_file;
+    std::shared_ptr<const model::SubtreeFile> m_file;
     const QString m_suggestedTarget;
-    const EnsembleAccess m_access;
+    const model::EnsembleAccess m_access;
     bool m_isConfirmed = false;  ///< The user has clicked Import, and has changed nothing since.
     /// The relative paths of the file's znodes. Built on first use, because only a remote reader asks for them.
     std::set<std::string_view> m_filePaths;
-    DestinationLookup m_destination;
-    LatestAsyncResult<SubtreeImport> m_plan{[this] { showPlan(); }};
+    model::DestinationLookup m_destination;
+    LatestAsyncResult<model::SubtreeImport> m_plan{[this] { showPlan(); }};
     QLineEdit* m_target;
     QCheckBox* m_overwrite;
     QCheckBox* m_ephemerals;
@@ -57,4 +59,4 @@ private:
     QPushButton* m_import = nullptr;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

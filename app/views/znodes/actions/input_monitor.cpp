@@ -3,7 +3,7 @@
 #include <QApplication>
 #include <QKeyEvent>
 
-namespace qs::app {
+namespace qs::views {
 
 void InputMonitor::startMonitoring() {
     m_isIdle = true;
@@ -23,4 +23,4 @@ bool InputMonitor::eventFilter(QObject* watched, QEvent* event) {
     return false;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

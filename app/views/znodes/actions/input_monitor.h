@@ -4,7 +4,7 @@
 
 #include <QWidget>
 
-namespace qs::app {
+namespace qs::views {
 
 class InputMonitor : public QObject {
 public:
@@ -23,4 +23,4 @@ private:
     bool m_isIdle = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

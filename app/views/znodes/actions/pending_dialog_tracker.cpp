@@ -8,7 +8,7 @@
 
 #include "app/ui/widgets/second_click.h"
 
-namespace qs::app {
+namespace qs::views {
 
 void RequestDialog::reopenUnfocused() {
     open();
@@ -30,7 +30,7 @@ void PendingDialogTracker::track(RequestDialog* dialog) {
         m_panel.activateWindow();
     });
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
-        ignoreSecondClick();
+        ui::ignoreSecondClick();
         forget(dialog);
         m_entries.push_back({dialog, dialog->request()});
         m_input.startMonitoring();
@@ -94,6 +94,6 @@ void PendingDialogTracker::forget(const RequestDialog* dialog) {
         emit pathsChanged();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_pending_dialog_tracker.cpp"

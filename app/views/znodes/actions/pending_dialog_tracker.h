@@ -10,7 +10,7 @@
 #include "engine/trace/command/command.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class RequestDialog : public QDialog {
     Q_OBJECT
@@ -52,8 +52,8 @@ public:
 
 signals:
     /// Emitted when a dialog is accepted and its request should be sent.
-    void submitted(const qs::app::RequestDialog& dialog);
-    void succeeded(const qs::app::RequestDialog& dialog);
+    void submitted(const qs::views::RequestDialog& dialog);
+    void succeeded(const qs::views::RequestDialog& dialog);
     /// Emitted when paths() changes.
     void pathsChanged();
 
@@ -71,4 +71,4 @@ private:
     InputMonitor m_input;          ///< Monitors input since the last dialog was accepted.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -16,7 +16,7 @@
 #include "app/views/znodes/editor/run_with_progress.h"
 #include "engine/base/io/read_file.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -40,7 +40,7 @@ QMessageBox* makeListBox(QWidget* parent, const QString& title, const QString& t
 
 }  // namespace
 
-SubtreeActions::SubtreeActions(WriteBatch& batch, TreeReader reader, EnsembleAccess access,
+SubtreeActions::SubtreeActions(WriteBatch& batch, model::TreeReader reader, model::EnsembleAccess access,
                                std::function<const tree::Znode*()> selectedZnode, QWidget* window)
     : QObject(window),
       m_batch(batch),
@@ -65,7 +65,7 @@ SubtreeActions::SubtreeActions(WriteBatch& batch, TreeReader reader, EnsembleAcc
 
 QAction* SubtreeActions::add(const QString& text, const QString& name, const QKeySequence& keys,
                              std::function<void()> f) {
-    auto* action = named(new QAction(text, this), name);
+    auto* action = ui::named(new QAction(text, this), name);
     action->setShortcut(keys);
     connect(action, &QAction::triggered, this, std::move(f));
     m_all.append(action);
@@ -108,7 +108,7 @@ void SubtreeActions::refresh() {
 }
 
 QStringList SubtreeActions::selectedPaths() const {
-    return toStringList(m_paths);
+    return model::toStringList(m_paths);
 }
 
 void SubtreeActions::serialize(const std::string& path, const ExportHandler& onDone) {
@@ -121,22 +121,22 @@ void SubtreeActions::serialize(const std::string& path, const ExportHandler& onD
     m_reader({path}, dialog, [this, dialog, path, onExported](const Result<tree::Tree>& tree) {
         if (!dialog->end()) return;
         if (!tree) return onExported(tree.error());
-        runWithProgress(m_window, isLargeSubtree(*tree, path), std::bind_front(exportOf, *tree, path, m_access),
+        runWithProgress(m_window, model::isLargeSubtree(*tree, path), std::bind_front(exportOf, *tree, path, m_access),
                         onExported);
     });
     if (!dialog->hasEnded()) dialog->open();
 }
 
 Result<SubtreeActions::Export> SubtreeActions::exportOf(const tree::Tree& tree, const std::string& path,
-                                                        EnsembleAccess access) {
-    const Result<SubtreeFile> subtree = exportSubtree(tree, path, access);
+                                                        model::EnsembleAccess access) {
+    const Result<model::SubtreeFile> subtree = model::exportSubtree(tree, path, access);
     if (!subtree) return subtree.error();
-    const Result<QByteArray> bytes = serializeSubtree(*subtree);
+    const Result<QByteArray> bytes = model::serializeSubtree(*subtree);
     if (!bytes) return bytes.error();
     return Export{.bytes = *bytes,
                   .znodeCount = static_cast<int>(subtree->znodes.size()),
-                  .unreadable = unreadableLines(*subtree),
-                  .unchecked = uncheckedLines(*subtree)};
+                  .unreadable = model::unreadableLines(*subtree),
+                  .unchecked = model::uncheckedLines(*subtree)};
 }
 
 void SubtreeActions::confirmOmissions(const Export& exported, const ExportHandler& onDone) {
@@ -146,30 +146,31 @@ void SubtreeActions::confirmOmissions(const Export& exported, const ExportHandle
         makeListBox(m_window, tr("Unreadable znodes"),
                     tr("Sign in to read these znodes, or skip them and their descendants."), exported.unreadable);
     box->addButton(QMessageBox::Cancel);
-    QPushButton* skip = named(box->addButton(tr("&Skip them"), QMessageBox::AcceptRole), u"exportSkip"_s);
+    QPushButton* skip = ui::named(box->addButton(tr("&Skip them"), QMessageBox::AcceptRole), u"exportSkip"_s);
     connect(skip, &QPushButton::clicked, this, [exported, onDone] { onDone(exported); });
-    openConfirmation(box);
+    ui::openConfirmation(box);
 }
 
-void SubtreeActions::showDifferences(const SubtreeImport& copy) {
+void SubtreeActions::showDifferences(const model::SubtreeImport& copy) {
     if (copy.plan().differences.empty()) return;
 
     QMessageBox* box =
         makeListBox(m_window, tr("Import incomplete"), tr("The copy differs from the source."), differenceLines(copy));
     box->addButton(QMessageBox::Ok);
-    openDialog(named(box, u"importResult"_s));
+    ui::openDialog(ui::named(box, u"importResult"_s));
 }
 
 void SubtreeActions::applyAclBelow(const std::string& path, const std::string& acl) {
-    m_reader({.root = path, .detail = TreeDetail::Acls}, this, [this, path, acl](const Result<tree::Tree>& tree) {
-        if (!tree)
-            return emit statusMessage(
-                tr("The ACLs under %1 were not changed. %2")
-                    .arg(QString::fromStdString(path), QString::fromStdString(tree.error().message())));
-        m_recursiveAcl.submit(isLargeSubtree(*tree, path), [path, tree = *tree, acl] {
-            return std::pair(path, recursiveAclRequests(tree, path, acl));
-        });
-    });
+    m_reader({.root = path, .detail = model::TreeDetail::Acls}, this,
+             [this, path, acl](const Result<tree::Tree>& tree) {
+                 if (!tree)
+                     return emit statusMessage(
+                         tr("The ACLs under %1 were not changed. %2")
+                             .arg(QString::fromStdString(path), QString::fromStdString(tree.error().message())));
+                 m_recursiveAcl.submit(model::isLargeSubtree(*tree, path), [path, tree = *tree, acl] {
+                     return std::pair(path, model::recursiveAclRequests(tree, path, acl));
+                 });
+             });
 }
 
 void SubtreeActions::startRecursiveAcl() {
@@ -199,14 +200,14 @@ void SubtreeActions::copyData() {
 void SubtreeActions::writeDataFile() {
     const std::string path = m_path;
     const QString name = QString::fromStdString(path.substr(path.rfind('/') + 1));
-    const FileRequest request{FileRequest::Save, tr("Save the data of %1").arg(QString::fromStdString(path)),
-                              tr("All files (*)"), name.isEmpty() ? u"data"_s : name};
-    chooseFile(m_window, request, [this, path](const QString& file) {
+    const ui::FileRequest request{ui::FileRequest::Save, tr("Save the data of %1").arg(QString::fromStdString(path)),
+                                  tr("All files (*)"), name.isEmpty() ? u"data"_s : name};
+    ui::chooseFile(m_window, request, [this, path](const QString& file) {
         const tree::Znode* node = znode();
         if (!node || path != m_path) return;
         const std::string_view bytes = *node->data;
-        if (const auto error = saveExport(file, bytes).failure())
-            return showWarning(m_window, tr("Save failed"), translated(*error));
+        if (const auto error = model::saveExport(file, bytes).failure())
+            return ui::showWarning(m_window, tr("Save failed"), model::translated(*error));
         emit statusMessage(tr("%n byte(s) saved to %1.", nullptr, static_cast<int>(bytes.size())).arg(file));
     });
 }
@@ -214,10 +215,10 @@ void SubtreeActions::writeDataFile() {
 void SubtreeActions::readDataFile() {
     // This is more than a znode can hold. The editor reports the actual limit.
     constexpr std::size_t MaxDataFileBytes = std::size_t{16} * 1024 * 1024;
-    chooseFile(m_window, {FileRequest::Open, tr("Load data from file")}, [this](const QString& file) {
+    ui::chooseFile(m_window, {ui::FileRequest::Open, tr("Load data from file")}, [this](const QString& file) {
         const auto data = io::readFile(file.toStdString(), MaxDataFileBytes);
         if (data) return emit dataImported(*data);
-        showWarning(m_window, tr("Could not read file"), QString::fromStdString(data.error().message()));
+        ui::showWarning(m_window, tr("Could not read file"), QString::fromStdString(data.error().message()));
     });
 }
 
@@ -235,22 +236,23 @@ void SubtreeActions::copySubtree() {
 void SubtreeActions::pasteSubtree() {
     const QMimeData* mime = QGuiApplication::clipboard()->mimeData();
     const QByteArray bytes = mime ? mime->data(SubtreeMime) : QByteArray();
-    const auto paste = [this, parent = m_path](Result<SubtreeFile> subtree) {
+    const auto paste = [this, parent = m_path](Result<model::SubtreeFile> subtree) {
         if (!subtree)
-            return showInformation(m_window, tr("Nothing to paste"),
-                                   tr("First select a znode in this or another ensemble and click \"Copy subtree\"."));
+            return ui::showInformation(
+                m_window, tr("Nothing to paste"),
+                tr("First select a znode in this or another ensemble and click \"Copy subtree\"."));
         const std::string name(tree::baseName(subtree->rootPath));
-        importInto(name.empty() ? parent : childPath(parent, name), std::move(subtree).value());
+        importInto(name.empty() ? parent : model::childPath(parent, name), std::move(subtree).value());
     };
-    runWithProgress(m_window, bytes.size() > LargeFileBytes, std::bind_front(parseSubtree, bytes), paste);
+    runWithProgress(m_window, bytes.size() > LargeFileBytes, std::bind_front(model::parseSubtree, bytes), paste);
 }
 
 void SubtreeActions::promptExport() {
     const QString path = QString::fromStdString(m_path);
     const QString name = path == u"/"_s ? u"znodes"_s : path.section(u'/', -1);
-    chooseFile(m_window,
-               {FileRequest::Save, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s},
-               std::bind_front(&SubtreeActions::exportTo, this));
+    ui::chooseFile(
+        m_window, {ui::FileRequest::Save, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s},
+        std::bind_front(&SubtreeActions::exportTo, this));
 }
 
 void SubtreeActions::exportTo(const QString& file) {
@@ -258,12 +260,13 @@ void SubtreeActions::exportTo(const QString& file) {
         const QString done = tr("%n znode(s) exported to %1.", nullptr, exported.znodeCount).arg(file);
         const auto report =
             [this, message = joinSentences(QStringList{done} + exported.unchecked)](const Result<void>& saved) {
-                if (!saved.ok()) return showWarning(m_window, tr("Export failed"), translated(saved.error()));
+                if (!saved.ok())
+                    return ui::showWarning(m_window, tr("Export failed"), model::translated(saved.error()));
                 emit statusMessage(message);
             };
         runWithProgress(
             m_window, exported.bytes.size() > LargeFileBytes,
-            [file, bytes = exported.bytes] { return saveExport(file, bytes); }, report,
+            [file, bytes = exported.bytes] { return model::saveExport(file, bytes); }, report,
             [this, file] {
                 emit statusMessage(tr("Export canceled, but the file %1 may still be written.").arg(file));
             });
@@ -271,33 +274,35 @@ void SubtreeActions::exportTo(const QString& file) {
 }
 
 void SubtreeActions::promptImport() {
-    chooseFile(m_window, {FileRequest::Open, tr("Import znodes"), tr("Exported znodes (*.json);;All files (*)")},
-               std::bind_front(&SubtreeActions::importFrom, this));
+    ui::chooseFile(m_window,
+                   {ui::FileRequest::Open, tr("Import znodes"), tr("Exported znodes (*.json);;All files (*)")},
+                   std::bind_front(&SubtreeActions::importFrom, this));
 }
 
 void SubtreeActions::importFrom(const QString& file) {
-    const auto read = [file]() -> Result<SubtreeFile> {
-        const auto bytes = io::readFile(file.toStdString(), MaxSubtreeFileBytes);
+    const auto read = [file]() -> Result<model::SubtreeFile> {
+        const auto bytes = io::readFile(file.toStdString(), model::MaxSubtreeFileBytes);
         if (!bytes) return Error{{}, bytes.error().text};
-        return parseSubtree(QByteArray::fromRawData(bytes->data(), static_cast<qsizetype>(bytes->size())));
+        return model::parseSubtree(QByteArray::fromRawData(bytes->data(), static_cast<qsizetype>(bytes->size())));
     };
-    runWithProgress(m_window, QFileInfo(file).size() > LargeFileBytes, read, [this, file](Result<SubtreeFile> subtree) {
-        if (!subtree)
-            return showWarning(m_window, tr("Import failed"),
-                               tr("%1: %2").arg(file, QString::fromStdString(subtree.error().message())));
-        const std::string target = subtree->rootPath;
-        importInto(target, std::move(subtree).value());
-    });
+    runWithProgress(
+        m_window, QFileInfo(file).size() > LargeFileBytes, read, [this, file](Result<model::SubtreeFile> subtree) {
+            if (!subtree)
+                return ui::showWarning(m_window, tr("Import failed"),
+                                       tr("%1: %2").arg(file, QString::fromStdString(subtree.error().message())));
+            const std::string target = subtree->rootPath;
+            importInto(target, std::move(subtree).value());
+        });
 }
 
-void SubtreeActions::importInto(const std::string& target, SubtreeFile subtree) {
+void SubtreeActions::importInto(const std::string& target, model::SubtreeFile subtree) {
     auto* dialog = new ImportDialog(std::move(subtree), target, m_reader, m_access, m_window);
-    openDialog(dialog, [this, dialog] {
+    ui::openDialog(dialog, [this, dialog] {
         emit aboutToCreate(dialog->targetPath());
         m_batch.start(tr("Importing into %1").arg(QString::fromStdString(dialog->targetPath())), dialog->takeImport());
     });
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_subtree_actions.cpp"

@@ -14,13 +14,13 @@
 #include "app/views/znodes/actions/write_batch.h"
 #include "app/views/znodes/editor/latest_async_result.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class SubtreeActions : public QObject {
     Q_OBJECT
 public:
     /// `selectedZnode` returns the state of the current znode, or null. Dialogs are shown on top of `window`.
-    SubtreeActions(WriteBatch& batch, TreeReader reader, EnsembleAccess access,
+    SubtreeActions(WriteBatch& batch, model::TreeReader reader, model::EnsembleAccess access,
                    std::function<const tree::Znode*()> selectedZnode, QWidget* window);
 
     /// `path` is the current znode, or empty if there is none. `all` lists the selected znodes.
@@ -72,22 +72,22 @@ private:
 
     /// Exports the subtree behind a progress dialog. Calls `onDone` unless the user cancels or an error is reported.
     void serialize(const std::string& path, const ExportHandler& onDone);
-    static Result<Export> exportOf(const tree::Tree& tree, const std::string& path, EnsembleAccess access);
+    static Result<Export> exportOf(const tree::Tree& tree, const std::string& path, model::EnsembleAccess access);
     /// Calls `onDone` if the export is complete, or if the user accepts that it omits the unreadable znodes.
     void confirmOmissions(const Export& exported, const ExportHandler& onDone);
-    void showDifferences(const SubtreeImport& copy);
+    void showDifferences(const model::SubtreeImport& copy);
     void startRecursiveAcl();
     void copyData();
     void writeDataFile();
     void readDataFile();
     void copySubtree();
     void pasteSubtree();
-    void importInto(const std::string& target, SubtreeFile subtree);
+    void importInto(const std::string& target, model::SubtreeFile subtree);
     void promptExport();
     void promptImport();
 
-    const TreeReader m_reader;
-    const EnsembleAccess m_access;
+    const model::TreeReader m_reader;
+    const model::EnsembleAccess m_access;
     const std::function<const tree::Znode*()> m_selectedZnode;
     /// A path and the requests that apply its ACL to its descendants.
     LatestAsyncResult<std::pair<std::string, std::vector<command::ClientRequest>>> m_recursiveAcl{
@@ -100,4 +100,4 @@ private:
     QAction* m_import = nullptr;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,7 +8,7 @@
 #include "app/model/znodes/subtree_import.h"
 #include "engine/client/session/command_adapter.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -19,7 +19,7 @@ constexpr qsizetype MaxTitleLength = MaxNameLength + 20;
 
 WriteBatch::WriteBatch(SendFunction send, QObject* parent) : QObject(parent), m_send(std::move(send)) {}
 
-WriteBatch::WriteBatch(GuiClient& client, QObject* parent)
+WriteBatch::WriteBatch(model::GuiClient& client, QObject* parent)
     : WriteBatch([&client](const command::ClientRequest& request, const auto&) { client.send(request); }, parent) {}
 
 void WriteBatch::start(const QString& title, std::vector<command::ClientRequest> requests) {
@@ -29,7 +29,7 @@ void WriteBatch::start(const QString& title, std::vector<command::ClientRequest>
     sendNext();
 }
 
-void WriteBatch::start(const QString& title, std::shared_ptr<SubtreeImport> copy) {
+void WriteBatch::start(const QString& title, std::shared_ptr<model::SubtreeImport> copy) {
     if (isRunning()) return;
     m_title = abbreviated(title, MaxTitleLength);
     m_import = std::move(copy);
@@ -62,9 +62,9 @@ void WriteBatch::sendNext() {
 }
 
 void WriteBatch::continueImport() {
-    if (const auto request = m_import->nextRequest()) return send(commandOf(*request), *request);
+    if (const auto request = m_import->nextRequest()) return send(model::commandOf(*request), *request);
 
-    std::shared_ptr<SubtreeImport> copy = std::exchange(m_import, nullptr);
+    std::shared_ptr<model::SubtreeImport> copy = std::exchange(m_import, nullptr);
     const auto count = static_cast<int>(copy->plan().differences.size());
     const QString message =
         count == 0 ? tr("%1: done.") : tr("%1: the copy has %n difference(s) from the source.", nullptr, count);
@@ -74,7 +74,7 @@ void WriteBatch::continueImport() {
 }
 
 bool WriteBatch::isWaitingFor(const command::ClientRequest& request) const {
-    if (!isRunning() || !isGuiClient(request.client)) return false;
+    if (!isRunning() || !model::isGuiClient(request.client)) return false;
     command::ClientRequest awaited = m_awaited;
     awaited.client = request.client;
     return request == awaited;
@@ -102,7 +102,7 @@ void WriteBatch::handleResponse(const analysis::RequestOutcome& response) {
         stop(false, tr("%1: connection lost. The outcome of step %2 of %3 is unknown.")
                         .arg(m_title, QString::number(m_next), QString::number(m_requests.size())));
     } else if (response.error != tree::ErrorCode::Ok) {
-        handleRejection(response.request, errorReasonText(response.error));
+        handleRejection(response.request, model::errorReasonText(response.error));
     } else if (m_next == m_requests.size()) {
         stop(true, tr("%1: done.").arg(m_title));
     } else {
@@ -129,6 +129,6 @@ void WriteBatch::stop(bool ok, const QString& message) {
     emit finished(ok, message);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_write_batch.cpp"

@@ -16,9 +16,11 @@ namespace qs::client {
 struct Request;
 }
 
-namespace qs::app {
-
+namespace qs::model {
 class SubtreeImport;
+}
+
+namespace qs::views {
 
 class WriteBatch : public QObject {
     Q_OBJECT
@@ -28,13 +30,13 @@ public:
     using SendFunction = std::function<void(const command::ClientRequest& request, const client::Request& exact)>;
 
     explicit WriteBatch(SendFunction send, QObject* parent = nullptr);
-    explicit WriteBatch(GuiClient& client, QObject* parent = nullptr);
+    explicit WriteBatch(model::GuiClient& client, QObject* parent = nullptr);
 
     /// `title` is a description such as "Deleting /a". Does nothing if a batch is already running or `requests` is
     /// empty.
     void start(const QString& title, std::vector<command::ClientRequest> requests);
     /// Runs the import. Does nothing if a batch is already running.
-    void start(const QString& title, std::shared_ptr<SubtreeImport> copy);
+    void start(const QString& title, std::shared_ptr<model::SubtreeImport> copy);
     /// Stops sending requests. The request in flight may still be applied.
     void cancel();
     void handleResponse(const analysis::RequestOutcome& response);
@@ -54,7 +56,7 @@ signals:
     /// `message` reports completion, or why the batch stopped and how far it got.
     void finished(bool ok, const QString& message);
     /// Emitted after finished() if the batch was an import.
-    void importEnded(const qs::app::SubtreeImport& copy);
+    void importEnded(const qs::model::SubtreeImport& copy);
 
 private:
     bool isWaitingFor(const command::ClientRequest& request) const;
@@ -66,9 +68,9 @@ private:
     const SendFunction m_send;
     QString m_title;
     std::vector<command::ClientRequest> m_requests;
-    std::size_t m_next = 0;                   ///< Number of requests sent, or 0 if m_requests is empty.
-    std::shared_ptr<SubtreeImport> m_import;  ///< The running import, or null. It replaces m_requests.
-    command::ClientRequest m_awaited;         ///< The request in flight.
+    std::size_t m_next = 0;                          ///< Number of requests sent, or 0 if m_requests is empty.
+    std::shared_ptr<model::SubtreeImport> m_import;  ///< The running import, or null. It replaces m_requests.
+    command::ClientRequest m_awaited;                ///< The request in flight.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

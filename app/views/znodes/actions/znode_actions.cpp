@@ -11,14 +11,14 @@
 #include "app/views/znodes/actions/delete_dialog.h"
 #include "app/views/znodes/editor/run_with_progress.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-ZnodeActions::ZnodeActions(GuiClient& client, const analysis::RequestTracker& requests, WriteBatch& batch,
+ZnodeActions::ZnodeActions(model::GuiClient& client, const analysis::RequestTracker& requests, WriteBatch& batch,
                            std::function<const tree::Tree&()> tree, QWidget* window)
     : SubtreeActions(
-          batch, localTreeReader(tree), {.isTraced = true}, [this] { return m_tree().find(m_path); }, window),
+          batch, model::localTreeReader(tree), {.isTraced = true}, [this] { return m_tree().find(m_path); }, window),
       m_client(client),
       m_requests(requests),
       m_tree(std::move(tree)),
@@ -61,14 +61,14 @@ void ZnodeActions::makeWatchMenu() {
     m_watchTitle->setEnabled(false);
     int number = 0;
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
-        QAction* one = m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(watchTypeText(kind)), this,
-                                             [this, kind] { m_client.send(watchRequest(m_path, kind)); });
-        one->setToolTip(GuiClient::requestPreviewText(watchRequest("PATH", kind)));
+        QAction* one = m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(model::watchTypeText(kind)), this,
+                                             [this, kind] { m_client.send(model::watchRequest(m_path, kind)); });
+        one->setToolTip(model::GuiClient::requestPreviewText(model::watchRequest("PATH", kind)));
     }
     m_watchMenu.addSeparator();
     QAction* stop =
-        m_watchMenu.addAction(tr("&Stop watching"), this, [this] { m_client.send(unwatchRequest(m_path)); });
-    stop->setToolTip(GuiClient::requestPreviewText(unwatchRequest("PATH")));
+        m_watchMenu.addAction(tr("&Stop watching"), this, [this] { m_client.send(model::unwatchRequest(m_path)); });
+    stop->setToolTip(model::GuiClient::requestPreviewText(model::unwatchRequest("PATH")));
     m_all.append(m_watchMenu.menuAction());
 }
 
@@ -85,7 +85,7 @@ void ZnodeActions::makeRecipeMenu() {
 
 bool ZnodeActions::canDelete() const {
     return !m_paths.empty() && std::ranges::all_of(m_paths, [this](const std::string& path) {
-        return path != "/" && !isReservedPath(path) && m_tree().find(path);
+        return path != "/" && !model::isReservedPath(path) && m_tree().find(path);
     });
 }
 
@@ -98,20 +98,24 @@ void ZnodeActions::refresh() {
     SubtreeActions::refresh();
     const tree::Znode* node = znode();
     const bool exists = node != nullptr;
-    const bool isUserZnode = exists && !isReservedPath(m_path);
+    const bool isUserZnode = exists && !model::isReservedPath(m_path);
     const std::string path = m_path.empty() ? "PATH" : m_path;
-    const std::string child = childPath(path, "NAME");
+    const std::string child = model::childPath(path, "NAME");
     const std::int32_t version = node ? node->version : -1;
     updateWriteAction(m_create, isUserZnode && node->kind != tree::ZnodeKind::Ephemeral,
                       tr("New child (Ctrl+I): %1")
-                          .arg(GuiClient::requestPreviewText(createRequest(child, "DATA", CreateMode::Persistent))));
-    updateWriteAction(m_save, m_savable,
-                      tr("Save (Ctrl+S): %1").arg(GuiClient::requestPreviewText(setRequest(path, "DATA", version))));
-    updateWriteAction(m_acl, exists,
-                      GuiClient::requestPreviewText(setAclRequest(path, "ACL", node ? node->aversion : -1)));
+                          .arg(model::GuiClient::requestPreviewText(
+                              model::createRequest(child, "DATA", model::CreateMode::Persistent))));
+    updateWriteAction(
+        m_save, m_savable,
+        tr("Save (Ctrl+S): %1").arg(model::GuiClient::requestPreviewText(model::setRequest(path, "DATA", version))));
+    updateWriteAction(
+        m_acl, exists,
+        model::GuiClient::requestPreviewText(model::setAclRequest(path, "ACL", node ? node->aversion : -1)));
     updateWriteAction(m_watchMenu.menuAction(), exists, tr("Set a watch to be notified of changes"));
-    updateWriteAction(m_delete, canDelete(),
-                      tr("Delete (Del): %1").arg(GuiClient::requestPreviewText(deleteRequest(path, version))));
+    updateWriteAction(
+        m_delete, canDelete(),
+        tr("Delete (Del): %1").arg(model::GuiClient::requestPreviewText(model::deleteRequest(path, version))));
     m_watchTitle->setText(tr("Watch %1").arg(toButtonText(QString::fromStdString(m_path))));
     m_history->setEnabled(!m_path.empty());
     m_recipeMenu.menuAction()->setEnabled(exists);
@@ -137,22 +141,22 @@ void ZnodeActions::send(const RequestDialog& dialog) {
 void ZnodeActions::deleteSelected() {
     if (!canDelete()) return;
     const QStringList paths = selectedPaths();
-    const auto isLarge = [this](const std::string& path) { return isLargeSubtree(m_tree(), path); };
-    const auto confirm = [this, paths](WritePlan result) {
-        const auto plan = std::make_shared<WritePlan>(std::move(result));
+    const auto isLarge = [this](const std::string& path) { return model::isLargeSubtree(m_tree(), path); };
+    const auto confirm = [this, paths](model::WritePlan result) {
+        const auto plan = std::make_shared<model::WritePlan>(std::move(result));
         auto* dialog = new DeleteDialog(paths, *plan, m_window);
         connect(dialog, &QDialog::rejected, this, [plan] { destroyAsync(std::move(*plan)); });
-        openDialog(dialog, [this, paths, plan] {
+        ui::openDialog(dialog, [this, paths, plan] {
             m_batch.start(tr("Deleting %1").arg(paths.join(u", "_s)), std::move(plan->requests));
         });
     };
     runWithProgress(
-        m_window, m_paths.size() > LargeSubtreeZnodeCount || std::ranges::any_of(m_paths, isLarge),
-        [tree = m_tree(), all = m_paths] { return planDeletion(tree, all); }, confirm);
+        m_window, m_paths.size() > model::LargeSubtreeZnodeCount || std::ranges::any_of(m_paths, isLarge),
+        [tree = m_tree(), all = m_paths] { return model::planDeletion(tree, all); }, confirm);
 }
 
 QStringList ZnodeActions::identities() const {
-    return m_signedIn == guiClientName(m_requests) ? m_identities : QStringList();
+    return m_signedIn == model::guiClientName(m_requests) ? m_identities : QStringList();
 }
 
 void ZnodeActions::takeStateFrom(ZnodeActions& other) {
@@ -168,7 +172,7 @@ void ZnodeActions::editAcl() {
     if (!node) return;
     auto* dialog = new AclDialog(m_path, *node, identities(), m_window);
     const int ofServer = m_path == "/" ? 1 + m_tree().descendantCount("/zookeeper") : 0;
-    const int below = isReservedPath(m_path) ? 0 : m_tree().descendantCount(m_path) - ofServer;
+    const int below = model::isReservedPath(m_path) ? 0 : m_tree().descendantCount(m_path) - ofServer;
     if (below > 0) dialog->enableRecursiveOption(below);
     connectAuthSignals(*dialog);
     m_dialogs.track(dialog);
@@ -178,13 +182,13 @@ void ZnodeActions::editAcl() {
 void ZnodeActions::connectAuthSignals(const AclDialog& dialog) {
     connect(&dialog, &AclDialog::signInRequested, this, [this](const std::string& who) {
         m_identities = identities();
-        m_signedIn = guiClientName(m_requests);
-        addIdentity(m_identities, who);
-        m_client.send(authRequest(who));
+        m_signedIn = model::guiClientName(m_requests);
+        model::addIdentity(m_identities, who);
+        m_client.send(model::authRequest(who));
     });
     connect(&dialog, &AclDialog::signOutRequested, this, [this] {
         m_identities.clear();
-        m_client.send(closeRequest({}));
+        m_client.send(model::closeRequest({}));
     });
 }
 
@@ -197,6 +201,6 @@ void ZnodeActions::finishAcl(const RequestDialog& dialog) {
     applyAclBelow(path, access->acl());
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_znode_actions.cpp"

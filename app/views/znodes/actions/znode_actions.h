@@ -13,7 +13,7 @@
 #include "app/views/znodes/actions/pending_dialog_tracker.h"
 #include "app/views/znodes/actions/subtree_actions.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class AclDialog;
 
@@ -21,7 +21,7 @@ class ZnodeActions : public SubtreeActions {
     Q_OBJECT
 public:
     /// `tree` returns the tree that writes apply to. Dialogs are shown on top of `window`.
-    ZnodeActions(GuiClient& client, const analysis::RequestTracker& requests, WriteBatch& batch,
+    ZnodeActions(model::GuiClient& client, const analysis::RequestTracker& requests, WriteBatch& batch,
                  std::function<const tree::Tree&()> tree, QWidget* window);
 
     void setSaveEnabled(bool savable);
@@ -57,7 +57,7 @@ private:
 
     QStringList identities() const;
 
-    GuiClient& m_client;
+    model::GuiClient& m_client;
     const analysis::RequestTracker& m_requests;
     std::function<const tree::Tree&()> m_tree;
     PendingDialogTracker m_dialogs;
@@ -77,4 +77,4 @@ private:
     QAction* m_delete = nullptr;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

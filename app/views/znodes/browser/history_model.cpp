@@ -8,7 +8,7 @@
 #include "app/views/znodes/editor/data_format.h"
 #include "engine/base/overload.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -73,8 +73,8 @@ std::vector<ZnodeChange> changesOf(const tree::Txn& txn, const std::string& path
     return changes.take();
 }
 
-HistoryModel::HistoryModel(const trace::Tables& tables, QObject* parent, TxnNotation notation)
-    : TableModel({txnIdTitle(notation), tr("Time"), tr("Change"), tr("Data"), tr("Client")}, parent),
+HistoryModel::HistoryModel(const trace::Tables& tables, QObject* parent, model::TxnNotation notation)
+    : ui::TableModel({model::txnIdTitle(notation), tr("Time"), tr("Change"), tr("Data"), tr("Client")}, parent),
       m_tables(tables),
       m_notation(notation) {
     m_timer.setInterval(0);
@@ -122,7 +122,7 @@ bool HistoryModel::extendsHistory(trace::TxnRef head) const {
 }
 
 void HistoryModel::step() {
-    const TimeSlice slice;
+    const model::TimeSlice slice;
     std::vector<Row> found;
     while (m_at != m_end && m_at && !slice.hasExpired()) {
         auto changes = changesOf(*m_tables.txn(m_at), m_path);
@@ -172,7 +172,7 @@ QString HistoryModel::describe(const ZnodeChange& change) const {
 QString HistoryModel::actor(const Row& row) const {
     const SessionId session = m_tables.txn(row.txn)->session;
     if (!session) return tr("leader");
-    return m_names ? m_names(session) : toQString(session);
+    return m_names ? m_names(session) : model::toQString(session);
 }
 
 QVariant HistoryModel::data(const QModelIndex& index, int role) const {
@@ -180,9 +180,9 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const {
     const Row& row = m_rows.at(static_cast<std::size_t>(index.row()));
     switch (static_cast<Column>(index.column())) {
         case ZxidColumn:
-            return txnIdText(m_tables.zxid(row.txn), m_notation);
+            return model::txnIdText(m_tables.zxid(row.txn), m_notation);
         case Time:
-            return timestampText(m_tables.txn(row.txn)->timeMs, false);
+            return model::timestampText(m_tables.txn(row.txn)->timeMs, false);
         case Change:
             return describe(row.change);
         case Value:
@@ -193,6 +193,6 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const {
     return {};
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_history_model.cpp"

@@ -11,7 +11,7 @@
 #include "app/ui/widgets/table_model.h"
 #include "engine/analysis/client_index.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// One transaction's effect on one znode.
 struct ZnodeChange {
@@ -25,13 +25,13 @@ struct ZnodeChange {
 /// Returns the transaction's effects on the znode at `path`, in order. Empty if the znode is not affected.
 std::vector<ZnodeChange> changesOf(const tree::Txn& txn, const std::string& path);
 
-class HistoryModel : public TableModel {
+class HistoryModel : public ui::TableModel {
     Q_OBJECT
 public:
     enum Column { ZxidColumn, Time, Change, Value, Author };
 
     explicit HistoryModel(const trace::Tables& tables, QObject* parent = nullptr,
-                          TxnNotation notation = TxnNotation::Zxid);
+                          model::TxnNotation notation = model::TxnNotation::Zxid);
 
     /// Shows the history of `path` up to `head`, the last transaction that the replica has applied. An empty `path`
     /// clears the model.
@@ -43,7 +43,7 @@ public:
     bool isScanning() const { return m_timer.isActive(); }
 
     trace::TxnRef txnAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).txn; }
-    QString txnPhraseAt(int row) const { return txnIdPhrase(m_tables.zxid(txnAt(row)), m_notation); }
+    QString txnPhraseAt(int row) const { return model::txnIdPhrase(m_tables.zxid(txnAt(row)), m_notation); }
     const ZnodeChange& changeAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).change; }
     /// Returns the row of the transaction with this zxid, or -1.
     int rowOf(Zxid zxid) const;
@@ -67,7 +67,7 @@ private:
     QString actor(const Row& row) const;
 
     const trace::Tables& m_tables;
-    const TxnNotation m_notation;
+    const model::TxnNotation m_notation;
     std::function<QString(SessionId)> m_names;
     std::string m_path;
     trace::TxnRef m_head;  ///< The newest transaction that the rows will cover once the scan completes.
@@ -81,4 +81,4 @@ private:
     QTimer m_timer;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -9,7 +9,7 @@
 #include "app/model/text/protocol_presenter.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -24,22 +24,23 @@ public:
 
 }  // namespace
 
-HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, ViewState& state, QWidget* parent)
+HistoryView::HistoryView(const model::TraceIndex& index, const model::ClientInfo& clients, model::ViewState& state,
+                         QWidget* parent)
     : QWidget(parent),
       m_records(index.records()),
       m_clients(clients),
       m_state(state),
-      m_model(new HistoryModel(index.tables(), this, presenterOf(index).txnNotation())),
-      m_summary(named(wrappingLabel(this), u"historyWords"_s)),
-      m_view(named(new CompactTreeView(this), u"znodeHistory"_s)),
-      m_children(named(new QCheckBox(tr("Show &children"), this), u"historyChildren"_s)),
-      m_compare(named(new QPushButton(tr("Compare..."), this), u"historyCompare"_s)),
-      m_editButton(named(new QPushButton(tr("Edi&t"), this), u"historyTake"_s)),
-      m_goToButton(named(new QPushButton(tr("G&o to write"), this), u"historyGo"_s)) {
+      m_model(new HistoryModel(index.tables(), this, model::presenterOf(index).txnNotation())),
+      m_summary(ui::named(ui::wrappingLabel(this), u"historyWords"_s)),
+      m_view(ui::named(new CompactTreeView(this), u"znodeHistory"_s)),
+      m_children(ui::named(new QCheckBox(tr("Show &children"), this), u"historyChildren"_s)),
+      m_compare(ui::named(new QPushButton(tr("Compare..."), this), u"historyCompare"_s)),
+      m_editButton(ui::named(new QPushButton(tr("Edi&t"), this), u"historyTake"_s)),
+      m_goToButton(ui::named(new QPushButton(tr("G&o to write"), this), u"historyGo"_s)) {
     m_model->setSessionNameLookup([this](SessionId session) {
-        return isGuiClient(m_clients.requests.builtInClientNameOf(session))
+        return model::isGuiClient(m_clients.requests.builtInClientNameOf(session))
                    ? tr("you")
-                   : shortSessionName(session, m_clients.requests);
+                   : model::shortSessionName(session, m_clients.requests);
     });
     m_view->setAccessibleName(tr("Znode history"));
     m_view->setModel(m_model);
@@ -51,10 +52,10 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, Vie
     m_compare->setToolTip(tr("Compare this version's data with the current data"));
     m_editButton->setToolTip(tr("Load this version's data into the editor to view or restore it"));
     m_goToButton->setToolTip(tr("Go to the proposal for this write (Enter)"));
-    auto* head = hbox({{m_summary, 1}, m_children});
-    auto* bar = hbox({Spacer{1}, m_compare, m_editButton, m_goToButton});
-    vbox(this, {0, 4, 0, 0}, {head, {m_view, 1}, bar})->setSpacing(2);
-    connect(&index, &TraceIndex::restarted, this, [this] { m_model->setPathAndHead({}, {}); });
+    auto* head = ui::hbox({{m_summary, 1}, m_children});
+    auto* bar = ui::hbox({ui::Spacer{1}, m_compare, m_editButton, m_goToButton});
+    ui::vbox(this, {0, 4, 0, 0}, {head, {m_view, 1}, bar})->setSpacing(2);
+    connect(&index, &model::TraceIndex::restarted, this, [this] { m_model->setPathAndHead({}, {}); });
     connect(m_children, &QCheckBox::toggled, m_model, &HistoryModel::setIncludeChildren);
     connect(m_model, &HistoryModel::scanProgressed, this, &HistoryView::updateControls);
     connect(m_view, &QTreeView::activated, this, &HistoryView::goToProposal);
@@ -125,6 +126,6 @@ void HistoryView::goToProposal() {
     if (record != 0) m_state.selectRecord(record);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_history_view.cpp"

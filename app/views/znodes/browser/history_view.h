@@ -14,12 +14,13 @@ class QLabel;
 class QPushButton;
 class QTreeView;
 
-namespace qs::app {
+namespace qs::views {
 
 class HistoryView : public QWidget {
     Q_OBJECT
 public:
-    HistoryView(const TraceIndex& index, const ClientInfo& clients, ViewState& state, QWidget* parent = nullptr);
+    HistoryView(const model::TraceIndex& index, const model::ClientInfo& clients, model::ViewState& state,
+                QWidget* parent = nullptr);
 
     void refresh(const std::string& path, trace::TxnRef head);
     /// As soon as the change made by transaction `zxid` is listed, selects the change and its proposal. If
@@ -38,9 +39,9 @@ private:
     const tree::Data* selectedData() const;
     void goToProposal();
 
-    const RecordStore& m_records;
-    const ClientInfo& m_clients;
-    ViewState& m_state;
+    const model::RecordStore& m_records;
+    const model::ClientInfo& m_clients;
+    model::ViewState& m_state;
     HistoryModel* m_model;
     QLabel* m_summary;
     QTreeView* m_view;
@@ -52,4 +53,4 @@ private:
     Zxid m_pendingZxid;  ///< The transaction to select once it is listed, or 0.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

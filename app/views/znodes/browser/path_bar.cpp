@@ -6,7 +6,7 @@
 
 #include "app/model/znodes/subtree.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -54,7 +54,7 @@ void PathBar::complete(const QString& typed) {
     const std::string prefix = typed.mid(slash + 1).toStdString();
     QStringList names;
     m_tree().forEachChild(folder, [&](std::string_view name, const tree::Znode&) {
-        if (name.starts_with(prefix)) names.append(QString::fromStdString(childPath(folder, name)));
+        if (name.starts_with(prefix)) names.append(QString::fromStdString(model::childPath(folder, name)));
         return names.size() < MaxCompletions;
     });
     m_names.setStringList(names);
@@ -78,6 +78,6 @@ void PathBar::focusOutEvent(QFocusEvent* event) {
     setModified(false);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_path_bar.cpp"

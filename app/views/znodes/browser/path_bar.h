@@ -7,7 +7,7 @@
 
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class PathBar : public QLineEdit {
     Q_OBJECT
@@ -36,4 +36,4 @@ private:
     QString m_shown;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

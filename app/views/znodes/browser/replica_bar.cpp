@@ -8,19 +8,20 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
+ReplicaBar::ReplicaBar(const model::TraceIndex& index, QWidget* parent)
     : QWidget(parent),
       m_index(index),
-      m_replica(named(new QComboBox(this), u"znodeReplica"_s)),
-      m_other(named(new QComboBox(this), u"znodeOther"_s)),
-      m_count(named(new Label(this), u"znodeDifferences"_s)),
-      m_previous(makeToolButton(u"znodePreviousDifference"_s, u"\u25b2"_s, tr("Previous difference (Shift+F8)"), this)),
-      m_next(makeToolButton(u"znodeNextDifference"_s, u"\u25bc"_s, tr("Next difference (F8)"), this)),
-      m_topRow(hbox({m_replica})) {
+      m_replica(ui::named(new QComboBox(this), u"znodeReplica"_s)),
+      m_other(ui::named(new QComboBox(this), u"znodeOther"_s)),
+      m_count(ui::named(new ui::Label(this), u"znodeDifferences"_s)),
+      m_previous(
+          ui::makeToolButton(u"znodePreviousDifference"_s, u"\u25b2"_s, tr("Previous difference (Shift+F8)"), this)),
+      m_next(ui::makeToolButton(u"znodeNextDifference"_s, u"\u25bc"_s, tr("Next difference (F8)"), this)),
+      m_topRow(ui::hbox({m_replica})) {
     m_replica->setAccessibleName(tr("Node to show"));
     m_replica->setToolTip(tr("Node to show"));
     m_other->setAccessibleName(tr("Node to compare with"));
@@ -32,7 +33,7 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
     m_previous->setAccessibleName(tr("Previous difference"));
     m_next->setAccessibleName(tr("Next difference"));
     m_topRow->setSpacing(8);
-    vbox(this, NoMargins, {m_topRow, hbox({{m_other, 1}, m_count, m_previous, m_next})})->setSpacing(8);
+    ui::vbox(this, ui::NoMargins, {m_topRow, ui::hbox({{m_other, 1}, m_count, m_previous, m_next})})->setSpacing(8);
     connect(m_replica, &QComboBox::activated, this, &ReplicaBar::selectionChanged);
     connect(m_other, &QComboBox::activated, this, &ReplicaBar::selectionChanged);
     m_other->hide();
@@ -42,20 +43,20 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
     setDifferenceCounter(0, 0);
 }
 
-QString ReplicaBar::replicaLabel(const NodeState& node) const {
+QString ReplicaBar::replicaLabel(const model::NodeState& node) const {
     switch (node.isAlive ? node.role : trace::Role::Down) {
         case trace::Role::Down:
             break;
         case trace::Role::Looking:
-            return tr("Node %1 (no leader)").arg(toQString(node.id));
+            return tr("Node %1 (no leader)").arg(model::toQString(node.id));
         case trace::Role::Leading:
-            return tr("Node %1 (leader)").arg(toQString(node.id));
+            return tr("Node %1 (leader)").arg(model::toQString(node.id));
         case trace::Role::Following:
-            return tr("Node %1 (follower)").arg(toQString(node.id));
+            return tr("Node %1 (follower)").arg(model::toQString(node.id));
         case trace::Role::Observing:
-            return tr("Node %1 (observer)").arg(toQString(node.id));
+            return tr("Node %1 (observer)").arg(model::toQString(node.id));
     }
-    return (node.wasShutDown ? tr("Node %1 (stopped)") : tr("Node %1 (crashed)")).arg(toQString(node.id));
+    return (node.wasShutDown ? tr("Node %1 (stopped)") : tr("Node %1 (crashed)")).arg(model::toQString(node.id));
 }
 
 void ReplicaBar::refresh() {
@@ -71,9 +72,9 @@ void ReplicaBar::refresh() {
             if (box->itemData(++row).toInt() != id.value) box->insertItem(row, QString(), int(id.value));
     }
     const NodeId leader = m_index.leader();
-    m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(toQString(leader)) : tr("Leader (none)"));
+    m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(model::toQString(leader)) : tr("Leader (none)"));
     for (int i = 1; i < m_replica->count(); ++i) {
-        const NodeState& node = m_index.node(NodeId{static_cast<std::uint8_t>(m_replica->itemData(i).toInt())});
+        const model::NodeState& node = m_index.node(NodeId{static_cast<std::uint8_t>(m_replica->itemData(i).toInt())});
         m_replica->setItemText(i, replicaLabel(node));
         m_other->setItemText(i, replicaLabel(node));
     }
@@ -115,6 +116,6 @@ void ReplicaBar::setDifferenceCounter(std::optional<int> found, int current) {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_replica_bar.cpp"

@@ -12,12 +12,12 @@ class QComboBox;
 class QLabel;
 class QToolButton;
 
-namespace qs::app {
+namespace qs::views {
 
 class ReplicaBar : public QWidget {
     Q_OBJECT
 public:
-    explicit ReplicaBar(const TraceIndex& index, QWidget* parent = nullptr);
+    explicit ReplicaBar(const model::TraceIndex& index, QWidget* parent = nullptr);
 
     /// Updates the item labels with the replicas' current roles.
     void refresh();
@@ -40,9 +40,9 @@ signals:
     void previousDifferenceRequested();
 
 private:
-    QString replicaLabel(const NodeState& node) const;
+    QString replicaLabel(const model::NodeState& node) const;
 
-    const TraceIndex& m_index;
+    const model::TraceIndex& m_index;
     QComboBox* m_replica;
     QComboBox* m_other;
     QLabel* m_count;
@@ -51,4 +51,4 @@ private:
     QHBoxLayout* m_topRow;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

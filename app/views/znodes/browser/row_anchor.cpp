@@ -4,7 +4,7 @@
 #include <QTreeView>
 #include <utility>
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -53,4 +53,4 @@ void setModelWithRowAnchor(QTreeView& view, QAbstractItemModel& model) {
     view.setModel(&model);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -5,10 +5,10 @@
 class QAbstractItemModel;
 class QTreeView;
 
-namespace qs::app {
+namespace qs::views {
 
 /// Sets the view's model and enables scroll anchoring. A view that is scrolled to the top stays there. All rows must
 /// have the same height.
 void setModelWithRowAnchor(QTreeView& view, QAbstractItemModel& model);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,7 +8,7 @@
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -21,17 +21,17 @@ bool haveSameStat(const tree::Znode& a, const tree::Znode& b) {
 
 using namespace Qt::StringLiterals;
 
-StatView::StatView(QWidget* parent, TxnNotation notation)
-    : StableScrollArea(parent),
+StatView::StatView(QWidget* parent, model::TxnNotation notation)
+    : ui::StableScrollArea(parent),
       m_notation(notation),
-      m_empty(wrappingLabel(tr("Select a znode to see its stat."), this)),
+      m_empty(ui::wrappingLabel(tr("Select a znode to see its stat."), this)),
       m_form(new QFormLayout),
-      m_epoch(named(new QCheckBox(tr("Show Unix time in &ms"), this), u"statEpoch"_s)) {
+      m_epoch(ui::named(new QCheckBox(tr("Show Unix time in &ms"), this), u"statEpoch"_s)) {
     m_form->setHorizontalSpacing(10);
     m_form->setVerticalSpacing(4);
     m_form->setRowWrapPolicy(QFormLayout::DontWrapRows);
     auto* whole = new QWidget;
-    vbox(whole, {4, 6, 4, 4}, {m_empty, m_form, m_epoch, Spacer{1}});
+    ui::vbox(whole, {4, 6, 4, 4}, {m_empty, m_form, m_epoch, ui::Spacer{1}});
     setWidget(whole);
     connect(m_epoch, &QCheckBox::toggled, this, &StatView::updateRows);
     updateRows();
@@ -48,14 +48,14 @@ void StatView::setZnode(const std::string& path, const tree::Znode* znode, const
 }
 
 void StatView::updateRows() {
-    const QList<StatLine> lines =
-        m_znode ? statLines(*m_znode, m_epoch->isChecked(), m_owner, m_notation) : QList<StatLine>();
+    const QList<model::StatLine> lines =
+        m_znode ? model::statLines(*m_znode, m_epoch->isChecked(), m_owner, m_notation) : QList<model::StatLine>();
     while (m_rows.size() < lines.size()) {
-        auto* field = new WrappedLabel(this);
+        auto* field = new ui::WrappedLabel(this);
         field->setTextFormat(Qt::RichText);
         field->setTextInteractionFlags(Qt::TextBrowserInteraction);
         connect(field, &QLabel::linkActivated, this, &StatView::openLink);
-        auto* label = new Label(this);
+        auto* label = new ui::Label(this);
         label->setForegroundRole(QPalette::PlaceholderText);
         label->setBuddy(field);
         m_form->addRow(label, field);
@@ -88,6 +88,6 @@ void StatView::openLink(const QString& link) {
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_stat_view.cpp"

@@ -13,14 +13,16 @@ class QCheckBox;
 class QFormLayout;
 class QLabel;
 
-namespace qs::app {
-
+namespace qs::ui {
 class WrappedLabel;
+}
 
-class StatView : public StableScrollArea {
+namespace qs::views {
+
+class StatView : public ui::StableScrollArea {
     Q_OBJECT
 public:
-    explicit StatView(QWidget* parent = nullptr, TxnNotation notation = TxnNotation::Zxid);
+    explicit StatView(QWidget* parent = nullptr, model::TxnNotation notation = model::TxnNotation::Zxid);
     /// Shows the stat of `znode`, which is the znode at `path`. `znode` is null if nothing is selected or the znode has
     /// been deleted. `owner` describes the owner of an ephemeral znode.
     void setZnode(const std::string& path, const tree::Znode* znode, const QString& owner = {});
@@ -34,14 +36,14 @@ private:
     void updateRows();
     void openLink(const QString& link);
 
-    const TxnNotation m_notation;
+    const model::TxnNotation m_notation;
     std::string m_path;
     std::optional<tree::Znode> m_znode;
     QString m_owner;
     QLabel* m_empty;
     QFormLayout* m_form;
     QCheckBox* m_epoch;
-    QList<std::pair<QLabel*, WrappedLabel*>> m_rows;  ///< The label and value of each row. Rows are reused.
+    QList<std::pair<QLabel*, ui::WrappedLabel*>> m_rows;  ///< The label and value of each row. Rows are reused.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -12,7 +12,7 @@
 #include "app/views/znodes/editor/data_format.h"
 #include "engine/zookeeper/tree/acl.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -34,7 +34,7 @@ struct Child {
 /// Returns up to one page of children plus the first child of the next page. The results point into `tree`.
 std::vector<Child> childrenFrom(const tree::Tree& tree, const std::string& path, const std::string& from) {
     std::vector<Child> out;
-    const std::string prefix = childPath(path, {});
+    const std::string prefix = model::childPath(path, {});
     tree.forEachFrom(prefix + from, [&](std::string_view child, const tree::Znode& znode) {
         // Skip the root, which is the only znode that can appear in the range of its own children.
         if (child == path) return true;
@@ -46,16 +46,16 @@ std::vector<Child> childrenFrom(const tree::Tree& tree, const std::string& path,
 }
 
 /// Walks a snapshot of a tree on the GUI thread, one time slice per event loop iteration.
-class SnapshotWalk : public ZnodeWalk {
+class SnapshotWalk : public model::ZnodeWalk {
 public:
     SnapshotWalk(const tree::Tree& tree, const std::string& root, QObject* parent)
-        : ZnodeWalk(parent), m_tree(tree), m_root(root), m_next(root) {
+        : model::ZnodeWalk(parent), m_tree(tree), m_root(root), m_next(root) {
         QTimer::singleShot(0, this, &SnapshotWalk::step);
     }
 
 private:
     void step() {
-        const TimeSlice slice;
+        const model::TimeSlice slice;
         const std::size_t levels = tree::pathDepth(m_root);
         bool isPaused = false;
         m_tree.forEachFrom(std::exchange(m_next, {}), [&](std::string_view path, const tree::Znode& znode) {
@@ -157,7 +157,7 @@ std::optional<ZnodeSource::Page> TraceZnodeSource::children(const std::string& p
     return page;
 }
 
-ZnodeWalk* TraceZnodeSource::startWalk(const std::string& root, bool, QObject* parent) {
+model::ZnodeWalk* TraceZnodeSource::startWalk(const std::string& root, bool, QObject* parent) {
     return new SnapshotWalk(m_tree, root, parent);
 }
 
@@ -176,7 +176,7 @@ QVariant TraceZnodeSource::data(const std::string& path, int, int role) const {
     if (!znode) return {};
     if (isDescription) return describe(path, *znode);
     if (role == ZnodeRow::Role) return QVariant::fromValue(rowOf(path, *znode));
-    return isProtected(*znode) ? QVariant(lineIcon(Icon::Lock)) : QVariant();
+    return isProtected(*znode) ? QVariant(ui::lineIcon(ui::Icon::Lock)) : QVariant();
 }
 
 ZnodeRow TraceZnodeSource::rowOf(const std::string& path, const tree::Znode& znode) const {
@@ -244,6 +244,6 @@ QString TraceZnodeSource::preview(const std::string& path, const tree::Znode& zn
     return tr("%1 | %2").arg(dataPreviewText(znode.data), dataPreviewText(there->data));
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_trace_znode_source.cpp"

@@ -6,7 +6,7 @@
 #include "app/views/znodes/browser/znode_row.h"
 #include "app/views/znodes/browser/znode_source.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class ZnodeAnnotations;
 
@@ -35,7 +35,7 @@ public:
     bool isRemote() const override { return false; }
     std::optional<Entry> entry(const std::string& path) const override;
     std::optional<Page> children(const std::string& path, const std::string& from) override;
-    ZnodeWalk* startWalk(const std::string& root, bool withData, QObject* parent) override;
+    model::ZnodeWalk* startWalk(const std::string& root, bool withData, QObject* parent) override;
     QStringList columnTitles() const override;
     QVariant data(const std::string& path, int column, int role) const override;
 
@@ -57,4 +57,4 @@ private:
     const ZnodeAnnotations* m_annotations = nullptr;  ///< Null if the tree belongs to no ensemble.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

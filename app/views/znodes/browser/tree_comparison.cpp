@@ -1,6 +1,6 @@
 #include "app/views/znodes/browser/tree_comparison.h"
 
-namespace qs::app {
+namespace qs::views {
 
 void TreeComparison::compare(const tree::Tree& left, const tree::Tree& right) {
     if (m_latest && haveSameFingerprint(m_latest->first, left) && haveSameFingerprint(m_latest->second, right)) return;
@@ -21,6 +21,6 @@ const TreeDiff& TreeComparison::diff() const {
     return hasResult() ? *m_diff.result() : none;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_tree_comparison.cpp"

@@ -9,7 +9,7 @@
 #include "app/views/znodes/browser/tree_diff.h"
 #include "app/views/znodes/editor/latest_async_result.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class TreeComparison : public QObject {
     Q_OBJECT
@@ -35,4 +35,4 @@ private:
     LatestAsyncResult<TreeDiff> m_diff{[this] { emit changed(); }};
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

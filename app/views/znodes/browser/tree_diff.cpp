@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -67,4 +67,4 @@ int TreeDiff::step(std::string_view path, bool forward) const {
     return (index + count) % count;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

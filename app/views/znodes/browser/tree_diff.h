@@ -8,7 +8,7 @@
 
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::views {
 
 enum class DifferenceKind {
     None,
@@ -53,4 +53,4 @@ bool haveSameFingerprint(const tree::Tree& a, const tree::Tree& b);
 /// Orders paths like the rows of a tree view: parents before children, and siblings by name.
 bool pathLessInTreeOrder(std::string_view a, std::string_view b);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -14,7 +14,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/views/znodes/editor/find_bar.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -33,7 +33,7 @@ public:
     explicit ZnodeTreeView(std::function<void()> onLimitExceeded) : m_onLimitExceeded(std::move(onLimitExceeded)) {
         constexpr int Indentation = 16;
         setItemDelegate(new ZnodeRowDelegate(this));
-        setIndentation(scaled(Indentation));
+        setIndentation(ui::scaled(Indentation));
         setExpandsOnDoubleClick(false);
         setHeaderHidden(true);
         header()->setStretchLastSection(false);
@@ -90,11 +90,11 @@ private:
 
 TreePage::TreePage(QWidget* parent)
     : ZnodeBrowser(new TraceZnodeSource, new ZnodeTreeView([this] { reportSelectionLimit(); }), parent),
-      m_empty(muted(wrappingLabel(m_stack))) {
+      m_empty(ui::muted(ui::wrappingLabel(m_stack))) {
     m_view->setObjectName(u"znodeTree"_s);
     m_view->setMinimumHeight(fontMetrics().height() * MinRows);
     for (QTreeView* view : {m_view, m_results}) {
-        showActionsInContextMenu(*view);
+        ui::showActionsInContextMenu(*view);
         view->setSelectionMode(QAbstractItemView::ExtendedSelection);
         connect(view->selectionModel(), &QItemSelectionModel::currentChanged, this, &TreePage::currentPathChanged);
         connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TreePage::currentPathChanged);
@@ -142,7 +142,7 @@ void TreePage::expandSmallTree() {
 
     std::set<std::string> parents;
     source().tree().forEachFrom("/", [&parents](std::string_view path, const tree::Znode& znode) {
-        if (znode.childCount > 0 && !isReservedPath(std::string(path))) parents.emplace(path);
+        if (znode.childCount > 0 && !model::isReservedPath(std::string(path))) parents.emplace(path);
         return true;
     });
     for (const std::string& path : parents)
@@ -277,6 +277,6 @@ void TreePage::goToDifference(bool forward) {
     if (next >= 0 && goToPath(diff.differences().at(static_cast<std::size_t>(next)).path)) focusTree();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_tree_page.cpp"

@@ -11,7 +11,7 @@
 
 class QLabel;
 
-namespace qs::app {
+namespace qs::views {
 
 class TreePage : public ZnodeBrowser {
     Q_OBJECT
@@ -67,4 +67,4 @@ private:
     bool m_keepCurrentVisible = false;  ///< Keep the current row in view while the model loads rows above it.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -6,7 +6,7 @@
 
 #include "app/common/plain_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -91,6 +91,6 @@ void UnsavedPathsLabel::showPaths() {
     setText(line.arg(links.join(u", "_s)));
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_unsaved_paths_label.cpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace qs::app {
+namespace qs::views {
 
 /// Returns the paths in `first`, followed by those in `more` that are not already included.
 std::vector<std::string> unionOfPaths(std::vector<std::string> first, const std::vector<std::string>& more);
@@ -34,4 +34,4 @@ private:
     std::vector<std::string> m_paths;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

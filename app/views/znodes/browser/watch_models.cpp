@@ -6,7 +6,7 @@
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -25,14 +25,14 @@ QString watchEventText(tree::WatchEventType type) {
 }
 
 QString clientOnNodeText(const QString& client, NodeId node) {
-    return ActiveWatchModel::tr("%1, on node %2").arg(client, toQString(node));
+    return ActiveWatchModel::tr("%1, on node %2").arg(client, model::toQString(node));
 }
 
 }  // namespace
 
-ActiveWatchModel::ActiveWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent)
-    : TableModel({tr("Znode"), tr("Type"), tr("Client")}, parent), m_index(index), m_clients(clients) {
-    connect(&index, &TraceIndex::aboutToRestart, this, [this] {
+ActiveWatchModel::ActiveWatchModel(const model::TraceIndex& index, const model::ClientInfo& clients, QObject* parent)
+    : ui::TableModel({tr("Znode"), tr("Type"), tr("Client")}, parent), m_index(index), m_clients(clients) {
+    connect(&index, &model::TraceIndex::aboutToRestart, this, [this] {
         beginResetModel();
         m_rows.clear();
         m_unsortedRows.clear();
@@ -41,7 +41,7 @@ ActiveWatchModel::ActiveWatchModel(const TraceIndex& index, const ClientInfo& cl
 }
 
 bool ActiveWatchModel::refresh() {
-    const ClusterState& state = m_index.shownState();
+    const model::ClusterState& state = m_index.shownState();
     std::vector<Row> rows;
     for (const auto& [id, client] : state.clients()) {
         const analysis::ConnectionSpan* span = m_clients.sessions.connection(id);
@@ -88,14 +88,14 @@ QVariant ActiveWatchModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
 
     const Row& row = m_rows.at(static_cast<std::size_t>(index.row()));
-    if (index.column() == Path) return toQString(pathOf(row));
-    if (index.column() == Kind) return watchTypeText(row.kind);
-    return clientOnNodeText(clientListName(row.session, m_clients.requests), row.node);
+    if (index.column() == Path) return model::toQString(pathOf(row));
+    if (index.column() == Kind) return model::watchTypeText(row.kind);
+    return clientOnNodeText(model::clientListName(row.session, m_clients.requests), row.node);
 }
 
-FiredWatchModel::FiredWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent)
-    : TableModel({tr("Znode"), tr("Event"), tr("Client"), tr("Time")}, parent), m_index(index), m_clients(clients) {
-    connect(&index, &TraceIndex::aboutToRestart, this, [this] {
+FiredWatchModel::FiredWatchModel(const model::TraceIndex& index, const model::ClientInfo& clients, QObject* parent)
+    : ui::TableModel({tr("Znode"), tr("Event"), tr("Client"), tr("Time")}, parent), m_index(index), m_clients(clients) {
+    connect(&index, &model::TraceIndex::aboutToRestart, this, [this] {
         beginResetModel();
         m_count = 0;
         endResetModel();
@@ -128,18 +128,18 @@ QVariant FiredWatchModel::data(const QModelIndex& index, int role) const {
     const analysis::WatchEvent& event = eventAt(index.row());
     switch (static_cast<Column>(index.column())) {
         case Path:
-            return toQString(m_index.tables().text(event.path));
+            return model::toQString(m_index.tables().text(event.path));
         case Event:
-            return isToolTip ? toQString(tree::toString(event.type)) : watchEventText(event.type);
+            return isToolTip ? model::toQString(tree::toString(event.type)) : watchEventText(event.type);
         case Client:
-            if (isToolTip) return clientOnNodeText(sessionName(event.session, m_clients.requests), event.node);
-            return clientListName(event.session, m_clients.requests);
+            if (isToolTip) return clientOnNodeText(model::sessionName(event.session, m_clients.requests), event.node);
+            return model::clientListName(event.session, m_clients.requests);
         case Time:
-            return timeText(event.at, m_index.extent().startUnixMs);
+            return model::timeText(event.at, m_index.extent().startUnixMs);
     }
     return {};
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_watch_models.cpp"

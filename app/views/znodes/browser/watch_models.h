@@ -8,14 +8,14 @@
 #include "app/model/clients/client_info.h"
 #include "app/ui/widgets/table_model.h"
 
-namespace qs::app {
+namespace qs::views {
 
-class ActiveWatchModel : public TableModel {
+class ActiveWatchModel : public ui::TableModel {
     Q_OBJECT
 public:
     enum Column { Path, Kind, Client };
 
-    ActiveWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent = nullptr);
+    ActiveWatchModel(const model::TraceIndex& index, const model::ClientInfo& clients, QObject* parent = nullptr);
     /// Lists the watches that are set at the cursor. Returns true if they have changed.
     bool refresh();
     /// Returns the sessions that watch `path`, directly or with a recursive watch on an ancestor.
@@ -39,19 +39,19 @@ private:
     std::string_view pathOf(const Row& row) const { return m_index.tables().text(row.path); }
     void setRows(std::vector<Row> rows);
 
-    const TraceIndex& m_index;
-    const ClientInfo& m_clients;
+    const model::TraceIndex& m_index;
+    const model::ClientInfo& m_clients;
     std::vector<Row> m_rows;          ///< Sorted by path.
     std::vector<Row> m_unsortedRows;  ///< Detects a change without comparing paths.
 };
 
 /// Table of the watches that have fired, newest first.
-class FiredWatchModel : public TableModel {
+class FiredWatchModel : public ui::TableModel {
     Q_OBJECT
 public:
     enum Column { Path, Event, Client, Time };
 
-    FiredWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent = nullptr);
+    FiredWatchModel(const model::TraceIndex& index, const model::ClientInfo& clients, QObject* parent = nullptr);
     /// Shows the watches that have fired up to the cursor.
     void refresh();
     const analysis::WatchEvent& eventAt(int row) const;
@@ -60,9 +60,9 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
 
 private:
-    const TraceIndex& m_index;
-    const ClientInfo& m_clients;
+    const model::TraceIndex& m_index;
+    const model::ClientInfo& m_clients;
     std::size_t m_count = 0;  ///< The number of watch events up to the cursor.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -11,7 +11,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -21,21 +21,21 @@ namespace {
 class WatchTable : public QTableView {
 public:
     WatchTable(QAbstractItemModel& watches, const QString& title, const QString& emptyText)
-        : m_title(new Label(title)) {
+        : m_title(new ui::Label(title)) {
         setAccessibleName(title);
         setModel(&watches);
-        setUpPlainTable(*this, SingleSelection);
+        ui::setUpPlainTable(*this, SingleSelection);
         setSelectionBehavior(SelectRows);
         setTextElideMode(Qt::ElideLeft);  // Paths differ mostly at the end.
         setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
         setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
         horizontalHeader()->hide();
         applyFont();
-        onFontChange(this, [this] { applyFont(); });
+        ui::onFontChange(this, [this] { applyFont(); });
 
-        Label* note = muted(wrappingLabel(emptyText, viewport()));
+        ui::Label* note = ui::muted(ui::wrappingLabel(emptyText, viewport()));
         note->setAlignment(Qt::AlignCenter);
-        vbox(viewport(), {8, 0, 8, 0}, {note});
+        ui::vbox(viewport(), {8, 0, 8, 0}, {note});
         const auto refresh = [this, note] {
             note->setVisible(model()->rowCount() == 0);
             fitColumns();
@@ -48,7 +48,7 @@ public:
     }
 
     /// Returns the heading, which the caller must add to a layout.
-    Label* title() const { return m_title; }
+    ui::Label* title() const { return m_title; }
 
 protected:
     void resizeEvent(QResizeEvent* event) override {
@@ -60,10 +60,10 @@ private:
     void applyFont() {
         constexpr int RowHeight = 22;
         constexpr int MinVisibleRows = 2;
-        m_title->setFont(uiFont(FontSize::Table, true));
-        verticalHeader()->setMinimumSectionSize(scaled(RowHeight));
-        verticalHeader()->setDefaultSectionSize(scaled(RowHeight));
-        setMinimumHeight(MinVisibleRows * scaled(RowHeight) + 2 * frameWidth());
+        m_title->setFont(ui::uiFont(ui::FontSize::Table, true));
+        verticalHeader()->setMinimumSectionSize(ui::scaled(RowHeight));
+        verticalHeader()->setDefaultSectionSize(ui::scaled(RowHeight));
+        setMinimumHeight(MinVisibleRows * ui::scaled(RowHeight) + 2 * frameWidth());
     }
 
     /// Returns the width that the visible cells of a column need.
@@ -95,17 +95,17 @@ private:
         setColumnWidth(0, pathWidth + remaining);
     }
 
-    Label* m_title;
+    ui::Label* m_title;
 };
 
 }  // namespace
 
-WatchView::WatchView(ActiveWatchModel& active, FiredWatchModel& fired, ViewState& state, QMenu& addMenu,
+WatchView::WatchView(ActiveWatchModel& active, FiredWatchModel& fired, model::ViewState& state, QMenu& addMenu,
                      QWidget* parent)
     : QWidget(parent) {
-    auto* add = makeToolButton(u"addWatch"_s, tr("Add watch"), {}, this);
+    auto* add = ui::makeToolButton(u"addWatch"_s, tr("Add watch"), {}, this);
     add->setMenu(&addMenu);
-    openMenuOnPress(*add);
+    ui::openMenuOnPress(*add);
     const auto updateButton = [add, action = addMenu.menuAction()] {
         add->setEnabled(action->isEnabled());
         add->setToolTip(action->toolTip());
@@ -113,13 +113,13 @@ WatchView::WatchView(ActiveWatchModel& active, FiredWatchModel& fired, ViewState
     connect(addMenu.menuAction(), &QAction::changed, add, updateButton);
     updateButton();
 
-    auto* activeTable = named(new WatchTable(active, tr("Active watches"), tr("Select a znode and click Add watch.")),
-                              u"activeWatches"_s);
-    auto* firedTable = named(new WatchTable(fired, tr("Fired watches"), tr("A watch fires when its znode changes.")),
-                             u"firedWatches"_s);
+    auto* activeTable = ui::named(
+        new WatchTable(active, tr("Active watches"), tr("Select a znode and click Add watch.")), u"activeWatches"_s);
+    auto* firedTable = ui::named(
+        new WatchTable(fired, tr("Fired watches"), tr("A watch fires when its znode changes.")), u"firedWatches"_s);
     auto* column =
-        vbox(this, NoMargins,
-             {hbox({{activeTable->title(), 1}, add}), {activeTable, 1}, firedTable->title(), {firedTable, 1}});
+        ui::vbox(this, ui::NoMargins,
+                 {ui::hbox({{activeTable->title(), 1}, add}), {activeTable, 1}, firedTable->title(), {firedTable, 1}});
     column->setSpacing(4);
 
     const auto shrinkIfEmpty = [column, activeTable, &fired] {
@@ -142,6 +142,6 @@ WatchView::WatchView(ActiveWatchModel& active, FiredWatchModel& fired, ViewState
         });
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_watch_view.cpp"

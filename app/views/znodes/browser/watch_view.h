@@ -8,16 +8,17 @@
 
 class QMenu;
 
-namespace qs::app {
+namespace qs::views {
 
 class WatchView : public QWidget {
     Q_OBJECT
 public:
     /// The Add watch button opens `addMenu`.
-    WatchView(ActiveWatchModel& active, FiredWatchModel& fired, ViewState& state, QMenu& addMenu, QWidget* parent);
+    WatchView(ActiveWatchModel& active, FiredWatchModel& fired, model::ViewState& state, QMenu& addMenu,
+              QWidget* parent);
 
 signals:
     void znodeClicked(const std::string& path);
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

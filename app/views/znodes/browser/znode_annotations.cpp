@@ -8,15 +8,15 @@
 #include "app/model/text/protocol_presenter.h"
 #include "app/views/znodes/browser/tree_diff.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
 std::optional<Zxid> ZnodeAnnotations::recentWrite() const {
     if (!m_index.nodes().contains(m_shown)) return std::nullopt;
 
-    const NodeState& node = m_index.node(m_shown);
-    const bool isRecent = node.lastAppliedTxn && m_index.now() - node.lastAppliedAt < NewValueDuration;
+    const model::NodeState& node = m_index.node(m_shown);
+    const bool isRecent = node.lastAppliedTxn && m_index.now() - node.lastAppliedAt < model::NewValueDuration;
     return isRecent ? std::optional(node.lastAppliedZxid) : std::nullopt;
 }
 
@@ -28,7 +28,7 @@ bool ZnodeAnnotations::refresh(NodeId shown, const tree::Tree& tree) {
         const bool isLoaded = node.isServing || node.lastAppliedZxid >= m_index.tables().zxid(node.lastCommittedTxn);
         if (!node.isAlive || !isLoaded) continue;
 
-        const tree::Tree other = effectiveTreeOf(m_index, node);
+        const tree::Tree other = model::effectiveTreeOf(m_index, node);
         if (!haveSameFingerprint(other, tree)) others.emplace(id, other);
     }
 
@@ -49,7 +49,7 @@ bool ZnodeAnnotations::isChanged(const std::string& path, const tree::Znode& zno
 }
 
 QString ZnodeAnnotations::ownerOf(const tree::Znode& znode) const {
-    return abbreviated(clientListName(znode.owner, m_clients.requests));
+    return abbreviated(model::clientListName(znode.owner, m_clients.requests));
 }
 
 QList<ZnodeBadge> ZnodeAnnotations::replicaBadges(const std::string& path, const tree::Znode& znode) const {
@@ -59,7 +59,7 @@ QList<ZnodeBadge> ZnodeAnnotations::replicaBadges(const std::string& path, const
         const tree::Znode* other = tree.find(path);
         if (other && other->data == znode.data) continue;
 
-        nodes << toQString(id);
+        nodes << model::toQString(id);
         values.push_back(other ? std::optional(other->data) : std::nullopt);
     }
     if (nodes.isEmpty()) return {};
@@ -70,7 +70,7 @@ QList<ZnodeBadge> ZnodeAnnotations::replicaBadges(const std::string& path, const
         const QString missing = isOne ? tr("not on node %1") : tr("not on nodes %1");
         const QString other = isOne ? tr("node %1 has %2") : tr("nodes %1 have %2");
         const QString list = nodes.join(u", "_s);
-        text = values.front() ? other.arg(list, TxnText::describeData(*values.front())) : missing.arg(list);
+        text = values.front() ? other.arg(list, model::TxnText::describeData(*values.front())) : missing.arg(list);
     }
     const QString shortText = isOne ? tr("\u2260 node %1").arg(nodes.first()) : tr("\u2260 %1 nodes").arg(nodes.size());
     return {{.kind = ZnodeBadge::Kind::Difference, .text = text, .shortText = shortText}};
@@ -81,11 +81,13 @@ QList<ZnodeBadge> ZnodeAnnotations::watchBadges(const std::string& path) const {
     const std::set<SessionId> sessions = m_watches.watchersOf(path);
     if (sessions.empty()) return {};
 
-    const auto nameOf = [this](SessionId session) { return abbreviated(clientListName(session, m_clients.requests)); };
+    const auto nameOf = [this](SessionId session) {
+        return abbreviated(model::clientListName(session, m_clients.requests));
+    };
     const QString count = QString::number(sessions.size());
     const QString text =
-        sessions.size() > MaxNames ? tr("%1 clients").arg(count) : toStringList(sessions, nameOf).join(u", "_s);
+        sessions.size() > MaxNames ? tr("%1 clients").arg(count) : model::toStringList(sessions, nameOf).join(u", "_s);
     return {{.kind = ZnodeBadge::Kind::Watch, .text = text, .shortText = count}};
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -8,12 +8,12 @@
 #include "app/views/znodes/browser/watch_models.h"
 #include "app/views/znodes/browser/znode_row.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class ZnodeAnnotations {
     Q_DECLARE_TR_FUNCTIONS(ZnodeAnnotations)
 public:
-    ZnodeAnnotations(const TraceIndex& index, const ClientInfo& clients)
+    ZnodeAnnotations(const model::TraceIndex& index, const model::ClientInfo& clients)
         : m_index(index), m_clients(clients), m_watches(index, clients) {}
 
     ActiveWatchModel& watches() { return m_watches; }
@@ -33,8 +33,8 @@ private:
     /// Returns the transaction that the shown replica has just applied, or nullopt.
     std::optional<Zxid> recentWrite() const;
 
-    const TraceIndex& m_index;
-    const ClientInfo& m_clients;
+    const model::TraceIndex& m_index;
+    const model::ClientInfo& m_clients;
     ActiveWatchModel m_watches;
     NodeId m_shown;
     std::optional<Zxid> m_recentWrite;
@@ -42,4 +42,4 @@ private:
     std::map<NodeId, tree::Tree> m_otherTrees;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

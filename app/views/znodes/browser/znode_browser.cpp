@@ -7,7 +7,7 @@
 #include "app/views/znodes/browser/row_anchor.h"
 #include "app/views/znodes/editor/find_bar.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -18,7 +18,7 @@ ZnodeBrowser::ZnodeBrowser(ZnodeSource* source, QTreeView* view, QWidget* parent
       m_find(new FindBar(this)),
       m_stack(new QStackedWidget(this)),
       m_view(view),
-      m_results(named(new QTreeView(m_stack), u"znodeResults"_s)) {
+      m_results(ui::named(new QTreeView(m_stack), u"znodeResults"_s)) {
     source->setParent(m_model);
     // Connect before setting the model, so that this handler runs before the view's.
     connect(m_model, &QAbstractItemModel::rowsAboutToBeRemoved, this,
@@ -44,7 +44,7 @@ ZnodeBrowser::ZnodeBrowser(ZnodeSource* source, QTreeView* view, QWidget* parent
 
     m_stack->addWidget(m_view);
     m_stack->addWidget(m_results);
-    vbox(this, NoMargins, {m_find, {m_stack, 1}});
+    ui::vbox(this, ui::NoMargins, {m_find, {m_stack, 1}});
 
     connect(m_find, &FindBar::queryChanged, this, &ZnodeBrowser::onQueryChanged);
     connect(m_find, &FindBar::startRequested, this, &ZnodeBrowser::startSearch);
@@ -110,6 +110,6 @@ void ZnodeBrowser::focusResults() {
     if (!isEmpty) m_results->setCurrentIndex(m_search->index(0, 0));
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_znode_browser.cpp"

@@ -10,7 +10,7 @@
 
 class QStackedWidget;
 
-namespace qs::app {
+namespace qs::views {
 
 class FindBar;
 
@@ -58,4 +58,4 @@ private:
     bool m_isQueryStarted = false;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -31,7 +31,7 @@
 #include "app/views/znodes/editor/znode_editor.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -52,19 +52,19 @@ constexpr int BackoffFactor = 8;
 constexpr int WideInCharacters = 90;
 
 /// Formats the ACL and the stat fields in which replicas can differ, one per line, using ZooKeeper's names.
-std::string metadataText(const tree::Znode& znode, TxnNotation notation) {
+std::string metadataText(const tree::Znode& znode, model::TxnNotation notation) {
     std::string acl = tree::formatAcl(*znode.acl);
     std::ranges::replace(acl, ',', '\n');
     return acl + u"\nczxid %1\nmzxid %2\nversion %3\naversion %4\nephemeralOwner %5"_s
-                     .arg(txnIdText(znode.czxid, notation), txnIdText(znode.mzxid, notation))
+                     .arg(model::txnIdText(znode.czxid, notation), model::txnIdText(znode.mzxid, notation))
                      .arg(znode.version)
                      .arg(znode.aversion)
-                     .arg(toQString(znode.owner))
+                     .arg(model::toQString(znode.owner))
                      .toStdString();
 }
 
 /// Returns the node that has seen the newest commit at the cursor, or null if the ensemble has not served yet.
-NodeId replicaWithNewestCommit(const TraceIndex& index) {
+NodeId replicaWithNewestCommit(const model::TraceIndex& index) {
     const auto progress = [&index](const auto& entry) {
         return std::pair(index.tables().zxid(entry.second.lastCommittedTxn), entry.second.hasStarted);
     };
@@ -100,8 +100,8 @@ bool isPanelKey(const QKeyEvent& event) {
 
 }  // namespace
 
-ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientInfo& clients, CommandSink& sink,
-                       QWidget* parent)
+ZnodePanel::ZnodePanel(const model::TraceIndex& index, model::ViewState& state, const model::ClientInfo& clients,
+                       model::CommandSink& sink, QWidget* parent)
     : QWidget(parent),
       m_index(index),
       m_state(state),
@@ -110,22 +110,23 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
       m_client(sink, m_clients.requests),
       m_batch(m_client),
       m_replicas(new ReplicaBar(index, this)),
-      m_position(muted(named(wrappingLabel(this), u"znodePosition"_s))),
+      m_position(ui::muted(ui::named(ui::wrappingLabel(this), u"znodePosition"_s))),
       m_tree(new TreePage(this)),
       m_path(new PathBar([this]() -> const tree::Tree& { return m_tree->source().tree(); }, this)),
       m_unsaved(new UnsavedPathsLabel(this)),
       m_editor(new ZnodeEditor(this)),
-      m_stat(new StatView(this, presenterOf(index).txnNotation())),
+      m_stat(new StatView(this, model::presenterOf(index).txnNotation())),
       m_history(new HistoryView(index, m_clients, state, this)),
       m_actions(new ZnodeActions(
           m_client, m_clients.requests, m_batch, [this]() -> const tree::Tree& { return writableTree(); }, this)),
       m_watches(new WatchView(m_annotations.watches(), m_firedWatches, state, m_actions->watchMenu(), this)),
-      m_editButton(makeToolButton(u"znodeEdit"_s, tr("Edit"),
-                                  tr("Show or hide the data, stat and history of the selected znode (Enter)"), this)) {
+      m_editButton(ui::makeToolButton(u"znodeEdit"_s, tr("Edit"),
+                                      tr("Show or hide the data, stat and history of the selected znode (Enter)"),
+                                      this)) {
     m_tree->source().setAnnotations(m_annotations);
     m_replicas->addTrailingWidget(m_position);
-    auto* column = vbox(this, {16, 0, 16 - ScrollBarWidth, 8},
-                        {m_replicas, makeTools(), {makeTree(), 2}, m_unsaved, {m_watches, 3}});
+    auto* column = ui::vbox(this, {16, 0, 16 - ScrollBarWidth, 8},
+                            {m_replicas, makeTools(), {makeTree(), 2}, m_unsaved, {m_watches, 3}});
     column->setSpacing(6);
     auto* strip = new BatchProgressBar(m_batch, this);
     column->addWidget(strip);
@@ -138,24 +139,24 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
     connectTree();
     connectDetails();
     connectNavigationActions();
-    connect(&clients, &ClientInfo::responseReceived, this, [this](const analysis::RequestOutcome& response) {
-        if (isGuiClient(response.client)) onResponse(response);
+    connect(&clients, &model::ClientInfo::responseReceived, this, [this](const analysis::RequestOutcome& response) {
+        if (model::isGuiClient(response.client)) onResponse(response);
     });
-    connect(&clients, &ClientInfo::watchesFired, this, &ZnodePanel::reportFiredWatches);
-    connect(&index, &TraceIndex::cursorChanged, this, [this, &sink] {
+    connect(&clients, &model::ClientInfo::watchesFired, this, &ZnodePanel::reportFiredWatches);
+    connect(&index, &model::TraceIndex::cursorChanged, this, [this, &sink] {
         const QString reason = sink.disabledReason(command::ClientRequest{});
         if (reason != m_readOnly) return setReadOnly(reason);
         followCursor();
     });
     setReadOnly(sink.disabledReason(command::ClientRequest{}));
     updateLayout();
-    onEvent(this, QEvent::Resize, [this] { updateLayout(); });
-    onEvent(this, QEvent::Show, [this] { refreshNow(); });
+    ui::onEvent(this, QEvent::Resize, [this] { updateLayout(); });
+    ui::onEvent(this, QEvent::Show, [this] { refreshNow(); });
 }
 
 QWidget* ZnodePanel::makeTree() {
-    m_splitter = named(new QSplitter(Qt::Vertical, this), u"znodeSplitter"_s);
-    addPanes(*m_splitter, {{m_tree, 1}, {makeDetails(), 1}});
+    m_splitter = ui::named(new QSplitter(Qt::Vertical, this), u"znodeSplitter"_s);
+    ui::addPanes(*m_splitter, {{m_tree, 1}, {makeDetails(), 1}});
     m_splitter->setHandleWidth(8);
     m_splitter->setSizes({1000, 2000});
     // The panel's scroll area would otherwise insist on the preferred height, and push the editor out of sight.
@@ -164,7 +165,7 @@ QWidget* ZnodePanel::makeTree() {
 }
 
 QTabWidget* ZnodePanel::makeDetails() {
-    m_details = named(new QTabWidget(this), u"znodeDetails"_s);
+    m_details = ui::named(new QTabWidget(this), u"znodeDetails"_s);
     m_details->setDocumentMode(true);
     // Scroll buttons are unnecessary, because the panel is never narrower than its tabs.
     m_details->setUsesScrollButtons(false);
@@ -172,7 +173,7 @@ QTabWidget* ZnodePanel::makeDetails() {
     m_details->addTab(m_stat, tr("St&at"));
 
     // The history scrolls if the panel is short, so that the tree keeps its space.
-    auto* area = new StableScrollArea;
+    auto* area = new ui::StableScrollArea;
     area->setMinimumHeight(MinDetailsLines * fontMetrics().height());
     area->setMinimumWidth(m_history->minimumSizeHint().width() + ScrollBarWidth);
     area->setWidget(m_history);
@@ -193,14 +194,14 @@ QHBoxLayout* ZnodePanel::makeTools() {
     auto* create = new QToolButton(this);
     create->setDefaultAction(m_actions->createAction());
     create->setFocusPolicy(Qt::TabFocus);
-    auto* search = makeToolButton(u"znodeSearch"_s, {},
-                                  tr("Search all znodes (Ctrl+Shift+F) or filter one znode's children (Ctrl+F)"), this);
-    search->setIcon(lineIcon(Icon::Search));
+    auto* search = ui::makeToolButton(
+        u"znodeSearch"_s, {}, tr("Search all znodes (Ctrl+Shift+F) or filter one znode's children (Ctrl+F)"), this);
+    search->setIcon(ui::lineIcon(ui::Icon::Search));
     search->setAccessibleName(tr("Search all znodes"));
     connect(search, &QToolButton::clicked, m_tree, &TreePage::openSearch);
-    auto* more = makeToolButton(u"znodeMore"_s, u"\u22ee"_s, tr("Znode actions"), this);
+    auto* more = ui::makeToolButton(u"znodeMore"_s, u"\u22ee"_s, tr("Znode actions"), this);
     more->setAccessibleName(more->toolTip());
-    openMenuOnPress(*more);
+    ui::openMenuOnPress(*more);
     auto* menu = new QMenu(more);
     menu->setToolTipsVisible(true);
     menu->addActions(m_actions->allActions());
@@ -210,7 +211,7 @@ QHBoxLayout* ZnodePanel::makeTools() {
     setTabOrder(search, create);
     setTabOrder(create, m_editButton);
     setTabOrder(m_editButton, more);
-    auto* line = hbox({{m_path, 1}, search, create, m_editButton, more});
+    auto* line = ui::hbox({{m_path, 1}, search, create, m_editButton, more});
     line->setSpacing(4);
     line->setContentsMargins(0, 0, ScrollBarWidth, 0);
     // A combo box uses typed keys to search its list, so the event filter handles the panel's own keys first.
@@ -220,12 +221,13 @@ QHBoxLayout* ZnodePanel::makeTools() {
 }
 
 void ZnodePanel::connectTree() {
-    connect(&m_index, &TraceIndex::updated, this, [this] { m_timer.startIfIdle(isVisible() ? 0 : HiddenRefreshMs); });
-    connect(&m_index, &TraceIndex::restarted, this, [this] {
+    connect(&m_index, &model::TraceIndex::updated, this,
+            [this] { m_timer.startIfIdle(isVisible() ? 0 : HiddenRefreshMs); });
+    connect(&m_index, &model::TraceIndex::restarted, this, [this] {
         m_shownSeq.reset();
         m_tree->repaintRows();
     });
-    connect(&m_state, &ViewState::selectionChanged, this,
+    connect(&m_state, &model::ViewState::selectionChanged, this,
             [this] { m_tree->selectIfVisible(m_state.selectedZnode().toStdString()); });
     connect(m_watches, &WatchView::znodeClicked, this, &ZnodePanel::revealZnode);
     connect(m_replicas, &ReplicaBar::selectionChanged, this, &ZnodePanel::refreshNow);
@@ -263,7 +265,7 @@ void ZnodePanel::connectDetails() {
         showDiffDialog(QString::fromStdString(m_tree->currentPath()), {title, bytes},
                        {tr("Current: version %1").arg(now->version), std::string(*now->data)}, this);
     });
-    connect(m_actions, &ZnodeActions::recipeRequested, &m_state, &ViewState::recipeRequested);
+    connect(m_actions, &ZnodeActions::recipeRequested, &m_state, &model::ViewState::recipeRequested);
     connect(m_actions, &ZnodeActions::aboutToCreate, this, [this](const std::string& path) {
         m_pendingPath = path;
         m_input.startMonitoring();
@@ -274,11 +276,11 @@ void ZnodePanel::connectDetails() {
     connect(m_editor, &ZnodeEditor::stateChanged, this, [this] { m_actions->setSaveEnabled(m_editor->canSave()); });
     connect(m_editor, &ZnodeEditor::saveRequested, this,
             [this](const std::string& path, const std::string& bytes, std::int32_t version) {
-                m_client.send(setRequest(path, bytes, version));
+                m_client.send(model::setRequest(path, bytes, version));
             });
     connect(m_editor, &ZnodeEditor::createRequested, this,
             [this](const std::string& path, const std::string& bytes, const std::string& acl) {
-                m_client.send(createRequest(path, bytes, CreateMode::Persistent, 0, acl));
+                m_client.send(model::createRequest(path, bytes, model::CreateMode::Persistent, 0, acl));
             });
     connect(m_stat, &StatView::sessionClicked, this, &ZnodePanel::showSessionRequested);
     connect(m_stat, &StatView::zxidClicked, this, [this](Zxid zxid, bool isChildChange) {
@@ -382,8 +384,8 @@ void ZnodePanel::updateLayout() {
     constexpr int MaxWatchesHeight = 270;
     const bool isEditing = m_editButton->isChecked();
     m_details->setVisible(isEditing);
-    m_watches->setVisible(!isEditing || height() >= scaled(MinHeightForBoth));
-    m_watches->setMaximumHeight(scaled(MaxWatchesHeight));
+    m_watches->setVisible(!isEditing || height() >= ui::scaled(MinHeightForBoth));
+    m_watches->setMaximumHeight(ui::scaled(MaxWatchesHeight));
 
     const bool wide = width() > fontMetrics().averageCharWidth() * WideInCharacters;
     m_splitter->setOrientation(wide ? Qt::Horizontal : Qt::Vertical);
@@ -393,7 +395,7 @@ void ZnodePanel::updateLayout() {
 // --- Display -------------------------------------------------------------------------------------------------------
 
 const tree::Tree& ZnodePanel::writableTree() const {
-    const ClusterState& live = m_index.liveState();
+    const model::ClusterState& live = m_index.liveState();
     return m_sink.isReplayingLiveCluster() && live.leader() ? live.node(live.leader()).tree : m_tree->source().tree();
 }
 
@@ -437,24 +439,24 @@ void ZnodePanel::refreshTrees() {
     m_shown = wanted ? wanted : replicaWithNewestCommit(m_index);
     if (wanted && !m_index.node(wanted).hasStarted) m_shown = {};
     if (!m_shown) {
-        m_tree->clear(wanted ? tr("Node %1 has not started.").arg(toQString(wanted))
+        m_tree->clear(wanted ? tr("Node %1 has not started.").arg(model::toQString(wanted))
                              : tr("No leader yet. Znodes will appear here once a leader is serving."));
         return;
     }
 
-    const NodeState& replica = m_index.node(m_shown);
+    const model::NodeState& replica = m_index.node(m_shown);
     const bool isAvailable = wanted && replica.isAlive;
     const tree::Tree here =
-        isAvailable ? effectiveTreeOf(m_index, replica) : m_index.treeAfter(replica.lastCommittedTxn);
+        isAvailable ? model::effectiveTreeOf(m_index, replica) : m_index.treeAfter(replica.lastCommittedTxn);
     const NodeId other = m_replicas->comparedReplica();
-    const auto there = other ? std::optional(effectiveTreeOf(m_index, m_index.node(other))) : std::nullopt;
+    const auto there = other ? std::optional(model::effectiveTreeOf(m_index, m_index.node(other))) : std::nullopt;
     for (const std::string& path : m_editor->unsavedPaths())
         if (const tree::Znode* znode = here.find(path)) m_editor->recordAcl(path, znode->acl);
     const std::string edited = m_editor->isDirtyOrFocused() ? m_editor->path() : std::string();
     // Clear the selection. Otherwise, the tree would select the deleted znode's parent and replace the text that the
     // user is editing.
     if (!edited.empty() && !here.find(edited) && !(there && there->find(edited))) m_tree->clearSelection();
-    m_tree->source().setReplicaNames(toQString(m_shown), toQString(other));
+    m_tree->source().setReplicaNames(model::toQString(m_shown), model::toQString(other));
     const bool isFirst = m_tree->model().rowCount() == 0;
     m_tree->setTrees(here, there);
     if (isFirst) m_tree->selectIfVisible(edited.empty() ? "/" : edited);
@@ -466,19 +468,19 @@ void ZnodePanel::showPosition() {
     const NodeId wanted = m_replicas->selectedReplica();
     QString position;
     if (!wanted) {
-        position = tr("No leader. Showing the last state of node %1.").arg(toQString(m_shown));
+        position = tr("No leader. Showing the last state of node %1.").arg(model::toQString(m_shown));
     } else if (!m_index.node(wanted).isAlive) {
-        position = tr("Node %1 has crashed. Showing its last state.").arg(toQString(m_shown));
+        position = tr("Node %1 has crashed. Showing its last state.").arg(model::toQString(m_shown));
     } else {
         const Zxid at = m_tree->source().tree().lastZxid();
         const bool isInferred = m_index.settings().coverage.state == trace::Evidence::Inferred;
         const QString format = isInferred ? tr("Inferred at %1.") : tr("As of %1.");
-        position =
-            at == Zxid{} ? tr("No writes yet.") : format.arg(txnIdPhrase(at, presenterOf(m_index).txnNotation()));
+        position = at == Zxid{} ? tr("No writes yet.")
+                                : format.arg(model::txnIdPhrase(at, model::presenterOf(m_index).txnNotation()));
     }
     // In history, the control bar has the read-only notice. Here it would push the tree down.
     const QString notice = m_index.isLive() ? m_readOnly : QString();
-    if (!notice.isEmpty()) position = tr("%1 %2").arg(position, asSentence(notice));
+    if (!notice.isEmpty()) position = tr("%1 %2").arg(position, model::asSentence(notice));
     // If no tree is shown, the tree's placeholder already explains why, so show only the read-only notice.
     m_position->setText(m_shown ? position : notice);
     showDifferences();
@@ -526,12 +528,13 @@ void ZnodePanel::activateZnode() {
     if (!other || kind == DifferenceKind::None) return openDetails(DataTab);
 
     const auto side = [&](NodeId node, const tree::Znode* znode) -> TitledZnodeData {
-        if (!znode) return {tr("Node %1: znode does not exist").arg(toQString(node)), {}};
+        if (!znode) return {tr("Node %1: znode does not exist").arg(model::toQString(node)), {}};
         const bool isOfData = kind != DifferenceKind::Acl && kind != DifferenceKind::Stat;
-        return {tr("Node %1: version %2").arg(toQString(node)).arg(znode->version),
-                isOfData ? std::string(*znode->data) : metadataText(*znode, presenterOf(m_index).txnNotation())};
+        return {tr("Node %1: version %2").arg(model::toQString(node)).arg(znode->version),
+                isOfData ? std::string(*znode->data) : metadataText(*znode, model::presenterOf(m_index).txnNotation())};
     };
-    showDiffDialog(QString::fromStdString(path), side(other, effectiveTreeOf(m_index, m_index.node(other)).find(path)),
+    showDiffDialog(QString::fromStdString(path),
+                   side(other, model::effectiveTreeOf(m_index, m_index.node(other)).find(path)),
                    side(m_shown, m_tree->source().tree().find(path)), this);
 }
 
@@ -577,7 +580,7 @@ void ZnodePanel::showDetails() {
     const std::string path = m_tree->currentPath();
     if (m_details->currentIndex() == StatTab) {
         const tree::Znode* znode = path.empty() ? nullptr : m_tree->source().find(path);
-        m_stat->setZnode(path, znode, znode ? clientName(znode->owner, m_clients.requests) : QString());
+        m_stat->setZnode(path, znode, znode ? model::clientName(znode->owner, m_clients.requests) : QString());
     }
     if (m_details->currentIndex() == HistoryTab)
         m_history->refresh(path, m_shown ? m_index.node(m_shown).lastAppliedTxn : trace::TxnRef{});
@@ -594,7 +597,7 @@ void ZnodePanel::handleCommandResult(const QString& command, bool ok, const QStr
     if (ok) return;  // The outcome of an accepted command arrives later through the trace.
     const auto parsed = command::parse(command.toStdString());
     const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
-    if (!request || !isGuiClient(request->client)) return;
+    if (!request || !model::isGuiClient(request->client)) return;
     m_batch.handleRejection(*request, text);
     m_editor->handleResponse(request->path, request->data, text);
     m_actions->pendingDialogs().handleResponse(*request, text);
@@ -607,7 +610,7 @@ void ZnodePanel::onResponse(const analysis::RequestOutcome& response) {
     m_batch.handleResponse(response);
 
     QString reason;
-    if (refused) reason = rejectionReason(response.request, response.error);
+    if (refused) reason = model::rejectionReason(response.request, response.error);
     if (!response.isOutcomeKnown) reason = tr("the connection was lost");
     if (refused && response.error == tree::ErrorCode::NoAuth)
         reason = tr("%1 (right-click the znode and select ACL to sign in)").arg(reason);
@@ -627,7 +630,7 @@ void ZnodePanel::onResponse(const analysis::RequestOutcome& response) {
         const QString format = refused ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.");
         return emit statusMessage(format.arg(QString::fromStdString(path), reason));
     }
-    const QString what = GuiClient::requestPreviewText(response.request).left(120).section(u": "_s, 1);
+    const QString what = model::GuiClient::requestPreviewText(response.request).left(120).section(u": "_s, 1);
     emit statusMessage(refused ? tr("%1 failed: %2").arg(what, reason)
                                : tr("The outcome of %1 is unknown: %2").arg(what, reason));
 }
@@ -638,13 +641,13 @@ void ZnodePanel::reportFiredWatches(std::size_t firstNew) {
     if (!m_client.hasSentRequest()) return;
     const std::vector<analysis::WatchEvent>& fired = m_clients.sessions.watchEvents();
     for (std::size_t i = firstNew; i < fired.size(); ++i) {
-        if (!isGuiClient(m_clients.requests.builtInClientNameOf(fired[i].session))) continue;
-        emit statusMessage(
-            tr("Watch fired: %1 on %2.")
-                .arg(toQString(tree::toString(fired[i].type)), toQString(m_index.tables().text(fired[i].path))));
+        if (!model::isGuiClient(m_clients.requests.builtInClientNameOf(fired[i].session))) continue;
+        emit statusMessage(tr("Watch fired: %1 on %2.")
+                               .arg(model::toQString(tree::toString(fired[i].type)),
+                                    model::toQString(m_index.tables().text(fired[i].path))));
     }
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_znode_panel.cpp"

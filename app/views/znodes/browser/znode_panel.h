@@ -21,7 +21,7 @@ class QSplitter;
 class QTabWidget;
 class QToolButton;
 
-namespace qs::app {
+namespace qs::views {
 
 class HistoryView;
 class PathBar;
@@ -36,8 +36,8 @@ class ZnodeEditor;
 class ZnodePanel : public QWidget {
     Q_OBJECT
 public:
-    ZnodePanel(const TraceIndex& index, ViewState& state, const ClientInfo& clients, CommandSink& sink,
-               QWidget* parent = nullptr);
+    ZnodePanel(const model::TraceIndex& index, model::ViewState& state, const model::ClientInfo& clients,
+               model::CommandSink& sink, QWidget* parent = nullptr);
 
     /// Returns the action that creates a znode.
     QAction* createAction() const;
@@ -100,12 +100,12 @@ private:
     void onResponse(const analysis::RequestOutcome& response);
     void reportFiredWatches(std::size_t firstNew);
 
-    const TraceIndex& m_index;
-    ViewState& m_state;
-    const ClientInfo& m_clients;
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
+    const model::ClientInfo& m_clients;
     QString m_readOnly;
-    const CommandSink& m_sink;
-    GuiClient m_client;
+    const model::CommandSink& m_sink;
+    model::GuiClient m_client;
     WriteBatch m_batch;
     ZnodeAnnotations m_annotations{m_index, m_clients};
     FiredWatchModel m_firedWatches{m_index, m_clients};
@@ -122,7 +122,7 @@ private:
     ZnodeActions* m_actions;
     WatchView* m_watches;
     QToolButton* m_editButton;  ///< Checked while the details are open.
-    SingleShotTimer m_timer{this, &ZnodePanel::refreshIfStale};
+    ui::SingleShotTimer m_timer{this, &ZnodePanel::refreshIfStale};
     /// The last record that the panel reflects, or nullopt if the panel must refresh regardless.
     std::optional<std::uint64_t> m_shownSeq;
     bool m_wasLive = true;
@@ -131,4 +131,4 @@ private:
     InputMonitor m_input{*this};  ///< Monitors input since m_pendingPath was set.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -5,7 +5,7 @@
 #include <QList>
 #include <QStyledItemDelegate>
 
-namespace qs::app {
+namespace qs::views {
 
 struct ZnodeBadge {
     enum class Kind { Difference, Lifetime, Watch };
@@ -39,4 +39,4 @@ protected:
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

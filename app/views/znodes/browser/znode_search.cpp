@@ -6,7 +6,7 @@
 #include "app/common/plain_text.h"
 #include "app/views/znodes/editor/data_format.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -22,7 +22,7 @@ bool containsIgnoringCase(std::string_view bytes, const std::string& lowerNeedle
 }  // namespace
 
 ZnodeSearch::ZnodeSearch(ZnodeSource& source, QObject* parent)
-    : TableModel({tr("Path"), tr("Data")}, parent), m_source(source) {}
+    : ui::TableModel({tr("Path"), tr("Data")}, parent), m_source(source) {}
 
 void ZnodeSearch::start(const std::string& root, const QString& text, bool inData) {
     clear();
@@ -34,9 +34,9 @@ void ZnodeSearch::start(const std::string& root, const QString& text, bool inDat
     m_inData = inData;
     m_state = State::Running;
     m_walk = m_source.startWalk(root, inData, this);
-    connect(m_walk, &ZnodeWalk::znodeVisited, this, &ZnodeSearch::visit);
-    connect(m_walk, &ZnodeWalk::progressChanged, this, &ZnodeSearch::report);
-    connect(m_walk, &ZnodeWalk::finished, this, [this](const QString& problem) {
+    connect(m_walk, &model::ZnodeWalk::znodeVisited, this, &ZnodeSearch::visit);
+    connect(m_walk, &model::ZnodeWalk::progressChanged, this, &ZnodeSearch::report);
+    connect(m_walk, &model::ZnodeWalk::finished, this, [this](const QString& problem) {
         m_problem = problem;
         finish(problem.isEmpty() ? State::Done : State::Stopped);
     });
@@ -130,6 +130,6 @@ QVariant ZnodeSearch::data(const QModelIndex& index, int role) const {
     return index.column() == Path ? hit.path : hit.preview;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_znode_search.cpp"

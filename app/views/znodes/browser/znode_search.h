@@ -9,9 +9,9 @@
 #include "app/ui/widgets/table_model.h"
 #include "app/views/znodes/browser/znode_source.h"
 
-namespace qs::app {
+namespace qs::views {
 
-class ZnodeSearch : public TableModel {
+class ZnodeSearch : public ui::TableModel {
     Q_OBJECT
 public:
     enum Column { Path, Content };
@@ -64,7 +64,7 @@ private:
     void stopWalk();
 
     ZnodeSource& m_source;
-    ZnodeWalk* m_walk = nullptr;  ///< Null unless a search is running.
+    model::ZnodeWalk* m_walk = nullptr;  ///< Null unless a search is running.
     std::vector<Word> m_words;
     bool m_inData = false;
     State m_state = State::None;
@@ -75,4 +75,4 @@ private:
     QString m_problem;  ///< The error that ended the walk, if any.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

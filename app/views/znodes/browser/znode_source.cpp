@@ -2,7 +2,7 @@
 
 #include "app/common/plain_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 std::string_view znodeName(std::string_view path) {
     return path == "/" ? path : tree::baseName(path);
@@ -14,6 +14,6 @@ QString pathToolTip(const std::string& path) {
     return QString::fromStdString(path) + (decoded == name ? QString() : u'\n' + decoded);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_znode_source.cpp"

@@ -11,7 +11,7 @@
 #include "app/model/znodes/znode_walk.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class ZnodeSource : public QObject {
     Q_OBJECT
@@ -43,7 +43,7 @@ public:
     /// fetched first, in which case childrenFetched() or fetchFailed() follows.
     virtual std::optional<Page> children(const std::string& path, const std::string& from) = 0;
     /// Starts a walk of the subtree at `root`. The walk may omit znode data unless `withData` is true.
-    virtual ZnodeWalk* startWalk(const std::string& root, bool withData, QObject* parent) = 0;
+    virtual model::ZnodeWalk* startWalk(const std::string& root, bool withData, QObject* parent) = 0;
 
     /// Returns the column titles. The number of columns is constant.
     virtual QStringList columnTitles() const = 0;
@@ -66,4 +66,4 @@ std::string_view znodeName(std::string_view path);
 /// Returns the path, followed by the decoded name on a second line if the name is percent-encoded.
 QString pathToolTip(const std::string& path);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -7,7 +7,7 @@
 #include "app/common/async.h"
 #include "app/model/znodes/subtree.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -30,7 +30,7 @@ struct ZnodeTreeModel::Item {
     std::string name;
     Zxid mzxid;
 
-    std::string path() const { return parent && parent->parent ? childPath(parent->path(), name) : name; }
+    std::string path() const { return parent && parent->parent ? model::childPath(parent->path(), name) : name; }
     /// Returns the row of the child with this name, or the row at which it would be inserted.
     std::size_t rowOf(std::string_view childName) const {
         const auto nameOf = [](const std::unique_ptr<Item>& item) { return std::string_view(item->name); };
@@ -387,6 +387,6 @@ QVariant ZnodeTreeModel::headerData(int section, Qt::Orientation orientation, in
     return m_source.columnTitles().value(section);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_znode_tree_model.cpp"

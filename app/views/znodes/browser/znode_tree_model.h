@@ -12,7 +12,7 @@
 #include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/znodes/browser/znode_source.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class ZnodeTreeModel : public QAbstractItemModel {
     Q_OBJECT
@@ -102,7 +102,7 @@ private:
     bool m_needsLayout = false;
     /// The page-by-page loads in progress, keyed by the path of the parent znode.
     std::map<std::string, Pass> m_passes;
-    SingleShotTimer m_nextPage{this, &ZnodeTreeModel::continuePasses};
+    ui::SingleShotTimer m_nextPage{this, &ZnodeTreeModel::continuePasses};
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -12,7 +12,7 @@
 #include "app/views/znodes/editor/read_only_format.h"
 #include "app/views/znodes/editor/text_diff.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -102,12 +102,12 @@ bool isXml(const std::string& bytes) {
 }  // namespace
 
 bool isEditableText(const std::string& bytes) {
-    if (isPlainText(bytes)) return true;
+    if (model::isPlainText(bytes)) return true;
     std::ptrdiff_t pairs = 0;
     for (std::size_t at = bytes.find("\r\n"); at != std::string::npos; at = bytes.find("\r\n", at + 2))
         ++pairs;
     return pairs > 0 && pairs == std::count(bytes.begin(), bytes.end(), '\r') &&
-           isPlainText(withoutCarriageReturns(bytes));
+           model::isPlainText(withoutCarriageReturns(bytes));
 }
 
 std::optional<std::string> editableContent(const std::string& bytes, const QByteArray& encoding) {
@@ -119,7 +119,7 @@ QString dataPreviewText(const tree::Data& data) {
     constexpr std::size_t SampleBytes = 4096;
     std::string head(utf8Prefix(*data, SampleBytes));
     if (head.size() < data.size() && head.ends_with('\r')) head.pop_back();
-    return contentPreview(isEditableText(head) ? tree::Data(withoutCarriageReturns(head)) : data);
+    return model::contentPreview(isEditableText(head) ? tree::Data(withoutCarriageReturns(head)) : data);
 }
 
 bool isSingleLine(const std::string& bytes) {
@@ -140,7 +140,7 @@ DataFormat detectFormat(const std::string& bytes) {
 }
 
 QString toDisplayText(const std::string& bytes, const DataDisplayOptions& view) {
-    if (view.format == DataFormat::Hex) return toHexText(bytes);
+    if (view.format == DataFormat::Hex) return model::toHexText(bytes);
     if (!view.encoding.isEmpty())
         return toDisplayText(decodeText(bytes, view.encoding).value(), {view.format, view.isPrettyPrinted});
     return QString::fromStdString(view.isPrettyPrinted ? formattedJson(bytes) : withoutCarriageReturns(bytes));
@@ -148,7 +148,7 @@ QString toDisplayText(const std::string& bytes, const DataDisplayOptions& view) 
 
 std::optional<std::string> fromDisplayText(const QString& text, const DataDisplayOptions& view,
                                            const std::string& before) {
-    if (view.format == DataFormat::Hex) return fromHexText(text);
+    if (view.format == DataFormat::Hex) return model::fromHexText(text);
     if (!view.encoding.isEmpty()) {
         const std::optional<std::string> old = decodeText(before, view.encoding);
         const auto content = fromDisplayText(text, {view.format, view.isPrettyPrinted}, old.value_or(std::string()));
@@ -169,7 +169,7 @@ std::optional<SyntaxError> findSyntaxError(const QString& text, DataFormat forma
         case DataFormat::Xml:
             return xmlSyntaxError(text);
         case DataFormat::Hex: {
-            if (fromHexText(text)) return std::nullopt;
+            if (model::fromHexText(text)) return std::nullopt;
             const auto bad = std::find_if(text.begin(), text.end(), [](QChar c) {
                 return !c.isSpace() && !(c.unicode() < 128 && std::isxdigit(static_cast<unsigned char>(c.toLatin1())));
             });
@@ -212,4 +212,4 @@ QString formattedXml(const QString& text) {
     return reader.hasError() ? text : out.trimmed();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -9,7 +9,7 @@
 #include "app/views/znodes/editor/text_encoding.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::views {
 
 enum class DataFormat { Text, Json, Xml, Hex };
 
@@ -65,4 +65,4 @@ std::optional<SyntaxError> findEncodingError(const QString& text, const QByteArr
 /// formatting would make it many times larger.
 QString formattedXml(const QString& text);
 
-}  // namespace qs::app
+}  // namespace qs::views

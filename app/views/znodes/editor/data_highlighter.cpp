@@ -2,7 +2,7 @@
 
 #include "app/ui/style/theme.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -23,12 +23,12 @@ qsizetype wordEnd(const QString& text, qsizetype start) {
 
 }  // namespace
 
-DataHighlighter::DataHighlighter(LongLineEdit& editor) : QSyntaxHighlighter(editor.document()), m_editor(editor) {
+DataHighlighter::DataHighlighter(ui::LongLineEdit& editor) : QSyntaxHighlighter(editor.document()), m_editor(editor) {
     setDataFormat(DataFormat::Text);
 }
 
 void DataHighlighter::setDataFormat(DataFormat format) {
-    const Theme theme = themeOf(m_editor.palette());
+    const Theme theme = ui::themeOf(m_editor.palette());
     if (format == DataFormat::Hex || document()->characterCount() > MaxHighlightedLength) format = DataFormat::Text;
     if (format == m_format && theme.accent == m_nameColor) return;
     m_format = format;
@@ -46,7 +46,7 @@ void DataHighlighter::highlightBlock(const QString& text) {
     int state = previousBlockState();
     for (qsizetype at = 0; at < text.size();)
         at = m_format == DataFormat::Json ? scanJson(text, at, state) : scanXml(text, at, state);
-    const bool isLineEnd = !text.endsWith(LongLineEdit::ContinuationMark);
+    const bool isLineEnd = !text.endsWith(ui::LongLineEdit::ContinuationMark);
     setCurrentBlockState(state == InString && isLineEnd ? Outside : state);
 }
 
@@ -91,6 +91,6 @@ qsizetype DataHighlighter::scanXml(const QString& text, qsizetype start, int& st
     return color(start, end < 0 ? text.size() : end + closing.size(), isComment ? m_commentColor : m_stringColor);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_data_highlighter.cpp"

@@ -6,13 +6,13 @@
 #include "app/ui/widgets/long_line_edit.h"
 #include "app/views/znodes/editor/data_format.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class DataHighlighter : public QSyntaxHighlighter {
     Q_OBJECT
 public:
     /// The highlighter belongs to the editor's document.
-    explicit DataHighlighter(LongLineEdit& editor);
+    explicit DataHighlighter(ui::LongLineEdit& editor);
 
     /// Text and Hex have no colors. Also picks up a change of the editor's palette.
     void setDataFormat(DataFormat format);
@@ -26,7 +26,7 @@ private:
     qsizetype scanXml(const QString& text, qsizetype start, int& state);
     qsizetype color(qsizetype start, qsizetype end, const QColor& foreground);
 
-    LongLineEdit& m_editor;
+    ui::LongLineEdit& m_editor;
     DataFormat m_format = DataFormat::Text;
     QColor m_nameColor;
     QColor m_stringColor;
@@ -34,4 +34,4 @@ private:
     QColor m_commentColor;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -19,7 +19,7 @@
 #include "app/views/znodes/editor/text_find.h"
 #include "engine/zookeeper/codec/frame.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -42,14 +42,14 @@ QString encodingName(const QByteArray& encoding) {
 
 DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
     : QWidget(parent),
-      m_formatBox(named(new QComboBox(this), u"znodeFormat"_s)),
-      m_encoding(makeToolButton(u"znodeEncoding"_s, {}, tr("Text encoding, remembered for each znode"), this)),
-      m_pretty(makeToolButton(u"znodePretty"_s, tr("Pretty"),
-                              tr("Show one value or element per line. Unedited parts are saved unchanged."), this)),
+      m_formatBox(ui::named(new QComboBox(this), u"znodeFormat"_s)),
+      m_encoding(ui::makeToolButton(u"znodeEncoding"_s, {}, tr("Text encoding, remembered for each znode"), this)),
+      m_pretty(ui::makeToolButton(u"znodePretty"_s, tr("Pretty"),
+                                  tr("Show one value or element per line. Unedited parts are saved unchanged."), this)),
       m_stack(new QStackedWidget(this)),
-      m_text(named(new ZnodeDataEdit(m_stack), u"znodeData"_s)),
-      m_prettyText(named(new LongLineEdit(m_stack), u"znodePrettyData"_s)),
-      m_problem(named(wrappingLabel(this), u"znodeProblem"_s)),
+      m_text(ui::named(new ZnodeDataEdit(m_stack), u"znodeData"_s)),
+      m_prettyText(ui::named(new ui::LongLineEdit(m_stack), u"znodePrettyData"_s)),
+      m_problem(ui::named(ui::wrappingLabel(this), u"znodeProblem"_s)),
       m_textColors(new DataHighlighter(*m_text)),
       m_prettyTextColors(new DataHighlighter(*m_prettyText)) {
     m_formatBox->setAccessibleName(tr("Data format"));
@@ -61,7 +61,7 @@ DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
     // In a narrow panel, the format selector gives up space to the buttons.
     m_formatBox->setMinimumWidth(MinFormatChars * fontMetrics().averageCharWidth());
     m_pretty->setCheckable(true);
-    for (LongLineEdit* edit : std::initializer_list<LongLineEdit*>{m_text, m_prettyText}) {
+    for (ui::LongLineEdit* edit : std::initializer_list<ui::LongLineEdit*>{m_text, m_prettyText}) {
         edit->setTabChangesFocus(true);
         edit->installEventFilter(this);
         edit->setMinimumHeight(MinLines * fontMetrics().height());
@@ -75,8 +75,8 @@ DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
 
     m_stack->addWidget(m_text);
     m_stack->addWidget(m_prettyText);
-    vbox(this, NoMargins,
-         {hbox({m_formatBox, m_encoding, m_pretty, Spacer{1}, button}), notice, {m_stack, 1}, m_problem});
+    ui::vbox(this, ui::NoMargins,
+             {ui::hbox({m_formatBox, m_encoding, m_pretty, ui::Spacer{1}, button}), notice, {m_stack, 1}, m_problem});
     setTabOrder(m_pretty, button);
     for (QWidget* previous = button; QPushButton * next : notice->findChildren<QPushButton*>())
         setTabOrder(std::exchange(previous, next), next);
@@ -253,7 +253,7 @@ void DataPane::showPretty() {
     m_prettyTextColors->setDataFormat(pretty && !m_previewed ? DataFormat::Xml : DataFormat::Text);
     // A hex dump must not wrap, because wrapping would misalign its columns.
     const bool isTable = m_readOnlyFormat == ReadOnlyFormat::HexDump;
-    m_prettyText->setLineWrapMode(isTable ? LongLineEdit::NoWrap : LongLineEdit::WidgetWidth);
+    m_prettyText->setLineWrapMode(isTable ? ui::LongLineEdit::NoWrap : ui::LongLineEdit::WidgetWidth);
     m_stack->setCurrentWidget(pretty || m_readOnlyFormat || m_previewed ? m_prettyText : m_text);
 }
 
@@ -295,8 +295,8 @@ void DataPane::goToProblem() {
     m_text->setFocus();
 }
 
-LongLineEdit& DataPane::currentEditor() const {
-    return *static_cast<LongLineEdit*>(m_stack->currentWidget());
+ui::LongLineEdit& DataPane::currentEditor() const {
+    return *static_cast<ui::LongLineEdit*>(m_stack->currentWidget());
 }
 
 void DataPane::openFind() {
@@ -340,6 +340,6 @@ bool DataPane::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_data_pane.cpp"

@@ -15,7 +15,7 @@ class QLabel;
 class QStackedWidget;
 class QToolButton;
 
-namespace qs::app {
+namespace qs::views {
 
 class DataHighlighter;
 class FindBar;
@@ -85,7 +85,7 @@ private:
     void showProblem();
     void showPretty();
     void goToProblem();
-    LongLineEdit& currentEditor() const;
+    ui::LongLineEdit& currentEditor() const;
     void openFind();
     void findFrom(int position);
 
@@ -105,10 +105,10 @@ private:
     FindBar* m_find = nullptr;  ///< Created on first use.
     QStackedWidget* m_stack;
     ZnodeDataEdit* m_text;
-    LongLineEdit* m_prettyText;  ///< Shows previews, pretty-printed XML and read-only formats.
+    ui::LongLineEdit* m_prettyText;  ///< Shows previews, pretty-printed XML and read-only formats.
     QLabel* m_problem;
     DataHighlighter* m_textColors;
     DataHighlighter* m_prettyTextColors;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -15,7 +15,7 @@
 #include "app/ui/widgets/long_line_edit.h"
 #include "app/views/znodes/editor/data_format.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -34,7 +34,7 @@ QTextCharFormat markFormat(const QPalette& palette, bool isStrong) {
 }
 
 /// Moves the cursor to the 0-based `line` and `column` and centers it in the pane.
-void centerOn(LongLineEdit& edit, int line, int column) {
+void centerOn(ui::LongLineEdit& edit, int line, int column) {
     QScrollBar* across = edit.horizontalScrollBar();
     edit.moveCursorTo(line + 1, column + 1);
     edit.centerCursor();
@@ -52,8 +52,8 @@ DataDisplayOptions commonDisplayOptions(const std::string& a, const std::string&
 
 DiffView::DiffView(const TitledZnodeData& before, const TitledZnodeData& now, QWidget* parent)
     : QWidget(parent),
-      m_isLong(std::max(before.bytes.size(), now.bytes.size()) > LongLineEdit::LargeTextMinLength),
-      m_count(named(new Label(this), u"differenceCount"_s)),
+      m_isLong(std::max(before.bytes.size(), now.bytes.size()) > ui::LongLineEdit::LargeTextMinLength),
+      m_count(ui::named(new ui::Label(this), u"differenceCount"_s)),
       m_splitter(new QSplitter(this)) {
     m_splitter->setChildrenCollapsible(false);
     addNavigationAction(tr("\u25b2 Previous"), u"previousDifference"_s, {Qt::SHIFT | Qt::Key_F8, Qt::ALT | Qt::Key_Up},
@@ -68,7 +68,7 @@ DiffView::DiffView(const TitledZnodeData& before, const TitledZnodeData& now, QW
         if (action == actions().last()) button->setFocus();
     }
     row->addWidget(m_count, 1);
-    vbox(this, NoMargins, {{m_splitter, 1}, row});
+    ui::vbox(this, ui::NoMargins, {{m_splitter, 1}, row});
     connect(&m_next, &QTimer::timeout, this, &DiffView::step);
 
     addPane(before.title, u"comparedBefore"_s);
@@ -93,21 +93,21 @@ void DiffView::addNavigationAction(const QString& text, const QString& name, con
 
 void DiffView::addPane(const QString& title, const QString& name) {
     auto* box = new QWidget(m_splitter);
-    auto* label = wrappingLabel(title, box);
-    auto* edit = named(new LongLineEdit(box), name);
+    auto* label = ui::wrappingLabel(title, box);
+    auto* edit = ui::named(new ui::LongLineEdit(box), name);
     edit->setAccessibleName(title);
     edit->setReadOnly(true);
     edit->setTabChangesFocus(true);
     edit->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     // Disable wrapping only for short text. For long unwrapped lines, Qt would have to lay out and paint a whole chunk
     // for each visible row.
-    if (!m_isLong) edit->setLineWrapMode(LongLineEdit::NoWrap);
+    if (!m_isLong) edit->setLineWrapMode(ui::LongLineEdit::NoWrap);
     label->setBuddy(edit);
-    vbox(box, NoMargins, {label, {edit, 1}});
+    ui::vbox(box, ui::NoMargins, {label, {edit, 1}});
     const auto updateVisibleMarks = [this, i = m_panes.size()] {
         if (visibleSpanOf(*m_panes[i].edit) != m_panes[i].visibleSpan) showMarks(m_panes[i]);
     };
-    connect(edit, &LongLineEdit::updateRequest, edit, updateVisibleMarks, Qt::QueuedConnection);
+    connect(edit, &ui::LongLineEdit::updateRequest, edit, updateVisibleMarks, Qt::QueuedConnection);
     connect(edit->verticalScrollBar(), &QScrollBar::rangeChanged, edit, updateVisibleMarks, Qt::QueuedConnection);
     m_panes.push_back({edit});
 }
@@ -156,7 +156,7 @@ void DiffView::findMarks(std::size_t pane) {
     showMarks(own);
 }
 
-DiffView::Span DiffView::visibleSpanOf(const LongLineEdit& edit) {
+DiffView::Span DiffView::visibleSpanOf(const ui::LongLineEdit& edit) {
     const QTextBlock last = edit.cursorForPosition(edit.viewport()->rect().bottomLeft()).block();
     return {edit.cursorForPosition({}).block().position(), last.position() + last.length()};
 }
@@ -216,9 +216,9 @@ void showDiffDialog(const QString& path, const TitledZnodeData& before, const Ti
     auto* panes = new DiffView(before, now, dialog);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-    vbox(dialog, {{panes, 1}, buttons});
+    ui::vbox(dialog, {{panes, 1}, buttons});
     dialog->resize(760, 480);
     dialog->open();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

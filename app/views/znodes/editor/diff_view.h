@@ -15,9 +15,11 @@
 class QLabel;
 class QSplitter;
 
-namespace qs::app {
-
+namespace qs::ui {
 class LongLineEdit;
+}
+
+namespace qs::views {
 
 /// A version of a znode's data, with a title that identifies it.
 struct TitledZnodeData {
@@ -45,7 +47,7 @@ private:
         std::size_t difference = 0;  ///< Index of the difference that contains this highlighted range.
     };
     struct Pane {
-        LongLineEdit* edit = nullptr;
+        ui::LongLineEdit* edit = nullptr;
         QString text = {};
         TextLines lines = {};          ///< The lines of `text`.
         std::vector<Mark> marks = {};  ///< The pane's highlighted ranges, sorted by position.
@@ -61,7 +63,7 @@ private:
     void load(std::size_t pane, const QString& text);
     void findDifferences();
     void findMarks(std::size_t pane);
-    static Span visibleSpanOf(const LongLineEdit& edit);
+    static Span visibleSpanOf(const ui::LongLineEdit& edit);
     void showMarks(Pane& pane) const;
     /// Shows the difference at `offset` from the current one, wrapping around.
     void stepDifference(int offset);
@@ -81,4 +83,4 @@ private:
 /// Opens a dialog that shows earlier data next to the znode's current data.
 void showDiffDialog(const QString& path, const TitledZnodeData& before, const TitledZnodeData& now, QWidget* parent);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -6,7 +6,7 @@
 
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::views {
 
 void askToDiscard(QWidget& dialog, const QString& question, const QString& details,
                   const std::function<void()>& discard) {
@@ -20,7 +20,7 @@ void askToDiscard(QWidget& dialog, const QString& question, const QString& detai
     QObject::connect(box, &QDialog::finished, &dialog, [discard](int button) {
         if (button == QMessageBox::Discard) discard();
     });
-    openConfirmation(box);
+    ui::openConfirmation(box);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -4,10 +4,10 @@
 #include <QWidget>
 #include <functional>
 
-namespace qs::app {
+namespace qs::views {
 
 /// Returns immediately. Calls `discard` if the user confirms, unless `dialog` is deleted first.
 void askToDiscard(QWidget& dialog, const QString& question, const QString& details,
                   const std::function<void()>& discard);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -5,13 +5,14 @@
 
 #include "app/ui/widgets/builders.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-EditorNotice::EditorNotice(QWidget* parent) : QWidget(parent), m_label(named(wrappingLabel(this), u"znodeNotice"_s)) {
+EditorNotice::EditorNotice(QWidget* parent)
+    : QWidget(parent), m_label(ui::named(ui::wrappingLabel(this), u"znodeNotice"_s)) {
     const auto addButton = [&](const QString& text, const QString& name, auto onClick) {
-        auto* button = named(new QPushButton(text, this), name);
+        auto* button = ui::named(new QPushButton(text, this), name);
         connect(button, &QPushButton::clicked, this, onClick);
         return button;
     };
@@ -25,7 +26,8 @@ EditorNotice::EditorNotice(QWidget* parent) : QWidget(parent), m_label(named(wra
     m_create->setToolTip(tr("Recreate the znode with this text and its previous ACL"));
     m_discard = addButton(tr("Discard..."), u"znodeDiscard"_s,
                           [this] { emit discardRequested(tr("The znode will not be changed.")); });
-    vbox(this, NoMargins, {m_label, hbox({m_compare, m_overwrite, m_theirs, m_create, m_discard, Spacer{1}})});
+    ui::vbox(this, ui::NoMargins,
+             {m_label, ui::hbox({m_compare, m_overwrite, m_theirs, m_create, m_discard, ui::Spacer{1}})});
 }
 
 void EditorNotice::showMessage(const QString& text, OfferedAction offer, Kind kind) {
@@ -63,6 +65,6 @@ QString EditorNotice::text() const {
     return m_label->text();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_editor_notice.cpp"

@@ -7,7 +7,7 @@
 class QLabel;
 class QPushButton;
 
-namespace qs::app {
+namespace qs::views {
 
 class EditorNotice : public QWidget {
     Q_OBJECT
@@ -51,4 +51,4 @@ private:
     QString m_delayReason;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

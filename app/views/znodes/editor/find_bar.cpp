@@ -10,7 +10,7 @@
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/second_click.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -34,12 +34,12 @@ using namespace Qt::StringLiterals;
 
 FindBar::FindBar(QWidget* parent)
     : QWidget(parent),
-      m_scopeLabel(wrappingLabel(this)),
-      m_edit(named(new QLineEdit(this), u"znodeFind"_s)),
-      m_data(named(new QCheckBox(tr("&Include data"), this), u"znodeFindData"_s)),
-      m_state(muted(named(new Label(this), u"znodeFindState"_s))),
-      m_start(makeToolButton(u"znodeFindStart"_s, tr("Search"), {}, this)),
-      m_stop(named(new QToolButton(this), u"znodeFindStop"_s)) {
+      m_scopeLabel(ui::wrappingLabel(this)),
+      m_edit(ui::named(new QLineEdit(this), u"znodeFind"_s)),
+      m_data(ui::named(new QCheckBox(tr("&Include data"), this), u"znodeFindData"_s)),
+      m_state(ui::muted(ui::named(new ui::Label(this), u"znodeFindState"_s))),
+      m_start(ui::makeToolButton(u"znodeFindStart"_s, tr("Search"), {}, this)),
+      m_stop(ui::named(new QToolButton(this), u"znodeFindStop"_s)) {
     m_edit->setClearButtonEnabled(true);
     m_edit->installEventFilter(this);
     auto* grid = new QGridLayout(this);
@@ -49,7 +49,7 @@ FindBar::FindBar(QWidget* parent)
     grid->addWidget(m_edit, 1, 0);
     grid->addWidget(m_start, 1, 1);
     grid->addWidget(m_stop, 1, 2);
-    auto* last = hbox({m_data});
+    auto* last = ui::hbox({m_data});
     last->addSpacing(8);
     last->addWidget(m_state, 1);
     grid->addLayout(last, 2, 0, 1, 3);
@@ -65,7 +65,7 @@ FindBar::FindBar(QWidget* parent)
     });
     connect(m_stop, &QToolButton::clicked, this, [this] {
         if (!m_stop->property("stops").toBool()) return close();
-        ignoreSecondClick();
+        ui::ignoreSecondClick();
         emit stopRequested();
     });
     setStatus({}, false);
@@ -144,6 +144,6 @@ bool FindBar::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_find_bar.cpp"

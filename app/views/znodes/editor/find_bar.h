@@ -9,7 +9,7 @@ class QLabel;
 class QLineEdit;
 class QToolButton;
 
-namespace qs::app {
+namespace qs::views {
 
 class FindBar : public QWidget {
     Q_OBJECT
@@ -58,4 +58,4 @@ private:
     bool m_isChanged = false;  ///< True if the query or the scope has changed since startRequested().
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

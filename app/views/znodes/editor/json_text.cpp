@@ -5,7 +5,7 @@
 #include <cctype>
 #include <cstdint>
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -242,4 +242,4 @@ std::string restoreJsonWhitespace(std::string_view text, std::string_view before
     return out += before.substr(oldTail);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace qs::app {
+namespace qs::views {
 
 /// Returns the first error and its byte offset, or nullopt if `text` is a valid JSON object or array.
 std::optional<QJsonParseError> findJsonError(std::string_view text);
@@ -17,4 +17,4 @@ std::string formattedJson(std::string_view text);
 /// `before`.
 std::string restoreJsonWhitespace(std::string_view text, std::string_view before);
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -9,7 +9,7 @@
 
 #include "app/common/async.h"
 
-namespace qs::app {
+namespace qs::views {
 
 template <class Value>
 class LatestAsyncResult {
@@ -75,4 +75,4 @@ private:
     bool m_isWanted = false;  ///< True if m_work is running and clear() has not been called since it started.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

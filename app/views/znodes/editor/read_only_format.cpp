@@ -9,7 +9,7 @@
 #include "app/ui/widgets/long_line_edit.h"
 #include "app/views/znodes/editor/data_format.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
@@ -71,7 +71,7 @@ bool isPlain(const std::string& bytes) {
 QString plain(const std::string& bytes) {
     const QString utf8 = QString::fromStdString(bytes);
     QString out = utf8.toStdString() == bytes ? utf8 : QString::fromLatin1(QByteArray::fromStdString(bytes));
-    out.replace(LongLineEdit::ContinuationMark, u'·');
+    out.replace(ui::LongLineEdit::ContinuationMark, u'·');
     return out.replace(u"\r\n"_s, u"\n"_s).replace(u"\r"_s, u"↵\n"_s);
 }
 
@@ -81,9 +81,9 @@ QString timeOf(std::int64_t number) {
     constexpr std::int64_t Earliest = 946'684'800 * Second;  // The start of the year 2000 (UTC).
     constexpr std::int64_t Latest = 4'102'444'800 * Second;  // The start of the year 2100 (UTC).
     if (number >= Earliest && number < Latest)
-        return ReadOnlyFormatText::tr("Unix time (ms): %1").arg(timestampText(number, false));
+        return ReadOnlyFormatText::tr("Unix time (ms): %1").arg(model::timestampText(number, false));
     if (number >= Earliest / Second && number < Latest / Second)
-        return ReadOnlyFormatText::tr("Unix time (s): %1").arg(timestampText(number * Second, false));
+        return ReadOnlyFormatText::tr("Unix time (s): %1").arg(model::timestampText(number * Second, false));
     return {};
 }
 
@@ -144,4 +144,4 @@ QString previewText(std::string_view bytes, std::size_t length) {
     return isPlain(begin) ? plain(begin) : hexDump(begin);
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

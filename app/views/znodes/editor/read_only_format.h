@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace qs::app {
+namespace qs::views {
 
 enum class ReadOnlyFormat {
     HexDump,  ///< Offsets, hex bytes and characters.
@@ -23,4 +23,4 @@ std::string_view utf8Prefix(std::string_view bytes, std::size_t length);
 /// Formats roughly the first `length` bytes of the data as text or as a hex dump.
 QString previewText(std::string_view bytes, std::size_t length);
 
-}  // namespace qs::app
+}  // namespace qs::views

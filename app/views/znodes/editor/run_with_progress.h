@@ -8,7 +8,7 @@
 
 #include "app/common/async.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// Deletes itself when the work ends or the user cancels it, so it can be the context object of that work.
 class WaitDialog : public QProgressDialog {
@@ -51,4 +51,4 @@ void runWithProgress(QWidget* parent, bool isSlow, Work work, const OnDone& onDo
     dialog->open();
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -5,7 +5,7 @@
 #include <span>
 #include <utility>
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -102,4 +102,4 @@ std::vector<TextDifference> differencesOf(const TextLines& before, const TextLin
     return out;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -6,7 +6,7 @@
 #include <array>
 #include <vector>
 
-namespace qs::app {
+namespace qs::views {
 
 using TextLines = QList<QStringView>;
 /// Splits `text` into lines, which are views into `text`.
@@ -26,4 +26,4 @@ using TextDifference = std::array<LineRange, 2>;
 /// Returns the regions in which the texts differ, in order.
 std::vector<TextDifference> differencesOf(const TextLines& before, const TextLines& after);
 
-}  // namespace qs::app
+}  // namespace qs::views

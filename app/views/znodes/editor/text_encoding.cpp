@@ -2,7 +2,7 @@
 
 #include <QStringConverter>
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -44,4 +44,4 @@ std::optional<std::string> encodeText(const std::string& utf8, const QByteArray&
     return decode(bytes, encoding) == text ? std::optional(bytes) : std::nullopt;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-namespace qs::app {
+namespace qs::views {
 
 /// Returns the names of the encodings besides UTF-8 that this build of Qt supports.
 const QList<QByteArray>& textEncodings();
@@ -17,4 +17,4 @@ std::optional<std::string> decodeText(const std::string& bytes, const QByteArray
 /// The inverse of decodeText(). Returns nullopt if the encoding lacks a character of `utf8`.
 std::optional<std::string> encodeText(const std::string& utf8, const QByteArray& encoding);
 
-}  // namespace qs::app
+}  // namespace qs::views

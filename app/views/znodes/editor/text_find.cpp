@@ -2,13 +2,13 @@
 
 #include <QRegularExpression>
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-bool selectNextMatch(LongLineEdit& edit, const QStringList& terms, int position) {
+bool selectNextMatch(ui::LongLineEdit& edit, const QStringList& terms, int position) {
     if (terms.isEmpty()) return false;
-    const QString chunkBoundary = u"(?:%1\\n?)?"_s.arg(LongLineEdit::ContinuationMark);
+    const QString chunkBoundary = u"(?:%1\\n?)?"_s.arg(ui::LongLineEdit::ContinuationMark);
     QStringList patterns;
     for (const QString& term : terms) {
         QStringList letters;
@@ -28,4 +28,4 @@ bool selectNextMatch(LongLineEdit& edit, const QStringList& terms, int position)
     return true;
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

@@ -5,10 +5,10 @@
 
 #include "app/ui/widgets/long_line_edit.h"
 
-namespace qs::app {
+namespace qs::views {
 
 /// Selects the first case-insensitive match of any of `terms` at or after `position`, wrapping around. Returns false if
 /// there is no match.
-bool selectNextMatch(LongLineEdit& edit, const QStringList& terms, int position);
+bool selectNextMatch(ui::LongLineEdit& edit, const QStringList& terms, int position);
 
-}  // namespace qs::app
+}  // namespace qs::views

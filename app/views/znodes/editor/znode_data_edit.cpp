@@ -5,7 +5,7 @@
 
 #include "app/common/async.h"
 
-namespace qs::app {
+namespace qs::views {
 
 namespace {
 
@@ -21,7 +21,7 @@ std::optional<SyntaxError> syntaxErrorIn(const QString& text, const DataDisplayO
 
 }  // namespace
 
-ZnodeDataEdit::ZnodeDataEdit(QWidget* parent) : LongLineEdit(parent) {
+ZnodeDataEdit::ZnodeDataEdit(QWidget* parent) : ui::LongLineEdit(parent) {
     connect(&m_asyncConversion, &QFutureWatcherBase::finished, this, [this] {
         if (!m_isAsyncConversionCurrent) return;
         auto [conversion, checks] = m_asyncConversion.result();
@@ -29,7 +29,7 @@ ZnodeDataEdit::ZnodeDataEdit(QWidget* parent) : LongLineEdit(parent) {
         m_validation = std::move(checks);
         emit validated();
     });
-    connect(this, &LongLineEdit::textChanged, this, &ZnodeDataEdit::onTextChanged);
+    connect(this, &ui::LongLineEdit::textChanged, this, &ZnodeDataEdit::onTextChanged);
 }
 
 ZnodeDataEdit::Origin ZnodeDataEdit::originOf(const std::string& bytes, const DataDisplayOptions& view) {
@@ -143,6 +143,6 @@ std::optional<SyntaxError> ZnodeDataEdit::syntaxError() const {
     return m_validation ? m_validation->syntaxError : syntaxErrorIn(m_conversion.text, displayOptions());
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_znode_data_edit.cpp"

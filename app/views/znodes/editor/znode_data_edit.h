@@ -12,9 +12,9 @@
 #include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/znodes/editor/data_format.h"
 
-namespace qs::app {
+namespace qs::views {
 
-class ZnodeDataEdit : public LongLineEdit {
+class ZnodeDataEdit : public ui::LongLineEdit {
     Q_OBJECT
 public:
     explicit ZnodeDataEdit(QWidget* parent = nullptr);
@@ -78,7 +78,7 @@ private:
     std::map<int, Origin> m_origins{{0, {}}};
     int m_tag = 0;
     int m_lastTag = 0;
-    SingleShotTimer m_debounceTimer{this, &ZnodeDataEdit::convertAsync};
+    ui::SingleShotTimer m_debounceTimer{this, &ZnodeDataEdit::convertAsync};
     mutable bool m_isConverted = true;
     mutable Conversion m_conversion{{}, std::string()};  ///< The text and its bytes. Valid if m_isConverted is true.
     /// The result of the syntax check, or nullopt if the check is pending. Always nullopt while m_isConverted is false.
@@ -87,4 +87,4 @@ private:
     bool m_isAsyncConversionCurrent = false;  ///< True if m_asyncConversion is working on the current text.
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

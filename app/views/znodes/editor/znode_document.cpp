@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace qs::app {
+namespace qs::views {
 
 void ZnodeDocument::load(const tree::Znode& znode) {
     m_base = m_latest = znode;
@@ -59,4 +59,4 @@ DataDraft ZnodeDocument::resume() {
     return std::exchange(m_draft, {});
 }
 
-}  // namespace qs::app
+}  // namespace qs::views

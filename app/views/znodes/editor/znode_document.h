@@ -8,7 +8,7 @@
 #include "app/views/znodes/editor/data_format.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::app {
+namespace qs::views {
 
 class ZnodeDocument {
 public:
@@ -91,4 +91,4 @@ private:
     DataDraft m_draft;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

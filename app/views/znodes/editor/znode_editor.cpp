@@ -12,19 +12,19 @@
 #include "app/views/znodes/editor/discard_prompt.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
-namespace qs::app {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
 ZnodeEditor::ZnodeEditor(QWidget* parent)
     : QWidget(parent),
-      m_empty(named(wrappingLabel(tr("Select a znode to see its data."), this), u"znodeTitle"_s)),
-      m_save(named(new QPushButton(tr("Save"), this), u"znodeSave"_s)),
+      m_empty(ui::named(ui::wrappingLabel(tr("Select a znode to see its data."), this), u"znodeTitle"_s)),
+      m_save(ui::named(new QPushButton(tr("Save"), this), u"znodeSave"_s)),
       m_notice(new EditorNotice(this)),
       m_pane(new DataPane(m_save, m_notice, this)),
       m_text(m_pane->editor()) {
     m_save->setAutoDefault(false);
-    vbox(this, {0, 4, 0, 0}, {m_empty, {m_pane, 1}});
+    ui::vbox(this, {0, 4, 0, 0}, {m_empty, {m_pane, 1}});
 
     connect(m_save, &QPushButton::clicked, this, &ZnodeEditor::save);
     connect(&m_text, &ZnodeDataEdit::changed, this, [this] {
@@ -256,7 +256,9 @@ void ZnodeEditor::refreshState() {
     m_notice->setActionsEnabled(isOpen && m_readOnly.isEmpty() && (!m_text.areBytesUpToDate() || m_text.bytes()),
                                 isOpen);
     const QString command =
-        isOpen ? GuiClient::requestPreviewText(setRequest(path(), "DATA", m_document.baseZnode()->version)) : QString();
+        isOpen
+            ? model::GuiClient::requestPreviewText(model::setRequest(path(), "DATA", m_document.baseZnode()->version))
+            : QString();
     const QString saveTip = isOpen ? tr("Save (Ctrl+S): %1").arg(command) : tr("Save (Ctrl+S)");
     m_save->setToolTip(m_readOnly.isEmpty() ? saveTip : m_readOnly);
     emit stateChanged();
@@ -438,6 +440,6 @@ void ZnodeEditor::confirmDiscard(const QString& consequence, const std::function
                  });
 }
 
-}  // namespace qs::app
+}  // namespace qs::views
 
 #include "moc_znode_editor.cpp"

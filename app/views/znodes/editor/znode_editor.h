@@ -17,7 +17,7 @@
 class QLabel;
 class QPushButton;
 
-namespace qs::app {
+namespace qs::views {
 
 class ZnodeEditor : public QWidget {
     Q_OBJECT
@@ -129,4 +129,4 @@ private:
     ZnodeDataEdit& m_text;
 };
 
-}  // namespace qs::app
+}  // namespace qs::views

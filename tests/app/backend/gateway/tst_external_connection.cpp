@@ -8,7 +8,7 @@
 namespace tst_external_connection {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
 
 namespace {
 

@@ -12,7 +12,8 @@
 namespace tst_gateway {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::net;
 
 namespace {
 

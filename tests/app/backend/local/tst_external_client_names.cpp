@@ -9,7 +9,8 @@
 namespace tst_external_client_names {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::net;
 
 namespace {
 

@@ -7,7 +7,8 @@
 
 namespace tst_process_monitor {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::backend;
 
 namespace {
 

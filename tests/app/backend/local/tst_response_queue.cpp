@@ -7,7 +7,7 @@
 namespace tst_response_queue {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
 using namespace std::chrono_literals;
 
 namespace {

@@ -10,7 +10,7 @@
 namespace tst_server_set {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
 using namespace Qt::StringLiterals;
 
 namespace {

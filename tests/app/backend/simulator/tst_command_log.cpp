@@ -8,7 +8,7 @@
 namespace tst_command_log {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
 
 namespace {
 

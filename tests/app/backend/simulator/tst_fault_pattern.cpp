@@ -6,7 +6,7 @@
 namespace tst_fault_pattern {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
 
 namespace {
 

@@ -10,7 +10,7 @@
 namespace tst_flat_memory {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
 
 namespace {
 

@@ -16,7 +16,7 @@
 namespace tst_saved_runs {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -17,7 +17,7 @@
 namespace tst_simulator_backend {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
 
 namespace {
 
@@ -26,13 +26,13 @@ constexpr int WaitTimeoutMs = 20'000;
 SimulatorBackendOptions quick() {
     SimulatorBackendOptions options;
     options.clientPort = 0;
-    options.speed = app::SpeedSettings{false, false, 20.0};
+    options.speed = SpeedSettings{false, false, 20.0};
     return options;
 }
 
 SimulatorBackendOptions paused() {
     SimulatorBackendOptions options = quick();
-    options.speed = app::SpeedSettings{true, true, 1.0};
+    options.speed = SpeedSettings{true, true, 1.0};
     return options;
 }
 
@@ -212,7 +212,7 @@ private slots:
         QCOMPARE(consumer.batches.size(), std::size_t{1});
         QCOMPARE(consumer.upTo().us, std::int64_t{0});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds, QStringList{QStringLiteral("paused")}, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{false, false, 2.0});
+        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{false, false, 2.0});
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("2x"), WaitTimeoutMs);
     }
@@ -224,10 +224,10 @@ private slots:
         connect(&consumer.handle.backend(), &Backend::batchReady, &consumer, [&](const trace::BatchPtr& batch) {
             const bool crash = std::ranges::any_of(
                 batch->records, [](const auto& record) { return trace::as<trace::NodeKilled>(record) != nullptr; });
-            if (crash) consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{true, false, 20.0});
+            if (crash) consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{true, false, 20.0});
             if (!batch->records.empty()) consumer.handle.call(&TimeControl::resumeAfter, batch->records.back().seq);
         });
-        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{false, false, 20.0, false, true});
+        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{false, false, 20.0, false, true});
         const VirtualTime before = consumer.upTo();
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() - before > VirtualTime::ofMs(2000), WaitTimeoutMs);  // time advances
         consumer.executeAsUser("kill leader");
@@ -243,7 +243,7 @@ private slots:
 
     void automaticSpeedReportsReason() {
         SimulatorBackendOptions options = quick();
-        options.speed = app::SpeedSettings{};
+        options.speed = SpeedSettings{};
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.speeds.contains(QStringLiteral("slow motion: messages in flight")),
                                  WaitTimeoutMs);
@@ -335,7 +335,7 @@ private slots:
         settled.time = VirtualTime::ofMs(10'000);
         consumer.handle.call(&TimeControl::runUntil, settled);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{true, true, 1.0, true});
+        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{true, true, 1.0, true});
         consumer.executeAsUser("client x at all");
         consumer.executeAsUser("client x: create /x");
         int delivered = 0;
@@ -353,7 +353,7 @@ private slots:
         QVERIFY2(consumer.log.last().startsWith(QStringLiteral("x #1: ok")), qPrintable(consumer.log.last()));
         QCOMPARE(consumer.upTo().us, settled.time.us);
         const NodeId leader = consumer.leader;
-        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{false, false, 20.0});
+        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{false, false, 20.0});
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.time + VirtualTime::ofMs(20'000), WaitTimeoutMs);
         QCOMPARE(consumer.leader.value, leader.value);
         QCOMPARE(consumer.count<trace::EpochEstablished>(), 1);
@@ -365,7 +365,7 @@ private slots:
         options.clientPort = test::firstOwnPort();
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{false, false, 0.01});
+        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{false, false, 0.01});
         QTcpSocket socket;
         socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
         socket.write(
@@ -378,7 +378,7 @@ private slots:
                                 "00000000000000000000000000000000"
                                 "00"));
         QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, QList<bool>{true}, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{false, false, 1});
+        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{false, false, 1});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, (QList<bool>{true, false}), WaitTimeoutMs);
     }
 
@@ -386,7 +386,7 @@ private slots:
     void idleEnsembleSendsFewBatches() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{});
+        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("1x"), WaitTimeoutMs);
         const VirtualTime quiet = consumer.upTo() + VirtualTime::ofMs(300);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > quiet, WaitTimeoutMs);
@@ -432,7 +432,7 @@ private slots:
         consumer.tickAndFlush();
         QCoreApplication::processEvents();  // The socket would read a response here.
         QCOMPARE(socket.bytesAvailable(), 0);
-        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{});
+        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{});
         QTRY_COMPARE_WITH_TIMEOUT(socket.bytesAvailable(), qint64{4}, WaitTimeoutMs);
         QCOMPARE(socket.readAll(), QByteArray("imok"));
     }
@@ -603,7 +603,7 @@ private slots:
         goal.runAtFullSpeed = false;
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{true, true, 1.0});
+        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{true, true, 1.0});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("paused"), WaitTimeoutMs);
         const VirtualTime stoppedAt = consumer.upTo();
         consumer.tickAndFlush();
@@ -672,7 +672,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(live.responses.size(), 4, WaitTimeoutMs);
         const VirtualTime then = live.upTo();
         QTRY_VERIFY_WITH_TIMEOUT(live.upTo() > then + VirtualTime::ofMs(3000), WaitTimeoutMs);
-        live.handle.call(&TimeControl::setSpeed, app::SpeedSettings{true, true, 1.0});
+        live.handle.call(&TimeControl::setSpeed, SpeedSettings{true, true, 1.0});
         live.executeAsUser("hold all<->all");
         live.handle.call(&TimeControl::stepEvent);
         live.executeAsUser("hold timers all");
@@ -783,7 +783,7 @@ private slots:
     /// skips the wait.
     void showsCaptionLongEnoughToRead() {
         SimulatorBackendOptions options = quick();
-        options.speed = app::SpeedSettings{};
+        options.speed = SpeedSettings{};
         std::string text;
         for (const char* const words : {"A", "B", "C", "D", "E", "F", "G"})
             text += std::string("say ") + words + "\n";
@@ -804,12 +804,12 @@ private slots:
         consumer.executeAsUser("client ada at 1");
         QVERIFY(reaches(3));
         since.start();
-        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{true, true, 1.0});
-        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{});
+        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{true, true, 1.0});
+        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{});
         QVERIFY(reaches(4));
         QVERIFY(reaches(5));
         QVERIFY(since.elapsed() >= readingMs);
-        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{true, true, 1.0});
+        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{true, true, 1.0});
         consumer.handle.call(&TimeControl::stepEvent);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.narrations.size(), 7, WaitTimeoutMs);
     }

@@ -10,7 +10,7 @@
 namespace tst_simulator_clock {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
 
 namespace {
 
@@ -20,7 +20,7 @@ constexpr simulator::SimulatorActivity Election{simulator::SimulatorActivity::Ki
 
 SimulatorClock slowMotionClock() {
     SimulatorClock clock;
-    clock.setSpeed(app::SpeedSettings{});
+    clock.setSpeed(SpeedSettings{});
     return clock;
 }
 
@@ -50,7 +50,7 @@ class SimulatorClockTest : public QObject {
 private slots:
     void runsAtFixedSpeed() {
         SimulatorClock clock;
-        clock.setSpeed(app::SpeedSettings{false, false, 2.5});
+        clock.setSpeed(SpeedSettings{false, false, 2.5});
         clock.addBudget(4000);
         for (const simulator::SimulatorActivity& activity : {Nothing, Write, Election}) {
             clock.updateSpeed(activity, {});
@@ -167,7 +167,7 @@ private slots:
         clock.observe({&commit, 1});
         clock.addBudget(8000);
         QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{0});
-        clock.setSpeed(app::SpeedSettings{false, false, 1.0});
+        clock.setSpeed(SpeedSettings{false, false, 1.0});
         clock.observe({&commit, 1});
         clock.addBudget(8000);
         QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{8000});
@@ -229,7 +229,7 @@ private slots:
         clock.updateSpeed(Nothing, {});
         QCOMPARE(clock.speedReport(16'000).reason.english, std::string("slow motion: messages in flight"));
         QCOMPARE(clock.speedReport(SimulatorClock::IdleDelayUs).reason.english, std::string("1x"));
-        clock.setSpeed(app::SpeedSettings{true, true, 1.0});
+        clock.setSpeed(SpeedSettings{true, true, 1.0});
         QCOMPARE(clock.speedReport(0).reason.english, std::string("paused"));
         QCOMPARE(clock.speedReport(0).speed, 0.0);
     }

@@ -9,7 +9,8 @@
 namespace tst_daemon_protocol {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::cluster;
 
 namespace {
 

@@ -17,7 +17,8 @@
 namespace tst_daemon_server {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::cluster;
 
 namespace {
 

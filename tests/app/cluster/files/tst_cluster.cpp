@@ -12,7 +12,8 @@
 namespace tst_cluster {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::cluster;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -11,7 +11,7 @@
 namespace tst_activity {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
 
 namespace {
 

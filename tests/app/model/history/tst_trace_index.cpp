@@ -19,7 +19,7 @@
 namespace tst_trace_index {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
 
 namespace {
 const auto Z1 = Zxid::of(Epoch{1}, 1);

@@ -11,7 +11,7 @@
 namespace tst_lock_state {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -7,7 +7,7 @@
 namespace tst_run {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
 
 class TstRun : public QObject {
     Q_OBJECT

@@ -8,7 +8,7 @@
 namespace tst_translated_text {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -6,7 +6,7 @@
 namespace tst_znode_text {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
 using namespace Qt::StringLiterals;
 
 class TstZnodeText : public QObject {

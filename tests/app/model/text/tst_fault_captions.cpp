@@ -10,7 +10,7 @@
 namespace tst_fault_captions {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
 using namespace Qt::StringLiterals;
 
 namespace {

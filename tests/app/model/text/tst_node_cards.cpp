@@ -7,7 +7,7 @@
 namespace tst_node_cards {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
 
 class TestNodeCards : public QObject {
     Q_OBJECT

@@ -18,7 +18,7 @@
 namespace tst_partition_sides {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
 using namespace Qt::StringLiterals;
 
 namespace {

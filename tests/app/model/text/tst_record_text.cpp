@@ -17,7 +17,7 @@
 namespace tst_record_text {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
 using namespace Qt::StringLiterals;
 using trace::Phase;
 using trace::Role;

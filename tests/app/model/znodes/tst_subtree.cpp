@@ -7,7 +7,7 @@
 namespace tst_subtree {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
 
 namespace {
 

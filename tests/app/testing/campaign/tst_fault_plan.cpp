@@ -9,7 +9,7 @@
 namespace tst_fault_plan {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::testing;
 using namespace Qt::StringLiterals;
 
 class FaultPlanTest : public QObject {

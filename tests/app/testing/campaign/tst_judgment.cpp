@@ -7,7 +7,7 @@
 namespace tst_judgment {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::testing;
 using namespace Qt::StringLiterals;
 using Ending = RunResult::Ending;
 using Condition = scenario::ExpectProgram::Condition;

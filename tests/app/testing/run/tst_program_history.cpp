@@ -8,7 +8,7 @@
 namespace tst_program_history {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::testing;
 using codec::Opcode;
 
 struct Fixture : test::ProgramTrace {

@@ -9,7 +9,8 @@
 namespace tst_verdict {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::process;
+using namespace qs::testing;
 using codec::Opcode;
 using enum VerdictKind;
 using Reason = MissedFault::Reason;

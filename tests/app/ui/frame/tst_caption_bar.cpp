@@ -7,7 +7,8 @@
 
 namespace tst_caption_bar {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::ui;
 using namespace Qt::StringLiterals;
 
 class TstCaptionBar : public QObject {

@@ -8,7 +8,8 @@
 
 namespace tst_notice_bar {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::ui;
 using namespace Qt::StringLiterals;
 
 class TstNoticeBar : public QObject {

@@ -5,7 +5,8 @@
 
 namespace tst_window_placement {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::ui;
 
 class TestWindowPlacement : public QObject {
     Q_OBJECT

@@ -21,7 +21,8 @@
 
 namespace tst_flat_style {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::ui;
 
 namespace {
 

@@ -6,7 +6,8 @@
 
 namespace tst_icons {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::ui;
 
 class TestIcons : public QObject {
     Q_OBJECT

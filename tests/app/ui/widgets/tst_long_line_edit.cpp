@@ -8,7 +8,8 @@
 
 namespace tst_long_line_edit {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::ui;
 using namespace Qt::StringLiterals;
 
 class TestLongLineEdit : public QObject {

@@ -12,7 +12,8 @@
 namespace tst_session_view {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -17,7 +17,9 @@
 namespace tst_fault_palette {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -15,7 +15,8 @@
 namespace tst_fault_panel {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {

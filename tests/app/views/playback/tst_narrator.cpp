@@ -21,7 +21,8 @@
 namespace tst_narrator {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -374,7 +375,7 @@ private slots:
         };
         Fixture b;
         QCOMPARE(noticed(b), u"No messages are in flight."_s);
-        b.live.setSpeedSetting(app::SpeedSettings{true, false, 1});
+        b.live.setSpeedSetting(SpeedSettings{true, false, 1});
         QVERIFY(b.narrator->notice().isEmpty());
         noticed(b);
         QWidget window;

@@ -22,7 +22,8 @@
 namespace tst_playback_controller {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -85,7 +86,7 @@ private slots:
         b.click(b.pause);
         QVERIFY(!b.playback.speedSetting().paused);
         QCOMPARE(b.speeds.size(), 2);
-        QCOMPARE(b.speeds.first().first().value<app::SpeedSettings>(), (app::SpeedSettings{true, true, 1.0}));
+        QCOMPARE(b.speeds.first().first().value<SpeedSettings>(), (SpeedSettings{true, true, 1.0}));
     }
 
     void stepPausesFirst() {
@@ -136,7 +137,7 @@ private slots:
         QCOMPARE(b.speed->text(), u"1/20x"_s);  // automatic slow motion shows the current factor
         b.selectSpeed(u"&Fast (10x)"_s);
         QCOMPARE(b.speed->text(), u"10x"_s);
-        QCOMPARE(b.speeds.last().first().value<app::SpeedSettings>(), (app::SpeedSettings{false, false, 10.0}));
+        QCOMPARE(b.speeds.last().first().value<SpeedSettings>(), (SpeedSettings{false, false, 10.0}));
         b.selectSpeed(u"&Real time"_s);
         QCOMPARE(b.speed->text(), u"real time"_s);
         b.selectSpeed(u"Slow &motion while messages are in flight"_s);
@@ -371,7 +372,7 @@ private slots:
         b.live.setExternalClientWaiting(true);
         QCOMPARE(b.speed->text(), u"use real time"_s);  // the label shows the action, not the current speed
         b.click(b.speed);
-        QCOMPARE(b.playback.speedSetting(), (app::SpeedSettings{false, false, 1.0}));
+        QCOMPARE(b.playback.speedSetting(), (SpeedSettings{false, false, 1.0}));
         b.live.setExternalClientWaiting(false);
         QVERIFY(b.speed->menu());
     }

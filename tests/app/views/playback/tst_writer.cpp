@@ -12,7 +12,8 @@
 namespace tst_writer {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 class TstWriter : public QObject {

@@ -6,7 +6,7 @@
 namespace tst_geometry {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::views;
 
 namespace {
 qreal distance(QPointF a, QPointF b) {

@@ -9,7 +9,7 @@
 namespace tst_message_labels {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::views;
 
 namespace {
 

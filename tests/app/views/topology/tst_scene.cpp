@@ -13,7 +13,8 @@
 namespace tst_scene {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 class TestScene : public QObject {

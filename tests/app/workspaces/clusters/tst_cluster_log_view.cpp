@@ -10,7 +10,8 @@
 namespace tst_cluster_log_view {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::cluster;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -28,7 +28,9 @@
 namespace tst_compare {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::ui;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -11,7 +11,7 @@
 namespace tst_compare_report {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -19,7 +19,9 @@
 namespace tst_data_directory_window {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 class TestDataDirectoryWindow : public QObject {

@@ -25,7 +25,10 @@
 namespace tst_debug {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::ui;
+using namespace qs::views;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 namespace {

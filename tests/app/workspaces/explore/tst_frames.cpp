@@ -23,7 +23,9 @@
 namespace tst_frames {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 using trace::Role;
 

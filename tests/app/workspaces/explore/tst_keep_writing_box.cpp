@@ -8,7 +8,8 @@
 namespace tst_keep_writing_box {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::views;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 struct Fixture : RunFixture {

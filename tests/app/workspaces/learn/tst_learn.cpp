@@ -20,7 +20,8 @@
 namespace tst_learn {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 using Stage = LessonPosition::Stage;
 using Verdict = ChoiceButton::Verdict;

@@ -15,7 +15,8 @@
 namespace tst_recipes {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 namespace {

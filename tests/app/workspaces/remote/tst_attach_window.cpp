@@ -33,7 +33,10 @@
 namespace tst_attach_window {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::client;
+using namespace qs::views;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 namespace {

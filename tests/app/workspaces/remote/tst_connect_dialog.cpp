@@ -10,7 +10,8 @@
 namespace tst_connect_dialog {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::client;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 class TstConnectDialog : public QObject {

@@ -7,7 +7,9 @@
 namespace tst_server_charts {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::client;
+using namespace qs::views;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 class TstServerCharts : public QObject {

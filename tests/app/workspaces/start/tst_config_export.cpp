@@ -10,7 +10,8 @@
 namespace tst_config_export {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::backend;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 class TstConfigExport : public QObject {

@@ -10,7 +10,10 @@
 namespace tst_start_page {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::ui;
+using namespace qs::views;
+using namespace qs::workspaces;
 using namespace Qt::StringLiterals;
 
 class TestStartPage : public QObject {

@@ -7,7 +7,7 @@
 namespace tst_axis_scale {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::views;
 
 namespace {
 constexpr VirtualTime s(std::int64_t seconds) {

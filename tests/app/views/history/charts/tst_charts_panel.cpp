@@ -21,7 +21,9 @@
 namespace tst_charts_panel {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::ui;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -19,7 +19,8 @@
 namespace tst_command_console {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -8,7 +8,8 @@
 namespace tst_sequence_diagram {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {

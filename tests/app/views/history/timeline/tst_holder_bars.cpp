@@ -7,7 +7,7 @@
 namespace tst_holder_bars {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 class TstHolderBars : public QObject {

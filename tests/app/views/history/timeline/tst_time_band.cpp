@@ -16,7 +16,8 @@
 namespace tst_time_band {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
 using Kind = TimeBandEvent::Kind;
 
 namespace {

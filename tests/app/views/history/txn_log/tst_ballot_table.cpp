@@ -9,7 +9,8 @@
 namespace tst_ballot_table {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 class TstBallotTable : public QObject {

@@ -4,7 +4,8 @@
 
 namespace tst_grid_geometry {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::views;
 
 namespace {
 

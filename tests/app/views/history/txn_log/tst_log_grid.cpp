@@ -13,7 +13,9 @@
 namespace tst_log_grid {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::ui;
+using namespace qs::views;
 using trace::TxnRef;
 
 namespace {

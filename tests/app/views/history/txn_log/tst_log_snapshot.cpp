@@ -7,7 +7,7 @@
 namespace tst_log_snapshot {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -8,7 +8,8 @@
 namespace tst_txn_log_index {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
 using trace::PersistedKind;
 using trace::TxnRef;
 

@@ -7,7 +7,7 @@
 namespace tst_version_grid {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::views;
 
 class TestVersionGrid : public QObject {
     Q_OBJECT

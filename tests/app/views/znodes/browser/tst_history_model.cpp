@@ -9,7 +9,7 @@
 namespace tst_history_model {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -18,7 +18,9 @@
 namespace tst_live_tree {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::ui;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 struct Fixture : RunFixture {

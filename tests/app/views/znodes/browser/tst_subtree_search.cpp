@@ -10,7 +10,7 @@
 namespace tst_subtree_search {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -6,7 +6,7 @@
 namespace tst_tree_diff {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::views;
 
 namespace {
 

@@ -27,7 +27,9 @@
 namespace tst_unsaved_edits {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::ui;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {

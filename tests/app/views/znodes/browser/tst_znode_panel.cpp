@@ -30,7 +30,8 @@
 namespace tst_znode_panel {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -13,7 +13,8 @@
 namespace tst_znode_tree_model {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::model;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -7,7 +7,8 @@
 
 namespace tst_data_format {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 class TstDataFormat : public QObject {

@@ -9,7 +9,9 @@
 
 namespace tst_diff_view {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::ui;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {

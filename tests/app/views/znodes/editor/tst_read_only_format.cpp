@@ -6,7 +6,7 @@
 namespace tst_read_only_format {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 class TstReadOnlyFormat : public QObject {

@@ -6,7 +6,8 @@
 
 namespace tst_text_diff {
 
-using namespace qs::app;
+using namespace qs;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 class TstTextDiff : public QObject {

@@ -20,7 +20,7 @@
 namespace tst_znode_editor {
 
 using namespace qs;
-using namespace qs::app;
+using namespace qs::views;
 using namespace Qt::StringLiterals;
 
 namespace {
