@@ -122,8 +122,13 @@ void ScenarioRunner::stepSimulator() {
 }
 
 void ScenarioRunner::runUntil(VirtualTime until) {
-    for (runSteps(); !finished() && !isPaused(); runSteps())
-        if (!waitForEvent(deadlineOf(m_scenario.steps[m_next].action, m_stepStart), until)) break;
+    runSteps();
+    while (!finished() && !isPaused()) {
+        const VirtualTime deadline = deadlineOf(m_scenario.steps[m_next].action, m_stepStart);
+        if (!waitForEvent(deadline, until)) break;
+        runSteps();
+    }
+
     if (m_failure || isPaused() || until.isNever() || m_simulator.now() >= until) return;
     while (m_simulator.nextEventAt() && *m_simulator.nextEventAt() <= until) {
         if (exceededLimit()) return;
@@ -167,7 +172,9 @@ void ScenarioRunner::runSteps() {
             m_stepStartEvents = m_simulator.handledEventCount();
         }
         m_started = true;
-        if (std::visit([this](const auto& s) { return attempt(s); }, action) == Progress::Waiting || m_failure) return;
+
+        const Progress progress = std::visit([this](const auto& s) { return attempt(s); }, action);
+        if (progress == Progress::Waiting || m_failure) return;
         if (m_pauseOnNarration && std::holds_alternative<ShowCaption>(action)) m_unreadNarration = m_next;
         finishStep();
     }
@@ -253,20 +260,24 @@ ScenarioRunner::Progress ScenarioRunner::attempt(const DelayStep& s) {
     // Events that are due at the end of the delay run first, so that replaying the recorded commands produces the same
     // order.
     const auto next = m_simulator.nextEventAt();
-    return m_simulator.now() >= due && !(next && *next <= due) ? Progress::Done : Progress::Waiting;
+    const bool hasDueEvents = next && *next <= due;
+    return m_simulator.now() >= due && !hasDueEvents ? Progress::Done : Progress::Waiting;
 }
 
 ScenarioRunner::Progress ScenarioRunner::attempt(const RunCommand& s) {
-    for (int i = 0; i < s.repeatCount && execute(s.text); ++i) {
-    }
+    for (int i = 0; i < s.repeatCount; ++i)
+        if (!execute(s.text)) break;
     return Progress::Done;
 }
 
 /// Executes a command as it is written in the scenario. Returns false if the run has failed.
 bool ScenarioRunner::execute(const std::string& text) {
     const auto command = command::parse(text, m_evaluator.bindings());
-    if (!command) fail(text + ": " + command.error().message());
-    if (!command) return false;
+    if (!command) {
+        fail(text + ": " + command.error().message());
+        return false;
+    }
+
     m_commands.push_back(makeExecutedCommand(m_simulator, *command, m_source));
     resolveNodesBefore();
     const command::Command resolved = resolveSelectors(*command, m_simulator);
