@@ -286,7 +286,7 @@ struct DropResponse {
     std::string client;
     bool operator==(const DropResponse&) const = default;
 };
-/// Injects a fault when an external client sends a certain request. The trace has this command a second time, from
+/// Injects a fault when a client sends a certain request. The trace has this command a second time, from
 /// CommandSource::ExternalClient, at the moment of the fault.
 struct Inject {
     RequestFault fault = RequestFault::RequestLost;
