@@ -692,6 +692,10 @@
         <source>%1 has no established leader.</source>
         <translation>%1 尚未确立 Leader。</translation>
     </message>
+    <message>
+        <source>The inject command applies to only one of them.</source>
+        <translation>inject 命令只作用于其中一个。</translation>
+    </message>
 </context>
 <context>
     <name>BranchController</name>
@@ -6859,6 +6863,13 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>The cluster &quot;%1&quot; was stopped. Its data remain on the Clusters tab.</source>
         <translation>集群“%1”已停止，其数据仍保留在“集群”标签页中。</translation>
+    </message>
+</context>
+<context>
+    <name>EnsembleFiles</name>
+    <message>
+        <source>the ports, members or timeouts have changed, so the whole cluster must be restarted</source>
+        <translation>端口、成员或超时设置已更改，因此必须重启整个集群</translation>
     </message>
 </context>
 <context>
@@ -13370,8 +13381,8 @@ token (czxid) %4</source>
         <translation>操作，例如 create、delete、exists、getData、setData、getChildren 或 multi</translation>
     </message>
     <message>
-        <source>inject requires a local cluster and an external client</source>
-        <translation>inject 需要本地集群和外部客户端</translation>
+        <source>on a local cluster, inject requires an external client</source>
+        <translation>在本地集群上，inject 需要外部客户端</translation>
     </message>
     <message>
         <source>an earlier inject command has not finished; use heal all to cancel it</source>
@@ -16149,10 +16160,6 @@ token (czxid) %4</source>
 </context>
 <context>
     <name>ServerSupervisor</name>
-    <message>
-        <source>the ports, members or timeouts have changed, so the whole cluster must be restarted</source>
-        <translation>端口、成员或超时设置已更改，因此必须重启整个集群</translation>
-    </message>
     <message>
         <source>the data files of server %1 were changed outside Quorumscope</source>
         <translation>服务器 %1 的数据文件在 Quorumscope 之外被改动过</translation>
