@@ -82,6 +82,8 @@ Core::Core(const Config& c, const DurableState& durable)
 
 // --- Durable state -------------------------------------------------------------------------------------------------
 
+/// Requests a disk write and returns its ID. The write is not durable until onPersisted() reports that ID or a later
+/// one.
 std::uint64_t Core::persist(DurableOp op, Effects& out) {
     ++m_lastPersist;
     out.push_back(Persist{m_lastPersist, std::move(op)});
@@ -99,7 +101,7 @@ std::uint64_t Core::append(const tree::TxnPtr& txn, Effects& out) {
     DurableOp op = AppendTxn{txn};
     if (QS_MUTANT(SyncNotLogged) && txn->zxid.epoch() < m_acceptedEpoch) return m_lastPersist;
     if (QS_MUTANT(HoleInLog) && isObserver() && txn->zxid.counter() % 16 == 7) return m_lastPersist;
-    if (mutantState.tryBufferWrite(op)) return m_lastPersist;
+    if (mutantState.tryBufferWrite(op)) return m_lastPersist;  // only a deliberate bug buffers writes
 
     return persist(std::move(op), out);
 }
@@ -121,6 +123,7 @@ std::uint64_t Core::truncate(Zxid zxid, Effects& out) {
 /// Replaces the history and the tree with the leader's snapshot. The old log goes too, because it may end with
 /// transactions that the leader's history does not contain.
 std::uint64_t Core::installSnapshot(const SnapshotPtr& snapshot, Effects& out) {
+    // The old files may hold the only copy of some writes. In that case, a real server backs them up first.
     const bool hasDiverged = historyMatchTracker.hasDiverged() || isStandaloneZxid(m_history.lastZxid());
 
     m_history.reset(snapshot);
@@ -129,7 +132,7 @@ std::uint64_t Core::installSnapshot(const SnapshotPtr& snapshot, Effects& out) {
     proposeEnsemble(nullptr, out);  // the snapshot may contain another configuration
 
     DurableOp op = SaveSnapshot{snapshot, hasDiverged};
-    if (!mutantState.tryBufferWrite(op)) persist(std::move(op), out);
+    if (!mutantState.tryBufferWrite(op)) persist(std::move(op), out);  // only a deliberate bug buffers writes
 
     reloadTree(out);
     return m_lastPersist;
@@ -225,6 +228,8 @@ EnsemblePtr Core::latestEnsemble() const {
     return m_proposed ? m_proposed : m_active;
 }
 
+/// Changes only which quorums this server requires, and sends nothing. Callers pass null to derive the proposed
+/// configuration from the history after the history has changed.
 void Core::proposeEnsemble(const EnsemblePtr& ensemble, Effects& out) {
     if (!canReconfigure()) return;
 

@@ -134,8 +134,8 @@ public:
     std::uint64_t installSnapshot(const SnapshotPtr& snapshot, Effects& out);
     std::uint64_t saveAcceptedEpoch(Epoch epoch, Effects& out);
     std::uint64_t saveCurrentEpoch(Epoch epoch, Effects& out);
-    /// Persists the ensemble ID. Does nothing and returns 0 if the peer already has an agreed ID or does not take part
-    /// in ID agreement.
+    /// Persists the ensemble ID. Does nothing and returns 0 if `id` is unset or unchanged, or if the peer already has
+    /// an agreed ID or does not take part in ID agreement.
     std::uint64_t saveEnsembleId(const EnsembleId& id, Effects& out);
 
     std::uint64_t lastPersistId() const { return m_lastPersist; }
@@ -158,7 +158,8 @@ public:
     std::uint64_t ensembleIdIfAgreed() const { return hasNoData() ? 0 : m_id.agreedValue(); }
     /// Returns true if `other`, the ensembleIdIfAgreed() of another peer, identifies a different ensemble.
     bool isForeignEnsembleId(std::uint64_t other) const { return areDifferentEnsembles(ensembleIdIfAgreed(), other); }
-    /// Adopts the ensemble ID `id` if the disk is empty. Call this before receiving any data from that ensemble.
+    /// Replaces the agreed ID of a disk that has no data with `id`, the ID of another ensemble. Does nothing in any
+    /// other case. Call this before receiving any data from that ensemble.
     void joinEnsemble(const EnsembleId& id, Effects& out);
 
     /// Applies the history up to and including `zxid` without emitting Delivered effects. A leader calls this before
@@ -182,6 +183,7 @@ public:
     bool canTruncateAfterReload(Zxid zxid) const {
         return m_reloadableFrom <= zxid && zxid < m_history.baseSnapshot().zxid();
     }
+    /// Returns the applied state as a snapshot in memory. Nothing is written to disk.
     SnapshotPtr takeSnapshot() const;
     /// Returns the number of transactions that are logged but not yet applied.
     std::size_t unappliedCount() const { return m_history.log().size() - m_history.indexAfter(appliedZxid()); }

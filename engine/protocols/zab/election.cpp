@@ -59,7 +59,7 @@ void Election::start(const Core& core, const std::optional<Vote>& successor, Eff
     if (!QS_MUTANT(RoundStays)) ++m_round;
 
     adopt(initialVote(core), core, out);
-    checkQuorum(core, out);
+    tryToFinish(core, out);
 }
 
 /// Returns the vote with which this server starts each round. A voter normally votes for itself, and any other server
@@ -166,7 +166,7 @@ void Election::onLookingVote(const Core& core, NodeId from, const Notification& 
     }
 
     m_received[from] = {n.vote, n.round, n.state};
-    checkQuorum(core, out);
+    tryToFinish(core, out);
 }
 
 /// Handles the vote of a peer that already has a leader (FastLeaderElection.lookForLeader). This server joins that
@@ -229,8 +229,9 @@ NodeSet Election::supportersOf(const Votes& votes, const Vote& vote, std::uint32
 
 /// Ends the election once a quorum agrees with this server's vote (FastLeaderElection.lookForLeader). The winner's
 /// history is then at least as recent as that of each server in the quorum. A server that led on fewer votes would
-/// usually fail in discovery, and would delay the next election.
-void Election::checkQuorum(const Core& core, Effects& out) {
+/// usually fail in discovery, and would delay the next election. If a quorum agrees but other voters do not yet, this
+/// function only starts the FinalizeWait timer, and onTimer() ends the election.
+void Election::tryToFinish(const Core& core, Effects& out) {
     bool hasQuorum = m_vote.leader && core.isQuorum(supportersOf(m_received, m_vote, m_round));
     if (QS_MUTANT(LeadsOnOwnVote) && m_vote.leader == core.config.self) hasQuorum = true;
     if (!hasQuorum) {
@@ -278,6 +279,7 @@ void Election::onTimer(const Core& core, TimerKind timer, Effects& out) {
     }
 }
 
+/// Records the winner. Peer starts to lead or to follow at the end of the step.
 void Election::finish(const Vote& vote, Effects& out) {
     // An election has exactly one result.
     QS_CHECK_PROTOCOL(!m_winner && vote.leader);

@@ -66,7 +66,7 @@ private:
     static NodeSet supportersOf(const Votes& votes, const Vote& vote, std::uint32_t round);
 
     // The result
-    void checkQuorum(const Core& core, Effects& out);
+    void tryToFinish(const Core& core, Effects& out);
     bool areAllVotesIn(const Core& core) const;
     void finish(const Vote& vote, Effects& out);
 

@@ -5,7 +5,8 @@ namespace qs::zab {
 History::History() : m_base(std::make_shared<const Snapshot>()) {}
 
 std::size_t History::indexAfter(Zxid zxid) const {
-    // Zxids are consecutive within an epoch, so the distance from the last zxid usually gives the index directly.
+    // Zxids are consecutive within an epoch, so the distance from the last zxid usually gives the index directly. If
+    // `zxid` is above the last zxid, the unsigned distance wraps around and fails the test.
     const std::uint64_t distance = lastZxid().value - zxid.value;
     if (distance < m_log.size()) {
         const std::size_t guess = m_log.size() - 1 - distance;

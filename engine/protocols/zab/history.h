@@ -27,6 +27,7 @@ public:
     /// Returns the transaction with the given zxid, or null if it is not in the log.
     tree::TxnPtr find(Zxid zxid) const;
 
+    /// `txn` must have a higher zxid than lastZxid().
     void append(tree::TxnPtr txn);
     /// Removes all log entries above `zxid`. The base snapshot is unchanged.
     void truncate(Zxid zxid);

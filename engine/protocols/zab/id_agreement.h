@@ -19,7 +19,8 @@ public:
     void onReported(const EnsembleId& reported);
     /// Records that a voter that reported an ID has promised the epoch.
     void onPromised(NodeId voter) { m_promised.insert(voter); }
-    /// Selects and persists the ID for `epoch`, which a quorum must have promised.
+    /// Selects and persists the ID for `epoch`, which a quorum must have promised. The learners receive the ID later,
+    /// with DIFF, TRUNC or SNAP.
     void propose(Core& core, Epoch epoch, Effects& out);
     /// Records that a voter has acknowledged NEWLEADER. `reported` is the ID from that voter's FOLLOWERINFO.
     void onNewLeaderAck(NodeId voter, const EnsembleId& reported);

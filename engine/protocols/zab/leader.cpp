@@ -348,6 +348,7 @@ void Leader::synchronize(Core& core, LearnerHandler& learner, Effects& out) {
 
     // A configuration proposed in this epoch is activated by its own COMMIT, not by NEWLEADER.
     const EnsemblePtr announced = serving() ? core.ensemble() : core.latestEnsemble();
+    // NEWLEADER is held back until the leader's own history and currentEpoch are durable.
     learner.send(NewLeader{m_epoch, announced}, out, m_currentEpochPersistId);
 }
 
@@ -416,7 +417,7 @@ void Leader::startServing(Core& core, VirtualTime now, Effects& out) {
     scheduleHalfTick(core.config, out);
 
     // A configuration that was proposed in the initial history is committed with that history.
-    applyConfiguration(core, core.latestEnsemble(), NodeId{}, out);
+    applyConfiguration(core, core.latestEnsemble(), /*nextLeader=*/NodeId{}, out);
 }
 
 // --- Broadcast -----------------------------------------------------------------------------------------------------
@@ -450,11 +451,14 @@ void Leader::propose(Core& core, const tree::TxnPtr& txn, VirtualTime now, Effec
     }
 
     const std::uint64_t persistId = core.append(txn, out);
+    // The leader's own ACK is added by onPersisted(), once the append is durable.
     m_outstanding.push_back({.txn = txn, .acks = {}, .persistId = persistId, .proposedAt = now});
 }
 
 /// Records that a follower has the proposal on disk (Leader.processAck). The ACKs form a set, so a follower that
 /// reconnects and acknowledges a proposal again still counts once. An ACK for a committed proposal has no effect.
+/// LearnerHandler::isExpected() has already rejected proposal ACKs from observers and from followers that are not
+/// synchronized.
 void Leader::onAck(Core& core, LearnerHandler& learner, Zxid zxid, VirtualTime now, Effects& out) {
     // No proposal has the counter 0. The first such ACK is for NEWLEADER. The second, for UPTODATE, needs no action.
     if (zxid.counter() == 0) {

@@ -47,6 +47,7 @@ public:
     /// Returns the zxid for the next proposal. canPropose() must be true.
     Zxid nextZxid() const { return Zxid::of(m_epoch, m_counter + 1); }
     std::size_t outstandingCount() const { return m_outstanding.size(); }
+    /// Returns the zxid of the last proposal. Before the first proposal of the epoch, no transaction has this zxid.
     Zxid lastProposedZxid() const { return Zxid::of(m_epoch, m_counter); }
     /// Returns the synchronized followers and observers.
     NodeSet syncedLearners() const;
@@ -103,7 +104,9 @@ private:
     std::map<NodeId, LearnerHandler> m_learners;
     Epoch m_epoch;
     IdAgreement m_idAgreement;
-    std::optional<Text> m_failure;  ///< why this server stopped leading, or nullopt while it leads
+    /// Why this server stopped leading, or nullopt while it leads. Setting it makes Peer call stop() and return to
+    /// LOOKING at the end of the step.
+    std::optional<Text> m_failure;
     std::optional<Vote> m_successor;
 
     // Discovery

@@ -104,10 +104,11 @@ void Learner::onTimer(Core&, TimerKind timer, Effects& out) {
 }
 
 void Learner::send(const QuorumPacket& packet, Effects& out) {
-    sendAfter(0, packet, out);
+    sendAfter(/*persistId=*/0, packet, out);
 }
 
-/// Sends `packet` once the disk write with the ID `persistId` is durable, or at once if that ID is 0.
+/// Sends `packet` once the disk write with the ID `persistId` is durable, or at once if that ID is 0. Drops the packet
+/// if the learner has not connected yet.
 void Learner::sendAfter(std::uint64_t persistId, QuorumPacket packet, Effects& out) {
     if (m_connection == 0) return;
     out.emplace_back(
@@ -120,6 +121,7 @@ void Learner::restartLeaderTimeout(const Core& core, Effects& out) const {
     if (m_stage >= Stage::AwaitUpToDate) out.push_back(SetTimer{TimerKind::LeaderTimeout, core.config.syncTimeout()});
 }
 
+/// Stops following this leader. onPacket() records the rejection in the trace after the packet's handler returns.
 void Learner::rejectPacket(Text what, RejectReason reason) {
     m_failure = std::move(what);
     m_refusal = reason;
@@ -227,9 +229,10 @@ bool Learner::checkLeaderEpoch(const Core& core, Epoch epoch) {
 
 // --- Synchronization -----------------------------------------------------------------------------------------------
 
-/// Stops following and returns false if the leader belongs to another ensemble. Call this before changing the history,
-/// which that leader would overwrite with unrelated data.
-bool Learner::checkEnsembleId(Core& core, const EnsembleId& id, Effects& out) {
+/// Remembers the leader's ensemble ID, which onNewLeader() persists. Stops following and returns false if the leader
+/// belongs to another ensemble. Call this before changing the history, which that leader would overwrite with unrelated
+/// data.
+bool Learner::acceptEnsembleId(Core& core, const EnsembleId& id, Effects& out) {
     m_id = id;
     if (core.isForeignEnsembleId(id.agreedValue())) {
         rejectPacket(makeText<Phrase::LeaderOfAnotherEnsemble>(), RejectReason::Inconsistent);
@@ -258,7 +261,7 @@ void Learner::onDiff(Core& core, const Diff& diff, Effects& out) {
     if (m_stage != Stage::Promised) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("DIFF"));
     // This DIFF would extend the empty history that the learner reported, not the history that it has.
     if (m_hidesHistory) return rejectPacket(makeText<Phrase::DiffInsteadOfSnap>(), RejectReason::Inconsistent);
-    if (!checkEnsembleId(core, diff.ensembleId, out)) return;
+    if (!acceptEnsembleId(core, diff.ensembleId, out)) return;
 
     if (storesEpochFirst(core.config)) core.mutantState.startBufferingWrites();
     beginSync(core, diff.zxid, out);
@@ -269,7 +272,7 @@ void Learner::onDiff(Core& core, const Diff& diff, Effects& out) {
 /// apply transactions that no other server applies.
 void Learner::onTrunc(Core& core, const Trunc& trunc, Effects& out) {
     if (m_stage != Stage::Promised) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("TRUNC"));
-    if (!checkEnsembleId(core, trunc.ensembleId, out)) return;
+    if (!acceptEnsembleId(core, trunc.ensembleId, out)) return;
     if (QS_MUTANT(SyncKeepsTail)) return beginSync(core, trunc.zxid, out);
 
     // The transactions in the base snapshot cannot be undone, so the learner must disconnect.
@@ -295,7 +298,7 @@ void Learner::onTrunc(Core& core, const Trunc& trunc, Effects& out) {
 /// Handles SNAP, which announces a snapshot that replaces the whole history (Learner.syncWithLeader).
 void Learner::onSnap(Core& core, const Snap& snap, Effects& out) {
     if (m_stage != Stage::Promised) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("SNAP"));
-    if (!checkEnsembleId(core, snap.ensembleId, out)) return;
+    if (!acceptEnsembleId(core, snap.ensembleId, out)) return;
 
     m_incoming = snap.snapshot;
     m_piecesLeft = snap.pieceCount;
@@ -325,7 +328,7 @@ void Learner::onNewLeader(Core& core, const NewLeader& newLeader, Effects& out) 
     const bool isExpected = m_stage == Stage::Synchronization && newLeader.epoch == m_epoch;
     if (!isExpected) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("NEWLEADER"));
 
-    if (!storesEpochFirst(core.config)) flushBufferedWrites(core, out);
+    if (!storesEpochFirst(core.config)) flushMutantWrites(core, out);
     core.proposeEnsemble(newLeader.ensemble, out);
     m_announced = newLeader.ensemble;
 
@@ -335,7 +338,7 @@ void Learner::onNewLeader(Core& core, const NewLeader& newLeader, Effects& out) 
     core.saveEnsembleId(m_id, out);
     const std::uint64_t epochPersistId = core.saveCurrentEpoch(m_epoch, out);
 
-    if (!QS_VARIANT(core.config.variant, SyncLoggedAfterUpToDate)) flushBufferedWrites(core, out);
+    if (!QS_VARIANT(core.config.variant, SyncLoggedAfterUpToDate)) flushMutantWrites(core, out);
     if (QS_VARIANT(core.config.variant, CommitBeforeUpToDateFails)) m_forgottenUpTo = core.history().lastZxid();
 
     // The leader may wait up to initLimit for a quorum of ACKs before it sends UPTODATE.
@@ -360,13 +363,13 @@ void Learner::onUpToDate(Core& core, const UpToDate& upToDate, Effects& out) {
 
     if (upToDate.isEnsembleIdAgreed) m_id.agreed = true;
     const std::uint64_t idPersistId = core.saveEnsembleId(m_id, out);
-    flushBufferedWrites(core, out);
+    flushMutantWrites(core, out);
 
     // The tree must catch up before clients connect. Otherwise, this server would serve reads that miss writes from
     // earlier epochs (verification.md R8).
     if (!QS_MUTANT(ServesStaleTree)) core.fastForward(m_committed, /*isCommitted=*/true, out);
     core.historyMatchTracker.onServing();
-    checkDivergence(core);
+    stopIfDiverged(core);
     if (m_failure) return;
 
     // Acknowledge UPTODATE, and then the proposals that arrived during synchronization. Their ACKs also wait for the
@@ -389,7 +392,7 @@ void Learner::onUpToDate(Core& core, const UpToDate& upToDate, Effects& out) {
 
 /// Logs what a deliberate bug has kept in memory, and makes the ACKs of those proposals wait for it. Does nothing in a
 /// correct learner.
-void Learner::flushBufferedWrites(Core& core, Effects& out) {
+void Learner::flushMutantWrites(Core& core, Effects& out) {
     if (!core.mutantState.isBufferingWrites()) return;
 
     core.mutantState.flushBufferedWrites(core, out);
@@ -428,7 +431,8 @@ void Learner::onProposal(Core& core, const tree::TxnPtr& txn, Effects& out) {
     acknowledge(core, txn->zxid, persistId, out);
 }
 
-/// Acknowledges the proposal `zxid` once the disk write `persistId` has made it durable (Zab f.3.2).
+/// Acknowledges the proposal `zxid` once the disk write `persistId` has made it durable (Zab f.3.2). Before UPTODATE,
+/// only queues the ACK for onUpToDate().
 void Learner::acknowledge(const Core& core, Zxid zxid, std::uint64_t persistId, Effects& out) {
     // ACKs are held back until UPTODATE. The leader expects the ACK for NEWLEADER first, and gives up on a learner that
     // sends another ACK before it (ZOOKEEPER-4685).
@@ -449,7 +453,8 @@ void Learner::acknowledge(const Core& core, Zxid zxid, std::uint64_t persistId, 
     sendAfter(persistId, Ack{zxid}, out);
 }
 
-/// Marks the oldest uncommitted proposal as committed (Zab f.3.3; FollowerZooKeeperServer.commit).
+/// Marks the oldest uncommitted proposal as committed (Zab f.3.3; FollowerZooKeeperServer.commit). A serving learner
+/// applies the proposal at once. Any other learner applies it in onUpToDate().
 void Learner::onCommit(Core& core, const Commit& commit, Effects& out) {
     if (m_stage < Stage::Synchronization) return rejectPacket(makeText<Phrase::CommitBeforeSynchronization>());
 
@@ -492,18 +497,19 @@ void Learner::deliverCommitted(Core& core, Effects& out) {
 
     for (auto next = core.nextToApply(); next && next->zxid <= m_committed; next = core.nextToApply())
         core.deliver(next, out);
-    checkDivergence(core);
+    stopIfDiverged(core);
 }
 
 /// Stops following if the local data has diverged from the leader's, in order to reconnect and request a snapshot.
-void Learner::checkDivergence(Core& core) {
+void Learner::stopIfDiverged(Core& core) {
     if (!core.historyMatchTracker.shouldRequestSnapshot()) return;
 
     core.historyMatchTracker.requestSnapshot();
     m_failure = makeText<Phrase::DataDiffersFromLeader>();
 }
 
-/// Activates `ensemble` unless it is null (QuorumPeer.processReconfig). `nextLeader` is the server that must lead it.
+/// Activates `ensemble` unless it is null (QuorumPeer.processReconfig). Stops following if that changes this server's
+/// role, or if `nextLeader`, the server that must lead `ensemble`, is not the current leader.
 void Learner::applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId nextLeader, Effects& out) {
     if (!core.canReconfigure()) return;
 

@@ -67,7 +67,7 @@ private:
     bool checkLeaderEpoch(const Core& core, Epoch epoch);
 
     // Synchronization
-    bool checkEnsembleId(Core& core, const EnsembleId& id, Effects& out);
+    bool acceptEnsembleId(Core& core, const EnsembleId& id, Effects& out);
     void beginSync(Core& core, Zxid committed, Effects& out);
     void onDiff(Core& core, const Diff& diff, Effects& out);
     void onTrunc(Core& core, const Trunc& trunc, Effects& out);
@@ -75,7 +75,7 @@ private:
     void onSnapData(Core& core, const SnapData& piece, Effects& out);
     void onNewLeader(Core& core, const NewLeader& newLeader, Effects& out);
     void onUpToDate(Core& core, const UpToDate& upToDate, Effects& out);
-    void flushBufferedWrites(Core& core, Effects& out);
+    void flushMutantWrites(Core& core, Effects& out);
 
     // Broadcast
     void onProposal(Core& core, const tree::TxnPtr& txn, Effects& out);
@@ -83,7 +83,7 @@ private:
     void onCommit(Core& core, const Commit& commit, Effects& out);
     void onInform(Core& core, const Inform& inform, Effects& out);
     void deliverCommitted(Core& core, Effects& out);
-    void checkDivergence(Core& core);
+    void stopIfDiverged(Core& core);
     void applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId nextLeader, Effects& out);
 
     struct Unacked {
@@ -108,8 +108,10 @@ private:
     std::vector<Unacked> m_unacked;       ///< proposals logged before UPTODATE; acknowledged once UPTODATE arrives
     std::optional<Zxid> m_forgottenUpTo;  ///< set only in ProtocolVariant::CommitBeforeUpToDateFails
     std::optional<trace::RejectReason> m_refusal;  ///< set if the current packet was rejected
-    std::optional<Text> m_failure;                 ///< why this server stopped following, or nullopt while it follows
-    bool m_isForeign = false;
+    /// Why this server stopped following, or nullopt while it follows. Setting it makes Peer close the connection and
+    /// return to LOOKING at the end of the step.
+    std::optional<Text> m_failure;
+    bool m_isForeign = false;  ///< see isLeaderForeign()
 };
 
 }  // namespace qs::zab

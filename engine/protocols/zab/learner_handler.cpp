@@ -83,6 +83,7 @@ Zxid LearnerHandler::sendCommittedHistory(const Core& core, Zxid committed, cons
     const auto replayCount = static_cast<std::uint32_t>(plan.replayEnd - plan.replayBegin);
     emitEvent(out, trace::SyncChosen{m_node, plan.mode, plan.zxid, replayCount});
 
+    // A learner that reported no ensemble ID does not take part in ID agreement, so it receives none.
     const EnsembleId sentId = m_ensembleId ? id : EnsembleId{};
     switch (plan.mode) {
         case SyncMode::Diff:
@@ -114,7 +115,8 @@ SyncPlan LearnerHandler::choosePlan(const Core& core, Zxid committed) const {
     return {.mode = SyncMode::Snap, .zxid = committed, .replayBegin = plan.replayEnd, .replayEnd = plan.replayEnd};
 }
 
-/// Sends SNAP, followed by the pieces of the snapshot.
+/// Sends SNAP, followed by the pieces of the snapshot. The Snap message already holds the whole snapshot. The pieces
+/// carry no data and only model the progress of the transfer.
 void LearnerHandler::sendSnapshot(const Core& core, const EnsembleId& id, Effects& out) const {
     const SnapshotPtr snapshot = core.takeSnapshot();
     const std::size_t fullPieces = snapshot->tree.size() / ZnodesPerPiece;
@@ -131,6 +133,7 @@ void LearnerHandler::sendSnapshot(const Core& core, const EnsembleId& id, Effect
 void LearnerHandler::replay(const Core& core, const SyncPlan& plan, Effects& out) const {
     for (std::size_t i = plan.replayBegin; i < plan.replayEnd; ++i) {
         const tree::TxnPtr& txn = core.history().log()[i];
+        // Only the mutant CommittedWindowHole omits a transaction. A correct leader skips none.
         if (!core.mutantState.isInCommitLog(txn->zxid)) continue;
 
         send(Proposal{txn}, out);

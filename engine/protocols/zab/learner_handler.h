@@ -47,7 +47,8 @@ public:
     /// Returns true if the learner may send `packet` in its current stage. `epoch` is the leader's epoch.
     bool isExpected(const QuorumPacket& packet, Epoch epoch, bool isLeaderServing) const;
 
-    // The steps of the handshake, in order
+    // The steps of the handshake, in order. The packet handlers do not check the stage, because the leader calls
+    // isExpected() first.
 
     void onLearnerInfo(const LearnerInfo& info);
     /// `epochPersistId` is the disk write that stores `epoch` as the leader's acceptedEpoch.

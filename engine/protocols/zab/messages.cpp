@@ -8,6 +8,7 @@ namespace {
 
 using trace::MessageKind;
 
+/// Returns the trace event that describes a sent quorum packet.
 trace::EmittedEvent sent(MessageKind kind, Zxid zxid = {}, Epoch epoch = {}) {
     trace::MessageSent event{};
     event.channel = trace::Channel::Quorum;

@@ -134,7 +134,8 @@ trace::MessageKind kindOf(const PeerMessage& message);
 /// Returns the MessageSent event for `message`. The driver adds the receiver, connection and time.
 trace::EmittedEvent describe(const PeerMessage& message);
 /// Returns true if the packet carries, acknowledges or commits a createSession request or transaction. `known` holds
-/// the sender's transactions.
+/// the sender's transactions. The result only labels the packet as background traffic, and does not affect the
+/// protocol.
 bool opensSession(const QuorumPacket& packet, const trace::Interner& known);
 
 /// Appends the contents of `message` for state comparison. The model checker runs bare ZAB peers without replicas,

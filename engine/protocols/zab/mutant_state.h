@@ -24,6 +24,7 @@ public:
     static void dropLastTxnFromHistory(Core& core);
 
     void omitFromCommitLog(Zxid zxid) { m_omittedFromCommitLog.push_back(zxid); }
+    /// Returns true unless omitFromCommitLog() was called for `zxid`. Does not consult the history.
     bool isInCommitLog(Zxid zxid) const;
 
     void ignoreNotifications() { m_ignoresNotifications = true; }

@@ -109,11 +109,13 @@ void Peer::onPacket(const Received& received, const QuorumPacket& packet, Virtua
         return;
     }
 
+    // A PING during service shows that this round has succeeded, which resets the election backoff.
     if (m_wasServing && std::holds_alternative<Ping>(packet)) m_wasStable = true;
     learner->onPacket(m_core, received.connection, packet, out);
 }
 
 void Peer::onTimer(TimerKind timer, VirtualTime now, Effects& out) {
+    // A leader's tick during service shows that this round has succeeded, which resets the election backoff.
     if (m_wasServing && timer == TimerKind::LeaderTick) m_wasStable = true;
 
     std::visit(overload{
@@ -158,7 +160,7 @@ void Peer::onNotification(NodeId from, const Notification& n, Effects& out) {
 }
 
 /// Passes the vote to the election if it counts. The sender's configuration is adopted first, because it determines who
-/// may vote.
+/// may vote. If the election has not started yet, the vote is buffered for it.
 void Peer::onNotificationWhileLooking(NodeId from, const Notification& n, Effects& out) {
     adoptNewerEnsemble(n, out);
 
@@ -202,7 +204,7 @@ void Peer::replyToOutdatedPeer(NodeId from, const Notification& n, Effects& out)
 }
 
 /// Records whether `from` belongs to a different ensemble. If a quorum of servers does, this peer's own data is the
-/// foreign data.
+/// foreign data. That finding only feeds hasForeignData(). The caller rejects the foreign votes.
 void Peer::trackForeignPeer(NodeId from, bool isForeign, Effects& out) {
     if (!isForeign) {
         m_foreignPeers.erase(from);
@@ -262,7 +264,8 @@ void Peer::adoptNewerEnsemble(const Notification& n, Effects& out) {
 
 // --- Role changes --------------------------------------------------------------------------------------------------
 
-/// Performs the role change requested by the last step, if any.
+/// Performs the role change requested by the last step, if any. A role never replaces itself. An election requests the
+/// change by recording a winner, and a leader or learner by recording a failure reason.
 void Peer::afterStep(Effects& out) {
     const auto* election = std::get_if<Election>(&m_role);
     if (election && election->winner()) takeRole(*election->winner(), out);
@@ -303,7 +306,7 @@ void Peer::restartElection(Text reason, Effects& out) {
 
     if (QS_MUTANT(LogFlushedAfterVote)) MutantState::dropLastTxnFromHistory(m_core);
     if (QS_MUTANT(SyncInMemoryOnly) || QS_MUTANT(SnapInMemoryOnly)) m_core.mutantState.discardBufferedWrites();
-    m_core.mutantState.flushBufferedWrites(m_core, out);
+    m_core.mutantState.flushBufferedWrites(m_core, out);  // only a deliberate bug buffers writes
 
     emitLooking(m_core, out);
     backOffAfterFailedRounds(out);
@@ -321,6 +324,7 @@ void Peer::leaveRole(Text reason, Effects& out) {
     const auto* learner = std::get_if<Learner>(&m_role);
     if (learner) out.push_back(CloseConnection{learner->leader(), learner->connection()});
 
+    // backOffAfterFailedRounds() must count only consecutive rounds whose leader seemed to be from another ensemble.
     const bool hadForeignLeader = learner && learner->isLeaderForeign();
     if (!hadForeignLeader) m_foreignBackoffTotal = {};
 
@@ -347,6 +351,7 @@ void Peer::backOffAfterFailedRounds(Effects& out) {
 
     // A leader with a low epoch may merely be stale, but a stale leader soon loses its quorum. If such leaders outlast
     // that time, this peer's data is from another ensemble. The peer sets no timer, and so never votes again.
+    // leaveRole() resets m_foreignBackoffTotal after any other kind of failed round.
     const VirtualTime maxStaleLeaderLifetime{2 * m_core.config.syncTimeout().us};
     if (m_foreignBackoffTotal > maxStaleLeaderLifetime) {
         m_isForeign = true;
@@ -360,7 +365,8 @@ void Peer::backOffAfterFailedRounds(Effects& out) {
 
 /// Starts an election once the log has stopped changing. The vote and the following ACKEPOCH must describe exactly what
 /// is on disk. If a pending append were left out, the leader would not truncate it, and this server would keep a
-/// transaction that no other server has (ZOOKEEPER-4712).
+/// transaction that no other server has (ZOOKEEPER-4712). While a write or a backoff is pending, this function does
+/// nothing, and onPersisted() or onTimer() calls it again.
 void Peer::startElectionWhenDurable(Effects& out) {
     if (m_backingOff) return;
     if (!m_core.areAllWritesDurable() && !QS_MUTANT(LogFlushedAfterVote)) return;

@@ -73,7 +73,8 @@ public:
     /// Returns the current epoch. For a learner, this is the leader's epoch (0 until LEADERINFO arrives). For a leader,
     /// it is its own epoch (acceptedEpoch until a new one is chosen). While LOOKING, it is currentEpoch.
     Epoch epoch() const;
-    /// Returns true if this peer's data was found to belong to a different ensemble.
+    /// Returns true if this peer's data was found to belong to a different ensemble. The server process uses this only
+    /// to log an error.
     bool hasForeignData() const { return m_isForeign; }
     const Core& core() const { return m_core; }
     /// Returns the leader role, or null if this peer is not leading.

@@ -16,6 +16,7 @@ public:
     void recordRecovery(NodeId node, const DurableState& found, bool damaged, trace::Journal& journal);
     /// Returns the transaction that will be last in the log once all submitted operations complete.
     trace::TxnRef lastSubmittedTxn() const { return m_lastSubmitted; }
+    /// Queues the Persisted event that recordDurable() writes later. For an append, also writes TxnLogged at once.
     void recordSubmitted(NodeId node, const Persist& persist, trace::Journal& journal);
     /// Records that the operations up to and including `id` are durable. Events written next have the same cause as the
     /// last of these operations.
@@ -41,7 +42,7 @@ private:
 
     std::deque<PendingOp> m_waiting;
     trace::TxnRef m_lastSubmitted;
-    trace::DurableStateTracker m_known;
+    trace::DurableStateTracker m_known;  ///< the durable state that the trace has shown so far
 };
 
 }  // namespace qs::zab

@@ -13,10 +13,12 @@ namespace qs::zab {
 /// Returns true if the learner belongs to the ensemble. With reconfiguration enabled, non-members may follow too, but
 /// their accepted epochs are ignored.
 bool isMember(const Core& core, NodeId learner);
-/// Returns true if the learner is a follower, or an observer that the proposed configuration promotes to a voter.
+/// Returns true if the learner is a follower, or an observer that the proposed configuration promotes to a voter. The
+/// result is true even for a follower that is not a member, because the quorum checks ignore non-voters.
 bool countsTowardQuorum(const Core& core, NodeId learner, bool isObserver);
 
-/// Returns true if `next` lists this server as a voter with its current quorum address.
+/// Returns true if `next` lists this server as a voter with its current quorum address. Call this before `next` is
+/// activated.
 bool canRemainLeader(const Core& core, const Ensemble& next);
 /// Returns the server that must lead the configuration `next`. `acks` are the servers that have logged it.
 NodeId designatedLeader(const Core& core, const Ensemble& next, const NodeSet& acks);
