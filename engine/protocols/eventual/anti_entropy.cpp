@@ -9,6 +9,7 @@ namespace qs::eventual {
 
 namespace {
 
+/// Asks the peer to compare the subtree at `path`. The peer continues in AntiEntropy::onList().
 void sendList(const Core& core, NodeId to, const std::string& path, Effects& out) {
     const Versions& versions = core.disk().versions;
     sendMessage(to, List{path, versions.revisionAt(path), versions.childDigests(path)}, out);

@@ -72,6 +72,7 @@ void Core::purgeTombstones(const PurgeTombstones& purge, Effects& out) {
     persist(purge, out);
 }
 
+/// Requests a disk write. disk() does not reflect `op` until onPersisted() applies it.
 void Core::persist(DurableOp op, Effects& out) {
     ++m_lastPersistId;
     m_pendingWrites.push_back(Persist{m_lastPersistId, std::move(op)});

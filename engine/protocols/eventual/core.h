@@ -54,12 +54,14 @@ public:
 
     /// Creates and persists a version for a client's write. `context` covers the versions that the write supersedes.
     /// Returns the znode's new versions, or nullopt if a deliberate bug made the write lose to an existing version.
+    /// Without siblings, `context` is ignored.
     std::optional<VersionSet> acceptClientWrite(SessionId session, std::int32_t xid, tree::TxnBody body,
                                                 const VersionVector& context, Effects& out);
     /// Merges a peer's versions of a znode, and persists them if they change anything.
     void acceptReplicatedWrite(const VersionSet& received, Effects& out);
     /// Returns true if the version was deleted and its tombstone has already been purged.
     bool isObsolete(const std::string& path, const Timestamp& stamp) const;
+    /// Requests the disk write for a purge. The tombstones remain until onPersisted() reports that write as durable.
     void purgeTombstones(const PurgeTombstones& purge, Effects& out);
     /// Returns true while the last purge is being written.
     bool isPurging() const { return m_isPurging; }
@@ -69,7 +71,7 @@ public:
     bool isDurable(std::uint64_t persistId) const { return persistId <= m_lastDurableId; }
     void onPersisted(std::uint64_t id);
 
-    /// Starts the timer that resends writes and quorum reads, unless it is running.
+    /// Starts the timer that resends writes and quorum reads and detects quorum timeouts, unless it is running.
     void scheduleRetry(Effects& out);
     void onRetryTimer() { m_isRetryScheduled = false; }
 

@@ -21,6 +21,8 @@ namespace qs::eventual {
 
 inline constexpr const char* StoreFileName = "store.log";
 
+/// Encodes one record, without a checksum. Pass the records to protocols::encodeRecordBatch() before appending them to
+/// the file.
 std::string encodeRecord(const DurableOp& op);
 /// Encodes a complete log file that contains `state`.
 std::string encodeState(const Durable& state);

@@ -6,6 +6,7 @@ namespace qs::eventual {
 
 namespace {
 
+/// Returns the trace event that describes a sent message.
 trace::EmittedEvent sent(MessageKind kind, Zxid zxid, const std::string& path = {}, tree::TxnPtr version = nullptr) {
     trace::MessageSent event{};
     event.channel = trace::Channel::Datagram;

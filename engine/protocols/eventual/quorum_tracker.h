@@ -21,16 +21,17 @@ public:
     /// Read IDs continue from the start time, so that a response from before a restart matches no later read.
     explicit QuorumTracker(VirtualTime startTime) : m_lastQueryId(static_cast<std::uint64_t>(startTime.us)) {}
 
+    /// Starts counting the acks for a write. Replicator sends the write.
     void startWrite(const WriteId& write, ConnectionId connection);
-    /// Returns the connections whose writes the ack covers.
+    /// Counts `from` toward each pending write that the ack covers, and returns the connections of those writes.
     std::set<ConnectionId> onWriteAck(NodeId from, const WriteAck& ack);
-    /// Returns true and forgets the write if W servers have it. The write must be durable on this server.
+    /// Returns true and forgets the write if W servers have it. The write must be pending, and durable on this server.
     bool tryToFinishWrite(const Core& core, const WriteId& write);
 
     /// Queries all peers, and returns the ID of the read, which is never 0.
     std::uint64_t startRead(const Core& core, std::string path, ConnectionId connection, Effects& out);
-    /// Returns the connection of the read, or nullopt if no such read is pending. Call this after merging the versions
-    /// in the response.
+    /// Counts `from` toward the read. Returns the connection of the read, or nullopt if no such read is pending. Call
+    /// this after merging the versions in the response.
     std::optional<ConnectionId> onReadResponse(const Core& core, NodeId from, std::uint64_t queryId);
     /// Forgets the read if it is finished.
     ReadStatus tryToFinishRead(const Core& core, std::uint64_t queryId);

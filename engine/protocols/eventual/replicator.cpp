@@ -129,6 +129,7 @@ void reconcile(const Core& core, NodeId peer, const std::string& path, const Rev
 
     const bool hasNothingToExchange = own == theirs || core.isObsolete(path, theirs.newestTimestamp);
     if (hasNothingToExchange) {
+        // Nothing was written. Here, a WriteAck only reports that this server has nothing newer.
         if (queryId != 0) sendMessage(peer, WriteAck{.path = path, .revision = theirs, .inReplyTo = queryId}, out);
         return;
     }

@@ -19,12 +19,14 @@ public:
     void onWriteAck(NodeId from, const WriteAck& ack);
     /// Call this for every message from a peer, before handling the message.
     void onContact(Core& core, NodeId from, Effects& out);
-    /// Resends the unacknowledged writes. Returns true if another retry is needed.
+    /// Resends the unacknowledged writes, and marks the peers that sent no ack as unreachable. Returns true if another
+    /// retry is needed.
     bool retry(const Core& core, Effects& out);
     /// Asks one peer, chosen round-robin, for a newer version of the znode at `path`.
     void startReadRepair(const Core& core, const std::string& path, Effects& out);
 
-    /// Returns true if more than half of the peers have stopped responding.
+    /// Returns true if more than half of the peers have stopped responding. Only the mutant MinorityWaits uses this. A
+    /// correct server never checks for a majority.
     bool areMostPeersUnreachable() const;
 
 private:

@@ -13,6 +13,7 @@ constexpr std::int32_t AnyVersion = -1;
 
 /// Only a persistent znode with the open ACL is supported.
 Phrase unsupportedCreateReason(const tree::CreateRequest& request) {
+    // The modes are ordered: persistent, ephemeral, the two sequential modes, container, and the two TTL modes.
     const auto mode = static_cast<tree::CreateMode>(request.flags);
     const bool expires = request.createOpcode == tree::CreateOpcode::CreateTtl || mode >= tree::CreateMode::Container;
     if (expires) return Phrase::StoreHasNoExpiry;
@@ -79,13 +80,16 @@ Phrase unsupportedReason(const codec::Request& request) {
         request);
 }
 
+/// Checks no ACL, create mode or expected version, because unsupportedReason() has already rejected every request that
+/// depends on one.
 std::optional<PreparedWrite> prepareWrite(const codec::Request& request, const tree::Tree& tree) {
     if (const auto* create = std::get_if<tree::CreateRequest>(&request)) {
         return PreparedWrite{validateCreate(create->path, tree),
                              tree::CreateTxn{create->path, create->data, tree::openAcl()}};
     }
     if (const auto* set = std::get_if<tree::SetDataRequest>(&request))
-        return PreparedWrite{validateSetData(set->path, tree), tree::SetDataTxn{set->path, set->data, 0}};
+        return PreparedWrite{validateSetData(set->path, tree),
+                             tree::SetDataTxn{set->path, set->data, FixedDataVersion}};
     if (const auto* remove = std::get_if<tree::DeleteRequest>(&request))
         return PreparedWrite{validateDelete(remove->path, tree), tree::DeleteTxn{remove->path}};
     return std::nullopt;

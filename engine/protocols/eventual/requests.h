@@ -18,7 +18,8 @@ struct PreparedWrite {
     tree::ErrorCode error = tree::ErrorCode::Ok;
     tree::TxnBody body;  ///< the change to make if there is no error
 };
-/// Validates a create, setData or delete request against `tree`. Returns nullopt for any other request.
+/// Validates a create, setData or delete request against `tree`, and builds the change without applying it. Returns
+/// nullopt for any other request. unsupportedReason() must have returned Phrase::None for `request`.
 std::optional<PreparedWrite> prepareWrite(const codec::Request& request, const tree::Tree& tree);
 
 /// Returns true for exists, getData and getChildren.

@@ -113,6 +113,7 @@ void Store::onWriteAck(NodeId from, const WriteAck& ack, Effects& out) {
         processQueue(connection, out);
 }
 
+/// Does nothing if `queryId` is 0, which means that the message is not a response to a quorum read.
 void Store::onReadResponse(NodeId from, std::uint64_t queryId, Effects& out) {
     const std::optional<ConnectionId> connection = m_quorums.onReadResponse(m_core, from, queryId);
     if (connection) processQueue(*connection, out);
@@ -252,7 +253,8 @@ void Store::onRequest(ConnectionId id, const std::string& payload, Effects& out)
     processQueue(id, out);
 }
 
-/// Stores the write locally and sends it to all peers (Dynamo 4.5). Records what the response must wait for.
+/// Stores the write locally and sends it to all peers (Dynamo 4.5). Records what the response must wait for. If
+/// `prepared` carries an error or the znode has too many siblings, records only the error.
 void Store::write(ConnectionId id, PendingRequest& request, PreparedWrite prepared, Effects& out) {
     const Connection& connection = m_connections.at(id);
     const Versions& accepted = m_core.accepted();
@@ -285,7 +287,8 @@ void Store::write(ConnectionId id, PendingRequest& request, PreparedWrite prepar
     if (accepted.tree().find(path)) request.reply.stat = accepted.statOf(path);
 }
 
-/// Returns the vector of the versions that a write supersedes, which Dynamo 4.4 calls the context.
+/// Returns the vector of the versions that a write supersedes, which Dynamo 4.4 calls the context. Without siblings,
+/// the vector is always empty.
 VersionVector Store::contextOf(const Connection& connection, const tree::TxnBody& write) const {
     const std::string path(tree::pathOf(write));
 
@@ -324,8 +327,9 @@ void Store::saveReadContext(Connection& connection, const PendingRequest& reques
     connection.readContexts[get->path] = known->versionVector;
 }
 
-/// Sends the responses that are ready. A ZooKeeper client expects them in request order, so a request that must wait
-/// holds back all later ones.
+/// Executes the queued reads and sends the responses that are ready. A ZooKeeper client expects the responses in
+/// request order, so a request that must wait holds back all later ones. This function is called again when a disk
+/// write completes or a peer responds.
 void Store::processQueue(ConnectionId id, Effects& out) {
     if (QS_MUTANT(MinorityWaits) && m_replicator.areMostPeersUnreachable()) return;
 
@@ -339,7 +343,7 @@ void Store::processQueue(ConnectionId id, Effects& out) {
             m_waitingForDisk.insert(id);
             return;
         }
-        if (!awaitQuorum(id, oldest, out)) {
+        if (!tryToFinishQuorum(id, oldest, out)) {
             if (connection.waitingSince.isNever()) connection.waitingSince = m_core.now();
             m_core.scheduleRetry(out);
             return;
@@ -355,7 +359,8 @@ void Store::processQueue(ConnectionId id, Effects& out) {
 }
 
 /// Returns true if the request has reached its quorum or needs none. The first call for a read queries the peers.
-bool Store::awaitQuorum(ConnectionId id, PendingRequest& request, Effects& out) {
+/// QuorumTracker forgets a finished request, so the caller must dequeue the request if the result is true.
+bool Store::tryToFinishQuorum(ConnectionId id, PendingRequest& request, Effects& out) {
     if (request.quorumWrite) return m_quorums.tryToFinishWrite(m_core, *request.quorumWrite);
 
     const codec::Request& operation = request.frame.request;

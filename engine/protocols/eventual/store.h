@@ -87,7 +87,7 @@ private:
     void read(PendingRequest& request, Effects& out);
     void saveReadContext(Connection& connection, const PendingRequest& request) const;
     void processQueue(ConnectionId id, Effects& out);
-    bool awaitQuorum(ConnectionId id, PendingRequest& request, Effects& out);
+    bool tryToFinishQuorum(ConnectionId id, PendingRequest& request, Effects& out);
     void sendResponse(ConnectionId id, const PendingRequest& request, Effects& out);
 
     Core m_core;

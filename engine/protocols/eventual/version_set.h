@@ -49,6 +49,7 @@ Revision revisionOf(const VersionSet& versionSet);
 
 /// Returns true if the version vector covers `version`.
 bool coversVersion(const VersionVector& seen, const tree::Txn& version);
+/// Compares by zxid, which identifies a version.
 bool contains(const std::vector<tree::TxnPtr>& versions, const tree::Txn& version);
 /// Returns the union of two version sets, without superseded versions.
 VersionSet mergeVersionSets(const VersionSet& one, const VersionSet& other);

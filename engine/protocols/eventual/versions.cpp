@@ -68,7 +68,8 @@ std::vector<tree::TxnPtr> Versions::purgeTombstones(const Timestamp& upTo) {
     return purged;
 }
 
-/// Removes `tombstones` from the versions of `path`, and forgets the znode if no version remains.
+/// Removes `tombstones` from the versions of `path`, and forgets the znode if no version remains. The tree needs no
+/// update, because it shows only live versions.
 void Versions::removeTombstones(const std::string& path, const std::vector<tree::TxnPtr>& tombstones) {
     auto remaining = std::make_shared<VersionSet>(*find(path));
     std::erase_if(remaining->versions, [&](const tree::TxnPtr& version) { return contains(tombstones, *version); });
@@ -76,10 +77,10 @@ void Versions::removeTombstones(const std::string& path, const std::vector<tree:
 
     const std::uint64_t digestDelta = 0 - digestOf(tombstones);
     if (remaining->versions.empty()) {
-        updateSums(path, digestDelta, -1);
+        updateSums(path, digestDelta, /*countDelta=*/-1);
         m_znodes.erase(path);
     } else {
-        updateSums(path, digestDelta, 0);
+        updateSums(path, digestDelta, /*countDelta=*/0);
         m_znodes.insertOrAssign(path, remaining);
     }
 }
@@ -165,12 +166,12 @@ void Versions::updateTree(const VersionSet& known, const std::string& path) {
     const bool isInTree = m_tree.find(path) != nullptr;
 
     if (exists && isInTree) {
-        m_tree.apply(derivedTxn(version, tree::SetDataTxn{path, dataOf(known), 0}));
+        m_tree.apply(derivedTxn(version, tree::SetDataTxn{path, dataOf(known), FixedDataVersion}));
     } else if (exists) {
         createWithAncestors(version, path, dataOf(known));
     } else if (isInTree) {
         // A deleted znode remains as an empty placeholder for as long as it has children.
-        m_tree.apply(derivedTxn(version, tree::SetDataTxn{path, {}, 0}));
+        m_tree.apply(derivedTxn(version, tree::SetDataTxn{path, {}, FixedDataVersion}));
         removeUnused(version, path);
     }
 }
@@ -193,7 +194,8 @@ void Versions::createWithAncestors(const tree::Txn& version, const std::string& 
     create(path, std::move(data));
 }
 
-/// Removes the znode and then its ancestors, stopping at the first one that has a live version or children.
+/// Removes the znode and then its ancestors from the tree, stopping at the first one that has a live version or
+/// children. Their tombstones are kept.
 void Versions::removeUnused(const tree::Txn& version, std::string path) {
     while (path != "/" && m_tree.find(path)->childCount == 0) {
         const VersionSet* own = find(path);

@@ -13,6 +13,9 @@
 
 namespace qs::eventual {
 
+/// The data version of every znode. Servers apply different sequences of writes, so they cannot agree on a count.
+inline constexpr std::int32_t FixedDataVersion = 0;
+
 class Versions {
 public:
     /// Merges versions of a znode (create, setData or delete transactions). Returns false and changes nothing if they
@@ -30,8 +33,8 @@ public:
     /// Returns the tree of live znodes. A znode without a version exists as an empty placeholder as long as it has a
     /// descendant.
     const tree::Tree& tree() const { return m_tree; }
-    /// Returns the Stat of an existing znode, or all zeros if it has no version. Servers with the same versions return
-    /// the same Stat.
+    /// Returns the Stat of a znode that exists in tree(). For a placeholder, only numChildren is set. Servers with the
+    /// same versions return the same Stat.
     tree::Stat statOf(std::string_view path) const;
 
     /// Returns the number of znodes, including those that have only a tombstone.
@@ -45,6 +48,8 @@ public:
         std::string name;
         std::uint64_t digest = 0;
     };
+    /// Returns the children whose subtrees contain any version. Unlike tree(), this includes deleted children whose
+    /// tombstones have not been purged.
     std::vector<ChildDigest> childDigests(std::string_view path) const;
     /// Returns the timestamp of the oldest tombstone, or Timestamp{} if there is none.
     Timestamp oldestTombstoneTimestamp() const;
