@@ -31,7 +31,8 @@ bool applyRecords(std::string_view records, const std::function<bool(std::string
 }
 
 /// Returns true if a crash can explain `tail`, the bytes after the last valid write. A write starts only after the
-/// previous one is durable, so only padding can follow a torn write.
+/// previous one is durable, so only padding can follow a torn write. The result is also true if `tail` is empty or all
+/// padding.
 bool isTornWrite(std::string_view tail) {
     const std::size_t length = decodeBatchHeader(tail);
     if (length > 0) return tail.find_first_not_of('\0', BatchHeaderBytes + length) == std::string_view::npos;

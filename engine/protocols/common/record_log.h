@@ -20,6 +20,7 @@ namespace qs::protocols {
 /// The size of the length and the checksums that precede the records of a write.
 inline constexpr std::size_t BatchHeaderBytes = 12;
 
+/// Appends `content` with its length prefix. A record has no checksum until encodeRecordBatch() wraps it in a write.
 void appendRecord(std::string& records, std::string_view content);
 std::string encodeRecord(std::string_view content);
 /// Encodes `records` as a single write. There must be at least one record.

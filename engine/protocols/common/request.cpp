@@ -58,6 +58,7 @@ void writeForwardedOp(codec::JuteWriter& w, const ForwardedOp& op) {
     if (const auto* request = std::get_if<tree::WriteRequest>(&op)) {
         std::visit(write, *request);
     } else {
+        // A sync applies to the whole tree, so SyncRequest keeps no path. The root is a placeholder.
         asClient(codec::SyncRequest{"/"});
     }
 }
