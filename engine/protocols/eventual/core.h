@@ -77,6 +77,7 @@ public:
 
 private:
     void persist(DurableOp op, Effects& out);
+    /// Removes the versions that every replica has had, and that were since overwritten or purged.
     VersionSet withoutObsolete(const VersionSet& received) const;
 
     Config m_config;

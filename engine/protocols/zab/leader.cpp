@@ -625,8 +625,9 @@ void Leader::dropUnresponsiveLearners(const Config& config, VirtualTime now, Eff
     }
 }
 
-/// Returns true if a follower has not acknowledged the oldest proposal within syncLimit. Without this rule, followers
-/// that only send heartbeats could keep the leader in place although nothing can commit.
+/// Returns true if a follower has not acknowledged the oldest proposal within syncLimit, and has sent no other ACK or
+/// request in that time. Without this rule, followers that only send heartbeats could keep the leader in place although
+/// nothing can commit.
 bool Leader::isWithholdingAck(const Config& config, const LearnerHandler& learner, VirtualTime now) const {
     if (!learner.isSyncedFollower() || m_outstanding.empty()) return false;
 

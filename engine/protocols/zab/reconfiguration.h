@@ -26,7 +26,9 @@ NodeId designatedLeader(const Core& core, const Ensemble& next, const NodeSet& a
 /// A voter of the proposed configuration that must lead instead of this server.
 struct Successor {
     Vote vote;
-    bool isElectable = false;  ///< enough servers are connected to elect that voter
+    /// A quorum may have logged the proposed configuration. Only those servers accept a vote for the successor, so this
+    /// server waits until there are enough of them.
+    bool isElectable = false;
 };
 /// Returns the voter to which this prospective leader must yield, or nullopt if it may establish its epoch. `promised`
 /// are the servers that have promised the epoch. `ownEnd` is the end of this server's history, and `learnerEnds` are
