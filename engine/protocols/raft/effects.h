@@ -32,12 +32,15 @@ struct DurableState {
     Log log = {};  ///< It continues the snapshot.
 
     Index lastSlot() const { return log.lastIndex(); }
+    /// Replays one disk write. An outdated vote is ignored. An entry that does not continue the log still removes those
+    /// from its index on, but is not appended.
     void apply(const DurableOp& op);
     /// Replaces the snapshot with a later one, and drops the entries that it covers.
     void compact(const ReplicatedState& later);
     /// Returns the operations that restore everything except the snapshot.
     std::vector<DurableOp> operations() const;
-    /// Returns those of operations() that `earlier` does not include.
+    /// Returns those of operations() that `earlier` does not include. The simulator uses this to find the writes that
+    /// survived a crash without having been reported as durable.
     std::vector<DurableOp> operationsSince(const DurableState& earlier) const;
     /// Whether the term, the vote, the boot number or the end of the log is behind that of `earlier`.
     bool hasLost(const DurableState& earlier) const;

@@ -45,6 +45,7 @@ Index readIndex(codec::JuteReader& r) {
     return static_cast<Index>(out);
 }
 
+/// A time has the encoding of an index, and must not be negative either.
 VirtualTime readTime(codec::JuteReader& r) {
     return VirtualTime{static_cast<std::int64_t>(readIndex(r))};
 }
@@ -147,8 +148,8 @@ SaveEntry readEntryRecord(codec::JuteReader& r) {
     return {.index = readIndex(r), .prevTerm = readTerm(r), .commitIndex = readIndex(r), .entry = readEntry(r)};
 }
 
-/// Moves the older committed entries from the log into the snapshot, so that a long log need not fit into memory. The
-/// recent ones stay, for followers that are slightly behind.
+/// During recovery, executes the older committed entries on the snapshot and discards them, so that a long log need not
+/// fit into memory. The recent ones stay, for followers that are slightly behind.
 void applyOldEntries(DurableState& state, Index commitIndex) {
     constexpr Index RecentEntries = 1000;
     Log& log = state.log;
@@ -204,7 +205,7 @@ std::string encodeFrame(const Message& message) {
             writeAll(w, ForwardFrame);
             w.writeString(m.request->encoded);
         },
-        [](const InstallSnapshot&) { QS_CHECK(false); },
+        [](const InstallSnapshot&) { QS_CHECK(false); },  // SnapshotEncoder encodes a snapshot.
     };
     std::visit(write, message);
     return protocols::encodeRecordBatch(w.bytes());

@@ -9,7 +9,8 @@ namespace qs::raft {
 namespace {
 
 /// Returns the nextIndex after a failed consistency check. It skips a whole term of the follower's log, because going
-/// back by one entry would take a round trip for each entry that differs. (5.3)
+/// back by one entry would take a round trip for each entry that differs. (5.3) Requires: rejection.index is at least
+/// 1.
 Index nextIndexAfter(const AppendEntriesReply& rejection, const Log& log) {
     if (QS_MUTANT(RaftIgnoresHint)) return rejection.index;
 
@@ -44,7 +45,7 @@ NodeSet Leader::holdersOf(Index index) const {
     return holders.intersect(m_config.membership.voters);
 }
 
-/// The last rule for leaders in figure 2.
+/// The last rule for leaders in figure 2. The result can be below commitIndex, in which case the caller ignores it.
 Index Leader::findCommitIndex(const Log& log) const {
     QS_CHECK_PROTOCOL(m_durableIndex <= log.lastIndex());
 
@@ -214,6 +215,8 @@ void Leader::onReply(NodeId from, const AppendEntriesReply& reply, const Log& lo
 
     // A follower that returns needs an echo before it serves clients, so replicate() must send it a message.
     Progress& follower = m_followers.at(from);
+    // A follower that returns needs an echo before it serves clients. Resetting sentCommit makes replicate() send it a
+    // message.
     if (!isResponsive(follower)) follower.sentCommit = 0;
     follower.heardAt = step.now;
     follower.echo = reply.sentAt;
@@ -261,14 +264,16 @@ void Leader::updateIndexes(Progress& follower, const AppendEntriesReply& reply, 
 
 // --- Contact -------------------------------------------------------------------------------------------------------
 
-/// The follower may have restarted with another clock, so its last echo is void. Its snapshot transfer has ended.
+/// Forgets the follower's echo, because the follower may have restarted with another clock. Without an echo, the
+/// follower is neither responsive nor holds back the discarding of entries. Its snapshot transfer has ended.
 void Leader::onConnectionDown(NodeId peer) {
     Progress& follower = m_followers.at(peer);
     follower.echo.reset();
     follower.snapshot = nullptr;
 }
 
-/// Whatever was sent on the old connection may be lost, so replicate() must send it again.
+/// Forgets the state of the old connection, as if it had just closed. Whatever was sent on it may be lost, so
+/// replicate() must send it again.
 void Leader::onConnectionUp(NodeId peer) {
     onConnectionDown(peer);
 
@@ -277,7 +282,8 @@ void Leader::onConnectionUp(NodeId peer) {
     follower.sentCommit = 0;
 }
 
-/// Finds the latest time since which a quorum, including this leader, has replied. CheckQuorum depends on it.
+/// Advances m_quorumContact to the latest time since which a quorum, including this leader, has replied. CheckQuorum
+/// depends on it.
 void Leader::updateQuorumContact(VirtualTime now) {
     const auto raiseIfQuorumRepliedSince = [this](VirtualTime since) {
         if (since <= m_quorumContact) return;
@@ -293,7 +299,8 @@ void Leader::updateQuorumContact(VirtualTime now) {
         raiseIfQuorumRepliedSince(follower.heardAt);
 }
 
-/// Whether the follower has replied on its current connection, and within the last two heartbeat intervals.
+/// Whether the follower has replied on its current connection, which sets its echo, and less than two heartbeat
+/// intervals before the last heartbeat or since then.
 bool Leader::isResponsive(const Progress& follower) const {
     if (!follower.echo) return false;
 
@@ -301,6 +308,7 @@ bool Leader::isResponsive(const Progress& follower) const {
     return silence.us < 2 * m_config.heartbeatInterval().us;
 }
 
+/// Serves only status reports, and not CheckQuorum. A reply on an earlier connection does not count.
 NodeSet Leader::responsiveFollowers() const {
     NodeSet responsive;
     for (const auto& [id, follower] : m_followers)

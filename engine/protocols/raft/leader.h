@@ -19,20 +19,24 @@ public:
     RequestSequencer& requests() { return m_requests; }
     /// When this leader last knew that a quorum follows it.
     VirtualTime quorumContact() const { return m_quorumContact; }
-    /// The followers that have replied within the last two heartbeat intervals.
+    /// The followers for which isResponsive() holds. Only status reports use this. CheckQuorum uses quorumContact().
     NodeSet responsiveFollowers() const;
-    /// Returns the index up to which no follower that is still in contact needs the log.
+    /// Returns the index up to which no follower that is still in contact needs the log, or the maximum Index if none
+    /// is in contact. This only limits which entries are discarded, and has no part in committing.
     Index replicatedIndex(VirtualTime now) const;
-    /// Returns the nodes that are known to have the entry on their disks.
+    /// Returns the voters that are known to have the entry on their disks.
     NodeSet holdersOf(Index index) const;
     /// Returns the highest index that the replies so far show to be committed, or 0 if there is none.
     Index findCommitIndex(const Log& log) const;
 
-    /// Sends each idle follower the entries or the commitIndex that it lacks. `state` has all committed entries.
+    /// Sends each follower the entries, the snapshot or the commitIndex that it lacks. A follower with an unanswered
+    /// batch gets more only if canPipeline(). `state` has all committed entries.
     void replicate(const Log& log, const ReplicatedState& state, const Step& step);
     void sendHeartbeats(const Log& log, Index commitIndex, const Step& step);
-    /// Requires: the reply is from this leader's term.
+    /// Updates the follower's progress and the quorum contact. The caller then commits and replicates. Requires: the
+    /// reply is from this leader's term.
     void onReply(NodeId from, const AppendEntriesReply& reply, const Log& log, const Step& step);
+    /// Records that the follower is alive, for continueWithoutReply(). A report does not count for CheckQuorum.
     void onSessionReport(NodeId from, VirtualTime now) { m_followers.at(from).reportedAt = now; }
     void onConnectionUp(NodeId peer);
     void onConnectionDown(NodeId peer);
@@ -68,7 +72,8 @@ private:
     bool canPipeline(const Progress& follower, const Log& log, VirtualTime now) const;
     /// Returns a message without entries that would continue with `next`.
     AppendEntries makeAppend(NodeId to, Index next, const Log& log, Index commitIndex, VirtualTime now) const;
-    /// Sends the entries from `next` on, as far as they have one term and fit into the window.
+    /// Sends the entries from `next` on, as far as they have one term and fit into the window, and records them as in
+    /// flight. If there are none and nothing is in flight, sends only the commitIndex.
     void sendBatch(NodeId to, Index next, const Log& log, Index commitIndex, const Step& step);
     void continueWithoutReply(NodeId to, const Log& log, Index commitIndex, const Step& step);
     void sendSnapshot(NodeId to, const Log& log, const ReplicatedState& state, const Step& step);

@@ -66,7 +66,7 @@ public:
         m_bytes += memoryOf(*entry);
     }
 
-    /// Removes the entry at `index` and all that follow it.
+    /// Removes the entry at `index` and all that follow it, if there are any. baseIndex() does not change.
     void truncateFrom(Index index) {
         while (!m_entries.empty() && lastIndex() >= index) {
             m_bytes -= memoryOf(*m_entries.back());
@@ -88,7 +88,7 @@ public:
         const Index snapshotIndex = lastIncludedIndex(snapshot);
         const Term snapshotTerm = lastIncludedTerm(snapshot);
         const bool continuesSnapshot = contains(snapshotIndex, snapshotTerm);
-        if (!continuesSnapshot) truncateFrom(0);
+        if (!continuesSnapshot) truncateFrom(m_baseIndex + 1);
 
         while (!m_entries.empty() && m_baseIndex < snapshotIndex)
             discardFirst();

@@ -42,6 +42,8 @@ trace::EmittedEvent describeAppend(const AppendEntries& m) {
 
 trace::EmittedEvent describe(const Message& message) {
     using Kind = MessageKind;
+    constexpr Term NoTerm = 0;
+    constexpr Index NoIndex = 0;
     const overload toEvent{
         [](const RequestVote& m) {
             const Kind kind = m.isPreVote ? Kind::PreVote : Kind::RequestVote;
@@ -63,8 +65,8 @@ trace::EmittedEvent describe(const Message& message) {
             const Text detail = makeText<Phrase::TermAndLastEntry>(m.term, last, lastIncludedTerm(*m.state));
             return sent(Kind::InstallSnapshot, m.term.round(), detail, last);
         },
-        [](const Forward& m) { return sent(Kind::Forward, 0, m.request->label()); },
-        [](const SessionReport& m) { return sent(Kind::Heartbeat, 0, {}, 0, m.touchedSessions.size()); },
+        [](const Forward& m) { return sent(Kind::Forward, NoTerm, m.request->label()); },
+        [](const SessionReport& m) { return sent(Kind::Heartbeat, NoTerm, {}, NoIndex, m.touchedSessions.size()); },
     };
     return std::visit(toEvent, message);
 }

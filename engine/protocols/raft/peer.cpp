@@ -58,13 +58,13 @@ void Peer::start(const Step& step) {
     } else {
         resetElectionTimer(step);
     }
-    onHeartbeatTimer(step);
+    onHeartbeatTimer(step);  // This only starts the timer, because there is nothing to send yet.
     afterStep(step);
 }
 
 void Peer::step(const Input& input, const Step& step) {
     const Index commitIndexBefore = commitIndex();
-    if (m_leader) checkQuorum(step);
+    if (m_leader) stepDownIfQuorumLost(step);
 
     const overload handle{
         [&](const Received& m) { std::visit([&](const auto& each) { on(m.from, each, step); }, m.message); },
@@ -82,13 +82,13 @@ void Peer::step(const Input& input, const Step& step) {
 
 /// Applies the rules that depend only on the state, whichever input has changed it.
 void Peer::afterStep(const Step& step) {
-    countVotes(step);
+    advanceAsCandidate(step);
     if (m_leader) advanceAsLeader(step);
     traceRole(step);
 
     m_clients.dropExecuted(m_state);  // This can change the boot number, which saveVote() saves.
     saveVote(step);
-    forwardRequests(step);
+    forwardAndReplicate(step);
     discardOldEntries(step.now);
     updateServing(step);
 
@@ -149,6 +149,7 @@ std::uint64_t Peer::saveVote(const Step& step) {
     return m_votePersistId;
 }
 
+/// Records that the disk writes up to `id` are durable. afterStep() then counts this peer's own vote and entries.
 void Peer::onPersisted(std::uint64_t id, const Step& step) {
     const bool wasVoteDurable = isVoteDurable();
     m_durablePersistId = id;
@@ -200,7 +201,8 @@ void Peer::discardOldEntries(VirtualTime now) {
         m_log.discardFirst();
 }
 
-/// A higher term makes any server a follower, because another leader may have been elected in it. (5.1)
+/// Adopts a higher term, which makes any server a follower, because another leader may have been elected in it. The
+/// term reaches the disk with the next saveVote(). (5.1)
 void Peer::observeTerm(Term term, const Step& step) {
     if (term <= m_currentTerm) return;
 
@@ -209,8 +211,9 @@ void Peer::observeTerm(Term term, const Step& step) {
     forgetLeader(step);
 }
 
-/// Becomes a follower that knows no leader. A running election timer is not reset, or a candidate that cannot win would
-/// keep the others from ever starting an election.
+/// Becomes a follower that knows no leader, so a leader steps down and a candidate gives up. The term and the vote
+/// stay. A running election timer is not reset, or a candidate that cannot win would keep the others from ever starting
+/// an election.
 void Peer::forgetLeader(const Step& step) {
     if (m_leader) {
         resetElectionTimer(step);  // A leader has no running election timer.
@@ -263,13 +266,16 @@ void Peer::onTimer(TimerKind timer, const Step& step) {
     }
 }
 
-/// A leader sends heartbeats, and a candidate repeats the requests that may have been lost. (5.2, 5.5)
+/// A leader sends heartbeats, and a candidate repeats the requests that may have been lost. (5.2, 5.5) The timer runs
+/// on a follower too, because the replica sends its SessionReport on it.
 void Peer::onHeartbeatTimer(const Step& step) {
     step.out.push_back(protocols::SetTimer{TimerKind::Heartbeat, m_config.heartbeatInterval()});
     if (m_leader) m_leader->sendHeartbeats(m_log, commitIndex(), step);
     requestVotes(step);
 }
 
+/// A leader resends what the old connection may have lost. In a server process, a peer without a leader campaigns
+/// sooner.
 void Peer::onConnectionUp(NodeId peer, const Step& step) {
     if (m_leader) return m_leader->onConnectionUp(peer);
     if (!m_config.isProduction) return;
@@ -279,6 +285,8 @@ void Peer::onConnectionUp(NodeId peer, const Step& step) {
     if (needsElection) shortenElectionTimer(step);
 }
 
+/// In a server process, a follower that loses the connection to its leader campaigns without waiting for the election
+/// timeout.
 void Peer::onConnectionDown(NodeId peer, const Step& step) {
     if (m_leader) return m_leader->onConnectionDown(peer);
     if (!m_config.isProduction) return;
@@ -325,7 +333,8 @@ void Peer::startElection(Phase phase, const Step& step) {
     requestVotes(step);
 }
 
-/// Sends RequestVote to each voter that has not replied. There are none unless this peer is campaigning.
+/// Sends RequestVote to each voter that has not replied, once this peer's term and vote are durable. Does nothing
+/// unless this peer is campaigning, because m_votesPending is then empty.
 void Peer::requestVotes(const Step& step) {
     const bool isPreVote = m_phase == Phase::PreCandidate;
     const RequestVote request{.term = isPreVote ? m_currentTerm + 1 : m_currentTerm,
@@ -375,7 +384,8 @@ Text Peer::reasonToKeepLeader(const RequestVote& m, VirtualTime now) const {
     return {};
 }
 
-/// Returns an empty text if the candidate may have this peer's vote.
+/// Returns an empty text if the candidate may have this peer's vote. For a real vote, the caller has already adopted a
+/// higher term, so m_votedFor is the vote in that term.
 Text Peer::reasonToDeny(NodeId candidate, const RequestVote& m) const {
     // An earlier term is over. (5.1) A pre-vote is for a term that must not have started yet.
     const bool isTermOutdated = m.isPreVote ? m.term <= m_currentTerm : m.term < m_currentTerm;
@@ -397,7 +407,7 @@ Text Peer::reasonToDeny(NodeId candidate, const RequestVote& m) const {
     return {};
 }
 
-/// Records a vote or a pre-vote. countVotes() then decides whether this peer has won.
+/// Records a vote or a pre-vote. advanceAsCandidate() then decides whether this peer has won.
 void Peer::on(NodeId from, const RequestVoteReply& m, const Step& step) {
     // A granted pre-vote names a term that nobody has started.
     const bool isForNextTerm = m.isPreVote && m.voteGranted;
@@ -415,8 +425,9 @@ void Peer::on(NodeId from, const RequestVoteReply& m, const Step& step) {
     if (m.voteGranted) m_votesGranted.insert(from);
 }
 
-/// A quorum of pre-votes starts the election, and a quorum of votes wins it. (5.2; dissertation 9.6)
-void Peer::countVotes(const Step& step) {
+/// A quorum of pre-votes starts the election, and a quorum of votes wins it. Does nothing unless this peer is
+/// campaigning. (5.2; dissertation 9.6)
+void Peer::advanceAsCandidate(const Step& step) {
     const Membership& membership = m_config.membership;
     const bool hasWonPreVote = m_phase == Phase::PreCandidate && membership.isQuorum(m_votesGranted);
     if (hasWonPreVote) startElection(Phase::Candidate, step);
@@ -436,6 +447,7 @@ void Peer::becomeLeader(const Step& step) {
     m_phase = Phase::Elected;
     m_leaderId = m_config.self;
     m_votesPending = {};
+    // The log is durable, as Leader requires, because its writes precede that of the vote.
     m_leader.emplace(m_config, m_currentTerm, m_log, step.now);
     step.out.push_back(protocols::CancelTimer{TimerKind::Election});
     traceRole(step);
@@ -447,7 +459,7 @@ void Peer::becomeLeader(const Step& step) {
 
 /// CheckQuorum. A leader steps down when no quorum replies. A leader that can send but not receive would otherwise keep
 /// its followers from electing another one. (dissertation 6.2)
-void Peer::checkQuorum(const Step& step) {
+void Peer::stepDownIfQuorumLost(const Step& step) {
     if (!hasCheckQuorum(m_config)) return;
 
     const bool hasLostQuorum = step.now - m_leader->quorumContact() >= m_config.syncTimeout;
@@ -497,6 +509,7 @@ void Peer::advanceAsLeader(const Step& step) {
     }
 }
 
+/// Appends and sends an ExpireSession or CleanUp. Drops the command unless this peer leads and has committed its no-op.
 void Peer::propose(Entry::Command command, const Step& step) {
     if (!m_leader || m_phase != Phase::Replication) return;
 
@@ -504,8 +517,8 @@ void Peer::propose(Entry::Command command, const Step& step) {
     m_leader->replicate(m_log, m_state, step);
 }
 
-/// Appends the requests of each server in their order. Any other node drops the request, which its server forwards
-/// again to the next leader.
+/// A leader that has committed its no-op appends the requests of each server in their order. Any other node drops the
+/// request, which its server forwards again.
 void Peer::on(NodeId, const Forward& m, const Step& step) {
     if (!m_leader) return;
 
@@ -517,6 +530,8 @@ void Peer::on(NodeId from, const SessionReport&, const Step& step) {
     if (m_leader) m_leader->onSessionReport(from, step.now);
 }
 
+/// Records the progress of a follower, or steps down if the reply has a higher term. afterStep() then commits and sends
+/// whatever the reply allows.
 void Peer::on(NodeId from, const AppendEntriesReply& m, const Step& step) {
     observeTerm(m.term, step);
     if (!m_leader) return;
@@ -586,7 +601,8 @@ void Peer::on(NodeId from, const AppendEntries& m, const Step& step) {
 }
 
 /// Returns the reply to `m`, which is a success if the log has the entry that precedes the new ones. By induction, all
-/// earlier entries then match too. A rejection shows the leader where to continue. (5.3; R-03)
+/// earlier entries then match too. A rejection shows the leader where to continue. (5.3; R-03) A success already names
+/// the last entry of `m`, which the caller must append before it sends the reply.
 AppendEntriesReply Peer::checkConsistency(const AppendEntries& m, VirtualTime now) const {
     AppendEntriesReply reply{.term = m.term,
                              .success = false,
@@ -608,7 +624,7 @@ AppendEntriesReply Peer::checkConsistency(const AppendEntries& m, VirtualTime no
     if (QS_MUTANT(RaftIgnoresPrevLogTerm)) conflicts = false;
     if (conflicts) {
         reply.conflictTerm = m_log.termAt(m.prevLogIndex);
-        reply.conflictIndex = m_log.endOfTerm(reply.conflictTerm - 1) + 1;
+        reply.conflictIndex = m_log.endOfTerm(reply.conflictTerm - 1) + 1;  // The first entry of that term.
         reply.reason = makeText<Phrase::EntryConflicts>(m.prevLogIndex, reply.conflictTerm, m.prevLogTerm);
         return reply;
     }
@@ -618,7 +634,8 @@ AppendEntriesReply Peer::checkConsistency(const AppendEntries& m, VirtualTime no
     return reply;
 }
 
-/// Appends the entries of `m` that the log lacks. Requires: `m` has passed the consistency check.
+/// Appends the entries of `m` that the log lacks, after removing those that conflict with them. Requires: `m` has
+/// passed the consistency check.
 void Peer::appendNewEntries(const AppendEntries& m, const Step& step) {
     const auto entryAt = [&m](Index index) -> const EntryPtr& { return m.entries[index - m.prevLogIndex - 1]; };
     const Index first = std::max(m.prevLogIndex, m_log.baseIndex()) + 1;  // Discarded entries are skipped.
@@ -641,7 +658,8 @@ void Peer::appendNewEntries(const AppendEntries& m, const Step& step) {
         append(entryAt(index), step);
 }
 
-/// Removes the entry at `index`, where the leader has an entry of another term, and all that follow it. (5.3)
+/// Removes the entry at `index`, where the leader has an entry of another term, and all that follow it. (5.3) This
+/// changes only the log in memory. Saving the leader's entry removes them from the disk.
 void Peer::removeConflictingEntries(Index index, Term termAtLeader) {
     // A leader only appends. (figure 3; R-02)
     QS_CHECK_PROTOCOL(!m_leader);
@@ -673,7 +691,8 @@ void Peer::on(NodeId from, const InstallSnapshot& m, const Step& step) {
     step.send(from, reply, m_lastPersistId);
 }
 
-/// Replaces the state and the whole log with the leader's snapshot. (figure 13)
+/// Replaces the state and the whole log with the leader's snapshot, and disconnects this peer's clients. Requires: the
+/// log does not contain the snapshot's last entry. (figure 13)
 void Peer::installSnapshot(const ReplicatedState& snapshot, const Step& step) {
     // A leader only appends. (figure 3; R-02)
     QS_CHECK_PROTOCOL(!m_leader);
@@ -693,10 +712,11 @@ void Peer::installSnapshot(const ReplicatedState& snapshot, const Step& step) {
 
 void Peer::submit(ClientRequest request, const Step& step) {
     m_clients.add(std::move(request));
-    forwardRequests(step);
+    forwardAndReplicate(step);
 }
 
-/// Finds out from the leader's echo how recent the contact is, and which forwarded requests were lost.
+/// Advances m_lastContact, on which serving clients depends, from the leader's echo. Also queues the forwarded requests
+/// that were lost, so that they are sent again.
 void Peer::onLeaderContact(const LeaderContact& contact, VirtualTime now) {
     if (!contact.echo) return;
     const VirtualTime echo = *contact.echo;
@@ -714,7 +734,7 @@ void Peer::onLeaderContact(const LeaderContact& contact, VirtualTime now) {
 
 /// Passes the requests of this peer's clients to the leader, which accepts them once its no-op is committed. On the
 /// leader, also sends the followers whatever they lack.
-void Peer::forwardRequests(const Step& step) {
+void Peer::forwardAndReplicate(const Step& step) {
     const bool leaderAcceptsRequests = m_phase == Phase::Replication && hasCommittedInCurrentTerm();
     if (leaderAcceptsRequests) {
         while (const RequestPtr request = m_clients.forwarder().takeNext(step.now)) {
@@ -729,7 +749,8 @@ void Peer::forwardRequests(const Step& step) {
     if (m_leader) m_leader->replicate(m_log, m_state, step);
 }
 
-/// See ClientGateway::updateServing(). The boot number is saved with the vote.
+/// Starts or stops serving clients. See ClientGateway::updateServing(). isVoteDurable() covers the boot number, which
+/// is saved with the vote.
 void Peer::updateServing(const Step& step) {
     const bool hasContact = m_lastContact && step.now - *m_lastContact < m_config.syncTimeout;
     const bool hasCaughtUp = m_leaderId && hasCommittedInCurrentTerm() && commitIndex() >= m_leaderCommit;

@@ -30,7 +30,9 @@ public:
     NodeId leaderId() const { return m_leaderId; }
     trace::Role role() const;
     trace::Phase phase() const { return m_phase; }
+    /// Returns the state to which the disk can be compacted once all earlier writes are durable.
     DurableState checkpoint() const;
+    /// For status reports. Empty unless this peer leads.
     NodeSet responsiveReplicas() const { return m_leader ? m_leader->responsiveFollowers() : NodeSet(); }
 
 private:
@@ -38,7 +40,7 @@ private:
     Index commitIndex() const { return lastIncludedIndex(m_state); }
     /// Whether the no-op of the current term has been applied, and with it all entries of earlier terms.
     bool hasCommittedInCurrentTerm() const { return lastIncludedTerm(m_state) == m_currentTerm; }
-    /// Whether the last saveVote() has reached the disk.
+    /// Whether the last saveVote() has reached the disk, and with it the term, the boot number and all earlier writes.
     bool isVoteDurable() const { return m_durablePersistId >= m_votePersistId; }
 
     void afterStep(const Step& step);
@@ -72,11 +74,11 @@ private:
     Text reasonToKeepLeader(const RequestVote& m, VirtualTime now) const;
     Text reasonToDeny(NodeId candidate, const RequestVote& m) const;
     void on(NodeId from, const RequestVoteReply& m, const Step& step);
-    void countVotes(const Step& step);
+    void advanceAsCandidate(const Step& step);
 
     // Leaders.
     void becomeLeader(const Step& step);
-    void checkQuorum(const Step& step);
+    void stepDownIfQuorumLost(const Step& step);
     void appendAsLeader(Entry::Command command, const Step& step);
     void advanceAsLeader(const Step& step);
     void on(NodeId from, const Forward& m, const Step& step);
@@ -94,7 +96,7 @@ private:
 
     // Clients.
     void onLeaderContact(const LeaderContact& contact, VirtualTime now);
-    void forwardRequests(const Step& step);
+    void forwardAndReplicate(const Step& step);
     void updateServing(const Step& step);
 
     Config m_config;
