@@ -13,17 +13,18 @@ public:
     Ballot promisedBallot() const { return m_promised; }
     /// Promises to accept nothing below `ballot`. Requires: `ballot` is at least promisedBallot().
     void promise(Ballot ballot, const Step& step);
-    /// Returns the response to a PREPARE that has been promised. All slots below `firstOpen` must be chosen, and it
-    /// must not be below the last argument of trim().
+    /// Returns the votes from `firstOpen` on as a PROMISE for `ballot`. This promises nothing by itself. All slots
+    /// below `firstOpen` must be chosen, and it must not be below the last argument of trim().
     Promise report(Ballot ballot, Slot firstOpen) const;
     /// Votes for the entry. Requires: its ballot is at least promisedBallot().
     void accept(const Accept& proposal, const Step& step);
-    /// Stores the entry in memory only. This is for observers, which do not vote.
+    /// Stores the entry as the vote of its slot, but in memory only. Observers, which do not vote, call this instead of
+    /// accept().
     void remember(const Accept& proposal);
     /// Returns the latest vote in the slot, or null if there is none.
     const Vote* voteIn(Slot slot) const;
-    /// Drops the votes below `firstOpen`, which this peer has executed, from memory. They stay on disk until a durable
-    /// snapshot covers them.
+    /// Drops the votes below `firstOpen`, which this peer has executed, from memory, and extends chosenVotes() up to
+    /// that slot. The votes stay on disk until a durable snapshot covers them.
     void trim(Slot firstOpen);
     /// Records that the slot before `firstOpen` came from another replica. This peer's votes up to that slot may differ
     /// from the chosen entries.
@@ -31,7 +32,7 @@ public:
     /// Returns the latest executed slots in which this peer's own votes were the chosen entries.
     ChosenVotes chosenVotes() const { return m_chosenVotes; }
 
-    /// Writes to the disk, and returns the ID of the write.
+    /// Starts a disk write, and returns its ID.
     std::uint64_t persist(DurableOp op, const Step& step);
     /// The ID of the last write. A response that reports a promise or a vote must wait for it.
     std::uint64_t lastPersistId() const { return m_lastPersistId; }

@@ -42,7 +42,8 @@ struct DurableState {
     void compact(const ReplicatedState& later);
     /// Returns the operations that restore everything except the snapshot, in order of their ballots.
     std::vector<DurableOp> operations() const;
-    /// Returns those of operations() that add a promise or a vote to `earlier`.
+    /// Returns those of operations() that add a promise or a vote to `earlier`. The simulator uses this to find the
+    /// writes that survived a crash without having been reported as durable.
     std::vector<DurableOp> operationsSince(const DurableState& earlier) const;
     /// Whether a promise, a vote or a boot number of `earlier` is missing.
     bool hasLost(const DurableState& earlier) const;

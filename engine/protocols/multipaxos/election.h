@@ -10,14 +10,15 @@ namespace qs::multipaxos {
 class Election {
 public:
     void onPreVote(NodeId from, const PreVote& preVote, VirtualTime now);
-    /// Whether the node has recently reported that it has no leader.
+    /// Whether a pre-vote from the node has arrived recently. A node that has a leader sends none, so this is not a
+    /// test of whether the node is reachable.
     bool hears(NodeId node, const Config& config, VirtualTime now) const;
     /// Starts the backoff timer if a quorum has no leader. The backoff is zero if this voter is the best candidate and
     /// the only missing pre-votes are those of `disconnected` peers. Call this only while this voter has no leader.
     void update(const Config& config, Slot firstOpen, const NodeSet& disconnected, const Step& step);
     /// Handles the backoff timer. Returns true if this voter should start a ballot now.
     bool onBackoff(const Config& config, Slot firstOpen, VirtualTime now);
-    /// Forgets all pre-votes, because a ballot has started.
+    /// Forgets all pre-votes and cancels the backoff, because a ballot has started.
     void reset(const Step& step);
 
 private:

@@ -16,8 +16,8 @@ constexpr std::int32_t VoteRecord = 2;
 constexpr std::int32_t HeaderRecord = 3;
 constexpr std::int32_t ChosenRecord = 4;
 
-/// Moves the votes that the log records as chosen into the snapshot. Slots are executed only in order, so this stops at
-/// the first slot whose chosen entry is unknown.
+/// During recovery, executes the votes that the log records as chosen on the snapshot, and drops them. Slots are
+/// executed only in order, so this stops at the first slot whose chosen entry is unknown.
 void executeVotes(const ChosenVotes& chosen, DurableState& state) {
     const Slot firstOpen = state.snapshot.firstOpenSlot();
     const bool leavesGap = chosen.first > firstOpen;

@@ -15,8 +15,9 @@ public:
     const ReplicatedState& state() const { return m_state; }
     Slot firstOpenSlot() const { return m_state.firstOpenSlot(); }
 
-    /// Executes the chosen entry of the first open slot. `acceptors` is the quorum that this peer has counted as the
-    /// leader, or empty if the peer has learned the entry from another one.
+    /// Executes the chosen entry of the first open slot, and retains it for respondTo(). `acceptors` serves only the
+    /// trace. It is the quorum that this peer has counted as the leader, or empty if the peer has learned the entry
+    /// from another one.
     Execution execute(const EntryPtr& entry, NodeSet acceptors, const Step& step);
     /// Continues from another replica's state. Requires: `snapshot` has executed more slots than this learner.
     void install(const ReplicatedState& snapshot, const Step& step);

@@ -25,19 +25,21 @@ trace::EmittedEvent sent(MessageKind kind, Ballot ballot, Slot slot, std::size_t
 
 trace::EmittedEvent describe(const Message& message) {
     using Kind = MessageKind;
+    constexpr Slot NoSlot = 0;
+    constexpr std::size_t NoCount = 0;
     const overload toEvent{
         [](const PreVote& m) { return sent(Kind::PreVote, m.highest, m.firstOpen); },
         [](const Prepare& m) { return sent(Kind::Prepare, m.ballot, m.firstOpen); },
         [](const Promise& m) { return sent(Kind::Promise, m.ballot, m.firstOpen, m.votes.size()); },
-        [](const PromiseKeepAlive& m) { return sent(Kind::Heartbeat, m.ballot, 0); },
-        [](const Reject& m) { return sent(Kind::Reject, m.highest, 0); },
-        [](const Forward& m) { return sent(Kind::Forward, {}, 0, 0, m.request->label()); },
-        [](const Accept& m) { return sent(Kind::Accept, m.ballot, m.slot, 0, m.entry->label()); },
+        [](const PromiseKeepAlive& m) { return sent(Kind::Heartbeat, m.ballot, NoSlot); },
+        [](const Reject& m) { return sent(Kind::Reject, m.highest, NoSlot); },
+        [](const Forward& m) { return sent(Kind::Forward, {}, NoSlot, NoCount, m.request->label()); },
+        [](const Accept& m) { return sent(Kind::Accept, m.ballot, m.slot, NoCount, m.entry->label()); },
         [](const Accepted& m) { return sent(Kind::Accepted, m.ballot, m.slot); },
         [](const Chosen& m) { return sent(Kind::Chosen, m.ballot, m.firstOpen - 1); },
         [](const Heartbeat& m) { return sent(Kind::Heartbeat, m.progress.ballot, m.progress.firstOpen - 1); },
-        [](const HeartbeatReply& m) { return sent(Kind::Heartbeat, m.ballot, 0); },
-        [](const SessionReport& m) { return sent(Kind::Heartbeat, {}, 0, m.touchedSessions.size()); },
+        [](const HeartbeatReply& m) { return sent(Kind::Heartbeat, m.ballot, NoSlot); },
+        [](const SessionReport& m) { return sent(Kind::Heartbeat, {}, NoSlot, m.touchedSessions.size()); },
         [](const Ask& m) { return sent(Kind::Ask, {}, m.firstOpen); },
         [](const Entries& m) { return sent(Kind::Entries, {}, m.first, m.entries.size()); },
         [](const Snapshot& m) { return sent(Kind::Snapshot, {}, m.state->firstOpenSlot() - 1); },

@@ -38,7 +38,8 @@ DurableState Peer::checkpoint() const {
     return out;
 }
 
-/// The votes after the recovered state stay unexecuted, because a higher ballot may have overruled them. (P-08)
+/// Saves the new boot number, and starts to look for a leader. The votes after the recovered state stay unexecuted,
+/// because a higher ballot may have overruled them. (P-08)
 void Peer::start(const Step& step) {
     saveBootNumber(step);
     step.emitTreeReset(state());
@@ -47,7 +48,7 @@ void Peer::start(const Step& step) {
             execute(vote->entry, {}, step);
     }
 
-    onHeartbeatTimer(step);
+    onHeartbeatTimer(step);  // This starts the timer, and sends the first pre-votes.
     afterStep(step);
 }
 
@@ -110,10 +111,10 @@ void Peer::traceRole(const Step& step) {
 
 // --- Ballots -------------------------------------------------------------------------------------------------------
 
-/// Returns false and rejects the message if its ballot is outdated. Otherwise, follows that ballot. A vote in an
-/// outdated ballot could choose an entry that the promises for a higher ballot have not reported. (Paxos Made Simple,
-/// 2.2, P1a; P-04)
-bool Peer::admit(NodeId from, Ballot ballot, const Step& step) {
+/// Sends REJECT and returns false if the ballot is outdated. Otherwise, follows that ballot, which ends a ballot of
+/// this peer but promises nothing yet. A vote in an outdated ballot could choose an entry that the promises for a
+/// higher ballot have not reported. (Paxos Made Simple, 2.2, P1a; P-04)
+bool Peer::joinOrReject(NodeId from, Ballot ballot, const Step& step) {
     if (ballot < m_highestBallot) {
         step.send(from, Reject{m_highestBallot});
         return false;
@@ -140,7 +141,7 @@ void Peer::leaveBallot(const Step& step) {
     sendPreVotes(step);
 }
 
-/// Replaces m_ballot, and forgets everything that belongs to the old ballot.
+/// Replaces m_ballot, and forgets everything that belongs to the old ballot, so a leader or a candidate steps down.
 void Peer::setBallot(Ballot ballot, const Step& step) {
     // As its proposer.
     if (isEstablishedLeader()) step.out.push_back(LeadershipChanged{.isLeader = false});
@@ -162,6 +163,7 @@ void Peer::setBallot(Ballot ballot, const Step& step) {
     m_ballot = ballot;
 }
 
+/// Reports that this peer has no leader. Unlike a pre-vote in Raft, the message is not a request for a vote.
 void Peer::sendPreVote(NodeId to, const Step& step) const {
     const PreVote preVote{.highest = m_highestBallot,
                           .firstOpen = m_learner.firstOpenSlot(),
@@ -174,7 +176,7 @@ void Peer::sendPreVotes(const Step& step) const {
         sendPreVote(voter, step);
 }
 
-/// The sender has no leader. Election decides whether that is a reason to start a ballot.
+/// The sender has no leader. This records its pre-vote, and afterStep() lets Election decide whether to start a ballot.
 void Peer::on(NodeId from, const PreVote& m, const Step& step) {
     if (isLeading()) return sendHeartbeat(from, step);  // The sender can follow this peer.
     if (m.highest < m_ballot) return;                   // The sender is probably about to join this ballot.
@@ -234,7 +236,7 @@ void Peer::onConnectionUp(NodeId peer, const Step& step) {
     }
 }
 
-/// afterStep() leaves the ballot if the peer is its proposer.
+/// Stops counting the peer as responsive. afterStep() then leaves the ballot if the peer is its proposer.
 void Peer::onConnectionDown(NodeId peer) {
     m_disconnected.insert(peer);
     m_echoes.erase(peer);
@@ -265,7 +267,7 @@ void Peer::startBallot(const Step& step) {
 /// Phase 1b. Promises the ballot, and reports the votes that the candidate must respect. (Paxos Made Simple, 2.2)
 void Peer::on(NodeId from, const Prepare& m, const Step& step) {
     if (!m_config.isVoter()) return;
-    if (!admit(from, m.ballot, step)) return;
+    if (!joinOrReject(from, m.ballot, step)) return;
 
     restartElectionTimer(step);
     m_acceptor.promise(m.ballot, step);
@@ -291,7 +293,7 @@ void Peer::on(NodeId from, const Prepare& m, const Step& step) {
 /// Collects promises until a quorum has promised. advanceAsCandidate() then ends phase 1.
 void Peer::on(NodeId from, const Promise& m, const Step& step) {
     if (!isCandidate() || m.ballot != m_ballot) return;
-    if (m_proposer->hasQuorum()) return awaitCatchUp(from, m.firstOpen, step);
+    if (m_proposer->hasQuorum()) return extendCatchUpTimeout(from, m.firstOpen, step);
 
     m_proposer->onPromise(from, m);
     // With a quorum, the timer limits the wait for the entries that this candidate lacks.
@@ -301,22 +303,24 @@ void Peer::on(NodeId from, const Promise& m, const Step& step) {
 /// The sender has sent its PROMISE before. If that was lost, the candidate asks for the votes again.
 void Peer::on(NodeId from, const PromiseKeepAlive& m, const Step& step) {
     if (!isCandidate() || m.ballot != m_ballot) return;
-    if (m_proposer->hasQuorum()) return awaitCatchUp(from, m.firstOpen, step);
+    if (m_proposer->hasQuorum()) return extendCatchUpTimeout(from, m.firstOpen, step);
     if (m_proposer->promisers().contains(from)) return;
 
     step.send(from, Prepare{.ballot = m_ballot, .firstOpen = m_learner.firstOpenSlot(), .lacksVotes = true});
 }
 
-/// A candidate with a quorum may have to catch up first. It gives up if its source stops responding to the repeated
-/// PREPARE, or has restarted and no longer knows the slots that it reported as chosen.
-void Peer::awaitCatchUp(NodeId from, Slot firstOpen, const Step& step) const {
+/// A candidate with a quorum may have to catch up first. Each response of its source to the repeated PREPARE restarts
+/// the election timer. The timer ends the ballot if the source stops responding, or has restarted and no longer knows
+/// the slots that it reported as chosen. `firstOpen` is the first open slot of `from`.
+void Peer::extendCatchUpTimeout(NodeId from, Slot firstOpen, const Step& step) const {
     if (from != m_proposer->catchUpSource()) return;
 
     const bool stillHasEntries = firstOpen >= m_proposer->firstReportedSlot();
     if (stillHasEntries) step.out.push_back(protocols::SetTimer{TimerKind::Election, m_config.syncTimeout});
 }
 
-/// Ends phase 1 once a quorum has promised, and this peer has executed all slots that the promises do not report.
+/// Counts this peer's own promise. Ends phase 1 once a quorum has promised, and this peer has executed all slots that
+/// the promises do not report. askForMissingEntries() fetches those slots.
 void Peer::advanceAsCandidate(const Step& step) {
     // This peer's own promise counts only once it is durable, like any other. (P-03)
     const bool isOwnPromiseDurable = m_durablePersistId >= m_acceptor.lastPersistId();
@@ -355,7 +359,7 @@ void Peer::on(NodeId, const Forward& m, const Step& step) {
 
 /// Phase 2b. Votes for the entry unless this peer has seen a higher ballot. (Paxos Made Simple, 2.2)
 void Peer::on(NodeId from, const Accept& m, const Step& step) {
-    bool mayAccept = admit(from, m.ballot, step);
+    bool mayAccept = joinOrReject(from, m.ballot, step);
     if (mayAccept) onLeaderMessage(step);
     if (QS_MUTANT(MultiPaxosAcceptsBelowPromise)) mayAccept = true;
     if (!mayAccept) return;
@@ -376,7 +380,7 @@ void Peer::on(NodeId from, const Accepted& m, const Step& step) {
     if (!isLeading() || m.ballot != m_ballot) return;
 
     onFollowerMessage(from, step);
-    m_proposer->onAccepted(from, m.slot);
+    m_proposer->onAccepted(from, m.slot);  // advanceAsLeader() then executes what is chosen.
 }
 
 /// Executes the proposals that a quorum has accepted, and announces them. The leader is the distinguished learner, so
@@ -404,7 +408,7 @@ void Peer::advanceAsLeader(const Step& step) {
 
 /// Records how far the leader has come. executeChosenVotes() and askForMissingEntries() then catch up with it.
 void Peer::on(NodeId from, const Chosen& m, const Step& step) {
-    if (!admit(from, m.ballot, step)) return;
+    if (!joinOrReject(from, m.ballot, step)) return;
     onLeaderMessage(step);
 
     // Contact is a round trip on this peer's clock, to a leader that had a quorum. A peer that trusted the arrival of a
@@ -425,7 +429,8 @@ void Peer::on(NodeId from, const Chosen& m, const Step& step) {
 // Every message of the current ballot shows that its sender is alive. If only heartbeats counted, a busy link would
 // look like a failure, because heartbeats wait behind the entries.
 
-/// The proposer of m_ballot is alive, and has completed phase 1.
+/// Records that the proposer of m_ballot has completed phase 1, and postpones the election because that leader is
+/// alive. Requires: the message is from that proposer.
 void Peer::onLeaderMessage(const Step& step) {
     m_hasLeader = true;
 
@@ -435,7 +440,8 @@ void Peer::onLeaderMessage(const Step& step) {
     if (step.now - m_electionTimerSetAt >= minRestartInterval) restartElectionTimer(step);
 }
 
-/// A leader renews its contact each time that a whole quorum has responded since the last renewal.
+/// Advances m_lastContact each time that a whole quorum has responded since the last advance. Without it, step() makes
+/// the leader step down after Config::syncTimeout. Requires: this peer leads.
 void Peer::onFollowerMessage(NodeId from, const Step& step) {
     if (m_lastContact == step.now) return;
 
@@ -467,7 +473,8 @@ void Peer::onHeartbeatTimer(const Step& step) {
     }
 }
 
-/// Returns this leader's announcement of the chosen slots, with the echo for the receiver.
+/// Returns this leader's announcement of the chosen slots, with the echo for the receiver. Requires: this peer leads,
+/// so m_lastContact is set.
 Chosen Peer::progressFor(NodeId to, VirtualTime now) const {
     Chosen out{.ballot = m_ballot, .firstOpen = m_learner.firstOpenSlot(), .contactAge = now - m_lastContact.value()};
     const auto echo = m_echoes.find(to);
@@ -507,6 +514,7 @@ void Peer::sendHeartbeatReply(const Step& step) {
     step.send(m_ballot.proposer(), m_lastReply, m_acceptor.lastPersistId());
 }
 
+/// Counts the reply as contact, resends the proposals that its sender has lost, and stores its time as the next echo.
 void Peer::on(NodeId from, const HeartbeatReply& m, const Step& step) {
     if (!isLeading() || m.ballot != m_ballot) return;
     onFollowerMessage(from, step);
@@ -526,7 +534,8 @@ void Peer::on(NodeId from, const HeartbeatReply& m, const Step& step) {
 
 // --- Learning ------------------------------------------------------------------------------------------------------
 
-/// Executes this peer's own votes, as far as the leader has announced them as chosen.
+/// Executes this peer's own votes, or an observer's remembered entries, as far as the leader has announced them as
+/// chosen. Stops at the first slot without a vote of that leader's ballot, which askForMissingEntries() then fetches.
 void Peer::executeChosenVotes(const Step& step) {
     while (m_learner.firstOpenSlot() < m_chosen.firstOpen) {
         const Vote* vote = m_acceptor.voteIn(m_learner.firstOpenSlot());
@@ -574,7 +583,8 @@ void Peer::execute(const EntryPtr& entry, NodeSet acceptors, const Step& step) {
     if (m_clients.isServing()) step.out.push_back(Executed{entry, std::move(execution), state().tree});
 }
 
-/// Any peer may respond, whatever its ballot, because a chosen entry never changes.
+/// Sends the chosen entries that the sender lacks, or a snapshot. Any peer may respond, whatever its ballot, because a
+/// chosen entry never changes.
 void Peer::on(NodeId from, const Ask& m, const Step& step) {
     const bool hasEntries = m.firstOpen < m_learner.firstOpenSlot();
     if (hasEntries) step.send(from, m_learner.respondTo(m));
@@ -601,6 +611,7 @@ void Peer::on(NodeId from, const Entries& m, const Step& step) {
 }
 
 /// Continues from another replica's state, because that replica no longer has the entries that this peer asked for.
+/// This disconnects the peer's clients. Nothing is written to the disk until the driver saves the next checkpoint().
 void Peer::on(NodeId, const Snapshot& m, const Step& step) {
     if (isLeading()) return;  // A leader learns only from its own quorums, as with Entries.
     const bool isAhead = m.state->firstOpenSlot() > m_learner.firstOpenSlot();
@@ -619,11 +630,14 @@ void Peer::submit(ClientRequest request, const Step& step) {
     forwardRequests(step);
 }
 
+/// Starts the disk write for which updateServing() waits. The boot number is not acceptor state, but the acceptor
+/// numbers all disk writes.
 void Peer::saveBootNumber(const Step& step) {
     m_bootPersistId = m_acceptor.persist(SaveBootNumber{lastRequestId().boot}, step);
 }
 
-/// Passes the requests of this peer's clients to the leader, which may be this peer.
+/// Passes the requests of this peer's clients to the leader, which may be this peer. The requests stay queued until
+/// this peer has executed the leader's Leads entry, after which updateServing() sets m_forwardedTo.
 void Peer::forwardRequests(const Step& step) {
     if (!m_forwardedTo) return;
 

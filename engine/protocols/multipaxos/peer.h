@@ -36,7 +36,8 @@ public:
     DurableState checkpoint() const;
     /// See Acceptor::chosenVotes().
     ChosenVotes chosenVotes() const { return m_acceptor.chosenVotes(); }
-    /// On a leader, the replicas that have responded to a recent heartbeat.
+    /// On a leader, the replicas that have responded to a recent heartbeat on their current connection. This serves
+    /// status reports, and does not decide whether the leader still has a quorum.
     const NodeSet& responsiveReplicas() const { return m_responsive; }
 
 private:
@@ -46,13 +47,14 @@ private:
     bool isLeading() const { return m_proposer && m_proposer->phase() != trace::Phase::Prepare; }
     /// Whether this peer leads, and has executed its Leads entry.
     bool isEstablishedLeader() const { return m_proposer && m_proposer->phase() == trace::Phase::Accept; }
+    /// Whether m_lastContact is recent. Without contact, a leader steps down, and any peer stops serving clients.
     bool hasContact(VirtualTime now) const { return m_lastContact && now - *m_lastContact < m_config.syncTimeout; }
 
     void afterStep(const Step& step);
     void traceRole(const Step& step);
 
     // Ballots.
-    bool admit(NodeId from, Ballot ballot, const Step& step);
+    bool joinOrReject(NodeId from, Ballot ballot, const Step& step);
     void joinBallot(Ballot ballot, const Step& step);
     void leaveBallot(const Step& step);
     void setBallot(Ballot ballot, const Step& step);
@@ -72,7 +74,7 @@ private:
     void on(NodeId from, const Prepare& m, const Step& step);
     void on(NodeId from, const Promise& m, const Step& step);
     void on(NodeId from, const PromiseKeepAlive& m, const Step& step);
-    void awaitCatchUp(NodeId from, Slot firstOpen, const Step& step) const;
+    void extendCatchUpTimeout(NodeId from, Slot firstOpen, const Step& step) const;
     void advanceAsCandidate(const Step& step);
     void becomeLeader(const Step& step);
 

@@ -134,7 +134,8 @@ void Proposer::onAccepted(NodeId from, Slot slot) {
     if (isPending) proposalIn(slot).acceptors.insert(from);
 }
 
-/// A vote that is only in memory could be forgotten in a crash, after it has helped to choose an entry. (P-01)
+/// Counts the leader's own votes, but only the durable ones. A vote that is only in memory could be forgotten in a
+/// crash, after it has helped to choose an entry. (P-01)
 void Proposer::onPersisted(std::uint64_t id) {
     if (m_proposals.empty()) return;
 

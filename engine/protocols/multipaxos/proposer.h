@@ -31,12 +31,14 @@ public:
 
     /// Sends PREPARE to the other voters, after this peer's own promise is durable. That makes the ballot unique.
     void prepare(Slot firstOpen, const Acceptor& acceptor, const Step& step) const;
-    /// Counts the promise, unless it is for another ballot or arrives after a quorum has promised.
+    /// Counts the promise, keeps the highest vote of each slot, and notes whether the sender has come furthest. Ignores
+    /// a promise that is for another ballot or arrives after a quorum has promised.
     void onPromise(NodeId from, const Promise& promise);
     bool hasQuorum() const { return m_config.membership.isQuorum(m_promisers); }
     const NodeSet& promisers() const { return m_promisers; }
     /// The promises report no votes below this slot. catchUpSource() has executed all slots below it.
     Slot firstReportedSlot() const { return m_firstReported; }
+    /// The promiser that has executed the most slots. The candidate fetches the entries that it lacks from this node.
     NodeId catchUpSource() const { return m_source; }
     /// Proposes the reported entries from `firstOpen` on, fills the gaps with no-ops, and appends a Leads entry.
     /// Requires: hasQuorum(), and `firstOpen` is at least firstReportedSlot().
@@ -47,7 +49,7 @@ public:
     /// Starts to accept requests. `state` is the state after this ballot's Leads entry.
     void establish(const ReplicatedState& state);
     /// Proposes the request if it is the next one of its server. Holds it back if it is early, and drops it if it is a
-    /// duplicate.
+    /// duplicate or arrives before establish().
     void onForward(const RequestPtr& request, Acceptor& acceptor, const Step& step);
     /// Returns the request of `server` up to which all have arrived.
     RequestId lastReceived(NodeId server) const { return m_sequencer.lastReceived(server); }
@@ -55,7 +57,7 @@ public:
     void propose(Entry::Command command, Acceptor& acceptor, const Step& step);
     /// Proposes the entries that have waited for the window. Call this after takeChosen().
     void proposeWaiting(Acceptor& acceptor, const Step& step);
-    /// Counts a vote of this ballot.
+    /// Counts a vote. The caller has checked that the vote is for this ballot.
     void onAccepted(NodeId from, Slot slot);
     /// Counts this peer's own votes up to the disk write with this ID.
     void onPersisted(std::uint64_t id);
@@ -74,6 +76,7 @@ private:
     Proposal& proposalIn(Slot slot) { return m_proposals[slot - m_proposals.front().slot]; }
     /// `vote.ballot` is the ballot in which the entry was reported, or unset for a new entry.
     void proposeOrWait(Vote&& vote, Acceptor& acceptor, const Step& step);
+    /// `vote` is as in proposeOrWait().
     void sendAccept(const Vote& vote, Acceptor& acceptor, const Step& step);
 
     Config m_config;

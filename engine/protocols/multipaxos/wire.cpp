@@ -100,7 +100,7 @@ void writeMessage(codec::JuteWriter& w, const Message& message) {
         },
         [&w](const Ask& m) { writeStart(w, Type::Ask, {m.firstOpen}); },
         [&w](const Entries& m) { writeEntries(w, m); },
-        [](const Snapshot&) { QS_CHECK(false); },
+        [](const Snapshot&) { QS_CHECK(false); },  // SnapshotEncoder encodes a snapshot.
     };
     std::visit(write, message);
 }
