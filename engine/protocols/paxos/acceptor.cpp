@@ -61,6 +61,7 @@ void Acceptor::promise(Core& core, Ballot ballot, Effects& out) {
     m_saved = core.save(SavePromise{ballot}, out);
 }
 
+/// Sends PROMISE for m_promised. The caller has made that promise already.
 void Acceptor::sendPromise(Core& core, NodeId proposer, Effects& out) const {
     // The promise must report the vote, because this acceptor may be the only one in the proposer's quorum that voted
     // for the chosen value. For the same reason, a vote that was lost to corruption must not be reported as no vote
@@ -96,7 +97,8 @@ void Acceptor::onAccept(Core& core, NodeId proposer, const Accept& m, Effects& o
     sendAccepted(core, proposer, out);
 }
 
-/// Accepts the proposal. The vote goes to disk, because it must survive a crash (section 2.5).
+/// Accepts the proposal. The vote goes to disk, because it must survive a crash (section 2.5). The caller has checked
+/// the ballot against the promise.
 void Acceptor::vote(Core& core, const Proposal& proposal, Effects& out) {
     // This acceptor may have missed the ballot's PREPARE. Unless the vote raises the promise, a delayed ACCEPT with a
     // lower ballot could overwrite the vote, even after its value was chosen.
@@ -125,7 +127,8 @@ void Acceptor::sendAccepted(Core& core, NodeId proposer, Effects& out) const {
 
 // --- Learning ------------------------------------------------------------------------------------------------------
 
-/// Responds to a learner that may have missed the votes (section 2.3).
+/// Sends the chosen proposal if it is known, and otherwise this acceptor's vote, which may be none. The learner may
+/// have missed the votes (section 2.3).
 void Acceptor::onAsk(Core& core, NodeId learner, Effects& out) {
     if (m_chosen) return core.send(learner, m_saved, Chosen{.proposal = *m_chosen, .isResponse = true}, out);
 

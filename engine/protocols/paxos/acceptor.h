@@ -12,7 +12,7 @@ class Acceptor {
 public:
     explicit Acceptor(const PaxosDurableState& disk);
 
-    /// Emits a trace event if this node already knows the chosen value.
+    /// Emits ValueLearned if the acceptor has stored the chosen value, unless this node is also a learner.
     void traceChosenValue(Core& core, Effects& out) const;
     void onPrepare(Core& core, NodeId proposer, const Prepare& m, Effects& out);
     void onAccept(Core& core, NodeId proposer, const Accept& m, Effects& out);

@@ -45,6 +45,7 @@ public:
                     const std::map<Ballot, Value>& proposed)
         : m_rules(rules), m_acceptors(acceptors), m_proposed(proposed) {}
 
+    /// Returns the values that a future ballot could propose, and those of the started ballots that can still succeed.
     CandidateValueSet run() {
         // The values of a ballot depend on those of the lower ballots, so the ballots are visited in ascending order.
         for (const Ballot ballot : startedBallots())

@@ -1,5 +1,6 @@
 // Computes which values can still be chosen, given the acceptors' history. The set often shrinks to one value before
-// that value is chosen, and long before any node learns it.
+// that value is chosen, and long before any node learns it. This takes a view of all acceptors, so no node of the
+// protocol uses it.
 #pragma once
 
 #include <map>

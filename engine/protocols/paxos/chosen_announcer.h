@@ -13,7 +13,7 @@ public:
     /// Starts announcing `chosen` to the nodes in `lagging`. Most nodes learn the value on their own, so the first
     /// CHOSEN message is delayed by Config::retryInterval.
     void startAnnouncing(const Core& core, Proposal chosen, const NodeSet& lagging, Effects& out);
-    /// Records that `node` knows the chosen value.
+    /// Stops announcing to `node`, which knows the chosen value. Cancels the timer if no other node is lagging.
     void onNodeInformed(NodeId node, Effects& out);
     /// Resends CHOSEN to the nodes that have not acknowledged it. Call this when the timer fires.
     void onTimer(Core& core, Effects& out);

@@ -30,9 +30,10 @@ public:
     const Config& config() const { return m_config; }
     const PaxosRules& rules() const { return m_config.rules; }
 
-    /// Writes `op` to disk and returns the ID of the disk write, which can be passed to send().
+    /// Starts to write `op` to disk and returns the ID of the disk write, which can be passed to send().
     std::uint64_t save(DurableOp op, Effects& out);
-    /// Sends `message` once the disk write with the ID `after` is durable, or immediately for NoDiskWait.
+    /// Sends `message` once the disk write with the ID `after` is durable, or immediately for NoDiskWait. A message to
+    /// this node is queued for takeLoopbackMessage().
     void send(NodeId to, std::uint64_t after, Message message, Effects& out);
     /// Sends `message` to every node in `to`.
     void send(const NodeSet& to, std::uint64_t after, const Message& message, Effects& out);

@@ -80,7 +80,8 @@ void Learner::onAskTimer(Core& core, Effects& out) {
     askForChosenValue(core, out);
 }
 
-/// Asks the acceptors for their votes (section 2.3).
+/// Asks the acceptors for their votes (section 2.3), and sets the timer that repeats the question. A repetition also
+/// asks a proposer for a new ballot.
 void Learner::askForChosenValue(Core& core, Effects& out) {
     // Asking the acceptors may not be enough, because the voters of a chosen proposal may be down or may have moved on
     // to later ballots. From the second attempt on, also ask for a new ballot, which will reveal the chosen value. Each

@@ -11,12 +11,12 @@ namespace qs::paxos {
 
 class Learner {
 public:
-    /// `isRestart` is true if the node has run before, in which case it may have lost earlier votes.
+    /// `isRestart` is true if the node has run before, in which case it asks for the votes that it may have lost. A new
+    /// learner waits for votes or an announcement instead.
     void start(Core& core, bool isRestart, Effects& out);
     void onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects& out);
     void onChosen(Core& core, NodeId from, const Chosen& m, Effects& out);
-    /// Queries the acceptors if the chosen value is unknown. Otherwise, announces the value to lagging nodes. A new
-    /// learner that has never received a message waits for an announcement instead of querying.
+    /// Queries the acceptors if the chosen value is unknown. Otherwise, announces the value to lagging nodes.
     void onAskTimer(Core& core, Effects& out);
 
     /// Returns the chosen proposal, or nullopt if it is not known yet.
@@ -27,7 +27,8 @@ private:
     void onNoVote(const Core& core, NodeId acceptor, Effects& out);
     void onVoteAfterLearning(const Core& core, NodeId acceptor, const Accepted& m, Effects& out);
     void askForChosenValue(Core& core, Effects& out);
-    /// Records `proposal` as chosen. `informed` lists the nodes that already know the value and need no announcement.
+    /// Records `proposal` as chosen, and starts to announce it. `informed` lists the nodes that already know the value
+    /// and need no announcement.
     void learn(Core& core, const Proposal& proposal, const NodeSet& informed, Effects& out);
 
     std::map<Ballot, NodeSet> m_tallies;  ///< the voters of each ballot; empty once the chosen value is known

@@ -36,7 +36,8 @@ void Node::drainLoopback(Effects& out) {
         dispatch(m_core.config().self, *message, out);
 }
 
-/// Dispatches a message to the roles that handle it. Messages for roles that this node lacks are ignored.
+/// Dispatches a message to the roles that handle it. Messages for roles that this node lacks are ignored. Stops the
+/// proposer if the message makes the learner learn the chosen value.
 void Node::dispatch(NodeId from, const Message& message, Effects& out) {
     const bool hadLearned = hasLearned();
 

@@ -49,7 +49,7 @@ void Proposer::startBallot(Core& core, Effects& out) {
     sendCurrentRequest(core, out);
 }
 
-/// Collects the promises for the current ballot, and the votes that they report.
+/// Collects the promises for the current ballot, and the votes that they report. A quorum of promises starts phase 2.
 void Proposer::onPromise(Core& core, NodeId acceptor, const Promise& m, Effects& out) {
     if (m_phase != Phase::Prepare) return;
 
@@ -149,8 +149,8 @@ void Proposer::onReject(Core& core, NodeId acceptor, const Reject& m, Effects& o
     retryAfterRejection(core, out);
 }
 
-/// Starts a higher ballot, now or after a backoff. Without a retry, nothing would be chosen if the competing proposer
-/// has crashed.
+/// Starts a higher ballot, now or after a backoff. The caller has raised m_round to that of the competing ballot.
+/// Without a retry, nothing would be chosen if the competing proposer has crashed.
 void Proposer::retryAfterRejection(Core& core, Effects& out) {
     // Two proposers that retry at once can preempt each other forever (section 2.4). That is safe, but nothing is
     // chosen.
@@ -189,7 +189,8 @@ void Proposer::stop(Core& core, Effects& out) {
     becomeIdle(core, out);
 }
 
-/// Ends the ballot. The retry timer is then used to announce the chosen value.
+/// Ends the ballot, and discards the proposer's own value. The retry timer then serves the announcer, and is canceled
+/// if there is nothing to announce.
 void Proposer::becomeIdle(const Core& core, Effects& out) {
     m_phase = Phase::Idle;
     m_ownValue.reset();

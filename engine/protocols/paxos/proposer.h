@@ -14,21 +14,22 @@ public:
 
     explicit Proposer(const PaxosDurableState& disk);
 
-    /// Sets the proposer's own value. It is proposed in the first ballot whose promises report no accepted value.
+    /// Sets the proposer's own value, and starts a ballot if the proposer is idle. The value is proposed in the first
+    /// ballot whose promises report no accepted value.
     void propose(Core& core, Value value, Effects& out);
     /// Starts a ballot to discover the chosen value, unless a ballot in progress may reveal it.
     void onAsk(Core& core, Effects& out);
     void onPromise(Core& core, NodeId acceptor, const Promise& m, Effects& out);
     void onReject(Core& core, NodeId acceptor, const Reject& m, Effects& out);
     void onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects& out);
-    /// Records that `node` knows the chosen value.
+    /// Stops announcing the chosen value to `node`, which knows it.
     void onNodeLearnedValue(NodeId node, Effects& out);
     /// Ends the ballot and discards the proposer's own value. Call this when the local learner learns the chosen value.
     void stop(Core& core, Effects& out);
     /// Resends the ballot's messages to the acceptors that have not responded. If no ballot is active, announces the
     /// chosen value to the learners that have not acknowledged it.
     void onRetryTimer(Core& core, Effects& out);
-    /// Starts the next ballot. Call this when the backoff expires.
+    /// Starts the next ballot. Node calls this when the backoff expires.
     void startBallot(Core& core, Effects& out);
 
     Phase phase() const { return m_phase; }

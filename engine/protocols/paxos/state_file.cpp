@@ -66,7 +66,8 @@ std::string encodeProposal(const std::optional<Proposal>& proposal) {
     return out + proposal->value;
 }
 
-/// Reads the proposal in a sector into `out`, if the sector has one. Returns false if the proposal is corrupt.
+/// Reads the proposal in a sector into `out`, if the sector has one. Returns false if the sector is corrupt, or was
+/// marked as SlotState::Unreadable when the file was last written.
 bool readProposal(std::string_view file, Sector sector, std::optional<Proposal>& out) {
     std::optional<std::string_view> content = readSector(file, sector);
     if (!content) return false;
