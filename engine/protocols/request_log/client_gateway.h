@@ -22,7 +22,8 @@ public:
     /// Gives the request the next ID, and queues it in the forwarder.
     void add(ClientRequest request);
 
-    /// Drops the requests that `state` includes. Returns true if the peer must save a new boot number.
+    /// Drops the requests that `state` includes. If `state` shows that the unused boot number is taken, also picks a
+    /// higher one and returns true. The peer must then save that number.
     bool dropExecuted(const ReplicatedState& state);
 
     /// Serves clients from the time when the peer `isReady` for as long as it `hasContact` with a leader that has a
@@ -48,6 +49,7 @@ public:
     void onSnapshot(const auto& step) { stopServing(Phrase::ClosesClientsForSnapshot, step); }
 
 private:
+    /// Makes the replica close all client connections. The queued requests stay, and may still be executed.
     void stopServing(Phrase reason, const auto& step) {
         if (!m_isServing) return;
 

@@ -112,7 +112,8 @@ struct StepOf {
     std::int64_t wallMs = 0;  ///< The wall clock, in ms since 1970.
     std::vector<EffectOf<Message, DurableOp>>& out;
 
-    /// Sends a message once the disk write with the ID `afterPersistId` is durable.
+    /// Sends a message once the disk write with the ID `afterPersistId` is durable. With the default of 0, the message
+    /// is sent at once, and overtakes the messages that wait for the disk.
     void send(NodeId to, Message message, std::uint64_t afterPersistId = 0) const {
         out.push_back(
             protocols::Send<Message>{.to = to, .afterPersistId = afterPersistId, .message = std::move(message)});

@@ -81,7 +81,8 @@ struct Entry {
     trace::EntryKind kind() const { return static_cast<trace::EntryKind>(command.index()); }
     /// Returns the client's request, or null if the leader created the entry on its own.
     const ClientRequest* request() const;
-    /// Returns a hash that distinguishes the entries that can be proposed for one slot.
+    /// Returns a hash that distinguishes the entries that can be proposed for one slot. It covers the origin, the time,
+    /// the kind and the request ID, but not the content.
     std::uint64_t fingerprint() const;
     /// Returns a summary in untranslated protocol terms, such as "setData /a=1" or "no-op".
     std::string label() const;

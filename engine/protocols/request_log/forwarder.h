@@ -16,13 +16,14 @@ public:
 
     /// Requires: the request's ID is higher than all earlier ones.
     void add(RequestPtr request);
-    /// Returns the next request to send at `now`, or null if there is none or the window is full. A request that is
-    /// larger than the window is sent alone.
+    /// Returns the next request and marks it as sent at `now`, or returns null if there is none or the window is full.
+    /// The request stays queued until onExecuted(). The last request that is sent may exceed the window.
     RequestPtr takeNext(VirtualTime now);
     /// Drops the requests up to and including `executed`.
     void onExecuted(const RequestId& executed);
     /// Handles the leader's report that it has the requests up to `lastReceived`. If the next one was sent before
-    /// `lostBefore`, takeNext() continues from that request.
+    /// `lostBefore`, it is lost, and takeNext() continues from that request. A report drops no request, because the
+    /// leader may still fail.
     void onReport(const RequestId& lastReceived, VirtualTime lostBefore);
     /// Makes takeNext() start over, for a new leader.
     void restart() { rewind(0); }

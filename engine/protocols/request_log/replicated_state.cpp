@@ -8,7 +8,8 @@ namespace qs::request_log {
 
 namespace {
 
-/// Fills in the transaction for one entry. Each call operator returns Execution::hasEffect.
+/// Fills in the transaction for one entry, and updates the state outside the tree. execute() then applies the
+/// transaction to the tree. Each call operator returns Execution::hasEffect.
 struct Executor {
     ReplicatedState& state;
     const Entry& entry;
@@ -17,7 +18,8 @@ struct Executor {
 
     bool operator()(const NoOp&) const { return true; }
 
-    /// The entry of a lower term can follow that of a higher one if a Multi-Paxos leader has recovered it.
+    /// Records the new leader. The entry of a lower term is skipped. It can follow that of a higher one if a
+    /// Multi-Paxos leader has recovered it.
     bool operator()(const Leads&) const {
         if (entry.origin < state.leader) return false;
 
@@ -25,6 +27,7 @@ struct Executor {
         return true;
     }
 
+    /// Returns true even if the write fails, because its error is the one result of the request.
     bool operator()(const RequestPtr& request) const {
         if (!isNextOfItsServer(request->id)) return false;
         state.lastRequests.insert_or_assign(request->id.server, request->id);
@@ -51,7 +54,9 @@ struct Executor {
         if (isFromReplacedLeader()) return false;
 
         // The leader saw the tree without the slots that were still open, so the znode is examined again.
-        const std::vector<std::string> expired = state.tree.findExpired(entry.timeMs, cleanUp.path, 1).paths;
+        constexpr std::size_t MaxCandidates = 1;  // The search starts at the znode itself.
+        const std::vector<std::string> expired =
+            state.tree.findExpired(entry.timeMs, cleanUp.path, MaxCandidates).paths;
         const bool isStillExpired = !expired.empty() && expired.front() == cleanUp.path;
         if (!isStillExpired) return false;
 
@@ -71,7 +76,9 @@ struct Executor {
         return allowsGaps && id > last;
     }
 
-    /// Validates the write against the tree, and fills in its transaction, which may be an error.
+    /// Fills in the transaction of the write, which may be an error. This function checks the session, and
+    /// tree::prepareTxn() checks the rest, such as ACLs and versions. A createSession also makes the request's server
+    /// the owner of the session.
     void prepareWrite(const ClientRequest& request, const tree::WriteRequest& write) const {
         txn.session = request.session;
         txn.cxid = request.cxid;
@@ -86,7 +93,7 @@ struct Executor {
         } else if (*owner != request.id.server) {
             txn.body = tree::ErrorTxn{tree::ErrorCode::SessionMoved};
         } else if (entry.result) {
-            txn.body = entry.result->body;
+            txn.body = entry.result->body;  // Only the bug of ProtocolVariant::ResultsInSlots gets here.
         } else {
             txn.body = tree::prepareTxn(state.tree, {request.session, request.identities}, write, entry.rules);
         }
@@ -111,7 +118,8 @@ struct Executor {
         state.lastResumptions.insertOrAssign(request.session, state.firstOpenSlot());
     }
 
-    /// The timeouts of a replaced leader are void. A later leader has restarted them, and clients rely on that. (P-14)
+    /// Whether a later leader has executed its Leads entry before this expiry or cleanup. The timeouts of a replaced
+    /// leader are void. The later leader has restarted them, and clients rely on that. (P-14)
     bool isFromReplacedLeader() const {
         if (QS_MUTANT(MultiPaxosOldExpiryCounts)) return false;
         return entry.origin < state.leader;

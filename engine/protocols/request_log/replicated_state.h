@@ -25,6 +25,7 @@ struct ReplicatedState {
 
     /// The first slot that has not been executed.
     Slot firstOpenSlot() const { return tree.lastZxid().value + 1; }
+    /// Returns the last request of `server` that took effect, or an ID with boot and number 0 if there is none.
     RequestId lastRequestOf(NodeId server) const;
 };
 
@@ -39,7 +40,8 @@ struct Execution {
     bool isResumptionOutdated = false;
 };
 
-/// Executes `entry` in the state's first open slot.
+/// Executes `entry` in the state's first open slot. The slot is used up even if the entry is skipped or its write
+/// fails.
 Execution execute(ReplicatedState& state, const Entry& entry);
 
 /// Writes everything except the tree in Jute:

@@ -44,7 +44,8 @@ public:
         origin.early.erase(origin.early.begin(), held);
     }
 
-    /// Returns the request of `server` up to which all have arrived.
+    /// Returns the request of `server` up to which all have been proposed. A held request does not count, so the server
+    /// sends it again together with the missing one.
     RequestId lastReceived(NodeId server) const {
         const auto found = m_origins.find(server);
         return found == m_origins.end() ? RequestId{server} : found->second.lastProposed;

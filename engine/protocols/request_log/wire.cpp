@@ -162,6 +162,8 @@ Result<std::optional<WireDecoder::Item>> WireDecoder::decodeFrame(const MessageF
     return item;
 }
 
+/// Also records the sender, which allows all other frames. Sets an error in `r` if the rules version differs, or if an
+/// earlier Hello named another sender.
 Hello WireDecoder::readHello(codec::JuteReader& r) {
     const std::int32_t rulesVersion = r.readInt32();
     if (rulesVersion != m_formats->rulesVersion) r.setError("the peer has a different rules version");
@@ -177,7 +179,8 @@ Hello WireDecoder::readHello(codec::JuteReader& r) {
 void WireDecoder::readSnapshotStart(codec::JuteReader& r) {
     m_snapshotTerm = Term{static_cast<std::uint64_t>(r.readInt64())};
     m_snapshot = readStateWithoutTree(r);
-    m_tree.emplace(m_snapshot.lastTxn->zxid, true);
+    constexpr bool HasExtendedTypes = true;
+    m_tree.emplace(m_snapshot.lastTxn->zxid, HasExtendedTypes);
 }
 
 /// Returns the snapshot if this chunk completes its tree, or nullopt otherwise.
