@@ -31,7 +31,7 @@ private:
     ReplicatedState m_state;
     std::deque<EntryPtr> m_retained;  ///< The entries of the slots just below firstOpenSlot().
     std::size_t m_retainedCost = 0;
-    std::size_t m_maxRetainedCost;
+    std::size_t m_maxRetainedCost;  ///< Each retained entry costs 1, plus 1 per 64 KiB.
 };
 
 }  // namespace qs::multipaxos

@@ -213,7 +213,6 @@ void Leader::onReply(NodeId from, const AppendEntriesReply& reply, const Log& lo
     // Only a faulty follower names an entry that this leader has never had.
     if (reply.index > log.lastIndex()) return;
 
-    // A follower that returns needs an echo before it serves clients, so replicate() must send it a message.
     Progress& follower = m_followers.at(from);
     // A follower that returns needs an echo before it serves clients. Resetting sentCommit makes replicate() send it a
     // message.

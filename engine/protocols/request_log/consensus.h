@@ -19,7 +19,7 @@ struct Config {
     VirtualTime initTimeout;
     /// How long a leader continues without a quorum, and a replica serves clients without a leader.
     VirtualTime syncTimeout;
-    /// The number of executed entries that stay in memory for replicas that have fallen behind.
+    /// At most this many executed entries stay in memory for replicas that have fallen behind.
     std::size_t retainedEntryCount = 0;
     tree::ValidationOptions rules;  ///< The settings for the entries that this peer creates.
     ProtocolVariant variant = ProtocolVariant::None;
