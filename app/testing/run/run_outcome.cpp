@@ -22,7 +22,7 @@ std::optional<scenario::StepAction> parseStep(const QString& text) {
 
 QJsonObject RunOutcome::toJson() const {
     QJsonArray commands;
-    for (const InjectedFault& fault : faults)
+    for (const analysis::InjectedFault& fault : faults)
         commands.append(QString::fromStdString(fault.command));
     const std::string step = failedStep ? scenario::withoutPassword(scenario::format(*failedStep)) : std::string();
 

@@ -12,7 +12,7 @@ namespace qs::testing {
 struct RunOutcome {
     int exitCode = 0;
     Verdict verdict = {};
-    std::vector<InjectedFault> faults = {};  ///< The latest faults, oldest first.
+    std::vector<analysis::InjectedFault> faults = {};  ///< The latest faults, oldest first.
     /// The following members are independent of the verdict, which names only the most serious failure.
     bool hasProgramFailed = false;            ///< The program has failed, or has exited despite --terminate.
     std::optional<int> programExitCode = {};  ///< Set if the first process has exited with an error by itself.

@@ -215,7 +215,7 @@ void TestRun::begin() {
     m_stage = Stage::Playing;
     emit begun();
 
-    FaultAudit::Options audit{.hasProgram = hasProgram};
+    analysis::FaultAudit::Options audit{.hasProgram = hasProgram};
     if (m_ensemble.isShared()) {
         m_startTime = m_trace.now();
         audit.sharedSince = m_startTime;
@@ -247,7 +247,7 @@ void TestRun::onTraceGrown() {
         if (m_statements && check.violationCount > 0) m_statements->onViolation(std::string(check.id));
 
     if (m_audit) {
-        for (const InjectedFault& fault : m_audit->follow(*m_trace.recording())) {
+        for (const analysis::InjectedFault& fault : m_audit->follow(*m_trace.recording())) {
             // The user may have meant to test a recovery, but such a fault tests only the program's start.
             const bool isEarly = m_options.hasProgram() && fault.time < m_audit->firstRequestTime();
             m_output.printFault(fault.time - m_startTime, fault.command, isEarly);

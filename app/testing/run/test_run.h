@@ -87,7 +87,7 @@ private:
     RunOutput m_output;
     RunEnsemble m_ensemble;
     RunTrace m_trace;
-    std::optional<FaultAudit> m_audit;  ///< Set from Stage::Playing on.
+    std::optional<analysis::FaultAudit> m_audit;  ///< Set from Stage::Playing on.
     TestedProgram m_program;
     std::unique_ptr<LocalScenarioRunner> m_localRunner;  ///< Null if the simulator plays the steps itself.
     std::unique_ptr<StatementReader> m_statements;       ///< Null if there is a scenario.

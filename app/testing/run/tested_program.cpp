@@ -6,7 +6,7 @@ TestedProgram::TestedProgram(const RunOptions& options, RunTrace& trace) : m_opt
     connect(&m_process, &process::ProgramProcess::exited, this, &TestedProgram::onProcessExited);
 }
 
-Result<void> TestedProgram::start(const QString& hosts, FaultAudit& audit) {
+Result<void> TestedProgram::start(const QString& hosts, analysis::FaultAudit& audit) {
     m_hosts = hosts;
     m_audit = &audit;
     if (m_options.program.isEmpty()) return {};

@@ -16,7 +16,7 @@ public:
 
     /// Starts the program, if the options name one. `hosts` is the connect string. `audit` learns when the program
     /// exits, and must outlive this object.
-    Result<void> start(const QString& hosts, FaultAudit& audit);
+    Result<void> start(const QString& hosts, analysis::FaultAudit& audit);
     /// See ProgramProcess::terminate().
     void terminate() { m_process.terminate(); }
     ProgramState state() const;
@@ -34,7 +34,7 @@ private:
 
     const RunOptions& m_options;
     RunTrace& m_trace;
-    FaultAudit* m_audit = nullptr;  ///< Set by start().
+    analysis::FaultAudit* m_audit = nullptr;  ///< Set by start().
     QString m_hosts;
     process::ProgramProcess m_process;
     CheckCommand m_ready{"--ready", m_options.readyCommand};

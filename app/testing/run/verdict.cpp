@@ -9,11 +9,11 @@ namespace qs::testing {
 namespace {
 
 /// The ephemeral znodes of a dead service still satisfy the expectations for a while.
-bool hasServiceDied(const FaultAudit& audit) {
+bool hasServiceDied(const analysis::FaultAudit& audit) {
     return !audit.exitTime().isNever() && !audit.sessions().openSessions().empty();
 }
 
-VerdictKind decide(const RunState& run, const FaultAudit& audit) {
+VerdictKind decide(const RunState& run, const analysis::FaultAudit& audit) {
     using enum VerdictKind;
     if (run.wasStopped) return Stopped;
     if (run.hasUnexpectedViolation) return InvariantViolated;
@@ -33,8 +33,8 @@ VerdictKind decide(const RunState& run, const FaultAudit& audit) {
 
 // --- Messages
 
-std::string explain(const MissedFault& missed, VirtualTime pingInterval) {
-    using enum MissedFault::Reason;
+std::string explain(const analysis::MissedFault& missed, VirtualTime pingInterval) {
+    using enum analysis::MissedFault::Reason;
     switch (missed.reason) {
         case OtherProgram:
             return "that client is another program; this run's program is called \"program\"";
@@ -59,13 +59,13 @@ std::string explain(const MissedFault& missed, VirtualTime pingInterval) {
                        missed.duration.ms(), pingInterval.ms());
 }
 
-trace::Verdict explainMissedFault(const RunState& run, const FaultAudit& audit) {
-    const MissedFault missed = *audit.missedFault(run.now);
+trace::Verdict explainMissedFault(const RunState& run, const analysis::FaultAudit& audit) {
+    const analysis::MissedFault missed = *audit.missedFault(run.now);
     const std::string reason = explain(missed, audit.pingInterval());
     return {missed.fault.time, fmt::format("\"{}\" reached nobody: {}", missed.fault.command, reason)};
 }
 
-trace::Verdict explainFailedStep(const RunState& run, const FaultAudit& audit) {
+trace::Verdict explainFailedStep(const RunState& run, const analysis::FaultAudit& audit) {
     trace::Verdict out = *run.steps.failure;
     if (audit.exitTime() <= out.time && !run.steps.isExitExpected)
         out.message += fmt::format(" (the program had already exited at {})", audit.exitTime() - run.startTime);
@@ -79,7 +79,7 @@ std::string explainMissingConnection(const RunState& run) {
     return problem + "; it must connect to the servers in ZOOKEEPER_HOSTS";
 }
 
-trace::Verdict explain(VerdictKind kind, const RunState& run, const FaultAudit& audit) {
+trace::Verdict explain(VerdictKind kind, const RunState& run, const analysis::FaultAudit& audit) {
     using enum VerdictKind;
     switch (kind) {
         case Stopped:
@@ -121,7 +121,7 @@ int exitCodeOf(VerdictKind kind) {
     return kind == VerdictKind::InvariantViolated ? process::ExitViolation : process::ExitRefused;
 }
 
-std::optional<process::ProcessFailure> programFailure(const RunState& run, const FaultAudit& audit) {
+std::optional<process::ProcessFailure> programFailure(const RunState& run, const analysis::FaultAudit& audit) {
     const ProgramState& program = run.program;
     if (program.daemonFailure) return program.daemonFailure;
     if (program.failure) return program.failure;
@@ -131,12 +131,12 @@ std::optional<process::ProcessFailure> programFailure(const RunState& run, const
     return std::nullopt;
 }
 
-bool isProgramActive(const RunState& run, const FaultAudit& audit) {
+bool isProgramActive(const RunState& run, const analysis::FaultAudit& audit) {
     if (run.program.isRunning) return true;
     return run.program.hasProcesses && audit.isUsingCluster(run.now);
 }
 
-bool canEndRun(const RunState& run, const FaultAudit& audit) {
+bool canEndRun(const RunState& run, const analysis::FaultAudit& audit) {
     const bool willNeverConnect = run.now >= audit.exitTime() && !audit.hasConnected();
     if (willNeverConnect || programFailure(run, audit)) return true;
 
@@ -149,7 +149,7 @@ bool canEndRun(const RunState& run, const FaultAudit& audit) {
     return !awaitsExit && !awaitsReaction;
 }
 
-Verdict judgeRun(const RunState& run, const FaultAudit& audit) {
+Verdict judgeRun(const RunState& run, const analysis::FaultAudit& audit) {
     const VerdictKind kind = decide(run, audit);
     const trace::Verdict explanation = explain(kind, run, audit);
     return {.kind = kind, .time = explanation.time, .message = explanation.message};

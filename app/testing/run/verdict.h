@@ -5,7 +5,7 @@
 #include <string>
 
 #include "app/process/process_failure.h"
-#include "app/testing/run/fault_audit.h"
+#include "engine/analysis/fault_audit.h"
 
 namespace qs::testing {
 
@@ -69,13 +69,13 @@ struct RunState {
 };
 
 /// Returns the failure that counts as that of the program, or nullopt if there is none.
-std::optional<process::ProcessFailure> programFailure(const RunState& run, const FaultAudit& audit);
+std::optional<process::ProcessFailure> programFailure(const RunState& run, const analysis::FaultAudit& audit);
 /// Returns true while the program is running. A background process that does not use the cluster does not count,
 /// because it may never exit. The daemon of a build tool is an example.
-bool isProgramActive(const RunState& run, const FaultAudit& audit);
+bool isProgramActive(const RunState& run, const analysis::FaultAudit& audit);
 /// Returns true if the run has failed, or has nothing left to wait for.
-bool canEndRun(const RunState& run, const FaultAudit& audit);
+bool canEndRun(const RunState& run, const analysis::FaultAudit& audit);
 
-Verdict judgeRun(const RunState& run, const FaultAudit& audit);
+Verdict judgeRun(const RunState& run, const analysis::FaultAudit& audit);
 
 }  // namespace qs::testing

@@ -11,6 +11,8 @@ namespace tst_verdict {
 using namespace qs;
 using namespace qs::process;
 using namespace qs::testing;
+using analysis::FaultAudit;
+using analysis::MissedFault;
 using codec::Opcode;
 using enum VerdictKind;
 using Reason = MissedFault::Reason;

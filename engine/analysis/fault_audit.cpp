@@ -1,13 +1,11 @@
-#include "app/testing/run/fault_audit.h"
+#include "engine/analysis/fault_audit.h"
 
 #include <algorithm>
 #include <span>
 
 #include "engine/base/phrases.h"
 
-namespace qs::testing {
-
-using analysis::ProgramSession;
+namespace qs::analysis {
 
 namespace {
 
@@ -50,8 +48,7 @@ std::vector<InjectedFault> FaultAudit::follow(trace::Recording& recording) {
 
 void FaultAudit::observe(const trace::Record& record, const trace::SegmentTables& tables) {
     // On a shared cluster, a run without a program sees the sessions of another run's program.
-    const auto changes =
-        m_options.hasProgram ? m_sessions.observe(record, tables) : std::vector<analysis::SessionChange>();
+    const auto changes = m_options.hasProgram ? m_sessions.observe(record, tables) : std::vector<SessionChange>();
 
     if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
         onCommand(record, issued->source, tables.text(issued->text));
@@ -74,7 +71,7 @@ void FaultAudit::observe(const trace::Record& record, const trace::SegmentTables
         onEffect(record, {.kind = FaultKind::Dead, .on = true, .from = record.node});
     }
 
-    for (const analysis::SessionChange& change : changes)
+    for (const SessionChange& change : changes)
         onSessionChanged(record.at, change);
 }
 
@@ -203,8 +200,8 @@ void FaultAudit::onCutReached(const std::string& client) {
 
 // --- The program
 
-void FaultAudit::onSessionChanged(VirtualTime time, const analysis::SessionChange& change) {
-    using enum analysis::SessionChange::Kind;
+void FaultAudit::onSessionChanged(VirtualTime time, const SessionChange& change) {
+    using enum SessionChange::Kind;
     const ProgramSession& session = change.session;
     switch (change.kind) {
         case Opened:
@@ -214,7 +211,7 @@ void FaultAudit::onSessionChanged(VirtualTime time, const analysis::SessionChang
             return;
         case Disconnected:
             if (session.hasEnded) return;
-            if (session.state == analysis::ConnectionState::Broken && !session.isClosing) onActivity(time);
+            if (session.state == ConnectionState::Broken && !session.isClosing) onActivity(time);
             m_lastUseTime = time;
             checkCuts();
             return;
@@ -372,4 +369,4 @@ std::optional<MissedFault> FaultAudit::explain(const PendingFault& pending, Virt
     return MissedFault{fault, TooShort, duration};
 }
 
-}  // namespace qs::testing
+}  // namespace qs::analysis

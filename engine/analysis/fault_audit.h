@@ -16,7 +16,7 @@
 #include "engine/trace/command/command.h"
 #include "engine/trace/recording/recording.h"
 
-namespace qs::testing {
+namespace qs::analysis {
 
 using InjectedFault = trace::Verdict::InjectedFault;
 
@@ -82,7 +82,7 @@ public:
     bool hasUnnoticedExpiry(VirtualTime now) const;
     /// A test often closes its clients before it reports a failure. Returns the moment before that, or else `now`.
     VirtualTime timeBeforeTeardown(VirtualTime now) const;
-    const analysis::ProgramSessions& sessions() const { return m_sessions; }
+    const ProgramSessions& sessions() const { return m_sessions; }
     /// Returns the latest faults, oldest first.
     const std::vector<InjectedFault>& faults() const { return m_faults; }
 
@@ -102,7 +102,7 @@ private:
     };
 
     void observe(const trace::Record& record, const trace::SegmentTables& tables);
-    const analysis::ProgramSession* findOpenSession(SessionId id) const;
+    const ProgramSession* findOpenSession(SessionId id) const;
     bool isPending(Need need) const;
     std::optional<MissedFault> explain(const PendingFault& pending, VirtualTime now) const;
 
@@ -116,18 +116,18 @@ private:
     void checkCuts();
     void onCutReached(const std::string& client);
 
-    void onSessionChanged(VirtualTime time, const analysis::SessionChange& change);
-    void onConnected(VirtualTime time, const analysis::ProgramSession& session);
+    void onSessionChanged(VirtualTime time, const SessionChange& change);
+    void onConnected(VirtualTime time, const ProgramSession& session);
     void onConnectionClosed(SessionId id, Phrase reason);
-    void onRequest(VirtualTime time, const analysis::ProgramSession& session);
-    void onResponse(VirtualTime time, const analysis::ProgramSession& session);
+    void onRequest(VirtualTime time, const ProgramSession& session);
+    void onResponse(VirtualTime time, const ProgramSession& session);
     void onContact(const std::string& client);
     void onReaction(const std::string& client, VirtualTime time);
     void onActivity(VirtualTime time);
 
     const Options m_options;
     std::uint64_t m_lastSeq = 0;
-    analysis::ProgramSessions m_sessions;
+    ProgramSessions m_sessions;
     std::set<std::string> m_otherPrograms;  ///< The names of the external clients that are not under test.
 
     std::vector<InjectedFault> m_faults;
@@ -146,4 +146,4 @@ private:
     VirtualTime m_longestTimeout;
 };
 
-}  // namespace qs::testing
+}  // namespace qs::analysis
