@@ -114,9 +114,9 @@ qs_module(simulation/model_check/zab USES base zookeeper/tree protocols/zab serv
 qs_module(simulation/model_check/runner USES simulation/scenario simulation/model_check simulation/model_check/zab)
 qs_module(simulation/fuzz USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/stream invariants
           server/replica simulation/simulator simulation/scenario)
-qs_module(simulation/cli USES base base/cli base/io base/platform trace/record trace/recording trace/text
-          invariants simulation/scenario simulation/compare simulation/model_check/runner simulation/fuzz
-          LINKS nlohmann_json::nlohmann_json)
+qs_module(simulation/cli USES base base/io base/platform base/cli trace/record trace/recording trace/text invariants
+          analysis simulation/scenario simulation/compare simulation/model_check/runner simulation/fuzz LINKS
+          nlohmann_json::nlohmann_json)
 
 if(EMSCRIPTEN)
   return()

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "engine/base/format.h"
 #include "engine/base/phrases.h"
 
 namespace qs::analysis {
@@ -24,11 +25,41 @@ std::string addressOf(const ProgramSession& session) {
     return session.isSuperseded ? std::string() : session.client;
 }
 
+std::string describeReason(const MissedFault& missed) {
+    using enum MissedFault::Reason;
+    switch (missed.reason) {
+        case OtherProgram:
+            return "that client is another program; this run's program is called \"program\"";
+        case NeverTriggered:
+            return "it never fired, because that request or its watch event did not occur";
+        case NoWriteFollowed:
+            return "it never fired, because no later write succeeded on that connection";
+        case UnusedServers:
+            return "the client was not using those servers";
+        case SessionSurvived:
+            return "the program or the leader was gone before the session could expire";
+        case BeforeConnect:
+            return "it was over before the program connected";
+        case AfterDisconnect:
+            return "the program had already disconnected";
+        case AfterExit:
+            return "the program had already exited";
+        case TooShort:
+            break;
+    }
+    return fmt::format("it lasted only {} ms, and no request arrived; an idle client can be silent for {} ms",
+                       missed.duration.ms(), missed.pingInterval.ms());
+}
+
 }  // namespace
 
+std::string MissedFault::describe() const {
+    return fmt::format("\"{}\" reached nobody: {}", fault.command, describeReason(*this));
+}
+
 std::vector<InjectedFault> FaultAudit::follow(trace::Recording& recording) {
-    const std::ptrdiff_t knownCount = std::min(std::ssize(m_faults), MaxListedFaults);
-    m_faults.erase(m_faults.begin(), m_faults.end() - knownCount);
+    forgetOldFaults();
+    const std::ptrdiff_t knownCount = std::ssize(m_faults);
 
     const VirtualTime start = m_options.sharedSince.value_or(VirtualTime());
     const bool skipsEarlierHistory = m_lastSeq == 0 && m_options.sharedSince;
@@ -46,7 +77,18 @@ std::vector<InjectedFault> FaultAudit::follow(trace::Recording& recording) {
     return {m_faults.begin() + knownCount, m_faults.end()};
 }
 
-void FaultAudit::observe(const trace::Record& record, const trace::SegmentTables& tables) {
+void FaultAudit::follow(const std::vector<trace::Record>& records, const trace::Tables& tables) {
+    forgetOldFaults();
+    for (const trace::Record& record : records)
+        observe(record, tables);
+}
+
+void FaultAudit::forgetOldFaults() {
+    m_faults.erase(m_faults.begin(), m_faults.end() - std::min(std::ssize(m_faults), MaxListedFaults));
+}
+
+template <class AnyTables>
+void FaultAudit::observe(const trace::Record& record, const AnyTables& tables) {
     // On a shared cluster, a run without a program sees the sessions of another run's program.
     const auto changes = m_options.hasProgram ? m_sessions.observe(record, tables) : std::vector<SessionChange>();
 
@@ -293,10 +335,6 @@ bool FaultAudit::hasInjected(VirtualTime time) const {
     return !isPending(Need::Trigger) && !isPending(Need::EndedSession);
 }
 
-VirtualTime FaultAudit::pingInterval() const {
-    return VirtualTime::ofMs(m_longestTimeout.ms() / PingsPerTimeout);
-}
-
 bool FaultAudit::isUsingCluster(VirtualTime now) const {
     if (now < m_lastUseTime + MaxReconnectTime) return true;
     return std::ranges::any_of(m_sessions.openSessions(), [](const auto& each) { return !each.second.isAbandoned(); });
@@ -365,8 +403,9 @@ std::optional<MissedFault> FaultAudit::explain(const PendingFault& pending, Virt
             break;
     }
     const VirtualTime duration = std::min({pending.endTime, m_exitTime, now}) - fault.time;
-    if (duration >= pingInterval()) return std::nullopt;
-    return MissedFault{fault, TooShort, duration};
+    const VirtualTime pingInterval = VirtualTime::ofMs(m_longestTimeout.ms() / PingsPerTimeout);
+    if (duration >= pingInterval) return std::nullopt;
+    return MissedFault{.fault = fault, .reason = TooShort, .duration = duration, .pingInterval = pingInterval};
 }
 
 }  // namespace qs::analysis

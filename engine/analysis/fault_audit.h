@@ -35,7 +35,12 @@ struct MissedFault {
     };
     InjectedFault fault;
     Reason reason = Reason::NeverTriggered;
-    VirtualTime duration = {};  ///< How long the fault has lasted. Set only for TooShort.
+    // These two are set only for TooShort.
+    VirtualTime duration = {};
+    VirtualTime pingInterval = {};  ///< How long an idle client can be silent. The trace has no pings.
+
+    /// Returns a sentence without a period, for people.
+    std::string describe() const;
 };
 
 class FaultAudit {
@@ -50,6 +55,8 @@ public:
 
     /// Reads what is new in the recording, which must be the same in every call. Returns the new faults.
     std::vector<InjectedFault> follow(trace::Recording& recording);
+    /// Reads the next records of a trace that is not recorded. Use either this function or the one above.
+    void follow(const std::vector<trace::Record>& records, const trace::Tables& tables);
     /// Reports when the program's last process exited.
     void setExitTime(VirtualTime time) { m_exitTime = time; }
     VirtualTime exitTime() const { return m_exitTime; }
@@ -60,8 +67,6 @@ public:
     bool awaitsFirstSession() const { return m_options.hasProgram && !hasConnected(); }
     bool hasConnected() const { return !m_connectTime.isNever(); }
     VirtualTime firstRequestTime() const { return m_firstRequestTime; }
-    /// Returns how long an idle client of the program can be silent. The trace has no pings.
-    VirtualTime pingInterval() const;
     /// Returns the time by which the program has had its chance to fail: a moment after it has reacted to the last
     /// fault, or else a session timeout after that fault.
     VirtualTime settleTime() const;
@@ -101,7 +106,9 @@ private:
         SessionId session = {};                      ///< Set only for Need::EndedSession.
     };
 
-    void observe(const trace::Record& record, const trace::SegmentTables& tables);
+    template <class AnyTables>
+    void observe(const trace::Record& record, const AnyTables& tables);
+    void forgetOldFaults();
     const ProgramSession* findOpenSession(SessionId id) const;
     bool isPending(Need need) const;
     std::optional<MissedFault> explain(const PendingFault& pending, VirtualTime now) const;

@@ -52,6 +52,13 @@ class Subcommands(Case):
                                  "quorumscope: two.scenario: no such branch: c\n")
                 self.assertIn("select one with --branch", self.execute("run", "two.scenario", *mode, "--trace", "t", status=2))
 
+    def test_every_run_fails_if_a_fault_never_fires(self):
+        for fault in "inject response-lost client c on create /b", "drop response client c":
+            (self.folder / "missed").write_text(f"ensemble zab replicas=3\nclient c at 1\nclient c: create /a 1\nwait 5s\n{fault}\nwait 1s\n")
+            for mode in ["--fast"], ["--fast", "--trace", "t"], ["--speed", "100"]:
+                with self.subTest(fault=fault, mode=mode):
+                    self.assertIn("reached nobody: it never fired", self.execute("run", "missed", *mode, status=1))
+
     def test_fuzzes_and_model_checks(self):
         self.assertEqual(json.loads(self.execute("fuzz", "--protocol", "paxos", "--seeds", "1..3", "--json"))["seeds"], 3)
         (self.folder / "initial").write_text("ensemble zab replicas=3\nexpect leader\n")

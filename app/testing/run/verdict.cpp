@@ -33,38 +33,6 @@ VerdictKind decide(const RunState& run, const analysis::FaultAudit& audit) {
 
 // --- Messages
 
-std::string explain(const analysis::MissedFault& missed, VirtualTime pingInterval) {
-    using enum analysis::MissedFault::Reason;
-    switch (missed.reason) {
-        case OtherProgram:
-            return "that client is another program; this run's program is called \"program\"";
-        case NeverTriggered:
-            return "it never fired, because that request or its watch event did not occur";
-        case NoWriteFollowed:
-            return "it never fired, because no later write succeeded on that connection";
-        case UnusedServers:
-            return "the client was not using those servers";
-        case SessionSurvived:
-            return "the program or the leader was gone before the session could expire";
-        case BeforeConnect:
-            return "it was over before the program connected";
-        case AfterDisconnect:
-            return "the program had already disconnected";
-        case AfterExit:
-            return "the program had already exited";
-        case TooShort:
-            break;
-    }
-    return fmt::format("it lasted only {} ms, and no request arrived; an idle client can be silent for {} ms",
-                       missed.duration.ms(), pingInterval.ms());
-}
-
-trace::Verdict explainMissedFault(const RunState& run, const analysis::FaultAudit& audit) {
-    const analysis::MissedFault missed = *audit.missedFault(run.now);
-    const std::string reason = explain(missed, audit.pingInterval());
-    return {missed.fault.time, fmt::format("\"{}\" reached nobody: {}", missed.fault.command, reason)};
-}
-
 trace::Verdict explainFailedStep(const RunState& run, const analysis::FaultAudit& audit) {
     trace::Verdict out = *run.steps.failure;
     if (audit.exitTime() <= out.time && !run.steps.isExitExpected)
@@ -96,8 +64,10 @@ trace::Verdict explain(VerdictKind kind, const RunState& run, const analysis::Fa
             return {run.now, fmt::format("nothing was tested: --terminate would stop the program right after \"{}\"; "
                                          "add a wait or expect step",
                                          run.steps.unawaitedFault)};
-        case FaultMissed:
-            return explainMissedFault(run, audit);
+        case FaultMissed: {
+            const analysis::MissedFault missed = *audit.missedFault(run.now);
+            return {missed.fault.time, missed.describe()};
+        }
         case ServiceExited:
             return {run.now, "the program exited after a fault, although --terminate expects it to keep running"};
         case ServiceVanished:

@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <iostream>
 
+#include "engine/analysis/fault_audit.h"
 #include "engine/base/io/output_file.h"
 #include "engine/base/printable.h"
 #include "engine/simulation/cli/scenario_files.h"
@@ -21,20 +22,14 @@ bool keepsTrace(const FastRunOptions& options) {
     return !options.traceFile.empty() || !options.traceJsonFile.empty();
 }
 
-Result<void> saveTrace(const FastRunOptions& options, scenario::ScenarioRunner& runner) {
-    const trace::Batch batch = runner.takeBatch();
-    const trace::EnsembleSettings settings = runner.simulator().ensembleSettings();
+Result<void> saveTrace(const FastRunOptions& options, const trace::EnsembleSettings& settings,
+                       const trace::Batch& batch, const trace::Tables& tables) {
     if (!options.traceFile.empty()) {
         const auto recording = trace::encodeRecording(settings, batch);
         if (!recording) return Error{options.traceFile, recording.error().message()};
         QS_TRY(io::saveFile(options.traceFile, *recording, io::FileAccess::OwnerOnly));
     }
     if (options.traceJsonFile.empty()) return {};
-
-    // Keep a full copy of the trace tables, because the simulator evicts old entries from its own.
-    trace::Tables tables;
-    tables.setPaxosRoles(settings.paxosRules);
-    tables.append(batch.texts, batch.txns);
     return io::saveFile(options.traceJsonFile, toJsonLines(batch, tables));
 }
 
@@ -45,19 +40,34 @@ Result<int> playBranch(const FastRunOptions& options, const scenario::Scenario& 
     const bool isTraced = keepsTrace(options);
     if (isTraced) runner.setTraceLimit(MaxTraceRecords, "for --trace and --trace-json");
 
+    analysis::FaultAudit audit({.hasProgram = false});
     while (!runner.finished()) {
         runner.step();
         // Discard the trace as the run proceeds, because a day-long recording may not fit in memory.
-        if (!isTraced) runner.takeBatch();
+        if (!isTraced) audit.follow(runner.takeBatch().records, runner.simulator().tables());
         runner.takeCommands();
         runner.takeResponses();
         runner.simulator().takeClientOutput();
     }
 
     transcript += toPrintableLines(runner.transcript());
-    QS_TRY(saveTrace(options, runner));
-    std::cout << scenario::toText(branch, runner.report());
-    return runner.report().exitCode();
+
+    if (isTraced) {
+        // Keep a full copy of the trace tables, because the simulator evicts old entries from its own.
+        const trace::EnsembleSettings settings = runner.simulator().ensembleSettings();
+        const trace::Batch batch = runner.takeBatch();
+        trace::Tables tables;
+        tables.setPaxosRoles(settings.paxosRules);
+        tables.append(batch.texts, batch.txns);
+        audit.follow(batch.records, tables);
+        QS_TRY(saveTrace(options, settings, batch, tables));
+    }
+
+    scenario::ScenarioReport report = runner.report();
+    const auto missed = audit.missedFault(report.endTime);
+    if (missed && report.exitCode() == 0) report.failure = Error{{}, missed->describe()};
+    std::cout << scenario::toText(branch, report);
+    return report.exitCode();
 }
 
 }  // namespace
