@@ -44,7 +44,8 @@ def assemble(toolchain, tree, project):
         shutil.copy(tree / "bin" / program.name, program)
         bundle.add_binary(program)
     remove_icu_data(bundle)
-    shutil.copytree(HERE.parent.parent / "resources/scenarios", root / "share/quorumscope/scenarios")
+    for name in "scenarios", "model_check":
+        shutil.copytree(HERE.parent.parent / "resources" / name, root / "share/quorumscope" / name)
     bundle.add_licenses(root / "share/licenses")
 
 

@@ -62,7 +62,8 @@ class Subcommands(Case):
     def test_fuzzes_and_model_checks(self):
         self.assertEqual(json.loads(self.execute("fuzz", "--protocol", "paxos", "--seeds", "1..3", "--json"))["seeds"], 3)
         (self.folder / "initial").write_text("ensemble zab replicas=3\nexpect leader\n")
-        self.assertIn("no violation", self.execute("model-check", "--scenario", "initial", "--depth", "2"))
+        self.assertIn("no violation", self.execute("model-check", "initial", "--depth", "2"))
+        self.assertIn("no violation", self.execute("model-check", "one_write", "--depth", "2"))
 
     def test_list_points_to_clusters(self):
         self.assertIn("'quorumscope cluster list'", self.execute("list", status=2))

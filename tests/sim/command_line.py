@@ -56,33 +56,33 @@ class CommandLine(unittest.TestCase):
                           ["fuzz", "--replicas", "0"], ["fuzz", "--replicas", "ten"], ["fuzz", "--seeds", "5"],
                           ["fuzz", "--seeds", "5..4"], ["fuzz", "--seeds", "1..2..3"], ["fuzz", "--seeds", "-1..2"],
                           ["list"], ["list", "mutants"], ["list", "scenarios", "--scenarios", "/nowhere"],
-                          ["model-check"], ["model-check", "--scenario", ZAB_OVERVIEW, "--depth", "-1"],
-                          ["model-check", "--scenario", ZAB_OVERVIEW, "--states", "0"],
+                          ["model-check"], ["model-check", ZAB_OVERVIEW, "--depth", "-1"],
+                          ["model-check", ZAB_OVERVIEW, "--states", "0"],
                           ["fuzz", "--mutant", "EpochNotIncremented"], ["fuzz", "--protocol", "paxos", "--production"]):
             with self.subTest(arguments=arguments):
                 self.error_of(*arguments)
 
     def test_model_check_reports_search_results(self):
         initial = self.scenario(b"ensemble zab replicas=3\nexpect leader\n")
-        done = sim("model-check", "--scenario", initial, "--depth", "3", "--param", "crashes=1")
-        self.assertEqual(self.error_of("model-check", "--scenario", initial, "--param", "crashes=1"),
+        done = sim("model-check", initial, "--depth", "3", "--param", "crashes=1")
+        self.assertEqual(self.error_of("model-check", initial, "--param", "crashes=1"),
                          initial + ': cannot set unknown parameter "crashes"')
         self.assertEqual(done.returncode, 2)
         initial = self.scenario(b"param crashes=0\nensemble zab replicas=3\nexpect leader\n")
-        done = sim("model-check", "--scenario", initial, "--depth", "3", "--param", "crashes=1")
+        done = sim("model-check", initial, "--depth", "3", "--param", "crashes=1")
         self.assertEqual(done.returncode, 0, done)
         self.assertRegex(done.stdout, r"^depth 3, incomplete, \d+ transitions\n"
                                       r"\d+\.\d\d s CPU time, \d+ states per second\nno violation\n\d+ distinct states\n$")
-        found = json.loads(sim("model-check", "--scenario", initial, "--depth", "3", "--json").stdout)
+        found = json.loads(sim("model-check", initial, "--depth", "3", "--json").stdout)
         self.assertEqual(set(found), {"states", "transitions", "depth", "complete", "cpuSeconds", "statesPerSecond", "violation"})
         self.assertIsNone(found["violation"])
         self.assertIn("this event is not possible in the current state",
-                      self.error_of("model-check", "--scenario", self.scenario(b"restart 1\n")))
+                      self.error_of("model-check", self.scenario(b"restart 1\n")))
 
     def test_model_check_finds_paxos_violation(self):
         initial = os.path.join(ROOT, "resources/model_check/paxos.scenario")
         def model_check(*settings):
-            return sim("model-check", "--scenario", initial, "--depth", "200", *[word for s in settings for word in ("--param", s)])
+            return sim("model-check", initial, "--depth", "200", *[word for s in settings for word in ("--param", s)])
         done = model_check("acceptors=3", "values=1", "ballots=2")
         self.assertEqual(done.returncode, 0, done)
         self.assertTrue(done.stdout.endswith("no violation\n1681 distinct states\n"), done.stdout)
@@ -91,8 +91,8 @@ class CommandLine(unittest.TestCase):
         self.assertIn("VIOLATION P-01 after 12 events: coffee and tea were both chosen\n    propose P1 tea\n",
                       done.stdout)
         self.assertIn("reproduced in the simulator: P-01", done.stdout)
-        self.assertIn("from 1 to 4", self.error_of("model-check", "--scenario", initial, "--param", "values=5"))
-        self.assertIn("too many acceptors", self.error_of("model-check", "--scenario", initial, "--param", "ballots=9"))
+        self.assertIn("from 1 to 4", self.error_of("model-check", initial, "--param", "values=5"))
+        self.assertIn("too many acceptors", self.error_of("model-check", initial, "--param", "ballots=9"))
 
     def test_compare_reports_metrics_and_history(self):
         plan = os.path.join(ROOT, "resources/comparisons/one_partition_two_outcomes.comparison")

@@ -36,7 +36,7 @@ def fail(text):
 
 def model_check(sim, root, name, depth, bounds=(), extra=()):
     """Runs the model checker. Returns (exit code, JSON report)."""
-    command = [sim, "model-check", "--scenario", os.path.join(root, "resources/model_check", name + ".scenario"),
+    command = [sim, "model-check", os.path.join(root, "resources/model_check", name + ".scenario"),
                "--depth", str(depth), "--json"]
     for bound in bounds:
         command += ["--param", bound]

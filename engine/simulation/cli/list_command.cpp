@@ -3,7 +3,6 @@
 #include <iostream>
 
 #include "engine/base/mutant.h"
-#include "engine/base/platform/installation.h"
 #include "engine/base/printable.h"
 #include "engine/simulation/cli/scenario_files.h"
 #include "engine/simulation/cli/subcommand.h"
@@ -19,24 +18,8 @@ struct ListOptions {
     std::string scenarioDirectory;
 };
 
-/// Returns the directory of the built-in scenarios. Searches the current directory, then the installed data directory,
-/// then the source tree that contains the executable.
-std::filesystem::path findScenarioDirectory() {
-    namespace fs = std::filesystem;
-    const fs::path inSourceTree = "resources/scenarios";
-    const fs::path root = platform::installationRoot();
-    std::vector<fs::path> candidates{inSourceTree, root / "share/quorumscope/scenarios"};
-    for (fs::path ancestor = root; ancestor.has_relative_path(); ancestor = ancestor.parent_path())
-        candidates.push_back(ancestor / inSourceTree);
-
-    std::error_code error;
-    for (const fs::path& candidate : candidates)
-        if (fs::is_directory(candidate, error)) return candidate;
-    return candidates.front();
-}
-
 Result<int> listScenarios(const std::string& chosen) {
-    const std::string directory = chosen.empty() ? findScenarioDirectory().string() : chosen;
+    const std::string directory = chosen.empty() ? findResourceDirectory("scenarios").string() : chosen;
     std::vector<std::string> files;
     std::error_code error;
     for (const auto& entry : std::filesystem::directory_iterator(directory, error))

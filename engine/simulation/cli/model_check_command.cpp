@@ -20,8 +20,16 @@ struct ModelCheckCommandOptions {
     bool printsJson = false;
 };
 
+/// Returns the file of the built-in example `typed`, unless there is none or a file has that name.
+std::string resolveExample(const std::string& typed) {
+    const std::filesystem::path example = findResourceDirectory("model_check") / (typed + ".scenario");
+    std::error_code error;
+    if (std::filesystem::exists(typed, error) || !std::filesystem::exists(example, error)) return typed;
+    return example.string();
+}
+
 Result<int> checkModel(const ModelCheckCommandOptions& options) {
-    const auto initial = readScenario(options.scenarioFile, options.bounds);
+    const auto initial = readScenario(resolveExample(options.scenarioFile), options.bounds);
     if (!initial) return initial.error();
     const auto explored = model_check::modelCheck(*initial, options.search);
     if (!explored) return explored.error();
@@ -42,20 +50,22 @@ Result<int> checkModel(const ModelCheckCommandOptions& options) {
 
 Subcommand addModelCheckCommand(Command program) {
     const auto options = std::make_shared<ModelCheckCommandOptions>();
-    const Command command = program.addCommand(
-        "model-check", "Explore all executions from a scenario's final state, up to a given depth",
-        "Examples:\n"
-        "  quorumscope model-check --scenario resources/model_check/one_write.scenario --depth 20\n\n"
-        "Bounds are scenario parameters and default to 0: crashes, resets, transactions,\n"
-        "timeouts (initLimit, leaderTick, syncLimit, redial) and resends. The scenario can\n"
-        "set up the initial state with deliver KIND A->B, fire TIMER N, disk N sync, kill N,\n"
-        "restart N, reset A<->B, client NAME at N, `expect leader` and `expect converged`.\n\n"
-        "Exit codes:\n"
-        "  0  No invariant was violated\n"
-        "  2  The input is invalid, or the output cannot be written\n"
-        "  3  An invariant was violated");
+    const Command command =
+        program.addCommand("model-check", "Explore all executions from a scenario's final state, up to a given depth",
+                           "Examples:\n"
+                           "  quorumscope model-check one_write --depth 20\n\n"
+                           "Bounds are scenario parameters and default to 0: crashes, resets, transactions,\n"
+                           "timeouts (initLimit, leaderTick, syncLimit, redial) and resends. The scenario can\n"
+                           "set up the initial state with deliver KIND A->B, fire TIMER N, disk N sync, kill N,\n"
+                           "restart N, reset A<->B, client NAME at N, `expect leader` and `expect converged`.\n\n"
+                           "Exit codes:\n"
+                           "  0  No invariant was violated\n"
+                           "  2  The input is invalid, or the output cannot be written\n"
+                           "  3  An invariant was violated");
     command
-        .addOption("--scenario", "FILE", "The scenario that defines the initial state and the bounds",
+        .addOption("FILE", "",
+                   "The scenario that defines the initial state and the bounds, or one of the examples all_down, "
+                   "first_election, next_epoch, one_write and paxos",
                    anyText(options->scenarioFile))
         .required();
     command.addOption("--depth", "N", "Maximum number of events per execution (default: 8)",

@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "engine/base/io/output_file.h"
+#include "engine/base/platform/installation.h"
 #include "engine/simulation/cli/input_file.h"
 
 namespace qs::cli {
@@ -15,6 +16,20 @@ OptionValue parameterOverride(scenario::ParameterOverrides& out) {
         return true;
     };
     return {store, "NAME=VALUE"};
+}
+
+std::filesystem::path findResourceDirectory(const std::string& name) {
+    namespace fs = std::filesystem;
+    const fs::path inSourceTree = fs::path("resources") / name;
+    const fs::path root = platform::installationRoot();
+    std::vector<fs::path> candidates{inSourceTree, root / "share/quorumscope" / name};
+    for (fs::path ancestor = root; ancestor.has_relative_path(); ancestor = ancestor.parent_path())
+        candidates.push_back(ancestor / inSourceTree);
+
+    std::error_code error;
+    for (const fs::path& candidate : candidates)
+        if (fs::is_directory(candidate, error)) return candidate;
+    return candidates.front();
 }
 
 Result<scenario::Scenario> readScenario(const std::string& file, const scenario::ParameterOverrides& parameters) {
