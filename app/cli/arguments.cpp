@@ -1,5 +1,8 @@
 #include "app/cli/arguments.h"
 
+#include <QFileInfo>
+#include <QStandardPaths>
+
 #include "app/cli/scenario_argument.h"
 #include "app/cli/usage.h"
 #include "app/common/plain_text.h"
@@ -40,7 +43,9 @@ public:
     ParsedArguments parse(QStringList arguments);
 
 private:
+    bool asksForHelp(const QStringList& arguments) const;
     TrailingProgram takeProgram(QStringList& arguments) const;
+    QString explainMissingSeparator(QStringList ours, QStringList program) const;
     void checkFirstWord() const;
     void checkEarlyOptions(cli::Command subcommand) const;
     decltype(Invocation::options) finish(const QStringList& program) const;
@@ -68,22 +73,27 @@ private:
 ParsedArguments ArgumentParser::parse(QStringList arguments) try {
     if (arguments.value(0) == u"--complete") return TextRequested{complete(arguments.mid(1))};
 
+    if (asksForHelp(arguments)) arguments.last() = u"--help"_s;
     const TrailingProgram program = takeProgram(arguments);
     m_cluster.takeScenarioCommand(arguments);
-    const Result<std::string> text = m_line.parse(toStdStrings(arguments));
+    const Result<std::string> text =
+        m_line.parse(toStdStrings(arguments), std::bind_front(&FaultTestParser::spellOption, &m_faultTest));
     if (text && !text->empty()) return TextRequested{*text};
 
     checkFirstWord();
-    if (program.lacksSeparator) {
-        const QStringList corrected = arguments + QStringList{u"--"_s} + program.words;
-        throw UsageError{u"expected -- before the program; run: quorumscope "_s + shellCommand(corrected)};
-    }
+    if (program.lacksSeparator && !m_run.isFast()) throw UsageError{explainMissingSeparator(arguments, program.words)};
     if (!text) throw UsageError{QString::fromStdString(text.error().message())};
     return Invocation{finish(program.words), m_display, m_junitReportPath};
 } catch (const UsageError& error) {
     const cli::Command selected = m_line.selected();
     const std::optional<std::string> report = isGiven(selected, "--help") ? std::nullopt : selected.valueOf("--junit");
     return BadArguments{error.message, QString::fromStdString(report.value_or(""))};
+}
+
+/// Returns true for a line such as `quorumscope run help`, unless a file has that name.
+bool ArgumentParser::asksForHelp(const QStringList& arguments) const {
+    if (arguments.size() != 2 || arguments.last() != u"help" || QFileInfo::exists(arguments.last())) return false;
+    return m_root.findCommand(arguments.first().toStdString()).has_value();
 }
 
 /// Removes the program from the arguments of `run` and `fault-test`.
@@ -106,6 +116,20 @@ TrailingProgram ArgumentParser::takeProgram(QStringList& arguments) const {
 
     arguments.resize(start);
     return {.words = words, .lacksSeparator = true};
+}
+
+QString ArgumentParser::explainMissingSeparator(QStringList ours, QStringList program) const {
+    // In `run python3 app.py`, the word that was taken for the scenario is the program.
+    const QString file = QString::fromStdString(m_run.command().valueOf("FILE").value_or(""));
+    const bool isProgram =
+        !QStandardPaths::findExecutable(file.contains(u'/') ? QFileInfo(file).absoluteFilePath() : file).isEmpty();
+    const bool lacksScenario =
+        isProgram && !file.endsWith(u".scenario") && resolveScenario(file) == file && file == ours.last();
+    if (lacksScenario) program.prepend(std::exchange(ours.last(), u"SCENARIO"_s));
+
+    const QString missing = lacksScenario ? u"a scenario and --"_s : u"--"_s;
+    return u"expected %1 before the program; run: quorumscope %2"_s.arg(
+        missing, shellCommand(ours + QStringList{u"--"_s} + program));
 }
 
 /// A misspelled subcommand is parsed as the file that the window should open.
@@ -155,8 +179,8 @@ std::string ArgumentParser::complete(const QStringList& words) const {
     for (const QString& word : words.mid(0, words.size() - 1))
         command = command.findCommand(word.toStdString()).value_or(command);
 
-    const bool asksForHelp = words.value(0) == u"help";
-    const bool isFirstArgument = !asksForHelp && previous.toStdString() == command.name();
+    const bool isHelp = words.value(0) == u"help";
+    const bool isFirstArgument = !isHelp && previous.toStdString() == command.name();
     const bool takesCluster = m_cluster.takesCluster(command) || m_znode.takesCluster(command);
     QStringList out;
     if (partial.startsWith(u'-')) {

@@ -128,6 +128,11 @@ void FaultTestParser::addLimits() {
         .group("Limits");
 }
 
+std::string FaultTestParser::spellOption(const std::string& option) const {
+    if (!isGiven(m_command, "--pytest")) return option;
+    return testing::spellOption(QString::fromStdString(option).mid(2), true).toStdString();
+}
+
 testing::FaultTestOptions FaultTestParser::finish(const QStringList& program) const {
     requireThat(!program.isEmpty(),
                 u"expected a program after --, as in 'quorumscope fault-test -- python3 worker.py'"_s);

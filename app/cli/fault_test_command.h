@@ -14,6 +14,9 @@ public:
     cli::Command command() const { return m_command; }
     /// Returns the parsed options, or throws a UsageError. `program` is what follows "--".
     testing::FaultTestOptions finish(const QStringList& program) const;
+    /// Returns how the user has written an option such as "--jobs". The pytest plugin passes on the arguments of a
+    /// marker.
+    std::string spellOption(const std::string& option) const;
 
 private:
     void addFailureOptions();

@@ -102,7 +102,9 @@ decltype(testing::RunOptions::ensemble) RunParser::chooseEnsemble(bool hasProgra
         return clusterPlanOf(m_ensemble);
     }
 
-    forbid(m_command, {"--set", "--production-times", "--apache"}, u"the simulator; add --backend local"_s);
+    forbid(m_command, {"--set"},
+           u"the simulator; add --backend local, or use --param for a parameter of the scenario"_s);
+    forbid(m_command, {"--production-times", "--apache"}, u"the simulator; add --backend local"_s);
     backend::SimulatorBackendOptions simulator =
         simulatorOptionsOf(m_ensemble, backend::SimulatorBackendOptions{}.clientPort);
     simulator.busyPortPolicy = BusyPortPolicy::Fail;
@@ -123,7 +125,8 @@ testing::RunOptions RunParser::finish(const QStringList& program) const {
     if (out.readsStatements()) {
         forbid(m_command, {"--junit", "--branch", "--param"}, u"standard input; use a scenario file"_s);
     } else {
-        forbid(m_command, {"--servers", "--observers", "--seed", "--protocol"}, scenarioDefinesEnsemble());
+        forbid(m_command, {"--servers", "--observers", "--protocol"}, scenarioDefinesEnsemble());
+        forbid(m_command, {"--seed"}, u"a scenario, except with --fast; use seed= in its first line"_s);
     }
     forbidOverwriting(m_command, {"--trace", "--failure-trace", "--junit"}, out.scenarioPath);
     return out;

@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 #include <CLI/CLI.hpp>
 #include <cstring>
+#include <filesystem>
 #include <iostream>
 
 #include "engine/base/cli/spelling.h"
@@ -13,6 +14,11 @@
 namespace qs::cli {
 
 namespace {
+
+struct InvalidValue : CLI::ValidationError {
+    InvalidValue(std::string name, const std::string& problem) : ValidationError(problem), option(std::move(name)) {}
+    std::string option;
+};
 
 /// A single dash is a word, which stands for the standard input or output.
 bool isOptionName(const std::string& argument) {
@@ -107,7 +113,7 @@ Option Command::addOption(const char* name, const char* valueName, const char* h
             // Depending on its version, CLI11 passes one of these texts for a value that is left out.
             const bool isLeftOut = isValueOptional && (text == "true" || text == "{}");
             if (!value.store(isLeftOut ? std::string() : text))
-                throw CLI::ValidationError(fmt::format("{} expects {}, but got '{}'", firstName, value.expected, text));
+                throw InvalidValue(firstName, fmt::format("expects {}, but got '{}'", value.expected, text));
         }
         return true;
     };
@@ -178,20 +184,25 @@ std::optional<std::size_t> Command::findSurplusWord(const std::vector<std::strin
         if (!option) return std::nullopt;
 
         const bool lacksValue = option->get_expected_max() > 0 && name == arguments[i];
-        const bool precedesWord = i + 1 < arguments.size() && !isOptionName(arguments[i + 1]);
-        if (lacksValue && (precedesWord || option->get_expected_min() > 0)) ++i;
+        std::error_code error;
+        const bool precedesDirectory =
+            i + 1 < arguments.size() && std::filesystem::is_directory(arguments[i + 1], error);
+        if (lacksValue && (precedesDirectory || option->get_expected_min() > 0)) ++i;
     }
     return std::nullopt;
+}
+
+std::string Command::helpHint() const {
+    std::string path = name();
+    for (const CLI::App* parent = m_app->get_parent(); parent; parent = parent->get_parent())
+        path.insert(0, parent->get_name() + " ");
+    return fmt::format("see '{} --help'", path);
 }
 
 Error Command::unknownCommandError(const std::string& typed) const {
     if (const auto similar = similarCommand(typed))
         return Error{{}, fmt::format("unknown subcommand '{}'; did you mean '{}'?", typed, *similar)};
-
-    std::string path = name();
-    for (const CLI::App* parent = m_app->get_parent(); parent; parent = parent->get_parent())
-        path.insert(0, parent->get_name() + " ");
-    return Error{{}, fmt::format("unknown subcommand '{}'; see '{} --help'", typed, path)};
+    return Error{{}, fmt::format("unknown subcommand '{}'; {}", typed, helpHint())};
 }
 
 std::optional<Error> Command::explainUnexpectedArgument() const {
@@ -199,7 +210,8 @@ std::optional<Error> Command::explainUnexpectedArgument() const {
     const std::string first = m_app->remaining().front();
     if (!isOptionName(first)) {
         const bool expectsCommand = !visibleCommands().empty() && positionalCount() == 0;
-        return expectsCommand ? std::optional(unknownCommandError(first)) : std::nullopt;
+        if (expectsCommand) return unknownCommandError(first);
+        return Error{{}, fmt::format("unexpected argument '{}'; {}", first, helpHint())};
     }
 
     std::vector<std::string> names;
@@ -207,7 +219,8 @@ std::optional<Error> Command::explainUnexpectedArgument() const {
         if (!each->get_group().empty()) names.insert(names.end(), each->get_lnames().begin(), each->get_lnames().end());
     const std::string typed = withoutValue(first);
     const auto similar = similarWord(typed.substr(typed.starts_with("--") ? 2 : 1), names);
-    if (!similar || typed == "--" + *similar) return std::nullopt;
+    if (!similar) return Error{{}, fmt::format("unknown option '{}'; {}", typed, helpHint())};
+    if (typed == "--" + *similar) return std::nullopt;
     return Error{{}, fmt::format("unknown option '{}'; did you mean '--{}'?", typed, *similar)};
 }
 
@@ -270,9 +283,14 @@ Result<std::vector<std::string>> CommandLine::replaceHelpCommand(std::vector<std
     return path;
 }
 
-Result<std::string> CommandLine::parse(const std::vector<std::string>& arguments) {
+Result<std::string> CommandLine::parse(const std::vector<std::string>& arguments,
+                                       const std::function<std::string(const std::string&)>& spell) {
     const auto expanded = replaceHelpCommand(arguments);
     if (!expanded) return expanded.error();
+
+    // CLI11 would read this as -h and the unknown option -elp.
+    if (std::ranges::find(arguments, "-help") < std::ranges::find(arguments, "--"))
+        return Error{{}, "unknown option '-help'; did you mean '--help'?"};
 
     std::vector<std::string> tokens;
     for (const std::string& argument : *expanded) {
@@ -286,6 +304,8 @@ Result<std::string> CommandLine::parse(const std::vector<std::string>& arguments
     std::optional<Error> error;
     try {
         m_app->parse(tokens);
+    } catch (const InvalidValue& failure) {
+        error = Error{{}, spell(failure.option) + ' ' + failure.what()};
     } catch (const CLI::ParseError& failure) {
         error = Error{{}, failure.what()};
     }

@@ -79,7 +79,8 @@ public:
     /// Returns the name of the visible subcommand that `typed` resembles, or nullopt if there is none.
     std::optional<std::string> similarCommand(const std::string& typed) const;
     /// `arguments` are those after the command's name. Returns the index of the first word for which no positional
-    /// argument is left. Returns nullopt if there is none, or if an unknown option precedes it.
+    /// argument is left. Returns nullopt if there is none, or if an unknown option precedes it. An optional value must
+    /// be a directory.
     std::optional<std::size_t> findSurplusWord(const std::vector<std::string>& arguments) const;
 
     // The following describe the parsed arguments, also after an error.
@@ -101,6 +102,7 @@ private:
     Error unknownCommandError(const std::string& typed) const;
     /// Returns a better error than CLI11's for the first argument that this command did not expect, if there is one.
     std::optional<Error> explainUnexpectedArgument() const;
+    std::string helpHint() const;
 
     CLI::App* m_app;
 };
@@ -119,7 +121,9 @@ public:
     /// Parses the arguments that follow the program's name. Returns the text to print for --help or --version, or an
     /// empty string if the program should run. Those two options take precedence over invalid values, but not over
     /// unknown options. An error is a single line, and suggests the correct spelling of a subcommand or an option.
-    Result<std::string> parse(const std::vector<std::string>& arguments);
+    /// If a value is invalid, `spell` returns the name by which the error calls its option.
+    Result<std::string> parse(const std::vector<std::string>& arguments,
+                              const std::function<std::string(const std::string&)>& spell = std::identity());
     /// Like parse(), but prints the text or the error. Returns the exit code, which is 2 for an error, or nullopt if
     /// the program should run.
     std::optional<int> parseOrReport(int argc, char** argv);

@@ -178,7 +178,13 @@ private slots:
             "run: quorumscope fault-test --check true --json -- true --help");
         add("run --apache --terminate --junit=o x sh $a",
             "run: quorumscope run --apache --terminate --junit=o x -- sh '$a'");
-        add("run a.scenario b.scenario", "not expected: b.scenario");
+        add("fault-test --apache python3 app.py", "run: quorumscope fault-test --apache -- python3 app.py");
+        add("run sh app.sh", "run: quorumscope run SCENARIO -- sh app.sh");
+        add("run x --fast app", "a program cannot be used with --fast, which runs only the simulator, at full speed");
+        add("run a.scenario b.scenario", "unexpected argument 'b.scenario'; see 'quorumscope run --help'");
+        add("run a --timeout 5s", "unknown option '--timeout'; see 'quorumscope run --help'");
+        add("-help", "did you mean '--help'?");
+        add("fault-test --max-runs=0 --pytest -- app", "max_runs= expects an integer from 1 to 100000, but got '0'");
     }
     void suggestsCorrection() {
         QFETCH(QString, line);
@@ -186,6 +192,8 @@ private slots:
         const QString message = std::get<BadArguments>(parsed(line)).message;
         QVERIFY2(message.endsWith(ending), qPrintable(message));
     }
+
+    void helpMayFollowSubcommand() { QCOMPARE(textOf(u"fault-test help"_s), textOf(u"help fault-test"_s)); }
 
     /// The report of the program under test must not be moved aside.
     void missingSeparatorDoesNotClaimTheProgramsOptions() {
@@ -232,7 +240,7 @@ private slots:
         QTest::newRow("negative time") << u"--scenario a --at=-3s --screenshot o.png"_s << u"'-3s'"_s;
         QTest::newRow("tiny window") << u"--scenario a --at 3s --screenshot o.png --size 1x1"_s << u"'1x1'"_s;
         QTest::newRow("unknown theme") << u"--theme pink"_s << u"'pink'"_s;
-        QTest::newRow("headless screenshot") << u"run a --at 3s --screenshot o.png"_s << u"--screenshot"_s;
+        QTest::newRow("headless screenshot") << u"run a --screenshot o.png --at 3s"_s << u"--screenshot"_s;
         QTest::newRow("trace without headless") << u"--trace t"_s << u"--trace"_s;
         QTest::newRow("report as JSON") << u"compare a --report o.html --json"_s << u"--json"_s;
         QTest::newRow("fast run with a program") << u"run a --fast -- b"_s << u"a program"_s;
