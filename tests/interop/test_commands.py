@@ -59,6 +59,10 @@ class Subcommands(Case):
                 with self.subTest(fault=fault, mode=mode):
                     self.assertIn("reached nobody: it never fired", self.execute("run", "missed", *mode, status=1))
 
+    def test_simulator_refuses_to_probe_a_program_before_it_starts(self):
+        (self.folder / "exits").write_text("expect exit within 1s\n")
+        self.assertIn("exits:1: this step requires a local cluster", self.execute("run", "exits", "--backend", "sim", "--", "true", status=2))
+
     def test_fuzzes_and_model_checks(self):
         self.assertEqual(json.loads(self.execute("fuzz", "--protocol", "paxos", "--seeds", "1..3", "--json"))["seeds"], 3)
         (self.folder / "initial").write_text("ensemble zab replicas=3\nexpect leader\n")

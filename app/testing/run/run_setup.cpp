@@ -46,13 +46,20 @@ Result<void> checkProbe(const std::string& file, const Branches& branches, scena
 }
 
 Result<void> checkForSimulator(const std::string& file, const Branches& branches) {
-    const scenario::ScenarioStep* step =
-        findStep(branches, [](const scenario::StepAction& action) { return isOneOf<scenario::ExpectLogLine>(action); });
-    if (!step) return {};
-
     const bool canUseProcesses = traitsOf(branches.front().config.protocol).hasLeader;
-    return Error{fmt::format("{}:{}", file, step->line),
-                 fmt::format("only server processes have a log{}", canUseProcesses ? "; use --backend local" : "")};
+    const auto refuse = [&](const scenario::ScenarioStep& step, const std::string& reason) {
+        return Error{fmt::format("{}:{}", file, step.line), reason + (canUseProcesses ? "; use --backend local" : "")};
+    };
+    const auto readsLog = [](const scenario::StepAction& action) { return isOneOf<scenario::ExpectLogLine>(action); };
+    const auto probesProgram = [](const scenario::StepAction& action) {
+        const auto* expect = std::get_if<scenario::ExpectProgram>(&action);
+        return expect && expect->condition != scenario::ExpectProgram::Condition::Injected;
+    };
+
+    if (const auto* step = findStep(branches, readsLog)) return refuse(*step, "only server processes have a log");
+    if (const auto* step = findStep(branches, probesProgram))
+        return refuse(*step, "this step requires a local cluster");
+    return {};
 }
 
 Result<backend::ServerSet> serversOf(const Result<cluster::Cluster>& cluster) {
