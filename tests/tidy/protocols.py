@@ -39,7 +39,6 @@ ALLOWED_INDIRECT = {
     "engine/simulation/fuzz/goal_tracker.cpp",  # Each coverage goal belongs to one protocol.
     "engine/simulation/scenario/run_observer.cpp",  # Only ZAB has the scenario event `acked`.
     "engine/simulation/scenario/step_evaluator.cpp",  # The same.
-    "engine/trace/record/names.cpp",  # establishesLeader()
     "engine/trace/recording/compaction.cpp",  # Retains what the projection of each protocol needs.
 }
 

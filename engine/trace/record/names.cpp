@@ -97,9 +97,12 @@ bool isHeartbeat(MessageKind kind) {
 }
 
 bool establishesLeader(const Record& record) {
+    if (as<EpochEstablished>(record)) return true;
+
+    // The protocols of the request log have no event of their own for this.
     const auto* changed = as<RoleChanged>(record);
-    return as<EpochEstablished>(record) || (changed && changed->role == Role::Leading &&
-                                            (changed->phase == Phase::Accept || changed->phase == Phase::Replication));
+    if (!changed || changed->role != Role::Leading) return false;
+    return typeOf(changed->phase).purpose == PhasePurpose::Replication && traitsOf(changed->phase).hasRequestLog;
 }
 
 std::string opcodeName(std::int32_t opcode) {
