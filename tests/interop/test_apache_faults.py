@@ -67,6 +67,10 @@ class Faults(ApacheCase):
         self.execute("heal client python3")
         require(lambda: states.count("LOST") == 2, "the client has learned of the expiry")
 
+    def test_converges_after_restart_before_first_write(self):
+        self.create()
+        self.play("expect converged", "kill 1", "restart 1", "expect converged within 60s")
+
     def test_triggers_are_exact(self):
         self.create()
         for event, survives in ("proposed", False), ("acked", True), ("committed", True):

@@ -189,14 +189,11 @@ public:
         return view.isAlive ? &view.tree : nullptr;
     }
     bool converged() const override {
-        std::optional<trace::TxnRef> history;
-        for (const auto& [id, node] : m_model.state.nodes()) {
-            if (!node.isAlive) continue;
-            const bool differs = history && *history != node.lastAppliedTxn;
-            if (!serving(id) || differs) return false;
-            history = node.lastAppliedTxn;
-        }
-        return leader() && history;
+        if (!leader()) return false;
+        const model::NodeState& leading = m_model.state.node(leader());
+        for (const auto& [id, node] : m_model.state.nodes())
+            if (node.isAlive && (!serving(id) || !hasSameHistory(node, leading))) return false;
+        return true;
     }
     bool hasClient(const std::string& name) const override { return std::ranges::count(clientNames(), name) > 0; }
     std::vector<std::string> clientNames() const override {
@@ -235,6 +232,16 @@ private:
         const bool isOtherProgram = m_runner.m_seesOnlyProgram && !command::isProgramName(external);
         if (isEarlier || isOtherProgram) return external + " (not part of this run)";
         return external;
+    }
+
+    bool hasSameHistory(const model::NodeState& a, const model::NodeState& b) const {
+        if (a.lastAppliedTxn == b.lastAppliedTxn) return true;
+
+        // An Apache server that restarts before the first write reports the start of its epoch, and the others 0:0.
+        const auto hasNoWrite = [this](const model::NodeState& node) {
+            return tables().zxid(node.lastAppliedTxn).counter() == 0;
+        };
+        return hasNoWrite(a) && hasNoWrite(b) && a.tree.digest() == b.tree.digest();
     }
 
     const Model& m_model;
