@@ -7,11 +7,18 @@ namespace qs {
 
 namespace {
 
+/// Returns the length of the multibyte UTF-8 sequence that starts with `lead`.
+std::size_t multibyteLength(unsigned char lead) {
+    if (lead < 0xe0) return 2;
+    if (lead < 0xf0) return 3;
+    return 4;
+}
+
 /// Returns the length in bytes of the first character of `text`, or 0 if its first byte must be escaped.
 std::size_t printableLength(std::string_view text) {
     const auto lead = static_cast<unsigned char>(text.front());
     if (lead < 0x80) return lead >= 0x20 && lead != 0x7f ? 1 : 0;
-    const std::string_view character = text.substr(0, lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4);
+    const std::string_view character = text.substr(0, multibyteLength(lead));
     if (findInvalidUtf8(character)) return 0;
     const bool isC1 = lead == 0xc2 && static_cast<unsigned char>(character[1]) < 0xa0;
     return isC1 || character == "\xef\xbf\xbe" || character == "\xef\xbf\xbf" ? 0 : character.size();

@@ -8,8 +8,18 @@
 namespace qs {
 
 namespace {
+
 constexpr VirtualTime MaxDuration = VirtualTime::ofMs(1000LL * 24 * 3600 * 1000);
+
+/// Returns 0 for an unknown unit.
+std::int64_t microsecondsPer(std::string_view unit) {
+    if (unit == "us") return 1;
+    if (unit == "ms") return 1000;
+    if (unit == "s") return 1000000;
+    return 0;
 }
+
+}  // namespace
 
 std::string toString(VirtualTime t) {
     if (t.isNever()) return "never";
@@ -22,7 +32,7 @@ std::optional<VirtualTime> parseDuration(std::string_view text) {
     std::int64_t n = 0;
     if (std::from_chars(text.data(), text.data() + digits, n).ec != std::errc{}) return std::nullopt;
     const std::string_view unit = text.substr(digits);
-    const std::int64_t us = unit == "us" ? 1 : unit == "ms" ? 1000 : unit == "s" ? 1000000 : 0;
+    const std::int64_t us = microsecondsPer(unit);
     if (us == 0 || n > MaxDuration.us / us) return std::nullopt;
     return VirtualTime{n * us};
 }

@@ -220,9 +220,10 @@ private:
     void checkMessage(const trace::Record& r, const trace::MessageSent& e, const trace::RaftDisk& disk) {
         const std::uint32_t term = e.slot()->ballot.round();
         if (disk.vote.term > term) return;  // The same sync has also made the writes of a later term durable.
-        const NodeId vote = e.kind == MessageKind::Voted         ? e.to
-                            : e.kind == MessageKind::RequestVote ? r.node
-                                                                 : NodeId();
+
+        NodeId vote = NodeId();
+        if (e.kind == MessageKind::Voted) vote = e.to;
+        if (e.kind == MessageKind::RequestVote) vote = r.node;
         if (vote && (disk.vote.term != term || disk.vote.voteFor != vote))
             reportViolation(r, makeText<Phrase::SentUnsavedVote>(r.node, term));
         if (e.kind == MessageKind::Appended && disk.log.lastIndex() < e.slot()->slot)

@@ -25,6 +25,7 @@ struct State {
 /// with an Unknown result is tried only if it would change the state.
 std::optional<State> applyOp(const State& before, const RegisterOp& op) {
     const bool versionFits = op.version == -1 || op.version == before.version;
+    const Result versionCheck = versionFits ? Result::Ok : Result::BadVersion;
     Result result = Result::Ok;
     State out = before;
     switch (op.kind) {
@@ -33,11 +34,11 @@ std::optional<State> applyOp(const State& before, const RegisterOp& op) {
             out = {true, 0, op.value};
             break;
         case Kind::Set:
-            result = !before.exists ? Result::Missing : versionFits ? Result::Ok : Result::BadVersion;
+            result = before.exists ? versionCheck : Result::Missing;
             out = {true, before.version + 1, op.value};
             break;
         case Kind::Delete:
-            result = !before.exists ? Result::Missing : versionFits ? Result::Ok : Result::BadVersion;
+            result = before.exists ? versionCheck : Result::Missing;
             out = {};
             break;
         case Kind::Read:

@@ -46,7 +46,11 @@ OptionValue fileName(std::string& out) {
 }
 
 OptionValue appendedTo(std::vector<std::string>& out) {
-    return {[&out](const std::string& text) { return out.push_back(text), true; }};
+    const auto append = [&out](const std::string& text) {
+        out.push_back(text);
+        return true;
+    };
+    return {append};
 }
 
 OptionValue oneOf(std::string& out, const std::vector<std::string>& choices) {

@@ -15,7 +15,11 @@ void ConfigPublisher::publish(const std::string& value, Actions& out) {
 }
 
 void ConfigPublisher::begin(Actions& out) {
-    m_outcomeUnknown ? sync(out) : readCurrent(out);
+    if (m_outcomeUnknown) {
+        sync(out);
+    } else {
+        readCurrent(out);
+    }
 }
 
 void ConfigPublisher::writeValue(Actions& out) {

@@ -14,7 +14,11 @@ void NameAllocator::setTargetCount(std::size_t count, Actions& out) {
 }
 
 void NameAllocator::begin(Actions& out) {
-    m_requestPending ? sync(out) : requestName(out);
+    if (m_requestPending) {
+        sync(out);
+    } else {
+        requestName(out);
+    }
 }
 
 void NameAllocator::requestName(Actions& out) {

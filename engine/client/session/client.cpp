@@ -27,8 +27,8 @@ tree::Data dataOf(const Request& r) {
 tree::CreateRequest createOf(const Request& r, std::string path) {
     tree::CreateRequest out{std::move(path), dataOf(r), r.acl.empty() ? *tree::openAcl() : r.acl};
     using enum tree::CreateMode;
-    tree::CreateMode mode = r.ephemeral ? (r.sequential ? EphemeralSequential : Ephemeral)
-                                        : (r.sequential ? PersistentSequential : Persistent);
+    tree::CreateMode mode = r.sequential ? PersistentSequential : Persistent;
+    if (r.ephemeral) mode = r.sequential ? EphemeralSequential : Ephemeral;
     if (r.container) {
         mode = Container;
         out.createOpcode = tree::CreateOpcode::CreateContainer;

@@ -121,7 +121,11 @@ void ClientRelay::readRequests() {
     while (!m_gate.blocksRequests() && !m_hasHadTurn) {
         const auto payload = m_requests.next();
         if (!payload) break;
-        m_gate.hold(*payload, m_settings.heldRequests) ? m_settings.requestAdmission(m_id) : passRequest(*payload);
+        if (m_gate.hold(*payload, m_settings.heldRequests)) {
+            m_settings.requestAdmission(m_id);
+        } else {
+            passRequest(*payload);
+        }
 
         m_hasHadTurn = m_settings.recorderState == control::RecorderState::Behind;
         if (m_hasHadTurn) setRemoteHeld(true);
@@ -132,7 +136,11 @@ void ClientRelay::readRequests() {
 void ClientRelay::passRequest(const std::string& payload) {
     if (!m_gate.isShut()) forwardFrame(Remote, payload);
     const auto frame = codec::decodeRequest(payload);
-    frame ? onRequest(*frame) : becomeOpaque(frame.error().message());
+    if (frame) {
+        onRequest(*frame);
+    } else {
+        becomeOpaque(frame.error().message());
+    }
     if (m_gate.isShut()) m_settings.requestAdmission(m_id);
 }
 

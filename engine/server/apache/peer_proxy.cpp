@@ -32,7 +32,11 @@ void PeerProxy::poll() {
             const auto onAccept = [this, peer = id, port,
                                    isElection = port == line.electionAddress.port](server::StreamPtr accepted) {
                 const PeerRelay::Setup setup{m_faults, std::move(accepted), peer, port};
-                isElection ? acceptElection(setup) : acceptQuorum(setup);
+                if (isElection) {
+                    acceptElection(setup);
+                } else {
+                    acceptQuorum(setup);
+                }
             };
             m_peerPorts.try_emplace({id, port}, m_context.loop, privateAddress(m_context.self, id), port, onAccept)
                 .first->second.setOpen(true);
@@ -100,7 +104,11 @@ void PeerProxy::acceptQuorum(const PeerRelay::Setup& setup) {
         m_context.replica.onConnectingTo(setup.dialedPeer);
     }
     const auto relay = m_quorum.emplace_back(std::make_shared<QuorumRelay>(m_context, setup, ++m_lastConnection));
-    relay->isOutgoing() ? relay->applyFaults() : relay->dial(m_serverAddress, m_own.quorumAddress.port);
+    if (relay->isOutgoing()) {
+        relay->applyFaults();
+    } else {
+        relay->dial(m_serverAddress, m_own.quorumAddress.port);
+    }
 }
 
 // --- Commands ------------------------------------------------------------------------------------------------------

@@ -157,7 +157,11 @@ void QuorumRelay::sendInjected() {
 
 void QuorumRelay::onClosed(Side) {
     m_context.recorder.onConnectionClosed(peer(), m_number);
-    isOutgoing() ? m_context.replica.onLeaderLost() : m_context.replica.onLearnerLost(m_number);
+    if (isOutgoing()) {
+        m_context.replica.onLeaderLost();
+    } else {
+        m_context.replica.onLearnerLost(m_number);
+    }
 }
 
 }  // namespace qs::apache

@@ -56,7 +56,11 @@ void MeshConnectionManager::dial(NodeId id) {
     if (id > m_self || hasLink || peer.dialer || m_faults.blocksDialing(id)) return;
     const config::HostPort& at = m_config.ensemble.servers.at(id).electionAddress;
     peer.dialer = std::make_unique<Dialer>(m_loop, at.host, at.port, DialTimeout, [this, id](const StreamPtr& stream) {
-        stream ? adopt(stream, id) : redialLater(id);
+        if (stream) {
+            adopt(stream, id);
+        } else {
+            redialLater(id);
+        }
         m_peers.at(id).dialer.reset();
     });
 }

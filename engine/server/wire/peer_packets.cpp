@@ -116,7 +116,11 @@ RawPacket rawOf(const zab::QuorumPacket& packet, const SenderInfo& sender, JuteW
         },
         [&](const zab::Revalidate& m) {
             w.writeInt64(m.session.value);
-            m.isSessionValid ? w.writeBool(*m.isSessionValid) : w.writeInt32(m.timeoutMs);
+            if (m.isSessionValid) {
+                w.writeBool(*m.isSessionValid);
+            } else {
+                w.writeInt32(m.timeoutMs);
+            }
             return RawPacket{PacketType::Revalidate, Zxid{NoZxid}, w.bytes()};
         },
         [](const zab::Sync&) {

@@ -243,11 +243,17 @@ std::vector<LostWrite> lostWrites(const OperationHistory& history, const WriteLi
 LostWriteCounts countLostWrites(const OperationHistory& history, const WriteLineage& lineage,
                                 const std::vector<PartitionPeriod>& partitions) {
     LostWriteCounts out;
-    for (const LostWrite& lost : lostWrites(history, lineage, partitions))
-        ++(lost.lostAcrossPartition       ? out.lostAcrossPartition
-           : lost.lostToEarlierWrite      ? out.lostToEarlierWrite
-           : lost.isConcurrentOverwrite() ? out.lostToConcurrentWrite
-                                          : out.lostWithoutOverwrite);
+    for (const LostWrite& lost : lostWrites(history, lineage, partitions)) {
+        if (lost.lostAcrossPartition) {
+            ++out.lostAcrossPartition;
+        } else if (lost.lostToEarlierWrite) {
+            ++out.lostToEarlierWrite;
+        } else if (lost.isConcurrentOverwrite()) {
+            ++out.lostToConcurrentWrite;
+        } else {
+            ++out.lostWithoutOverwrite;
+        }
+    }
     return out;
 }
 

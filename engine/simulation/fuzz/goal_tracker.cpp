@@ -292,9 +292,20 @@ void GoalTracker::onEstablished(NodeId id, const trace::EpochEstablished& e, con
 
 void GoalTracker::onSync(NodeId leader, const trace::SyncChosen& e) {
     const bool outstanding = !m_outstanding[leader].empty();
-    hit(e.mode == SyncMode::Diff ? 9 : e.mode == SyncMode::Trunc ? 11 : 13);
-    if (e.mode == SyncMode::Diff && outstanding) hit(10);
-    if (e.mode == SyncMode::Trunc && (outstanding || e.replayed > 0)) hit(12);
+    switch (e.mode) {
+        case SyncMode::Diff:
+            hit(9);
+            if (outstanding) hit(10);
+            break;
+        case SyncMode::Trunc:
+            hit(11);
+            if (outstanding || e.replayed > 0) hit(12);
+            break;
+        case SyncMode::Snap:
+            hit(13);
+            break;
+    }
+
     Node& learner = m_nodes[e.learner];
     learner.sync = e.mode;
     learner.historyWritten = false;

@@ -120,9 +120,12 @@ public:
         const auto aboutSlot = [&](WaitForEvent::EventKind what, std::uint64_t slot, trace::TextRef label) {
             const std::string_view text = m_probe.tables().text(label);
             const std::string_view target = text.substr(text.find(' ') + 1);
-            return s.eventKind == what && std::ranges::count(nodes, r.node) > 0 && (!s.zxid || s.zxid->value == slot) &&
-                   (s.path.empty() || tree::matchesPattern(target, s.path) ||
-                    tree::matchesPattern(target.substr(0, target.rfind('=')), s.path));
+            if (s.eventKind != what || std::ranges::count(nodes, r.node) == 0) return false;
+            if (s.zxid && s.zxid->value != slot) return false;
+            if (s.path.empty()) return true;
+
+            const std::string_view withoutData = target.substr(0, target.rfind('='));
+            return tree::matchesPattern(target, s.path) || tree::matchesPattern(withoutData, s.path);
         };
         if (const auto* e = trace::as<trace::SlotProposed>(r))
             return aboutSlot(WaitForEvent::EventKind::Proposed, e->slot, e->label);

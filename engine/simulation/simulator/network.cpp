@@ -13,9 +13,12 @@ bool matches(const MessagePattern& p, const InFlightMessage& f) {
     const auto* message = std::get_if<Message>(&f.payload);
     const bool concerns =
         message || (p.kind == trace::MessageKind::End && std::holds_alternative<FinPacket>(f.payload));
-    return concerns && f.from == p.from && f.to == p.to && (!p.kind || *p.kind == f.kind) &&
-           (!p.zxid || *p.zxid == f.zxid) && (p.path.empty() || (message && affectsPath(*message, p.path))) &&
-           (p.sentSeq == 0 || p.sentSeq == f.sentSeq);
+    if (!concerns || f.from != p.from || f.to != p.to) return false;
+
+    if (p.kind && *p.kind != f.kind) return false;
+    if (p.zxid && *p.zxid != f.zxid) return false;
+    const bool pathFits = p.path.empty() || (message && affectsPath(*message, p.path));
+    return pathFits && (p.sentSeq == 0 || p.sentSeq == f.sentSeq);
 }
 
 /// Returns true if a `deliver` command may deliver the message. A message that is not held qualifies only if the

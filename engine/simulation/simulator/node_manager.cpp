@@ -107,7 +107,11 @@ void NodeManager::setFault(const Fault& fault) {
     const std::uint64_t seq = m_journal->write(id, trace::toEvent(fault));
     if (fault.kind == FaultKind::Frozen) {
         node.isFrozen = fault.on;
-        fault.on ? m_journal->setCause(seq) : thaw(id, seq);
+        if (fault.on) {
+            m_journal->setCause(seq);
+        } else {
+            thaw(id, seq);
+        }
     } else if (fault.kind == FaultKind::Slow) {
         node.processingTimePerEvent = fault.asTime();
         node.busyUntil = std::min(node.busyUntil, m_journal->now() + fault.asTime());

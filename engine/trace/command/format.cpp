@@ -118,12 +118,17 @@ std::string faultArgumentText(const SetFault& c) {
     return joinWords({time, fault.distribution() == LatencyDistribution::None ? "" : toString(fault.distribution())});
 }
 
+std::string faultTargetText(const SetFault& c) {
+    const FaultType& type = c.fault.type();
+    if (type.scope == FaultScope::Client) return c.fault.text;
+    if (type.scope == FaultScope::Node) return text(c.from);
+    if (type.parameter.type == FaultParameter::Type::Messages) return messageText(c.messages());
+    return linkText(c);
+}
+
 std::string faultText(const SetFault& c) {
     const FaultType& type = c.fault.type();
-    const std::string target = type.scope == FaultScope::Client                        ? c.fault.text
-                               : type.scope == FaultScope::Node                        ? text(c.from)
-                               : type.parameter.type == FaultParameter::Type::Messages ? messageText(c.messages())
-                                                                                       : linkText(c);
+    const std::string target = faultTargetText(c);
     const bool usesClearKeyword = !c.fault.on && !type.syntax.clearKeyword.empty();
     return joinWords({usesClearKeyword ? type.syntax.clearKeyword : type.syntax.keyword, target, type.syntax.word,
                       faultArgumentText(c)});
@@ -267,12 +272,14 @@ std::string toString(const NodeSelector& s) {
 }
 
 bool NodeSelection::isGroup() const {
-    if (firstEligibleOnly || !excluded.empty() || set.size() != 1) return firstEligibleOnly || !excluded.empty();
+    if (firstEligibleOnly || !excluded.empty()) return true;
+    if (set.size() != 1) return false;
+
     using enum NodeSelector::Kind;
     const auto kind = set.front().kind;
     const bool isRole = kind == Proposer || kind == Acceptor || kind == Learner;
-    return kind == All || kind == Followers || kind == Observers || kind == Minority || kind == Majority ||
-           (isRole && !set.front().node);
+    if (isRole) return !set.front().node;
+    return kind == All || kind == Followers || kind == Observers || kind == Minority || kind == Majority;
 }
 
 }  // namespace qs::command

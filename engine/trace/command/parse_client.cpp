@@ -23,6 +23,14 @@ bool isAllowedInMulti(ClientVerb verb) {
     return verb == Create || verb == Set || verb == Delete || verb == Check;
 }
 
+/// As in zkCli, -c cannot be combined with other flags, and -e cannot be combined with -t.
+bool conflictsWithEarlierFlags(std::string_view flag, const ClientRequest& request) {
+    const bool hasTtl = request.ttlMs != 0;
+    if (flag == "-c") return request.ephemeral || request.sequential || hasTtl;
+    if (request.container) return true;
+    return (flag == "-t" && request.ephemeral) || (flag == "-e" && hasTtl);
+}
+
 }  // namespace
 
 std::string programName(std::size_t number) {
@@ -164,11 +172,7 @@ void Parser::flags(ClientRequest& out) {
     const bool reads = out.verb == Get || out.verb == Exists || out.verb == List;
     while (!atEnd() && !m_tokens[m_position].quoted && m_tokens[m_position].text.starts_with('-')) {
         const Token t = next(Phrase::ExpectFlag);
-        // As in zkCli, -c cannot be combined with other flags, and -e cannot be combined with -t.
-        const bool conflicts =
-            t.text == "-c" ? out.ephemeral || out.sequential || out.ttlMs != 0
-                           : out.container || (t.text == "-t" && out.ephemeral) || (t.text == "-e" && out.ttlMs != 0);
-        if (conflicts) return fail(t, Phrase::ExpectPath);
+        if (conflictsWithEarlierFlags(t.text, out)) return fail(t, Phrase::ExpectPath);
         if (t.text == "-e" && creates) {
             out.ephemeral = true;
         } else if (t.text == "-s" && creates) {

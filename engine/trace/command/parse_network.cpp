@@ -58,8 +58,10 @@ MessageSelector Parser::messages(std::string_view verb) {
             out.path = text.substr(5);
         } else if (byRecord && text.starts_with("sent=") && out.sentSeq == 0) {
             if (!number(text.substr(5), out.sentSeq) || out.sentSeq == 0) fail(key, Phrase::ExpectRecordFilter);
+        } else if (byContent) {
+            fail(key, Phrase::ExpectContentFilter);
         } else {
-            byContent ? fail(key, Phrase::ExpectContentFilter) : fail(key, "sent=RECORD");
+            fail(key, "sent=RECORD");
         }
     }
     return out;

@@ -23,6 +23,15 @@ Phrase expectedSettings(Recipe recipe) {
     return Phrase::None;
 }
 
+std::optional<ClientAction::Kind> clientActionOf(std::string_view verb) {
+    using enum ClientAction::Kind;
+    if (verb == "kill") return Kill;
+    if (verb == "freeze") return Freeze;
+    if (verb == "thaw") return Thaw;
+    if (verb == "release") return Release;
+    return std::nullopt;
+}
+
 }  // namespace
 
 Command Parser::recipe() {
@@ -74,8 +83,10 @@ void Parser::recipeSetting(RunRecipe& out) {
 std::optional<Command> Parser::clientAction(std::string_view verb) {
     using enum ClientAction::Kind;
     if (verb == "release" && consume("lock")) return ClientAction{Release, {}};
-    if (verb != "kill" && verb != "freeze" && verb != "thaw" && verb != "release") return std::nullopt;
-    const ClientAction::Kind what = verb == "kill" ? Kill : verb == "freeze" ? Freeze : verb == "thaw" ? Thaw : Release;
+    const auto action = clientActionOf(verb);
+    if (!action) return std::nullopt;
+
+    const ClientAction::Kind what = *action;
     const bool hasHolder = what == Kill || what == Freeze;
     if (hasHolder && !m_bindings.contains("holder") && consume("holder")) return ClientAction{what, {}};
     if (m_bindings.contains("client") || !consume("client")) return std::nullopt;

@@ -64,7 +64,10 @@ Result<Token> readQuoted(std::string_view line, std::size_t& i) {
 std::size_t letterLength(std::string_view text) {
     const auto first = static_cast<unsigned char>(text[0]);
     const bool isShort = (first >= 0xc3 && first <= 0xc8) || (first >= 0xce && first <= 0xd1);
-    const std::size_t length = isShort ? 2 : first >= 0xe4 && first <= 0xe9 ? 3 : 0;
+    const bool isChinese = first >= 0xe4 && first <= 0xe9;
+    if (!isShort && !isChinese) return 0;
+
+    const std::size_t length = isShort ? 2 : 3;
     if (text.size() < length) return 0;
     for (std::size_t i = 1; i < length; ++i)
         if ((static_cast<unsigned char>(text[i]) & 0xc0) != 0x80) return 0;

@@ -59,7 +59,8 @@ TxnRef lastCommitIn(const std::vector<Record>& records) {
 int Interner::TextLess::order(const Text& a, const Text& b) {
     if (a.english.size() != b.english.size()) return a.english.size() < b.english.size() ? -1 : 1;
     if (const int comparison = a.english.compare(b.english); comparison != 0) return comparison;
-    return a == b ? 0 : a < b ? -1 : 1;
+    if (a == b) return 0;
+    return a < b ? -1 : 1;
 }
 
 TextRef Interner::intern(const Text& text) {

@@ -25,7 +25,11 @@ void writePacket(JuteWriter& w, const RawPacket& packet) {
     const std::int32_t length = packet.data ? static_cast<std::int32_t>(packet.data->size()) : -1;
     w.writeNumbers(static_cast<std::int32_t>(packet.type), packet.zxid.value, length);
     if (packet.data) w.writeRaw(*packet.data);
-    packet.authInfo.empty() ? w.writeInt32(-1) : w.writeIdentities(packet.authInfo);
+    if (packet.authInfo.empty()) {
+        w.writeInt32(-1);
+    } else {
+        w.writeIdentities(packet.authInfo);
+    }
 }
 
 std::string encodePacket(const RawPacket& packet) {

@@ -187,6 +187,12 @@ void removeDuplicates(std::vector<Acl>& list) {
     std::erase_if(list, [&](const Acl& each) { return isRepeated[static_cast<std::size_t>(&each - list.data())]; });
 }
 
+const nettle_hash& nettleHashOf(PasswordHashAlgorithm hash) {
+    if (hash == PasswordHashAlgorithm::Sha1) return nettle_sha1;
+    if (hash == PasswordHashAlgorithm::Sha256) return nettle_sha256;
+    return nettle_sha512;
+}
+
 }  // namespace
 
 AclEntries::AclEntries(std::vector<Acl> entries) : vector(std::move(entries)) {
@@ -276,9 +282,7 @@ std::optional<std::vector<Acl>> resolveAcl(const std::vector<Acl>& acl, const Id
 
 std::string digestIdentity(std::string_view userAndPassword, PasswordHashAlgorithm hash) {
     const std::string_view user = userAndPassword.substr(0, userAndPassword.find(':'));
-    const nettle_hash& kind = hash == PasswordHashAlgorithm::Sha1     ? nettle_sha1
-                              : hash == PasswordHashAlgorithm::Sha256 ? nettle_sha256
-                                                                      : nettle_sha512;
+    const nettle_hash& kind = nettleHashOf(hash);
     union {
         sha1_ctx sha1;
         sha256_ctx sha256;

@@ -51,14 +51,17 @@ std::uint32_t nextCodePoint(std::string_view s, std::size_t& i) {
     const auto byte = [&](std::size_t k) { return static_cast<unsigned char>(s[k]); };
     const std::uint32_t first = byte(i++);
     if (first < 0x80) return first;
-    const int extra = first >= 0xf0 ? 0 : first >= 0xe0 ? 2 : first >= 0xc0 ? 1 : 0;
-    if (extra == 0 || i + static_cast<std::size_t>(extra) > s.size()) return 0xfffd;
+    if (first < 0xc0 || first >= 0xf0) return 0xfffd;
+
+    const int extra = first >= 0xe0 ? 2 : 1;
+    if (i + static_cast<std::size_t>(extra) > s.size()) return 0xfffd;
     std::uint32_t value = first & (0x3fU >> extra);
     for (int k = 0; k < extra; ++k) {
         if ((byte(i) & 0xc0U) != 0x80) return 0xfffd;
         value = (value << 6) | (byte(i++) & 0x3fU);
     }
-    return value < (extra == 1 ? 0x80U : 0x800U) ? 0xfffd : value;  // overlong encoding
+    const std::uint32_t smallest = extra == 1 ? 0x80U : 0x800U;
+    return value < smallest ? 0xfffd : value;  // overlong encoding
 }
 
 bool forbidden(std::uint32_t c) {

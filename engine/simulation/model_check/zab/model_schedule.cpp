@@ -172,7 +172,8 @@ private:
                 if (e.kind == Kind::DeliverVote || e.kind == Kind::DeliverPacket) return 0;
                 if (e.kind == Kind::Sync) return 1;
                 if (e.kind != Kind::Fire) return 4;
-                return e.timer == TimerKind::FinalizeWait ? 2 : e.timer == TimerKind::Redial ? 3 : 4;
+                if (e.timer == TimerKind::FinalizeWait) return 2;
+                return e.timer == TimerKind::Redial ? 3 : 4;
             };
             const auto next = std::ranges::min_element(all, {}, rank);
             if (next == all.end() || rank(*next) == 4) return;
