@@ -42,9 +42,8 @@ void printTable(const QList<QStringList>& rows) {
 }
 
 QString stateName(cluster::Cluster::State state) {
-    return state == cluster::Cluster::State::Running   ? u"running"_s
-           : state == cluster::Cluster::State::Stopped ? u"stopped"_s
-                                                       : u"crashed"_s;
+    if (state == cluster::Cluster::State::Running) return u"running"_s;
+    return state == cluster::Cluster::State::Stopped ? u"stopped"_s : u"crashed"_s;
 }
 
 QString stateText(const cluster::ClusterStatus& status) {
@@ -54,7 +53,8 @@ QString stateText(const cluster::ClusterStatus& status) {
 QString stateName(const ServerStatus& server, cluster::Cluster::State cluster) {
     if (server.pid == 0)
         return server.hasCrashed || cluster == cluster::Cluster::State::Crashed ? u"crashed"_s : u"stopped"_s;
-    return server.isFrozen ? u"frozen"_s : server.isServing ? u"serving"_s : u"waiting"_s;
+    if (server.isFrozen) return u"frozen"_s;
+    return server.isServing ? u"serving"_s : u"waiting"_s;
 }
 
 QString roleName(const ServerStatus& server) {
@@ -187,7 +187,11 @@ int printClusterList(bool asJson) {
                         << status.report.address();
         }
     }
-    asJson ? printJson(QJsonDocument(json)) : printTable(rows);
+    if (asJson) {
+        printJson(QJsonDocument(json));
+    } else {
+        printTable(rows);
+    }
     return 0;
 }
 

@@ -13,7 +13,8 @@ Text localUnsupportedReason(const command::Command& given, const trace::Coverage
     const Phrase noDiskFault = isApache ? Phrase::ApacheUnsupportedDiskFault : Phrase::LocalUnsupportedDiskFault;
     if (const auto* set = std::get_if<SetFault>(&given)) {
         const FaultType& type = set->fault.type();
-        if (type.support < (isApache ? FaultSupport::ApacheServers : FaultSupport::OwnServers))
+        const FaultSupport required = isApache ? FaultSupport::ApacheServers : FaultSupport::OwnServers;
+        if (type.support < required)
             return Text(type.group() == FaultKind::Disk ? noDiskFault : Phrase::LocalUnsupported, {});
         const bool isRandom = set->fault.distribution() != LatencyDistribution::None;
         return isRandom ? makeText<Phrase::LocalFixedDelaysOnly>() : Text();

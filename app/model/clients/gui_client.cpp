@@ -25,6 +25,11 @@ bool isSequential(CreateMode mode) {
            mode == CreateMode::TtlSequential;
 }
 
+ClientVerb oneTimeWatchVerb(tree::WatchKind kind) {
+    if (kind == tree::WatchKind::DataWatch) return ClientVerb::Get;
+    return kind == tree::WatchKind::ExistsWatch ? ClientVerb::Exists : ClientVerb::List;
+}
+
 }  // namespace
 
 ClientRequest createRequest(const std::string& path, const std::string& data, CreateMode mode, std::int64_t ttlMs,
@@ -68,10 +73,7 @@ ClientRequest authRequest(const std::string& userAndPassword) {
 ClientRequest watchRequest(const std::string& path, tree::WatchKind kind) {
     using tree::WatchKind;
     const bool isPersistent = kind == WatchKind::Persistent || kind == WatchKind::PersistentRecursive;
-    const ClientVerb oneTimeVerb = kind == WatchKind::DataWatch     ? ClientVerb::Get
-                                   : kind == WatchKind::ExistsWatch ? ClientVerb::Exists
-                                                                    : ClientVerb::List;
-    ClientRequest request = requestFor(isPersistent ? ClientVerb::AddWatch : oneTimeVerb, path);
+    ClientRequest request = requestFor(isPersistent ? ClientVerb::AddWatch : oneTimeWatchVerb(kind), path);
     request.watch = !isPersistent;
     request.recursive = kind == WatchKind::PersistentRecursive;
     return request;

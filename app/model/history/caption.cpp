@@ -598,9 +598,11 @@ private:
         const analysis::SessionState* sessionState = m_context.clients.session(txn.session);
         const bool hasExpired =
             analysis::isUnrequestedClose(txn) && m_context.clients.commits().proposedExpiries().contains(txn.session);
-        std::optional<Caption> out = hasExpired ? expired(CaptionKind::SessionClosed, txn.session,
-                                                          sessionState ? sessionState->expiryCauseSeq : 0)
-                                                : make(closed ? CaptionKind::SessionClosed : CaptionKind::Committed);
+        const std::uint64_t expiryCause = sessionState ? sessionState->expiryCauseSeq : 0;
+        const CaptionKind kind = closed ? CaptionKind::SessionClosed : CaptionKind::Committed;
+
+        std::optional<Caption> out =
+            hasExpired ? expired(CaptionKind::SessionClosed, txn.session, expiryCause) : make(kind);
         out->nodes = NodeSet{e.acks};
         out->hasQuorum = m_before.membership().isQuorum(out->nodes);
         out->isBuiltInWrite = isFromBuiltInClient(e.txn);

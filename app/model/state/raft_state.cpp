@@ -28,9 +28,11 @@ void RaftState::apply(const trace::Record& r) {
 void RaftState::onMessageReceived(NodeId id, NodeId from, const trace::MessageSent& message) {
     RaftNodeState& node = m_nodes[id];
     const bool isPreVote = node.role && node.role->phase == trace::Phase::PreCandidate;
-    if (message.kind == (isPreVote ? MessageKind::PreVoted : MessageKind::Voted) &&
-        message.slot()->ballot.round() == node.currentTerm() + (isPreVote ? 1 : 0))
-        node.votes.insert(from);
+    const MessageKind grant = isPreVote ? MessageKind::PreVoted : MessageKind::Voted;
+    if (message.kind != grant) return;
+
+    const auto electionTerm = node.currentTerm() + (isPreVote ? 1 : 0);
+    if (message.slot()->ballot.round() == electionTerm) node.votes.insert(from);
 }
 
 const RaftNodeState& RaftState::node(NodeId id) const {

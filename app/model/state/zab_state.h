@@ -31,7 +31,8 @@ struct VoteComparison {
     VoteState loser;
 
     Field decidingField() const {
-        return winner.epoch != loser.epoch ? ByEpoch : winner.zxid != loser.zxid ? ByZxid : ById;
+        if (winner.epoch != loser.epoch) return ByEpoch;
+        return winner.zxid != loser.zxid ? ByZxid : ById;
     }
 };
 

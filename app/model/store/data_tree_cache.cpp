@@ -10,8 +10,13 @@ tree::Tree DataTreeCache::treeAfter(trace::TxnRef txn, const trace::Tables& tabl
         after.push_back(txn);
         txn = tables.previous(txn);
     }
-    const auto keyframe = m_keyframes.find(txn.index);
-    tree::Tree out = keyframe != m_keyframes.end() ? keyframe->second : txn ? *tables.treeAfter(txn) : m_first;
+
+    const auto startingTree = [&]() -> tree::Tree {
+        const auto keyframe = m_keyframes.find(txn.index);
+        if (keyframe != m_keyframes.end()) return keyframe->second;
+        return txn ? *tables.treeAfter(txn) : m_first;
+    };
+    tree::Tree out = startingTree();
     for (auto it = after.rbegin(); it != after.rend(); ++it) {
         out.apply(*tables.txn(*it));
         maybeAddKeyframe(*it, out);

@@ -15,10 +15,9 @@ using namespace Qt::StringLiterals;
 void PauseAction::setState(State state, const QString& toolTip) {
     const bool paused = state == State::Paused;
     const bool waiting = state == State::Waiting;
-    const QString defaultTip =
-        paused    ? tr("Resume virtual time (Space)")
-        : waiting ? tr("Virtual time is stopped while you read or answer. Click to keep it paused afterward (Space).")
-                  : tr("Pause virtual time (Space)");
+    QString defaultTip = paused ? tr("Resume virtual time (Space)") : tr("Pause virtual time (Space)");
+    if (waiting)
+        defaultTip = tr("Virtual time is stopped while you read or answer. Click to keep it paused afterward (Space).");
     setToolTip(toolTip.isEmpty() ? defaultTip : toolTip);
     // Skip redundant updates, because setting an icon always repaints the button.
     if (std::exchange(m_state, state) == state) return;
@@ -27,9 +26,14 @@ void PauseAction::setState(State state, const QString& toolTip) {
         setIconText(tr("Play"));
         return setIcon(lineIcon(Icon::Resume));
     }
-    setText(paused ? tr("Resu&me") : tr("&Pause"));
-    setIconText(paused ? tr("Resume") : waiting ? tr("Waiting") : tr("Pause"));
-    setIcon(lineIcon(paused ? Icon::Resume : waiting ? Icon::Clock : Icon::Pause));
+    if (paused) {
+        setText(tr("Resu&me"));
+        setIconText(tr("Resume"));
+        return setIcon(lineIcon(Icon::Resume));
+    }
+    setText(tr("&Pause"));
+    setIconText(waiting ? tr("Waiting") : tr("Pause"));
+    setIcon(lineIcon(waiting ? Icon::Clock : Icon::Pause));
 }
 
 PlaybackControls::PlaybackControls(const QString& name, QAction* pause, QWidget* parent)

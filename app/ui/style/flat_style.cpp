@@ -69,7 +69,8 @@ void paintButton(QPainter& painter, const QStyleOption& option) {
                             ? option.styleObject->property(JoinedEdgesProperty).value<Qt::Edges>()
                             : Qt::Edges();
     const auto overhang = [joined](Qt::Edge edge) { return joined.testFlag(edge) ? qCeil(Radius) + 1 : 0; };
-    const auto fill = down ? QPalette::Midlight : over ? QPalette::AlternateBase : QPalette::Base;
+    const auto releasedFill = over ? QPalette::AlternateBase : QPalette::Base;
+    const auto fill = down ? QPalette::Midlight : releasedFill;
     paintRoundedBox(painter, option.rect.adjusted(-overhang(Qt::LeftEdge), 0, overhang(Qt::RightEdge), 0),
                     colors.color(fill), borderColor(option), focused ? 2 : 1);
     if (joined.testFlag(Qt::LeftEdge)) painter.fillRect(0, 0, 1, option.rect.height(), borderColor(option));
@@ -230,10 +231,10 @@ void paintButtonLabel(QPainter& painter, const QStyleOptionButton& button, const
     if (!icon.isEmpty())
         button.icon.paint(&painter, iconBox, Qt::AlignCenter, enabled ? QIcon::Normal : QIcon::Disabled);
     const QRect text(left + icon.width() + gap, button.rect.y(), textWidth + 1, button.rect.height());
+    const bool isChecked = button.state & QStyle::State_On;
+    const auto plainRole = isChecked ? QPalette::Link : QPalette::ButtonText;
     style.drawItemText(&painter, text, Qt::AlignCenter | Qt::TextShowMnemonic, button.palette, enabled, button.text,
-                       isDefaultButton(button)           ? QPalette::HighlightedText
-                       : button.state & QStyle::State_On ? QPalette::Link
-                                                         : QPalette::ButtonText);
+                       isDefaultButton(button) ? QPalette::HighlightedText : plainRole);
 }
 
 bool isToolTip(const QObject* object) {

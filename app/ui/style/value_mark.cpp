@@ -13,6 +13,12 @@ namespace {
 /// Spacing between text segments, and between a value's marker and its name, in pixels.
 constexpr qreal SegmentGap = 6;
 
+int markerCornerCount(int number) {
+    if (number == 1) return 4;
+    if (number == 2) return 3;
+    return number + 2;
+}
+
 }  // namespace
 
 QColor valueColor(int number, const Theme& theme) {
@@ -33,7 +39,7 @@ void paintValueMarker(QPainter& p, int number, QPointF c, qreal half, const QCol
     p.setPen(Qt::NoPen);
     p.setBrush(color);
     if (number == 0) return p.drawEllipse(c, half, half);
-    const int corners = number == 1 ? 4 : number == 2 ? 3 : number + 2;
+    const int corners = markerCornerCount(number);
     const qreal rotation = number == 1 ? M_PI / 4 : 0;
     const qreal radius = half * (number == 1 ? 1.28 : 1.2);
     QPolygonF shape;

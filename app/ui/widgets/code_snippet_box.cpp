@@ -34,9 +34,12 @@ protected:
             uR"(def|else|except|final|finally|for|from|if|import|in|int|new|not|public|return|static|struct|throws|try|void|while|with)\b)"_s);
         const Theme theme = themeOf(m_editor.palette());
         for (const QRegularExpressionMatch& match : token.globalMatch(text)) {
-            const QColor color = match.hasCaptured(u"comment")   ? theme.mutedText
-                                 : match.hasCaptured(u"literal") ? theme.statusOk
-                                                                 : theme.accent;
+            QColor color = theme.accent;
+            if (match.hasCaptured(u"comment")) {
+                color = theme.mutedText;
+            } else if (match.hasCaptured(u"literal")) {
+                color = theme.statusOk;
+            }
             setFormat(static_cast<int>(match.capturedStart()), static_cast<int>(match.capturedLength()), color);
         }
     }

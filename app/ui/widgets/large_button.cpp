@@ -61,14 +61,14 @@ void LargeButton::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = themeOf(palette());
     const bool filled = m_primary && isEnabled();
-    QColor ink = filled        ? theme.textOnAccent
-                 : isEnabled() ? theme.text
-                               : palette().color(QPalette::Disabled, QPalette::ButtonText);
+    const QColor plainInk = isEnabled() ? theme.text : palette().color(QPalette::Disabled, QPalette::ButtonText);
+    const QColor ink = filled ? theme.textOnAccent : plainInk;
     QColor fill = filled ? theme.accent : theme.surface;
     if (isEnabled() && isDown()) fill = filled ? theme.accent.darker(115) : theme.selectionBackground;
     if (isEnabled() && !isDown() && underMouse()) fill = filled ? theme.accent.darker(106) : theme.raisedSurface;
     if (!isEnabled()) fill = theme.background;
-    const QColor line = filled ? fill : isEnabled() ? theme.controlBorder : theme.border;
+    const QColor border = isEnabled() ? theme.controlBorder : theme.border;
+    const QColor line = filled ? fill : border;
     paintRoundedBox(p, rect(), fill, line);
     if (hasFocus()) {
         const int inset = filled ? 3 : 0;

@@ -114,14 +114,18 @@ void PageButton::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     QPainter painter(this);
     const bool filled = m_primary && isEnabled();
-    const QColor ink = filled        ? theme.textOnAccent
-                       : isEnabled() ? theme.text
-                                     : palette().color(QPalette::Disabled, QPalette::ButtonText);
-    QColor fill = isDown() ? theme.selectionBackground : underMouse() ? theme.raisedSurface : theme.surface;
+    const QColor plainInk = isEnabled() ? theme.text : palette().color(QPalette::Disabled, QPalette::ButtonText);
+    const QColor ink = filled ? theme.textOnAccent : plainInk;
+
+    QColor fill = underMouse() ? theme.raisedSurface : theme.surface;
+    if (isDown()) fill = theme.selectionBackground;
     if (filled) fill = isDown() || underMouse() ? theme.accent.darker(106) : theme.accent;
     if (!isEnabled()) fill = theme.background;
-    const QColor line = isEnabled() ? theme.controlBorder : theme.border;
-    paintRoundedBox(painter, rect(), fill, filled ? fill : hasFocus() ? theme.accent : line, hasFocus() ? 2 : 1);
+
+    QColor line = isEnabled() ? theme.controlBorder : theme.border;
+    if (hasFocus()) line = theme.accent;
+    if (filled) line = fill;
+    paintRoundedBox(painter, rect(), fill, line, hasFocus() ? 2 : 1);
     if (filled && hasFocus()) paintRoundedBox(painter, rect().adjusted(3, 3, -3, -3), Qt::transparent, ink, 2);
 
     QRect inside = rect().adjusted(scaled(ButtonPadding), 0, -scaled(ButtonPadding), 0);

@@ -169,7 +169,13 @@ void ComparePage::setUpActions() {
     connect(m_pause, &QAction::triggered, this, [this] { setPaused(!m_run.isPaused); });
     connect(m_why, &QAction::triggered, this, &ComparePage::showWhyMenu);
     connect(m_goLive, &QAction::triggered, this, &ComparePage::goLive);
-    new QShortcut(Qt::Key_PageDown, this, [this] { m_run.hasStarted ? goToMoment(true) : start(); });
+    new QShortcut(Qt::Key_PageDown, this, [this] {
+        if (m_run.hasStarted) {
+            goToMoment(true);
+        } else {
+            start();
+        }
+    });
     new QShortcut(Qt::Key_PageUp, this, [this] { goToMoment(false); });
 }
 

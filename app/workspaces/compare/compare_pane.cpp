@@ -56,8 +56,9 @@ void ComparePane::setLayoutMode(bool isCompact, bool isBrief) {
     m_description->setFont(ui::uiFont(ui::FontSize::Body));
     m_name->setFixedHeight(ui::scaled(PaneHeaderHeight));
     m_metrics->setBriefMode(isBrief);
-    m_metrics->setFixedHeight((isBrief ? BriefMetricRows : MetricRows) *
-                              ui::scaled(isCompact ? MetricTable::CompactRowHeight : MetricTable::RowHeight));
+    const int rows = isBrief ? BriefMetricRows : MetricRows;
+    const int rowHeight = isCompact ? MetricTable::CompactRowHeight : MetricTable::RowHeight;
+    m_metrics->setFixedHeight(rows * ui::scaled(rowHeight));
 }
 
 void ComparePane::setSystem(const compare::SystemPlan& system) {

@@ -88,8 +88,13 @@ FaultTestPage::FaultTestPage(std::shared_ptr<FaultTestSession> session, QWidget*
     ui::vbox(this, ui::NoMargins, {top, {columns, 1}, bottom})->setSpacing(0);
     setFocusProxy(m_command);
     connect(options, &QPushButton::clicked, this, &FaultTestPage::showOptions);
-    connect(m_run, &QPushButton::clicked, this,
-            [this] { m_session->isRunning() ? m_session->cancel() : m_session->start(); });
+    connect(m_run, &QPushButton::clicked, this, [this] {
+        if (m_session->isRunning()) {
+            m_session->cancel();
+        } else {
+            m_session->start();
+        }
+    });
     connect(m_command, &QLineEdit::returnPressed, this, [this] {
         if (!m_session->isRunning()) m_run->click();
     });

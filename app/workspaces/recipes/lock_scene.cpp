@@ -177,7 +177,8 @@ private:
         out.title = entry.clientLabel;
         out.znodeName = model::toQString(entry.znodeName);
         out.znodeData = entry.data;
-        if (i > 0 && !entry.isHolder && !entry.isUncertain && !entry.isDeadlocked && !isSingleZnode())
+        const bool waitsForTurn = !entry.isHolder && !entry.isUncertain && !entry.isDeadlocked;
+        if (i > 0 && waitsForTurn && !isSingleZnode())
             out.badge = m_lock.queue[i - 1].isHolder && i == 1 ? tr("next", "in the queue")
                                                                : tr("position %1", "in the queue").arg(i + 1);
         out.stateText = queueStateText(entry, wasNotified, knowsItHolds);
