@@ -3970,6 +3970,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>%1; the cluster is serving without this server</source>
         <translation>%1；集群正在提供服务，但不含该服务器</translation>
     </message>
+    <message>
+        <source>the cluster daemon has exited before the servers were serving</source>
+        <translation>服务器尚未开始提供服务，集群守护进程就已退出</translation>
+    </message>
 </context>
 <context>
     <name>ClusterList</name>

@@ -307,6 +307,9 @@ Result<void> ClusterLifecycle::waitUntilServing(NodeSet servers,
     for (const QDeadlineTimer deadline(ServingTimeoutMs);;
          QThread::msleep(static_cast<ulong>(intervalMs(deadline.remainingTime())))) {
         const auto now = report();
+        // The daemon exits once all servers have failed, possibly before this process has seen any of them exit.
+        if (!now && now.error().text.phrase == Phrase::DaemonExited)
+            return withLoggedErrors(plainError(tr("the cluster daemon has exited before the servers were serving")));
         if (!now) return withLoggedErrors(now.error());
         for (const NodeId server : servers.nodes())
             if (std::ranges::count(now->servers, server, &ServerStatus::id) == 0)
