@@ -126,7 +126,7 @@ using UncaptionedEvents =
                        trace::TreeReset, trace::ServingStopped, trace::ClientCall, trace::UnsupportedOpcode,
                        trace::WatchSet, trace::WatchRemoved, trace::ResponseReceived, trace::SessionNamed,
                        trace::RecipeChanged, trace::Notice, trace::DiskRead, trace::SnapshotStarted,
-                       trace::PacketRejected, trace::Authenticated, trace::WatchRestored>;
+                       trace::PacketRejected, trace::Authenticated, trace::WatchRestored, trace::WallClockChanged>;
 
 class CaptionBuilder {
 public:

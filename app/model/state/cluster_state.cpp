@@ -257,7 +257,7 @@ using IgnoredEvents =
                        trace::ClientReturn, trace::UnsupportedOpcode, trace::WatchSet, trace::WatchFired,
                        trace::WatchRemoved, trace::ResponseReceived, trace::RequestAbandoned, trace::Notice,
                        trace::DiskFailed, trace::DiskRead, trace::Authenticated, trace::WatchRestored,
-                       trace::MessageDuplicated>;
+                       trace::MessageDuplicated, trace::WallClockChanged>;
 
 void ClusterState::apply(const trace::Record& r) {
     const trace::Tables& tables = *m_tables;

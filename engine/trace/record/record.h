@@ -518,6 +518,12 @@ struct TraceGap {
     bool on;
 };
 QS_FIELDS(TraceGap, on);
+/// The machine's wall clock has jumped, because somebody has set it or the machine was suspended. From now on, time 0
+/// of the trace corresponds to `startUnixMs`, in milliseconds since 1970. The record has no node.
+struct WallClockChanged {
+    std::int64_t startUnixMs;
+};
+QS_FIELDS(WallClockChanged, startUnixMs);
 
 // --- Paxos events --------------------------------------------------------------------------------------------------
 
@@ -595,7 +601,7 @@ struct EventFamily {
 using DriverEvents =
     EventFamily<CommandIssued, NodeStarted, NodeKilled, FaultChanged, MessageSent, MessageHeld, MessageReleased,
                 MessageReceived, MessageDropped, MessageDuplicated, ConnectionOpened, ConnectionClosed, TimerSet,
-                TimerFired, DiskRead, DiskFailed, DiskLost, DiskDamaged, Notice, TraceGap>;
+                TimerFired, DiskRead, DiskFailed, DiskLost, DiskDamaged, Notice, TraceGap, WallClockChanged>;
 /// The replicated log, its persistence and the resulting tree. Any protocol that replicates a transaction log emits
 /// these events.
 using LogEvents = EventFamily<TxnLogged, Persisted, SnapshotStarted, Proposed, Committed, Applied, TreeReset,

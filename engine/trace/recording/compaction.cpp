@@ -17,7 +17,7 @@ using Records = std::vector<const Record*>;
 using NodeStateEvents =
     EventFamily<NodeStarted, DiskLost, DiskDamaged, VoteChanged, ReadOnlyChanged, ServingStarted, ServingStopped,
                 BallotStarted, ValueProposed, BallotAbandoned, BallotPromised, ValueAccepted, ValueLearned, VotesRead,
-                ServerAdded, ServerRemoved, VoteSaved, SnapshotInstalled, EntriesAppended>;
+                ServerAdded, ServerRemoved, VoteSaved, SnapshotInstalled, EntriesAppended, WallClockChanged>;
 /// Events that set the state of a recipe client, so that only the latest one of each type and client matters.
 using ClientStateEvents = EventFamily<ClientLearned, ClientChanged>;
 /// Events that a checkpoint does not need, or whose effect is in its log positions.

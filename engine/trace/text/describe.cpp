@@ -93,6 +93,9 @@ public:
     Description operator()(const TimerSet& e) const { return tr("timer %1 set", e.timer); }
     Description operator()(const TimerFired& e) const { return tr("timer %1 fired", e.timer); }
     Description operator()(const Notice& e) const { return phrase(e.text); }
+    Description operator()(const WallClockChanged&) const {
+        return tr("the clock was set, or the computer was suspended");
+    }
     Description operator()(const TraceGap& e) const {
         return e.on ? tr("stopped tracing its messages and transactions, because the recorder had stalled")
                     : tr("resumed tracing");

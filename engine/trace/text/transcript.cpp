@@ -10,12 +10,12 @@ std::string transcriptLine(const Record& record, const Tables& tables) {
 }
 
 bool isShownByDefault(const Record& record) {
-    using Always =
-        EventFamily<NodeStarted, NodeKilled, FaultChanged, RoleChanged, VoteChanged, EpochProposed, EpochEstablished,
-                    SyncChosen, Proposed, Committed, ClientDisconnected, ClientCall, ClientReturn, UnsupportedOpcode,
-                    WatchSet, WatchFired, WatchRemoved, SessionOpened, SessionExpired, Notice, DiskFailed, DiskLost,
-                    SnapshotStarted, ReadOnlyChanged, DiskDamaged, MessageDuplicated, RequestAbandoned,
-                    ClientLockChanged, ClientLearned, ClientChanged, SlotProposed, SnapshotInstalled, TraceGap>;
+    using Always = EventFamily<NodeStarted, NodeKilled, FaultChanged, RoleChanged, VoteChanged, EpochProposed,
+                               EpochEstablished, SyncChosen, Proposed, Committed, ClientDisconnected, ClientCall,
+                               ClientReturn, UnsupportedOpcode, WatchSet, WatchFired, WatchRemoved, SessionOpened,
+                               SessionExpired, Notice, DiskFailed, DiskLost, SnapshotStarted, ReadOnlyChanged,
+                               DiskDamaged, MessageDuplicated, RequestAbandoned, ClientLockChanged, ClientLearned,
+                               ClientChanged, SlotProposed, SnapshotInstalled, TraceGap, WallClockChanged>;
     using Never =
         EventFamily<MessageSent, MessageHeld, MessageReleased, MessageReceived, MessageDropped, ConnectionOpened,
                     ConnectionClosed, TimerSet, TimerFired, TxnLogged, ProposalAcked, Applied, TreeReset,
