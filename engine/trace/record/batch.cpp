@@ -4,6 +4,13 @@
 
 namespace qs::trace {
 
+void appendSymptoms(std::optional<std::string>& to, const std::optional<std::string>& from) {
+    if (!from) return;
+
+    if (!to) to.emplace();
+    *to += *from;
+}
+
 void append(Batch& to, Batch from) {
     const auto move = [](auto& source, auto& target) {
         target.insert(target.end(), std::make_move_iterator(source.begin()), std::make_move_iterator(source.end()));
@@ -14,6 +21,7 @@ void append(Batch& to, Batch from) {
     move(from.txns, to.txns);
     move(from.violations, to.violations);
     move(from.narrations, to.narrations);
+    appendSymptoms(to.symptoms, from.symptoms);
     if (!from.checkerStatuses.empty()) to.checkerStatuses = std::move(from.checkerStatuses);
 }
 

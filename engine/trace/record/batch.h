@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -50,9 +51,13 @@ struct Batch {
     std::vector<Narration> narrations;
     /// The status of every checker at the end of the batch, or empty if unchanged.
     std::vector<CheckerStatus> checkerStatuses;
+    /// What an analysis::SymptomDetector has found in the batch, encoded. Unset if the producer runs no detector.
+    std::optional<std::string> symptoms = {};
 };
 using BatchPtr = std::shared_ptr<const Batch>;
 
+/// Appends to a value of Batch::symptoms.
+void appendSymptoms(std::optional<std::string>& to, const std::optional<std::string>& from);
 /// Appends `from` to `to`. `from` must immediately follow `to` in the trace.
 void append(Batch& to, Batch from);
 /// Returns the approximate memory that the records and transactions of a batch occupy, in bytes.

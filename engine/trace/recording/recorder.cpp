@@ -53,6 +53,8 @@ Recorder::Recorder(Recording& recording, std::size_t segmentRecords, Checkpoints
 
 void Recorder::append(const Batch& batch) {
     m_beforeBatch = m_defined;
+    // The batch's symptoms go into its last segment, but the earlier ones must also say that a detector has run.
+    if (batch.symptoms) appendSymptoms(m_recording.currentSegment().symptoms, "");
     auto narration = batch.narrations.begin();
     const auto addNarrationsBefore = [&](std::uint64_t seq) {
         for (; narration != batch.narrations.end() && narration->precedingSeq < seq; ++narration)
@@ -84,6 +86,7 @@ void Recorder::append(const Batch& batch) {
     current.summary.endTime = std::max(current.summary.endTime, batch.endTime);
     for (const Violation& violation : batch.violations)
         if (current.violations.size() < Recording::MaxViolations) current.violations.push_back(violation);
+    appendSymptoms(current.symptoms, batch.symptoms);
     if (!batch.checkerStatuses.empty()) current.checkerStatuses = batch.checkerStatuses;
 }
 
@@ -125,6 +128,7 @@ void Recorder::startSegment() {
     const Checkpoint& checkpoint = next->checkpoint;
     next->summary = {checkpoint.lastSeq + 1, checkpoint.lastSeq, checkpoint.time, checkpoint.time};
     next->checkerStatuses = m_previous->checkerStatuses;
+    if (m_previous->symptoms) next->symptoms.emplace();
     next->records.reserve(m_segmentRecords);
     m_bytes = checkpoint.retained.size() * EncodedRecordBytes;
     // Import the oldest transactions first, so that newer ones can link to them.
@@ -173,6 +177,7 @@ bool Recorder::truncate(const Mark& mark) {
     copyFirst(whole.records, mark.position.records, kept->records);
     copyFirst(whole.narrations, mark.position.narrations, kept->narrations);
     copyFirst(whole.violations, mark.position.violations, kept->violations);
+    if (whole.symptoms) kept->symptoms = whole.symptoms->substr(0, mark.position.symptomBytes);
     m_sizes.resize(m_sizes.size() - (m_recording.lastSegment() - mark.segment));
     m_recording.replaceFrom(mark.segment, std::move(kept));
     m_previous = *previous;

@@ -127,6 +127,7 @@ Result<std::uint64_t> Recording::indexBlock(const RecordingFilePtr& file, std::u
     }
     m_entries.back().summary = summary;
     m_entries.back().blocks.size += layout->totalBytes;
+    appendSymptoms(m_entries.back().symptoms, index->symptoms);
     addViolations(index->violations);
     return layout->totalBytes;
 }
@@ -148,6 +149,11 @@ std::shared_ptr<Segment> Recording::recentSegment(std::size_t number) const {
 const SegmentSummary& Recording::summary(std::size_t number) const {
     const bool isCurrent = number == lastSegment() && !m_recent.empty();
     return isCurrent ? m_recent.back()->summary : m_entries.at(number - m_firstSegment).summary;
+}
+
+const std::optional<std::string>& Recording::symptoms(std::size_t number) const {
+    const bool isCurrent = number == lastSegment() && !m_recent.empty();
+    return isCurrent ? m_recent.back()->symptoms : m_entries.at(number - m_firstSegment).symptoms;
 }
 
 std::size_t Recording::segmentOf(std::uint64_t seq) const {
@@ -202,6 +208,7 @@ void Recording::startSegment(std::shared_ptr<Segment> next) {
     if (!m_recent.empty()) {
         flush();
         m_entries.back().summary = currentSegment().summary;
+        m_entries.back().symptoms = currentSegment().symptoms;
     }
     m_entries.push_back({next->summary, {}, m_violations.size()});
     m_recent.push_back(std::move(next));

@@ -62,6 +62,8 @@ public:
     std::size_t firstSegment() const { return m_firstSegment; }
     std::size_t lastSegment() const { return m_firstSegment + m_entries.size() - 1; }
     const SegmentSummary& summary(std::size_t number) const;
+    /// Returns Segment::symptoms without reading the segment.
+    const std::optional<std::string>& symptoms(std::size_t number) const;
     /// Returns the segment that contains the record or the time, or else the nearest segment.
     std::size_t segmentOf(std::uint64_t seq) const;
     std::size_t segmentAt(VirtualTime time) const;
@@ -112,9 +114,10 @@ public:
 
 private:
     struct Entry {
-        SegmentSummary summary;             ///< Not updated while the segment is the current one.
-        FileRange blocks;                   ///< Has no file if the segment is only in memory.
-        std::size_t earlierViolations = 0;  ///< The size of m_violations before the segment.
+        SegmentSummary summary;                    ///< Not updated while the segment is the current one.
+        FileRange blocks;                          ///< Has no file if the segment is only in memory.
+        std::size_t earlierViolations = 0;         ///< The size of m_violations before the segment.
+        std::optional<std::string> symptoms = {};  ///< Not updated while the segment is the current one.
     };
 
     Result<void> indexFile(const RecordingFilePtr& file);

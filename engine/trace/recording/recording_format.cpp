@@ -16,7 +16,7 @@ namespace qs::trace {
 
 namespace {
 
-constexpr std::uint32_t FormatVersion = 3;
+constexpr std::uint32_t FormatVersion = 4;
 constexpr std::string_view BlockMagic = "QSEG";
 constexpr std::string_view ContinuationMagic = "QCON";
 constexpr std::size_t MaxSummaryBytes = std::size_t{16} << 20U;
@@ -82,6 +82,7 @@ std::string encodeSummary(const Segment& segment, const SegmentPosition& from) {
     });
     for (const auto* times : {&summary.electionTimes, &summary.faultTimes})
         encodeList(out, *times, [&out](VirtualTime time) { out.field(time); });
+    if (segment.symptoms) out.bytes(std::string_view(*segment.symptoms).substr(from.symptomBytes));
     return bytes;
 }
 
@@ -474,9 +475,11 @@ Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset) {
     decodeList(in, [&] {
         out.violations.push_back({std::string(in.bytes()), in.integer<std::uint64_t>(), decodeText(in)});
     });
-    if (in.at() + sizeof(std::uint32_t) < prefix.indexBytes())  // The times are new in version 3.
+    const auto hasMoreFields = [&] { return in.at() + sizeof(std::uint32_t) < prefix.indexBytes(); };
+    if (hasMoreFields())  // The times are new in version 3.
         for (auto* times : {&summary.electionTimes, &summary.faultTimes})
             decodeList(in, [&] { times->push_back(std::clamp(in.timestamp(), summary.startTime, summary.endTime)); });
+    if (hasMoreFields()) out.symptoms = in.bytes();  // New in version 4.
     in.verifyChecksum(0);
     if (in.at() != prefix.indexBytes()) in.fail("block summary has the wrong length", 0);
     if (!in.ok()) return in.error();
@@ -509,6 +512,7 @@ Result<void> decodeBlock(std::string_view bytes, std::uint64_t offset, const Ens
         return errorAt(payloadOffset, fmt::format("{} (at {} of the uncompressed block)", error->text.english,
                                                   error->location.english));
     segment.violations.insert(segment.violations.end(), index->violations.begin(), index->violations.end());
+    appendSymptoms(segment.symptoms, index->symptoms);
     return {};
 }
 

@@ -68,7 +68,7 @@ struct BlockLayout {
 };
 /// In the following functions, `bytes` starts with the block, and `offset` is the block's position in the file.
 Result<BlockLayout> decodeBlockLayout(std::string_view bytes, std::uint64_t offset);
-/// Returns a segment that has only the summary so far, and the violations of this block.
+/// Returns a segment that has only the summary so far, and the violations and symptoms of this block.
 Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset);
 /// Adds the block to `segment`, which must be empty unless the block is a continuation. `checkers` provides the names
 /// of the invariants. The statuses of other invariants are omitted. After an error, no records have been added.

@@ -59,8 +59,13 @@ tree::Tree SegmentTables::treeAfter(TxnRef ref, const tree::Tree& initial) const
 }
 
 SegmentPosition Segment::end() const {
-    return {tables.texts().size(), tables.txns().size(), records.size(),
-            narrations.size(),     violations.size(),    summary.endTime};
+    return {.texts = tables.texts().size(),
+            .txns = tables.txns().size(),
+            .records = records.size(),
+            .narrations = narrations.size(),
+            .violations = violations.size(),
+            .symptomBytes = symptoms ? symptoms->size() : 0,
+            .time = summary.endTime};
 }
 
 const Record* Segment::findRecord(std::uint64_t seq) const {

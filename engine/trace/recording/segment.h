@@ -85,6 +85,7 @@ struct SegmentPosition {
     std::size_t records = 0;
     std::size_t narrations = 0;
     std::size_t violations = 0;
+    std::size_t symptomBytes = 0;
     VirtualTime time;
     bool operator==(const SegmentPosition&) const = default;
 };
@@ -97,6 +98,7 @@ struct Segment {
     std::vector<Narration> narrations;
     std::vector<Violation> violations;
     std::vector<CheckerStatus> checkerStatuses;  ///< The totals from the start of the run to the end of the segment.
+    std::optional<std::string> symptoms;         ///< See Batch::symptoms.
     NodeSet servers;  ///< The nodes that later records may refer to. Only decodeBlock() sets and needs them.
 
     SegmentPosition end() const;
