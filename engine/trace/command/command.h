@@ -338,6 +338,8 @@ struct CloseClientConnection {
 struct NameClient {
     ConnectionId connection;
     std::string name;
+    std::int64_t processId = 0;  ///< The client's process, or 0 if it is unknown.
+    std::string program = {};    ///< What that process runs, such as "worker.py". Empty if `processId` is 0.
     bool operator==(const NameClient&) const = default;
 };
 
