@@ -24,7 +24,7 @@ void ExpiryTracker::apply(const trace::Record& r) {
     } else if (const auto* call = trace::as<trace::ClientCall>(r); call && !m_running.empty()) {
         if (verbForOpcode(call->opcode) == command::ClientVerb::Close) onClientExited(call->session, r.at);
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(r)) {
-        if (!disconnected->session && m_tables->translatableText(disconnected->reason).phrase == Phrase::SessionExpired)
+        if (m_tables->translatableText(disconnected->reason).phrase == Phrase::SessionExpired)
             onRejected({r.seq, r.at, {}, isExternal(m_clients->connection(disconnected->connection))});
     } else if (const auto* opened = trace::as<trace::SessionOpened>(r); opened && !m_unnotifiedExpiries.empty()) {
         // A session survives if the leader that expired it fails before it can close the session.

@@ -260,7 +260,7 @@ void Server::logEvent(const trace::EmittedEvent& emitted) {
     if (std::holds_alternative<trace::Notice>(emitted.event)) {
         // The protocol's own notices, such as the reason for an election, are all logged.
         const Phrase phrase = emitted.text->phrase;
-        const bool isAboutClient = phrase == Phrase::None || phrase == Phrase::MalformedRequest;
+        const bool isAboutClient = phrase == Phrase::RefusingClient || phrase == Phrase::MalformedRequest;
         if (!isAboutClient || m_clientNotices.admits(emitted.text->english)) info(emitted.text->english);
     }
     if (const auto* sync = std::get_if<trace::SyncChosen>(&emitted.event))

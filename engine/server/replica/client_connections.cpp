@@ -116,6 +116,7 @@ void ClientConnections::remove(ConnectionId id, Text reason, StepContext& ctx) {
     const ClientConnection* c = find(id);
     if (!c) return;
     const SessionId session = c->session;
+    const SessionId tracedSession = session ? session : c->expiredSession;
     if (c->gate.isShut()) reason = c->gate.closeReason();
 
     m_outstanding -= c->queue.size();
@@ -129,7 +130,7 @@ void ClientConnections::remove(ConnectionId id, Text reason, StepContext& ctx) {
     const std::size_t orphanedBytes = ctx.writePath.onDisconnected(*c, ctx);
 
     m_connections.erase(id);
-    ctx.emitEvent(trace::ClientDisconnected{id, session, {}}, std::move(reason));
+    ctx.emitEvent(trace::ClientDisconnected{id, tracedSession, {}}, std::move(reason));
 
     // This may send a sync, which is reentrant, so the connection must be gone by now.
     ctx.writePath.trackOrphanedWrites(session, orphanedBytes, ctx);
@@ -193,8 +194,8 @@ void ClientConnections::receive(ConnectionId id, const std::string& bytes, StepC
 }
 
 void ClientConnections::refuseTls(const ClientConnection& c, StepContext& ctx) {
-    const Text reason("this server does not support TLS");
-    ctx.emitEvent(trace::Notice{}, Text("refusing client " + c.address + ": " + reason.english));
+    const Text reason = makeText<Phrase::TlsUnsupported>();
+    ctx.emitEvent(trace::Notice{}, makeText<Phrase::RefusingClient>(c.address, reason));
     close(c.id, reason, ctx);
 }
 

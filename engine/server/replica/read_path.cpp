@@ -125,8 +125,8 @@ struct SimpleRead {
 
     /// Responds without a token, like a ZooKeeper server for which SASL is not configured (zookeeper-protocol.md 2.3).
     ErrorCode operator()(const codec::SaslRequest&) {
-        ctx.emitEvent(trace::Notice{},
-                      Text("refusing to authenticate client " + c.address + ": this server does not support SASL"));
+        const Text reason = makeText<Phrase::SaslUnsupported>();
+        ctx.emitEvent(trace::Notice{}, makeText<Phrase::RefusingClient>(c.address, reason));
         header.zxid = AuthReplyZxid;
         return ErrorCode::Ok;
     }

@@ -133,8 +133,10 @@ void SessionManager::onResumed(SessionId session, bool isValid, StepContext& ctx
     ClientConnection* c = endResumption(session, ctx);
     if (!c) return;
 
-    if (!isValid) return rejectAsExpired(*c, ctx);
-    acceptHandshake(*c, SessionOrigin::Resumed, ctx);
+    if (isValid) return acceptHandshake(*c, SessionOrigin::Resumed, ctx);
+
+    c->expiredSession = session;
+    rejectAsExpired(*c, ctx);
 }
 
 /// Either the client has moved on, or this server had not executed the client's previous resumption yet. Only in the

@@ -340,6 +340,8 @@ struct ClientConnected {
 QS_FIELDS(ClientConnected, connection, external);
 struct ClientDisconnected {
     ConnectionId connection;
+    /// Null if the connection had no session. If the reason is Phrase::SessionExpired, the session that the client has
+    /// tried to resume.
     SessionId session;
     TextRef reason;
 };
