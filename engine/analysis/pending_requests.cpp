@@ -30,7 +30,10 @@ void PendingRequests::apply(const trace::Record& record) {
                           .callSeq = record.seq,
                           .node = record.node,
                           .receivedAt = record.at,
-                          .isWrite = changesZnodes(call->opcode)};
+                          .isWrite = changesZnodes(call->opcode),
+                          .session = call->session,
+                          .opcode = call->opcode,
+                          .path = call->path};
     } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
         if (const auto request = m_pending.extract({response->connection, response->xid}))
             m_answered = request.mapped();

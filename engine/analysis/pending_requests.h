@@ -22,6 +22,9 @@ struct ReceivedRequest {
     NodeId node;
     VirtualTime receivedAt;
     bool isWrite = false;  ///< The request changes znodes. Closing a session does not count.
+    SessionId session = {};
+    std::int32_t opcode = 0;
+    trace::TextRef path = {};  ///< See trace::ClientCall::path.
 
     /// Returns whether the record closes the request's connection or kills its node.
     bool isCutOffBy(const trace::Record& record) const;
