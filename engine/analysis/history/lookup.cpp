@@ -1,0 +1,106 @@
+#include "engine/analysis/history/lookup.h"
+
+#include <algorithm>
+
+namespace qs::analysis {
+
+namespace {
+
+/// Returns the last segment that begins before any server has applied the transaction.
+Result<std::size_t> segmentThatApplies(trace::Recording& recording, Zxid zxid) {
+    std::size_t first = recording.firstSegment();
+    std::size_t last = recording.lastSegment();
+    while (first < last) {
+        const std::size_t middle = last - (last - first) / 2;
+        const auto segment = recording.segment(middle);
+        if (!segment) return segment.error();
+
+        const trace::Checkpoint& checkpoint = (*segment)->checkpoint;
+        const Zxid committed = (*segment)->tables.zxid(checkpoint.lastCommittedTxn((*segment)->tables));
+        if (committed < zxid) {
+            first = middle;
+        } else {
+            last = middle - 1;
+        }
+    }
+    return first;
+}
+
+class TxnFinder final : public RecordConsumer {
+public:
+    explicit TxnFinder(Zxid zxid) : m_zxid(zxid), m_requests([this](TracedRequest ended) { onRequest(ended); }) {}
+
+    void restore(const trace::Checkpoint& checkpoint, TableView tables) override {
+        m_requests.restore(checkpoint, tables);
+    }
+
+    void apply(const trace::Record& record, TableView tables) override {
+        m_requests.apply(record, tables);
+        const auto* applied = trace::as<trace::Applied>(record);
+        const tree::Txn* txn = applied && applied->zxid == m_zxid && !m_found ? tables.txn(applied->txn) : nullptr;
+        if (!txn) return;
+
+        const ClientProcess& client = m_requests.sessions().ownerOf(txn->session);
+        m_found = {std::make_shared<const tree::Txn>(*txn), record.at, client, std::nullopt};
+    }
+
+    /// The response can follow the commit by as long as the request's server lags behind the leader.
+    bool isDone() const {
+        if (!m_found) return m_requests.sessions().lastZxid() > m_zxid;
+
+        const auto mayBeTheRequest = [this](const TracedRequest& pending) {
+            return pending.session == m_found->txn->session && pending.receivedAt <= m_found->appliedAt;
+        };
+        return m_found->request || std::ranges::none_of(m_requests.pendingRequests(), mayBeTheRequest);
+    }
+
+    const std::optional<TracedTxn>& found() const { return m_found; }
+
+private:
+    void onRequest(TracedRequest& request) {
+        // The response to a rejected write may carry the zxid of an earlier transaction.
+        const bool isIt = m_found && request.zxid == m_zxid && request.session == m_found->txn->session;
+        if (isIt && !m_found->request) m_found->request = std::move(request);
+    }
+
+    const Zxid m_zxid;
+    RequestScanner m_requests;
+    std::optional<TracedTxn> m_found;
+};
+
+}  // namespace
+
+Result<std::optional<TracedTxn>> findTxn(trace::Recording& recording, Zxid zxid) {
+    const Result<std::size_t> segment = segmentThatApplies(recording, zxid);
+    if (!segment) return segment.error();
+
+    // Several segments can start at the same time, and the cursor picks the last of them.
+    RecordingCursor cursor(recording.summary(*segment).startTime - VirtualTime{1});
+    TxnFinder finder(zxid);
+    while (!finder.isDone()) {
+        const Result<bool> hasRead = cursor.readSegment(recording, finder);
+        if (!hasRead) return hasRead.error();
+        if (!*hasRead) break;
+    }
+    return finder.found();
+}
+
+Result<std::optional<TracedSession>> findSession(trace::Recording& recording, SessionId id) {
+    std::optional<TracedSession> found;
+    RequestScanner scanner({}, [&](const TracedSession& ended) {
+        if (ended.id == id) found = ended;
+    });
+
+    RecordingCursor cursor;
+    while (!found) {
+        const Result<bool> hasRead = cursor.readSegment(recording, scanner);
+        if (!hasRead) return hasRead.error();
+        if (!*hasRead) break;
+    }
+
+    const TracedSession* open = scanner.sessions().find(id);
+    if (!found && open) found = *open;
+    return found;
+}
+
+}  // namespace qs::analysis

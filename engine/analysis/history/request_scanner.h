@@ -1,0 +1,69 @@
+// Joins the call and the end of each request in a trace.
+#pragma once
+
+#include <functional>
+
+#include "engine/analysis/history/session_directory.h"
+#include "engine/analysis/pending_requests.h"
+
+namespace qs::analysis {
+
+enum class RequestEnd : std::uint8_t {
+    Pending,
+    Answered,
+    Aborted,  ///< The connection closed or the server died, so the client does not know the outcome.
+};
+
+/// A request as its server saw it.
+struct TracedRequest {
+    std::uint64_t callSeq = 0;  ///< The ClientCall record.
+    std::uint64_t endSeq = 0;   ///< The record that answered or aborted the request, or 0 if it is pending.
+    VirtualTime receivedAt = {};
+    VirtualTime latency = {};  ///< The time until the end. For a pending request, the time so far.
+    NodeId server = {};
+    SessionId session = {};
+    ClientProcess client = {};
+    std::int32_t opcode = 0;
+    std::string path = {};  ///< See trace::ClientCall::path.
+    RequestEnd end = RequestEnd::Pending;
+    tree::ErrorCode error = tree::ErrorCode::Ok;
+    Zxid zxid = {};  ///< The transaction of an answered write, or else 0.
+
+    VirtualTime endTime() const { return receivedAt + latency; }
+};
+
+/// Describes a request that is still pending at `now`.
+TracedRequest describePending(const ReceivedRequest& request, VirtualTime now, const SessionDirectory& sessions,
+                              TableView tables);
+/// Describes a request that the record `end` has answered or aborted.
+TracedRequest describeEnded(const ReceivedRequest& request, const trace::Record& end, const SessionDirectory& sessions,
+                            TableView tables);
+
+class RequestScanner final : public RecordConsumer {
+public:
+    using RequestSink = std::function<void(TracedRequest)>;
+    using SessionSink = std::function<void(const TracedSession&)>;
+
+    /// The functions receive each request and each session when it ends. Either may be empty.
+    explicit RequestScanner(RequestSink onRequest, SessionSink onSession = {})
+        : m_onRequest(std::move(onRequest)), m_onSession(std::move(onSession)) {}
+
+    void restore(const trace::Checkpoint& checkpoint, TableView tables) override;
+    void apply(const trace::Record& record, TableView tables) override;
+    void advance(VirtualTime time, TableView tables) override;
+
+    /// Returns the requests that had not ended at the last advance(), oldest first. Empty without a RequestSink.
+    const std::vector<TracedRequest>& pendingRequests() const { return m_pendingAtAdvance; }
+    const SessionDirectory& sessions() const { return m_sessions; }
+
+private:
+    void trackRequest(const trace::Record& record, TableView tables);
+
+    RequestSink m_onRequest;
+    SessionSink m_onSession;
+    SessionDirectory m_sessions;
+    PendingRequests m_pending;
+    std::vector<TracedRequest> m_pendingAtAdvance;
+};
+
+}  // namespace qs::analysis

@@ -1,0 +1,157 @@
+#include "engine/analysis/history/session_directory.h"
+
+#include <algorithm>
+
+#include "engine/analysis/commit_tracker.h"
+#include "engine/trace/command/command.h"
+
+namespace qs::analysis {
+
+namespace {
+
+constexpr std::size_t MaxEndedSessions = 256;
+constexpr std::size_t MaxRequesters = 1024;
+
+/// Renaming a client does not change its process.
+void setOwner(ClientProcess& owner, const ClientProcess& named) {
+    if (named.processId != 0) {
+        owner = named;
+    } else if (!named.name.empty()) {
+        owner.name = named.name;
+    }
+}
+
+}  // namespace
+
+const SessionConnection* TracedSession::openConnection() const {
+    const auto open = std::find_if(connections.rbegin(), connections.rend(), std::mem_fn(&SessionConnection::isOpen));
+    return open == connections.rend() ? nullptr : &*open;
+}
+
+void SessionDirectory::restore(const trace::Checkpoint& checkpoint, TableView tables) {
+    for (const trace::Record& record : checkpoint.retained)
+        apply(record, tables);
+
+    for (const auto& [name, client] : checkpoint.clients)
+        if (const auto session = m_open.find(client.session); session != m_open.end()) session->second.client = {name};
+    for (const auto& [node, log] : checkpoint.logs)
+        m_lastZxid = std::max(m_lastZxid, log.lastAppliedZxid);
+}
+
+void SessionDirectory::apply(const trace::Record& record, TableView tables) {
+    m_newTxn = nullptr;
+    m_hasEndedSession = false;
+
+    if (const auto* applied = trace::as<trace::Applied>(record)) {
+        if (applied->zxid <= m_lastZxid) return;
+        m_lastZxid = applied->zxid;
+        if (const tree::Txn* txn = tables.txn(applied->txn)) onApplied(record, *txn);
+    } else if (const auto* call = trace::as<trace::ClientCall>(record)) {
+        onCall(record, *call);
+    } else if (const auto* connected = trace::as<trace::ClientConnected>(record)) {
+        m_connections[connected->connection] = {record.node};
+    } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
+        onOpened(record, *opened);
+    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
+        close(gone->connection, record.at, tables.text(gone->reason));
+    } else if (trace::as<trace::NodeKilled>(record)) {
+        for (const auto& [id, connection] : std::map(m_connections))
+            if (connection.server == record.node) close(id, record.at, {});
+    } else if (const auto* command = trace::as<trace::CommandIssued>(record)) {
+        onCommand(record, tables.text(command->text).english);
+    } else if (const auto* named = trace::as<trace::SessionNamed>(record)) {
+        const auto session = m_open.find(named->session);
+        if (session != m_open.end()) session->second.client = {tables.text(named->client).english};
+    }
+}
+
+void SessionDirectory::onCommand(const trace::Record& record, const std::string& text) {
+    const bool mayNameClient = text.starts_with("client ") || text.starts_with("name ");
+    if (!mayNameClient) return;
+    const auto parsed = command::parse(text);
+    if (!parsed) return;
+
+    if (const auto* request = std::get_if<command::ClientRequest>(&*parsed)) {
+        m_requesters[record.seq] = request->client;
+        if (m_requesters.size() > MaxRequesters) m_requesters.erase(m_requesters.begin());
+    }
+
+    const auto* named = std::get_if<command::NameClient>(&*parsed);
+    const auto connection = named ? m_connections.find(named->connection) : m_connections.end();
+    if (connection == m_connections.end()) return;
+
+    const auto session = m_open.find(connection->second.session);
+    ClientProcess& owner = session == m_open.end() ? connection->second.client : session->second.client;
+    setOwner(owner, {.name = named->name, .program = named->program, .processId = named->processId});
+}
+
+TracedSession& SessionDirectory::sessionWithId(SessionId id) {
+    return m_open.try_emplace(id, TracedSession{id}).first->second;
+}
+
+void SessionDirectory::onOpened(const trace::Record& record, const trace::SessionOpened& opened) {
+    TracedSession& session = sessionWithId(opened.session);
+    session.timeout = VirtualTime::ofMs(opened.timeoutMs);
+    if (!opened.resumed) session.openedAt = std::min(session.openedAt, record.at);
+
+    if (session.connections.size() == TracedSession::MaxConnections)
+        session.connections.erase(session.connections.begin());
+    session.connections.push_back({.id = opened.connection, .server = record.node, .openedAt = record.at});
+
+    Connection& connection = m_connections.try_emplace(opened.connection, Connection{record.node}).first->second;
+    connection.session = opened.session;
+    setOwner(session.client, connection.client);
+}
+
+void SessionDirectory::onCall(const trace::Record& record, const trace::ClientCall& call) {
+    const auto session = m_open.find(call.session);
+    if (session == m_open.end()) return;
+
+    ++session->second.requestCount;
+    if (const auto requester = m_requesters.extract(record.cause)) session->second.client = {requester.mapped()};
+}
+
+void SessionDirectory::onApplied(const trace::Record& record, const tree::Txn& txn) {
+    m_newTxn = &txn;
+    const auto* closed = std::get_if<tree::CloseSessionTxn>(&txn.body);
+    if (!closed) return;
+
+    TracedSession session = std::move(sessionWithId(txn.session));
+    m_open.erase(txn.session);
+    session.end = isUnrequestedClose(txn) ? SessionEnd::Expired : SessionEnd::Closed;
+    session.endedAt = record.at;
+    session.closeZxid = txn.zxid;
+    session.ephemeralCount = closed->paths.size();
+    if (!closed->paths.empty()) session.firstEphemeral = closed->paths.front();
+
+    if (m_ended.size() == MaxEndedSessions) m_ended.pop_front();
+    m_ended.push_back(std::move(session));
+    m_hasEndedSession = true;
+}
+
+void SessionDirectory::close(ConnectionId id, VirtualTime at, const Text& reason) {
+    const auto connection = m_connections.extract(id);
+    const auto session = connection ? m_open.find(connection.mapped().session) : m_open.end();
+    if (session == m_open.end()) return;
+
+    for (SessionConnection& each : session->second.connections) {
+        if (each.id != id || !each.isOpen()) continue;
+        each.closedAt = at;
+        each.closeReason = reason;
+    }
+}
+
+const TracedSession* SessionDirectory::find(SessionId id) const {
+    if (const auto open = m_open.find(id); open != m_open.end()) return &open->second;
+
+    const auto ended = std::ranges::find(m_ended, id, &TracedSession::id);
+    return ended == m_ended.end() ? nullptr : &*ended;
+}
+
+const ClientProcess& SessionDirectory::ownerOf(SessionId id) const {
+    static const ClientProcess unknown;
+    const TracedSession* session = find(id);
+    return session ? session->client : unknown;
+}
+
+}  // namespace qs::analysis

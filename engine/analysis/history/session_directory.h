@@ -1,0 +1,101 @@
+// Knows the open sessions: the process that owns each, where it is connected, and how it ends.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "engine/analysis/history/recording_cursor.h"
+
+namespace qs::analysis {
+
+/// The owner of a session. Servers do not know it, so it comes from the `name` and `client` commands in the trace.
+struct ClientProcess {
+    std::string name;            ///< The session's name in commands, or empty if it has none.
+    std::string program = {};    ///< What the process runs, such as "worker.py". Empty if `processId` is 0.
+    std::int64_t processId = 0;  ///< 0 for a built-in client, and if the process is unknown.
+
+    /// Returns a text that is the same for all sessions of a process. It is empty if the owner is unknown.
+    std::string key() const { return processId == 0 ? name : std::to_string(processId) + ' ' + program; }
+    bool operator==(const ClientProcess&) const = default;
+};
+
+/// A connection on which a server has served a session.
+struct SessionConnection {
+    ConnectionId id;
+    NodeId server;
+    VirtualTime openedAt;
+    VirtualTime closedAt = VirtualTime::never();
+    Text closeReason = {};  ///< Empty while the connection is open, and if the server has died.
+
+    bool isOpen() const { return closedAt.isNever(); }
+};
+
+enum class SessionEnd : std::uint8_t { None, Closed, Expired };
+
+struct TracedSession {
+    static constexpr std::size_t MaxConnections = 16;
+
+    SessionId id;
+    ClientProcess client = {};
+    VirtualTime timeout = {};  ///< 0 if no client has connected to the session in the trace.
+    /// When the session was created, or never() if that precedes the records that have been applied.
+    VirtualTime openedAt = VirtualTime::never();
+    std::vector<SessionConnection> connections = {};  ///< The latest MaxConnections, oldest first.
+    std::uint64_t requestCount = 0;                   ///< The number of recorded requests.
+
+    SessionEnd end = SessionEnd::None;
+    VirtualTime endedAt = VirtualTime::never();
+    Zxid closeZxid = {};               ///< The closeSession transaction.
+    std::uint64_t ephemeralCount = 0;  ///< The number of znodes that were deleted with the session.
+    std::string firstEphemeral = {};   ///< The path of one of them.
+
+    /// Returns null if the session has no open connection.
+    const SessionConnection* openConnection() const;
+};
+
+class SessionDirectory final : public RecordConsumer {
+public:
+    void restore(const trace::Checkpoint& checkpoint, TableView tables) override;
+    void apply(const trace::Record& record, TableView tables) override;
+
+    const std::map<SessionId, TracedSession>& openSessions() const { return m_open; }
+    /// Returns an open session or one that has just ended, or else null.
+    const TracedSession* find(SessionId id) const;
+    /// Returns the owner of a session that find() returns, or else an unknown process.
+    const ClientProcess& ownerOf(SessionId id) const;
+
+    /// Returns the transaction that the last record has applied before any other server, or null.
+    const tree::Txn* newTxn() const { return m_newTxn; }
+    /// Returns the session that the last record has ended, or null.
+    const TracedSession* endedSession() const { return m_hasEndedSession ? &m_ended.back() : nullptr; }
+    /// Returns the highest zxid that any server has applied.
+    Zxid lastZxid() const { return m_lastZxid; }
+
+private:
+    struct Connection {
+        NodeId server;
+        SessionId session = {};
+        ClientProcess client = {};  ///< The name that arrived before the handshake was complete.
+    };
+
+    void onCommand(const trace::Record& record, const std::string& text);
+    void onOpened(const trace::Record& record, const trace::SessionOpened& opened);
+    void onCall(const trace::Record& record, const trace::ClientCall& call);
+    void onApplied(const trace::Record& record, const tree::Txn& txn);
+    void close(ConnectionId id, VirtualTime at, const Text& reason);
+    TracedSession& sessionWithId(SessionId id);
+
+    std::map<ConnectionId, Connection> m_connections;  ///< The open ones.
+    std::map<SessionId, TracedSession> m_open;
+    /// The sessions that have ended last, because the response to a closeSession request follows the end.
+    std::deque<TracedSession> m_ended;
+    /// The built-in client of each recent request command, by the command's record.
+    std::map<std::uint64_t, std::string> m_requesters;
+    Zxid m_lastZxid;
+    const tree::Txn* m_newTxn = nullptr;
+    bool m_hasEndedSession = false;
+};
+
+}  // namespace qs::analysis

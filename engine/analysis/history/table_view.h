@@ -1,0 +1,28 @@
+// Gives an account the same access to the tables of a running trace and to those of a recording's segment.
+#pragma once
+
+#include "engine/trace/recording/segment.h"
+
+namespace qs::analysis {
+
+class TableView {
+public:
+    /// Requires: the tables outlive the view.
+    TableView(const trace::Tables& tables) : m_live(&tables) {}
+    TableView(const trace::SegmentTables& tables) : m_segment(&tables) {}
+
+    /// Returns an empty text if the tables no longer have it.
+    const Text& text(trace::TextRef ref) const {
+        return m_live ? m_live->translatableText(ref) : m_segment->translatableText(ref);
+    }
+    /// Returns null if the tables no longer have the transaction.
+    const tree::Txn* txn(trace::TxnRef ref) const {
+        return m_live ? m_live->txn(ref).get() : m_segment->txn(ref).get();
+    }
+
+private:
+    const trace::Tables* m_live = nullptr;
+    const trace::SegmentTables* m_segment = nullptr;
+};
+
+}  // namespace qs::analysis
