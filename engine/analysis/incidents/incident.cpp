@@ -1,0 +1,246 @@
+#include "engine/analysis/incidents/incident.h"
+
+#include <algorithm>
+#include <numeric>
+
+#include "engine/analysis/incidents/diagnosis.h"
+#include "engine/base/format.h"
+#include "engine/trace/stream/encoding.h"
+
+namespace qs::analysis {
+
+namespace {
+
+/// The same cause within this time is a repetition.
+constexpr VirtualTime MaxRepetitionPause = VirtualTime::ofMs(30'000);
+/// Stopping a cluster stops its servers one after the other, within this time.
+constexpr VirtualTime MaxShutdownTime = VirtualTime::ofMs(10'000);
+
+/// Returns when the orderly shutdown of the whole cluster began, or never() if the run does not end with one.
+VirtualTime shutdownTimeOf(std::span<const Symptom> symptoms) {
+    NodeSet down;
+    NodeSet voters;
+    std::vector<VirtualTime> stops;
+    for (const Symptom& symptom : symptoms) {
+        if (!symptom.isOngoing()) continue;
+        if (const auto* outage = symptom.as<Outage>()) voters = outage->voters;
+
+        const auto* downtime = symptom.as<Downtime>();
+        if (downtime) down.insert(symptom.node);
+        if (downtime && downtime->exit == Downtime::Exit::Shutdown) stops.push_back(symptom.start);
+    }
+    if (stops.empty() || voters.empty() || !voters.without(down).empty()) return VirtualTime::never();
+
+    std::ranges::sort(stops);
+    return *std::ranges::lower_bound(stops, stops.back() - MaxShutdownTime);
+}
+
+/// Returns the symptoms as they were just before `time`.
+std::vector<Symptom> symptomsBefore(std::span<const Symptom> symptoms, VirtualTime time) {
+    // The other servers notice an exit before the supervisor reports it.
+    const VirtualTime lastStart = time - VirtualTime::ofMs(500);
+    std::vector<Symptom> out;
+    for (const Symptom& symptom : symptoms) {
+        const bool isPartOfShutdown = isOneOf<Downtime, Outage, Lag, ConnectionReset>(symptom.detail);
+        if (symptom.start >= (isPartOfShutdown ? lastStart : time)) continue;
+
+        out.push_back(symptom);
+        out.back().end = std::min(symptom.end, time);
+    }
+    return out;
+}
+
+std::string idOf(const Effect& effect, VirtualTime detectedAt, std::int64_t startUnixMs) {
+    const auto* expiry = effect.symptom.as<Expiry>();
+    const std::string identity =
+        fmt::format("{} {} {} {} {}", startUnixMs, detectedAt.us, effect.symptom.detail.index(), effect.symptom.node,
+                    expiry ? expiry->session.value : 0);
+    constexpr std::uint32_t SixDigits = 0xFFFFFF;
+    return fmt::format("i{:06x}", trace::sectionChecksum(identity) & SixDigits);
+}
+
+/// Effects with the same subject at about the same time belong to the same incident.
+struct Subject {
+    std::string name;
+    Period period;
+};
+
+std::string subjectOf(const Cause& cause, const Effect& effect) {
+    if (cause.peer)
+        return fmt::format("link {} {}", std::min(cause.node, cause.peer), std::max(cause.node, cause.peer));
+
+    const auto* expiry = effect.symptom.as<Expiry>();
+    const bool isAboutClient = expiry && !cause.node;
+    if (!isAboutClient) return fmt::format("{} {}", cause.kind, cause.node);
+
+    const std::string process = expiry->client.key();
+    const bool isSilent = cause.kind == CauseKind::ClientSilent || cause.kind == CauseKind::ForcedExpiry;
+    return fmt::format("{} {}", isSilent ? cause.kind : CauseKind::ClientLeft, process);
+}
+
+/// A fault that was there long before has contributed, but is an incident of its own.
+std::vector<Subject> subjectsOf(const Effect& effect, VirtualTime reactionTime) {
+    const Symptom& symptom = effect.symptom;
+    const bool isSeparate = isOneOf<Herd, Growth, Refusals>(symptom.detail);
+    if (isSeparate) return {};
+    if (effect.causes.empty())
+        return {{fmt::format("unexplained {}", symptom.detail.index()), {symptom.start, symptom.end}}};
+
+    std::vector<Subject> out;
+    const VirtualTime latest = std::ranges::max(effect.causes, {}, &Cause::start).start;
+    for (const Cause& cause : effect.causes)
+        if (cause.start >= latest - reactionTime) out.push_back({subjectOf(cause, effect), {cause.start, cause.end}});
+
+    // Requests that wait for an election belong to its outage.
+    if (symptom.as<Outage>())
+        out.push_back({subjectOf({.kind = CauseKind::Election}, effect) + std::to_string(symptom.start.us),
+                       {symptom.start, symptom.end}});
+    for (Subject& subject : out)
+        if (subject.name == subjectOf({.kind = CauseKind::Election}, effect))
+            subject.name += std::to_string(subject.period.start.us);
+    return out;
+}
+
+/// Returns, for each effect, the index of the first effect of its incident.
+std::vector<std::size_t> groupsOf(const std::vector<Effect>& effects, VirtualTime reactionTime) {
+    std::vector<std::size_t> groups(effects.size());
+    std::iota(groups.begin(), groups.end(), 0);
+    const auto groupOf = [&groups](std::size_t effect) {
+        while (groups[effect] != effect)
+            effect = groups[effect] = groups[groups[effect]];
+        return effect;
+    };
+
+    std::map<std::string, std::pair<std::size_t, VirtualTime>> lastSeen;  // An effect, and the end of the subject.
+    for (std::size_t i = 0; i < effects.size(); ++i) {
+        for (const Subject& subject : subjectsOf(effects[i], reactionTime)) {
+            auto& [other, end] = lastSeen.try_emplace(subject.name, i, subject.period.end).first->second;
+            if (subject.period.start - MaxRepetitionPause <= end) {
+                const auto [first, second] = std::minmax({groupOf(other), groupOf(i)});
+                groups[second] = first;
+            }
+            other = i;
+            end = std::max(end, subject.period.end);
+        }
+    }
+
+    for (std::size_t i = 0; i < effects.size(); ++i)
+        groups[i] = groupOf(i);
+    return groups;
+}
+
+/// Moves the most severe effect to the front. Of those of the same kind, the worst one counts.
+void chooseMainEffect(Incident& incident, VirtualTime now) {
+    const auto rankOf = [now](const Effect& effect) {
+        const auto* slow = effect.symptom.as<SlowRequests>();
+        const VirtualTime duration = std::min(effect.symptom.end, now) - effect.symptom.start;
+        return std::pair(kindOf(effect), -(slow ? slow->slowest.latency : duration).us);
+    };
+    const auto main = std::ranges::min_element(incident.effects, {}, rankOf);
+    std::rotate(incident.effects.begin(), main, std::next(main));
+}
+
+void addInjectedFaults(Incident& incident, const std::vector<const Symptom*>& injected, VirtualTime reactionTime) {
+    Period period{incident.start, incident.end};
+    for (const Cause& cause : incident.mainEffect().causes)
+        period.start = std::min(period.start, cause.start);
+    period.start = period.start - reactionTime;
+
+    // A command has one symptom for each node or link.
+    for (const Symptom* fault : injected) {
+        const auto isSame = [fault](const Symptom& each) {
+            return each.as<InjectedFault>()->command == fault->as<InjectedFault>()->command &&
+                   fault->start - each.start < VirtualTime::ofMs(100);
+        };
+        if (period.overlaps(*fault) && std::ranges::none_of(incident.injectedFaults, isSame))
+            incident.injectedFaults.push_back(*fault);
+    }
+}
+
+std::vector<Incident> incidentsOf(std::span<const Symptom> symptoms, const trace::EnsembleSettings& settings,
+                                  VirtualTime now, std::int64_t startUnixMs) {
+    std::vector<Effect> effects = Diagnosis(symptoms, settings, now).effects();
+    std::ranges::stable_sort(effects, {}, [](const Effect& each) { return each.symptom.start; });
+
+    const VirtualTime reactionTime = settings.timeLimits.syncTimeout() + settings.timeLimits.tick;
+    const std::vector<std::size_t> groups = groupsOf(effects, reactionTime);
+    std::map<std::size_t, Incident> byGroup;
+    for (std::size_t i = 0; i < effects.size(); ++i) {
+        Effect& effect = effects[i];
+        effect.id = idOf(effect, effect.symptom.start, startUnixMs);
+
+        const Symptom& symptom = effect.symptom;
+        Incident& incident =
+            byGroup.try_emplace(groups[i], Incident{effect.id, symptom.start, symptom.end, {}}).first->second;
+        incident.end = std::max(incident.end, symptom.end);
+        incident.effects.push_back(std::move(effect));
+    }
+
+    std::vector<const Symptom*> injected;
+    for (const Symptom& symptom : symptoms)
+        if (symptom.as<InjectedFault>()) injected.push_back(&symptom);
+
+    std::vector<Incident> out;
+    for (auto& [group, incident] : byGroup) {
+        chooseMainEffect(incident, now);
+        addInjectedFaults(incident, injected, reactionTime);
+        out.push_back(std::move(incident));
+    }
+    return out;
+}
+
+}  // namespace
+
+IncidentKind kindOf(const Effect& effect) {
+    const Symptom& symptom = effect.symptom;
+    if (const auto* outage = symptom.as<Outage>()) {
+        if (outage->lacksQuorum) return IncidentKind::NoQuorum;
+
+        const bool hasChanged = symptom.node && outage->nextLeader && outage->nextLeader != symptom.node;
+        return hasChanged ? IncidentKind::LeaderChanged : IncidentKind::NoLeader;
+    }
+
+    if (symptom.as<Expiry>()) return IncidentKind::SessionExpired;
+    if (symptom.as<SlowRequests>()) return IncidentKind::SlowRequests;
+    if (symptom.as<Lag>()) return IncidentKind::ServerBehind;
+    if (symptom.as<Herd>()) return IncidentKind::Herd;
+    if (symptom.as<Growth>()) return IncidentKind::Growth;
+    return symptom.as<Refusals>() ? IncidentKind::Refusals : IncidentKind::Gap;
+}
+
+std::string_view toString(IncidentKind kind) {
+    constexpr std::array Names{"no-quorum",     "leader-changed", "no-leader", "session-expired", "slow-requests",
+                               "server-behind", "herd",           "growth",    "refusals",        "gap"};
+    static_assert(Names.size() == static_cast<std::size_t>(IncidentKind::Gap) + 1);
+    return Names.at(static_cast<std::size_t>(kind));
+}
+
+std::string_view toString(CauseKind kind) {
+    constexpr std::array Names{"crashed",         "stopped",         "not-running",  "disk-full",    "stalled",
+                               "slow-disk",       "epoch-exhausted", "slow-link",    "failed-link",  "connection-reset",
+                               "members-changed", "election",        "queue",        "large-writes", "client-silent",
+                               "client-left",     "client-late",     "forced-expiry"};
+    static_assert(Names.size() == static_cast<std::size_t>(CauseKind::ForcedExpiry) + 1);
+    return Names.at(static_cast<std::size_t>(kind));
+}
+
+const Effect* Incident::expiryOf(SessionId session) const {
+    const auto found = std::ranges::find_if(effects, [session](const Effect& each) {
+        return each.symptom.as<Expiry>() && each.symptom.as<Expiry>()->session == session;
+    });
+    return found == effects.end() ? nullptr : &*found;
+}
+
+bool hasIncidents(Protocol protocol) {
+    return traitsOf(protocol).hasLeader;
+}
+
+std::vector<Incident> findIncidents(std::span<const Symptom> symptoms, const trace::EnsembleSettings& settings,
+                                    VirtualTime now, std::int64_t startUnixMs) {
+    const VirtualTime shutdown = shutdownTimeOf(symptoms);
+    if (shutdown.isNever()) return incidentsOf(symptoms, settings, now, startUnixMs);
+
+    return incidentsOf(symptomsBefore(symptoms, shutdown), settings, shutdown, startUnixMs);
+}
+
+}  // namespace qs::analysis

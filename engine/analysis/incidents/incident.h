@@ -1,0 +1,107 @@
+// An incident is something that went wrong, with its causes. Incidents are a function of the symptoms alone, and
+// therefore the same wherever a recording is read.
+#pragma once
+
+#include <span>
+
+#include "engine/analysis/incidents/symptom.h"
+#include "engine/trace/record/ensemble_settings.h"
+
+namespace qs::analysis {
+
+enum class CauseKind : std::uint8_t {
+    // Cause::node is a server.
+    Crashed,     ///< Its process exited unexpectedly.
+    Stopped,     ///< Its process was shut down gracefully.
+    NotRunning,  ///< Its process was not running, and the trace does not show why.
+    DiskFull,
+    Stalled,
+    SlowDisk,
+    EpochExhausted,
+    // The messages from Cause::node to Cause::peer.
+    SlowLink,         ///< They were late.
+    FailedLink,       ///< They did not arrive within half of syncLimit, after which the protocols may give up.
+    ConnectionReset,  ///< Their connection broke. The direction is meaningless.
+    // The cluster.
+    MembersChanged,
+    Election,     ///< There was no leader. The causes of that outage follow.
+    Queue,        ///< The servers were busy with earlier requests.
+    LargeWrites,  ///< The servers were busy with the data of large requests.
+    // The client of an expired session.
+    ClientSilent,  ///< Its connection was open. The process was paused, or cut off.
+    ClientLeft,    ///< It disconnected, and has not returned.
+    ClientLate,    ///< It disconnected, and returned after the expiry.
+    ForcedExpiry,
+};
+
+struct Cause {
+    CauseKind kind = CauseKind::Stalled;
+    NodeId node = {};
+    NodeId peer = {};
+    VirtualTime start = {};
+    VirtualTime end = {};  ///< never() while the cause lasts.
+    /// For a disk or a link, the longest delay. For a disk, also the time that an fsync usually takes, or 0.
+    VirtualTime longest = {};
+    VirtualTime usual = {};
+    std::string error = {};  ///< See Downtime::error.
+
+    /// If the records fit a second cause equally well, that cause. It is Stalled or Queue.
+    std::optional<CauseKind> alternative = {};
+    NodeId alternativeNode = {};
+};
+
+struct Effect {
+    /// An Outage, Expiry, SlowRequests, Lag, Herd, Growth, Refusals or Gap.
+    Symptom symptom;
+    /// All of these have contributed, the latest first. Empty if the cause is unknown, and for the last four types,
+    /// which need no further explanation.
+    std::vector<Cause> causes = {};
+    /// Identifies the effect across the runs of a cluster, such as "i3f9a1c".
+    std::string id = {};
+};
+
+/// In the order of severity.
+enum class IncidentKind : std::uint8_t {
+    NoQuorum,
+    LeaderChanged,
+    NoLeader,  ///< The election has not ended, or the same server has won it.
+    SessionExpired,
+    SlowRequests,
+    ServerBehind,
+    Herd,
+    Growth,
+    Refusals,
+    Gap,  ///< Not a fault of the cluster. Other incidents may be missing during this time.
+};
+
+IncidentKind kindOf(const Effect& effect);
+/// Returns the name in JSON output, such as "leader-changed" or "slow-disk".
+std::string_view toString(IncidentKind kind);
+std::string_view toString(CauseKind kind);
+
+struct Incident {
+    std::string id;  ///< The ID of the earliest effect. It does not change when later effects join the incident.
+    VirtualTime start;
+    VirtualTime end;  ///< never() while one of the effects lasts.
+    /// The repetitions and consequences of one cause. The first is the most severe, and the others are in the order of
+    /// their start. Never empty.
+    std::vector<Effect> effects;
+    /// The InjectedFault symptoms of the same time, oldest first.
+    std::vector<Symptom> injectedFaults = {};
+
+    const Effect& mainEffect() const { return effects.front(); }
+    IncidentKind kind() const { return kindOf(mainEffect()); }
+    bool isOngoing() const { return end.isNever(); }
+    /// Returns the effect for the expiry of this session, or null.
+    const Effect* expiryOf(SessionId session) const;
+};
+
+/// Whether ensembles of this protocol have incidents. They need a leader and sessions.
+bool hasIncidents(Protocol protocol);
+
+/// Returns the incidents of one run, oldest first. `symptoms` has the latest report of each symptom up to `now`.
+/// `startUnixMs` is that of the recording's header, and only affects the IDs.
+std::vector<Incident> findIncidents(std::span<const Symptom> symptoms, const trace::EnsembleSettings& settings,
+                                    VirtualTime now, std::int64_t startUnixMs = 0);
+
+}  // namespace qs::analysis

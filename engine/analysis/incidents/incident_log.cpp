@@ -1,0 +1,142 @@
+#include "engine/analysis/incidents/incident_log.h"
+
+#include <algorithm>
+
+#include "engine/analysis/incidents/symptom_codec.h"
+#include "engine/analysis/incidents/symptom_detector.h"
+
+namespace qs::analysis {
+
+namespace {
+
+/// Returns a sample with the highest values of both, at the time of the later one.
+Sample mergeSamples(const Sample& earlier, Sample later) {
+    later.requestCount += earlier.requestCount;
+    for (VirtualTime Sample::*latency : {&Sample::medianLatency, &Sample::p99Latency, &Sample::maxLatency})
+        later.*latency = std::max(later.*latency, earlier.*latency);
+
+    for (const Sample::Fsync& fsync : earlier.fsyncs) {
+        const auto place = std::ranges::lower_bound(later.fsyncs, fsync.node, {}, &Sample::Fsync::node);
+        if (place != later.fsyncs.end() && place->node == fsync.node) {
+            place->longest = std::max(place->longest, fsync.longest);
+        } else {
+            later.fsyncs.insert(place, fsync);
+        }
+    }
+    return later;
+}
+
+/// Merges pairs of samples in the older half.
+void thinOut(std::vector<Sample>& samples) {
+    std::vector<Sample> out;
+    std::size_t next = 0;
+    for (; next < samples.size() / 2; next += 2)
+        out.push_back(mergeSamples(samples[next], std::move(samples[next + 1])));
+
+    std::move(samples.begin() + static_cast<std::ptrdiff_t>(next), samples.end(), std::back_inserter(out));
+    samples = std::move(out);
+}
+
+}  // namespace
+
+IncidentLog::IncidentLog() = default;
+IncidentLog::IncidentLog(IncidentLog&&) noexcept = default;
+IncidentLog& IncidentLog::operator=(IncidentLog&&) noexcept = default;
+IncidentLog::~IncidentLog() = default;
+
+void IncidentLog::begin(trace::Recording& recording) {
+    *this = {};
+    m_hasBegun = true;
+    m_header = recording.header();
+    m_clock = WallClock(m_header.startUnixMs);
+
+    const trace::SegmentSummary& first = recording.summary(recording.firstSegment());
+    m_startTime = m_endTime = first.startTime;
+    m_stored.segmentFirstSeq = first.firstSeq;
+    if (!recording.symptoms(recording.firstSegment()))
+        m_detector = std::make_unique<SymptomDetector>(m_header.settings);
+}
+
+bool IncidentLog::isOvertaken(const trace::Recording& recording) const {
+    if (m_detector) return m_cursor.isOvertaken(recording);
+
+    return recording.summary(recording.segmentOf(m_stored.segmentFirstSeq)).firstSeq != m_stored.segmentFirstSeq;
+}
+
+Result<bool> IncidentLog::readMore(trace::Recording& recording) {
+    if (!m_hasBegun || isOvertaken(recording)) begin(recording);
+    if (!hasIncidents(m_header.settings.protocol)) return false;
+    if (m_detector) return readRecords(recording);
+
+    if (const std::optional<bool> hasRead = readStored(recording)) return *hasRead;
+
+    begin(recording);
+    m_detector = std::make_unique<SymptomDetector>(m_header.settings);
+    return readRecords(recording);
+}
+
+Result<void> IncidentLog::read(trace::Recording& recording) {
+    for (;;) {
+        const Result<bool> hasRead = readMore(recording);
+        if (!hasRead) return hasRead.error();
+        if (!*hasRead) return {};
+    }
+}
+
+std::optional<bool> IncidentLog::readStored(const trace::Recording& recording) {
+    const std::size_t number = recording.segmentOf(m_stored.segmentFirstSeq);
+    const std::optional<std::string>& stored = recording.symptoms(number);
+    if (!stored) return std::nullopt;
+
+    // A copy of a recording that is still being written can be older than the one that was read last.
+    const std::string_view unread = std::string_view(*stored).substr(std::min(m_stored.byteCount, stored->size()));
+    std::optional<Observations> observations = decodeObservations(unread);
+    if (!observations) return std::nullopt;
+    add(std::move(*observations));
+
+    const VirtualTime endTime = recording.summary(number).endTime;
+    const bool hasNews = !unread.empty() || endTime > m_endTime;
+    m_endTime = std::max(m_endTime, endTime);
+    m_stored.byteCount += unread.size();
+    if (number == recording.lastSegment()) return hasNews;
+
+    m_stored = {recording.summary(number + 1).firstSeq};
+    return true;
+}
+
+Result<bool> IncidentLog::readRecords(trace::Recording& recording) {
+    const Result<bool> hasRead = m_cursor.readSegment(recording, *m_detector);
+    add(m_detector->take());
+    m_endTime = std::max(m_endTime, m_cursor.time());
+    return hasRead;
+}
+
+void IncidentLog::add(Observations observations) {
+    for (Symptom& symptom : observations.symptoms) {
+        if (const auto* jump = symptom.as<ClockJump>()) m_clock.addJump(symptom.start, jump->startUnixMs);
+
+        const auto place = std::ranges::lower_bound(m_symptoms, symptom.id, {}, &Symptom::id);
+        if (place != m_symptoms.end() && place->id == symptom.id) {
+            *place = std::move(symptom);
+        } else {
+            m_symptoms.insert(place, std::move(symptom));
+        }
+    }
+
+    if (m_symptoms.size() > MaxSymptoms) {
+        const Symptom& firstKept = m_symptoms[m_symptoms.size() - MaxSymptoms * 3 / 4];
+        m_startTime = std::max(m_startTime, firstKept.start);
+        std::erase_if(m_symptoms,
+                      [id = firstKept.id](const Symptom& each) { return each.id < id && !each.isOngoing(); });
+    }
+
+    std::ranges::move(observations.samples, std::back_inserter(m_samples));
+    while (m_samples.size() > MaxSamples)
+        thinOut(m_samples);
+}
+
+std::vector<Incident> IncidentLog::incidents() const {
+    return findIncidents(m_symptoms, m_header.settings, m_endTime, m_header.startUnixMs);
+}
+
+}  // namespace qs::analysis

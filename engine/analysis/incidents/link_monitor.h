@@ -1,0 +1,52 @@
+// Watches the messages between servers. Reports SlowLink and ConnectionReset. A message counts only for the time during
+// which both of its servers were working.
+#pragma once
+
+#include <deque>
+#include <set>
+
+#include "engine/analysis/incidents/delay_series.h"
+#include "engine/analysis/incidents/process_monitor.h"
+
+namespace qs::analysis {
+
+class LinkMonitor {
+public:
+    /// Requires: `processes` applies each record first.
+    LinkMonitor(const trace::EnsembleSettings& settings, const ProcessMonitor& processes, SymptomSink& sink);
+
+    void apply(const trace::Record& record);
+    void check(VirtualTime now);
+
+private:
+    using Direction = std::pair<NodeId, NodeId>;  ///< The sender and the receiver.
+    enum class Fate : std::uint8_t { InFlight, Received, Dropped };
+    struct Message {
+        std::uint64_t seq = 0;
+        VirtualTime sentAt;
+    };
+    struct Lane {
+        std::deque<Message> inFlight;  ///< Oldest first.
+        DelaySeries delays;
+        std::uint64_t receivedCount = 0;  ///< Since the last check.
+        bool isBusy = false;              ///< At the last check.
+    };
+
+    /// Removes the message from the lane, and returns false if it is not there.
+    bool resolve(Direction direction, Lane& lane, std::uint64_t seq, Fate fate, VirtualTime now);
+    void examine(Direction direction, Lane& lane, VirtualTime sentAt, Fate fate, VirtualTime now);
+    NodeId suspectOf(Direction direction, VirtualTime start, Fate fate, VirtualTime now) const;
+    void onClosed(const trace::Record& record, const trace::ConnectionClosed& closed);
+
+    const trace::EnsembleSettings& m_settings;
+    const ProcessMonitor& m_processes;
+    SymptomSink& m_sink;
+    std::map<Direction, Lane> m_lanes;
+    Bursts<Direction, SlowLink> m_slowLinks;
+    std::set<std::uint32_t> m_openConnections;  ///< The connections that neither end has closed.
+    /// The last record by which each node may have decided to close a connection.
+    std::array<std::uint64_t, NodeId::MaxTraceableId + 1> m_lastInput{};
+    VirtualTime m_lastCheck;
+};
+
+}  // namespace qs::analysis

@@ -1,0 +1,145 @@
+#include "engine/analysis/incidents/process_monitor.h"
+
+#include <algorithm>
+
+#include "engine/base/phrases.h"
+
+namespace qs::analysis {
+
+namespace {
+
+/// A process that is silent for this long has run out of work, or does not get the CPU.
+constexpr VirtualTime MinSilence = VirtualTime::ofMs(20);
+/// How late a timer must be for a stall. The timers of Apache's servers are not recorded, and run on several threads.
+constexpr VirtualTime MinStall = VirtualTime::ofMs(150);
+constexpr VirtualTime MinInferredStall = VirtualTime::ofMs(1000);
+
+bool mentionsFullDisk(const Text& text) {
+    return text.phrase == Phrase::DiskFull || std::ranges::any_of(text.parts, mentionsFullDisk);
+}
+
+}  // namespace
+
+bool ProcessMonitor::isSignOfLife(const trace::Record& record) const {
+    if (isOneOf<trace::MessageSent, trace::ClientReturn>(record.event)) return true;
+
+    // The proxy of an Apache server keeps receiving while the server is stalled.
+    const bool isFromServer = m_settings.coverage.timers == trace::Evidence::Recorded;
+    return isFromServer && isOneOf<trace::MessageReceived, trace::TimerFired, trace::ClientCall>(record.event);
+}
+
+VirtualTime ProcessMonitor::maxSilenceOf(const trace::RoleChanged& role) const {
+    const TimeLimits& limits = m_settings.timeLimits;
+    const VirtualTime heartbeatInterval{limits.tick.us / 2};
+    if (traitsOf(m_settings.protocol).hasRequestLog) return heartbeatInterval;
+
+    if (role.role == trace::Role::Looking) return limits.maxNotificationInterval;
+    if (typeOf(role.phase).purpose != PhasePurpose::Replication) return limits.initTimeout();
+    if (role.role != trace::Role::Leading) return limits.syncTimeout();
+
+    // A proxy sees the leader's ticks only as the pings to its learners.
+    const bool seesTicks = m_settings.coverage.timers == trace::Evidence::Recorded;
+    const bool hasLearners = m_settings.membership.allMembers().size() > 1;
+    return seesTicks || hasLearners ? heartbeatInterval : VirtualTime::never();
+}
+
+void ProcessMonitor::apply(const trace::Record& record, TableView tables) {
+    if (!record.node) return;
+    Process& process = m_processes[record.node.toByte()];
+
+    if (isSignOfLife(record)) {
+        onActive(record, process);
+    } else if (const auto* role = trace::as<trace::RoleChanged>(record)) {
+        // The new role's timer starts now. On Apache's servers, the change itself is no sign of life.
+        process.lastActive = process.stall ? process.lastActive : record.at;
+        process.maxSilence = maxSilenceOf(*role);
+        if (process.workingSince.isNever()) process.workingSince = record.at;
+    } else if (trace::as<trace::NodeStarted>(record)) {
+        m_sink.finish(process.downtime, record.at);
+        process = {};
+        process.isRunning = true;
+    } else if (const auto* failed = trace::as<trace::DiskFailed>(record)) {
+        const Text& reason = tables.text(failed->reason);
+        process.nextDowntime = {mentionsFullDisk(reason) ? Downtime::Exit::DiskFull : Downtime::Exit::Crash,
+                                reason.english};
+    } else if (const auto* killed = trace::as<trace::NodeKilled>(record)) {
+        onKilled(record, killed->how, process);
+    } else if (const auto* gap = trace::as<trace::TraceGap>(record)) {
+        m_sink.finish(process.stall, record.at);
+        m_sink.finish(process.gap, record.at);
+        if (gap->on) m_sink.begin(process.gap, record.node, record.at, Gap{});
+        process.lastActive = process.workingSince = record.at;
+    } else if (trace::as<trace::ServerRemoved>(record)) {
+        m_sink.finish(process.downtime, record.at);
+    }
+}
+
+void ProcessMonitor::onActive(const trace::Record& record, Process& process) {
+    const VirtualTime silence = record.at - process.lastActive;
+    if (silence >= MinSilence) {
+        detectStall(record.node, process, record.at);
+        process.silenceStart = process.lastActive;
+        process.silenceEnd = record.at;
+
+        const bool isWokenByTimer = trace::as<trace::TimerFired>(record) != nullptr;
+        process.hasWokenOnTime = isWokenByTimer && silence - MinSilence <= process.maxSilence;
+    }
+
+    if (process.stall) {
+        m_sink.finish(process.stall, record.at);
+        process.workingSince = record.at;
+    }
+    process.lastActive = record.at;
+}
+
+void ProcessMonitor::onKilled(const trace::Record& record, trace::ExitKind how, Process& process) {
+    m_sink.finish(process.stall, record.at);
+    m_sink.finish(process.gap, record.at);
+    m_sink.finish(process.downtime, record.at);
+
+    Downtime downtime = std::move(process.nextDowntime);
+    if (downtime.exit == Downtime::Exit::Unknown)
+        downtime.exit = how == trace::ExitKind::Shutdown ? Downtime::Exit::Shutdown : Downtime::Exit::Crash;
+    process = {};
+    m_sink.begin(process.downtime, record.node, record.at, std::move(downtime));
+}
+
+void ProcessMonitor::detectStall(NodeId node, Process& process, VirtualTime now) {
+    if (!process.isRunning || process.stall || process.gap || process.maxSilence.isNever()) return;
+
+    const bool seesTimers = m_settings.coverage.timers == trace::Evidence::Recorded;
+    const VirtualTime overdue = now - process.lastActive - process.maxSilence;
+    if (overdue >= (seesTimers ? MinStall : MinInferredStall))
+        m_sink.begin(process.stall, node, process.lastActive, Stall{});
+}
+
+void ProcessMonitor::check(VirtualTime now) {
+    for (std::uint8_t id = 1; id <= NodeId::MaxTraceableId; ++id)
+        detectStall(NodeId{id}, m_processes[id], now);
+}
+
+void ProcessMonitor::reportMissing(NodeSet members, VirtualTime since) {
+    for (const NodeId node : members.nodes()) {
+        Process& process = m_processes[node.toByte()];
+        if (!process.isRunning && !process.downtime) m_sink.begin(process.downtime, node, since, Downtime{});
+    }
+}
+
+VirtualTime ProcessMonitor::stallTime(NodeId node, VirtualTime now) const {
+    return of(node).stall ? now - of(node).stall->start : VirtualTime{};
+}
+
+VirtualTime ProcessMonitor::workingSince(NodeId node) const {
+    const Process& process = of(node);
+    return process.stall || process.gap ? VirtualTime::never() : process.workingSince;
+}
+
+VirtualTime ProcessMonitor::lastSilenceWithin(NodeId node, VirtualTime from, VirtualTime now) const {
+    const Process& process = of(node);
+    const bool isSilent = now - process.lastActive >= MinSilence;
+    const VirtualTime start = std::max(from, isSilent ? process.lastActive : process.silenceStart);
+    const VirtualTime end = isSilent ? now : process.silenceEnd;
+    return std::max(end - start, VirtualTime{});
+}
+
+}  // namespace qs::analysis

@@ -1,0 +1,122 @@
+#include "engine/analysis/incidents/request_monitor.h"
+
+#include <algorithm>
+
+namespace qs::analysis {
+
+namespace {
+
+constexpr VirtualTime MaxRequestPause = VirtualTime::ofMs(2000);
+/// About 12 MiB, and the records of 4,000 writes on three servers.
+constexpr std::size_t MaxRememberedRecords = 131'072;
+constexpr std::size_t MaxThroughputChecks = 1024;
+/// Finding a critical path takes time, so it is repeated only for a request that is slower by this many percent.
+constexpr std::int64_t MinGrowthPercent = 25;
+
+}  // namespace
+
+RequestMonitor::RequestMonitor(const SessionDirectory& sessions, const EnsembleMonitor& ensemble, SymptomSink& sink)
+    : m_sessions(sessions), m_ensemble(ensemble), m_slowRequests(sink, MaxRequestPause) {}
+
+void RequestMonitor::apply(const trace::Record& record, TableView tables) {
+    if (const tree::Txn* txn = m_sessions.newTxn()) {
+        ++m_committed.txnCount;
+        m_committed.byteCount += trace::contentSize(*txn);
+    }
+
+    const bool concernsRequests =
+        isOneOf<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected, trace::NodeKilled>(record.event);
+    if (!concernsRequests) {
+        if (!m_records.empty()) remember(record);
+        return;
+    }
+
+    m_pending.apply(record);
+    remember(record);
+    if (m_pending.answered()) onEnded(*m_pending.answered(), record, tables);
+    for (const ReceivedRequest& request : m_pending.aborted())
+        onEnded(request, record, tables);
+
+    if (m_pending.all().empty()) m_records.clear();
+}
+
+void RequestMonitor::remember(const trace::Record& record) {
+    if (m_records.size() == MaxRememberedRecords) m_records.pop_front();
+    m_records.push_back(record);
+}
+
+void RequestMonitor::onEnded(const ReceivedRequest& request, const trace::Record& end, TableView tables) {
+    const VirtualTime latency = end.at - request.receivedAt;
+    if (trace::as<trace::ClientReturn>(end)) m_latencies.push_back(latency);
+    if (latency < SlowRequestTime) return;
+
+    SlowRequests& slow = m_slowRequests.add({}, {}, request.receivedAt, end.at);
+    ++(request.isWrite ? slow.writeCount : slow.otherCount);
+    if (latency >= slow.slowest.latency) setSlowest(slow, describeEnded(request, end, m_sessions, tables));
+}
+
+void RequestMonitor::setSlowest(SlowRequests& slow, TracedRequest request) {
+    const bool isExplained = slow.slowest.end == RequestEnd::Answered &&
+                             request.latency.us * 100 < m_explainedLatency.us * (100 + MinGrowthPercent);
+    slow.slowest = std::move(request);
+    if (isExplained) return;
+
+    const auto lookup = [this](std::uint64_t seq) -> std::optional<trace::Record> {
+        const bool isRemembered = !m_records.empty() && m_records.front().seq <= seq && seq <= m_records.back().seq;
+        if (!isRemembered) return std::nullopt;
+        return m_records[seq - m_records.front().seq];
+    };
+    slow.bottleneck = longestStep(criticalPathOf(slow.slowest, lookup));
+    slow.leader = m_ensemble.lastLeader();
+    m_explainedLatency = slow.slowest.latency;
+
+    // The rates leave out the last moments, in which a cluster that was blocked commits everything at once.
+    const auto first = std::ranges::lower_bound(m_throughput, slow.slowest.receivedAt, {}, &Throughput::at);
+    const bool isMeasured = first != m_throughput.end() && first->at < m_throughput.back().at;
+    const auto perSecond = [&](std::uint64_t Throughput::*count) -> std::uint64_t {
+        if (!isMeasured) return 0;
+        const auto elapsedMs = static_cast<std::uint64_t>((m_throughput.back().at - first->at).ms());
+        return (m_throughput.back().*count - *first.*count) * 1000 / elapsedMs;
+    };
+    slow.commitRate = perSecond(&Throughput::txnCount);
+    slow.byteRate = perSecond(&Throughput::byteCount);
+}
+
+void RequestMonitor::check(VirtualTime now, TableView tables) {
+    m_committed.at = now;
+    if (m_throughput.size() == MaxThroughputChecks) m_throughput.pop_front();
+    m_throughput.push_back(m_committed);
+
+    const auto callSeqOf = [](const auto& each) { return each.second.callSeq; };
+    const auto oldest = std::ranges::min_element(m_pending.all(), {}, callSeqOf);
+    if (oldest != m_pending.all().end()) {
+        const ReceivedRequest& request = oldest->second;
+        while (m_records.front().seq < request.callSeq)
+            m_records.pop_front();
+
+        if (now - request.receivedAt >= SlowRequestTime) {
+            SlowRequests& slow = m_slowRequests.add({}, {}, request.receivedAt, VirtualTime::never());
+            if (now - request.receivedAt > slow.slowest.latency)
+                setSlowest(slow, describePending(request, now, m_sessions, tables));
+        }
+    }
+    m_slowRequests.flush(now);
+}
+
+void RequestMonitor::addLatenciesTo(Sample& sample) {
+    sample.requestCount = m_latencies.size();
+    if (m_latencies.empty()) return;
+
+    const auto percentile = [this](std::size_t percent) {
+        const std::size_t rank = (m_latencies.size() * percent + 99) / 100;  // The nearest-rank method.
+        const auto nth = m_latencies.begin() + static_cast<std::ptrdiff_t>(rank - 1);
+        std::ranges::nth_element(m_latencies, nth);
+        return *nth;
+    };
+    sample.medianLatency = percentile(50);
+    sample.p99Latency = percentile(99);
+    sample.maxLatency = percentile(100);
+    m_latencies.clear();
+}
+
+}  // namespace qs::analysis

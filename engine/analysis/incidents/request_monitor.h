@@ -1,0 +1,45 @@
+// Measures the latency of requests. Reports SlowRequests.
+#pragma once
+
+#include <deque>
+
+#include "engine/analysis/incidents/ensemble_monitor.h"
+
+namespace qs::analysis {
+
+class RequestMonitor {
+public:
+    /// Requires: `sessions` and `ensemble` apply each record first.
+    RequestMonitor(const SessionDirectory& sessions, const EnsembleMonitor& ensemble, SymptomSink& sink);
+
+    void apply(const trace::Record& record, TableView tables);
+    void check(VirtualTime now, TableView tables);
+    /// Fills in the requests that have been answered since the last call.
+    void addLatenciesTo(Sample& sample);
+
+private:
+    /// What the servers had committed up to a check.
+    struct Throughput {
+        VirtualTime at;
+        std::uint64_t txnCount = 0;
+        std::uint64_t byteCount = 0;
+    };
+
+    void remember(const trace::Record& record);
+    void onEnded(const ReceivedRequest& request, const trace::Record& end, TableView tables);
+    /// Makes the request the slowest of its symptom.
+    void setSlowest(SlowRequests& slow, TracedRequest request);
+
+    const SessionDirectory& m_sessions;
+    const EnsembleMonitor& m_ensemble;
+    PendingRequests m_pending;
+    /// The consecutive records since the oldest pending request, as far as they fit. They give its critical path.
+    std::deque<trace::Record> m_records;
+    Throughput m_committed;
+    std::deque<Throughput> m_throughput;
+    std::vector<VirtualTime> m_latencies;
+    Bursts<std::monostate, SlowRequests> m_slowRequests;
+    VirtualTime m_explainedLatency;  ///< The latency of the request from which the current bottleneck comes.
+};
+
+}  // namespace qs::analysis

@@ -1,0 +1,101 @@
+#include "engine/analysis/incidents/symptom_detector.h"
+
+namespace qs::analysis {
+
+namespace {
+
+constexpr VirtualTime CheckInterval = VirtualTime::ofMs(250);
+constexpr VirtualTime RepetitionInterval = VirtualTime::ofMs(60'000);
+
+VirtualTime roundDown(VirtualTime time, VirtualTime interval) {
+    return VirtualTime{time.us - time.us % interval.us};
+}
+
+}  // namespace
+
+void SymptomDetector::restore(const trace::Checkpoint& checkpoint, TableView tables) {
+    m_sessions.restore(checkpoint, tables);
+
+    // The records in between are missing, so the times of the retained ones would suggest stalls.
+    for (trace::Record record : checkpoint.retained) {
+        applyClockJump(record);
+        record.at = checkpoint.time;
+        m_processes.apply(record, tables);
+        m_ensemble.restore(record, tables);
+        m_usage.apply(record, tables);
+    }
+
+    m_ensemble.begin(checkpoint);
+    m_usage.begin(checkpoint.time);
+    m_nextCheck = roundDown(checkpoint.time, CheckInterval) + CheckInterval;
+}
+
+void SymptomDetector::apply(const trace::Record& record, TableView tables) {
+    advance(record.at, tables);
+
+    m_sessions.apply(record, tables);
+    m_processes.apply(record, tables);
+    m_links.apply(record);
+    m_disks.apply(record);
+    m_ensemble.apply(record, tables);
+    m_requests.apply(record, tables);
+    m_clients.apply(record, tables);
+    m_usage.apply(record, tables);
+    m_commands.apply(record, tables);
+    applyClockJump(record);
+}
+
+void SymptomDetector::applyClockJump(const trace::Record& record) {
+    const auto* changed = trace::as<trace::WallClockChanged>(record);
+    if (!changed) return;
+
+    m_sink.finish(m_clockJump, record.at);
+    m_sink.begin(m_clockJump, {}, record.at, ClockJump{changed->startUnixMs});
+}
+
+void SymptomDetector::advance(VirtualTime time, TableView tables) {
+    // After a long silence, the first checks show what has begun, and the last one how long it has lasted.
+    constexpr VirtualTime MaxCheckedSilence = VirtualTime::ofMs(60'000);
+    const VirtualTime skipAt = m_nextCheck + MaxCheckedSilence;
+    while (m_nextCheck <= time) {
+        if (m_nextCheck >= skipAt) m_nextCheck = roundDown(time, CheckInterval);
+        check(m_nextCheck, tables);
+        m_nextCheck = m_nextCheck + CheckInterval;
+    }
+}
+
+void SymptomDetector::check(VirtualTime now, TableView tables) {
+    m_processes.check(now);
+    m_links.check(now);
+    m_disks.check(now);
+    m_ensemble.check(now);
+    m_requests.check(now, tables);
+    m_clients.check(now);
+    m_usage.check(now);
+
+    if (now >= m_nextSample) {
+        takeSample(now);
+        m_nextSample = roundDown(now, Sample::Interval) + Sample::Interval;
+    }
+    if (now >= m_nextRepetition) {
+        m_sink.repeatOngoing();
+        m_nextRepetition = now + RepetitionInterval;
+    }
+}
+
+void SymptomDetector::takeSample(VirtualTime now) {
+    Sample sample{.at = now, .fsyncs = m_disks.takeFsyncTimes()};
+    m_requests.addLatenciesTo(sample);
+    m_usage.sample(sample);
+
+    const bool hasActivity = sample.requestCount > 0 || !sample.fsyncs.empty();
+    const bool haveCountsChanged =
+        sample.sessionCount != m_lastSample.sessionCount || sample.watchCount != m_lastSample.watchCount;
+    const bool isRepeated = sample.sessionCount > 0 && now - m_lastSample.at >= RepetitionInterval;
+    if (!hasActivity && !haveCountsChanged && !isRepeated) return;
+
+    m_lastSample = sample;
+    m_sink.add(std::move(sample));
+}
+
+}  // namespace qs::analysis

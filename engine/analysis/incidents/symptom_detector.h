@@ -1,0 +1,53 @@
+// Finds the symptoms in a trace, in one pass and with bounded memory. Each monitor watches one thing. The monitors see
+// every record, and check four times per second for what has failed to happen.
+#pragma once
+
+#include "engine/analysis/incidents/client_monitor.h"
+#include "engine/analysis/incidents/command_monitor.h"
+#include "engine/analysis/incidents/disk_monitor.h"
+#include "engine/analysis/incidents/link_monitor.h"
+#include "engine/analysis/incidents/request_monitor.h"
+#include "engine/analysis/incidents/usage_monitor.h"
+
+namespace qs::analysis {
+
+class SymptomDetector final : public RecordConsumer {
+public:
+    /// Requires: hasIncidents(settings.protocol).
+    explicit SymptomDetector(trace::EnsembleSettings settings) : m_settings(std::move(settings)) {}
+    SymptomDetector(const SymptomDetector&) = delete;
+    SymptomDetector& operator=(const SymptomDetector&) = delete;
+
+    /// Optional at the start of a trace. What began before the checkpoint is reported as beginning with it.
+    void restore(const trace::Checkpoint& checkpoint, TableView tables) override;
+    void apply(const trace::Record& record, TableView tables) override;
+    void advance(VirtualTime time, TableView tables) override;
+
+    /// Returns what has been found or has changed since the last call.
+    Observations take() { return m_sink.take(); }
+
+private:
+    void check(VirtualTime now, TableView tables);
+    void takeSample(VirtualTime now);
+    void applyClockJump(const trace::Record& record);
+
+    const trace::EnsembleSettings m_settings;
+    SymptomSink m_sink;
+    SessionDirectory m_sessions;
+    ProcessMonitor m_processes{m_settings, m_sink};
+    LinkMonitor m_links{m_settings, m_processes, m_sink};
+    DiskMonitor m_disks{m_processes, m_sink};
+    EnsembleMonitor m_ensemble{m_settings, m_processes, m_sink};
+    RequestMonitor m_requests{m_sessions, m_ensemble, m_sink};
+    ClientMonitor m_clients{m_settings, m_sessions, m_processes, m_sink};
+    UsageMonitor m_usage{m_sessions, m_sink};
+    CommandMonitor m_commands{m_sink};
+
+    std::optional<Symptom> m_clockJump;
+    Sample m_lastSample;
+    VirtualTime m_nextCheck;
+    VirtualTime m_nextSample = Sample::Interval;
+    VirtualTime m_nextRepetition;
+};
+
+}  // namespace qs::analysis
