@@ -3,12 +3,21 @@
 #include <algorithm>
 
 #include "app/common/monotonic_clock.h"
+#include "engine/analysis/incidents/symptom_codec.h"
+#include "engine/analysis/incidents/symptom_detector.h"
 #include "engine/base/phrases.h"
 
 namespace qs::backend {
 
 LocalTraceSource::LocalTraceSource(const trace::EnsembleSettings& settings, Sink sink, QObject* parent)
-    : QObject(parent), m_sink(std::move(sink)), m_collector(monotonicNow()), m_suite(settings) {}
+    : QObject(parent),
+      m_sink(std::move(sink)),
+      m_collector(monotonicNow()),
+      m_suite(settings),
+      m_symptoms(std::make_unique<analysis::SymptomDetector>(settings)),
+      m_startUnixMs(unixMsAt(origin())) {}
+
+LocalTraceSource::~LocalTraceSource() = default;
 
 std::uint64_t LocalTraceSource::write(NodeId server, const trace::EmittedEvent& event) {
     return m_collector.addEvent(monotonicNow(), server, event, m_cause);
@@ -38,6 +47,7 @@ bool LocalTraceSource::isBacklogged(NodeId server) const {
 }
 
 VirtualTime LocalTraceSource::publish(VirtualTime upTo) {
+    recordClockJump();
     trace::Batch batch = m_collector.takeRecords(upTo);
     const VirtualTime reached = origin() + batch.endTime;
     measureRate(batch.records.size());
@@ -50,8 +60,25 @@ VirtualTime LocalTraceSource::publish(VirtualTime upTo) {
     m_suite.observe(batch, m_collector.tables());
     m_violationCount += batch.violations.size();
     if (!wasPartial && m_suite.isTracePartial()) emit messageLogged(m_suite.uncheckedReason());
+    findSymptoms(batch);
     m_sink(std::make_shared<const trace::Batch>(std::move(batch)));
     return reached;
+}
+
+void LocalTraceSource::recordClockJump() {
+    constexpr std::int64_t MinJumpMs = 500;
+    const std::int64_t startUnixMs = unixMsAt(origin());
+    if (std::abs(startUnixMs - m_startUnixMs) < MinJumpMs) return;
+
+    m_startUnixMs = startUnixMs;
+    m_collector.addEvent(monotonicNow(), {}, {trace::WallClockChanged{m_startUnixMs}});
+}
+
+void LocalTraceSource::findSymptoms(trace::Batch& batch) {
+    for (const trace::Record& record : batch.records)
+        m_symptoms->apply(record, m_collector.tables());
+    m_symptoms->advance(batch.endTime, m_collector.tables());
+    batch.symptoms = analysis::encodeObservations(m_symptoms->take());
 }
 
 void LocalTraceSource::trackServer(const trace::Record& record) {

@@ -1,5 +1,5 @@
 // Produces the trace of a local cluster. Merges the servers' records with those of commands and built-in clients,
-// checks the invariants, and publishes the result in batches.
+// checks the invariants, finds the symptoms of incidents, and publishes the result in batches.
 #pragma once
 
 #include <QObject>
@@ -11,6 +11,10 @@
 #include "engine/invariants/checker.h"
 #include "engine/server/control/trace_collector.h"
 
+namespace qs::analysis {
+class SymptomDetector;
+}
+
 namespace qs::backend {
 
 class LocalTraceSource : public QObject {
@@ -18,6 +22,7 @@ class LocalTraceSource : public QObject {
 public:
     using Sink = std::function<void(trace::BatchPtr)>;
     LocalTraceSource(const trace::EnsembleSettings& settings, Sink sink, QObject* parent);
+    ~LocalTraceSource() override;
 
     /// Returns the ID of the record for the command that is being executed, as returned by write(), or 0 between
     /// commands.
@@ -66,12 +71,16 @@ private:
         bool hasTraceEnded = false;  ///< See endTrace().
     };
 
+    void recordClockJump();
+    void findSymptoms(trace::Batch& batch);
     void trackServer(const trace::Record& record);
     void measureRate(std::size_t records);
 
     const Sink m_sink;
     control::TraceCollector m_collector;
     invariants::CheckerSuite m_suite;
+    const std::unique_ptr<analysis::SymptomDetector> m_symptoms;
+    std::int64_t m_startUnixMs;  ///< The clock time of origin(), as last recorded.
     std::map<NodeId, Server> m_servers;
     std::uint64_t m_cause = 0;
     std::uint64_t m_violationCount = 0;
