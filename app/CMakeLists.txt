@@ -58,8 +58,8 @@ qs_module(backend/gateway USES engine/base engine/zookeeper/tree engine/zookeepe
 qs_module(backend/simulator USES engine/base engine/base/io engine/trace/* engine/simulation/simulator
           engine/simulation/scenario common net backend/api backend/gateway)
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*
-          engine/invariants engine/analysis engine/client/session engine/client/recipes engine/server/control
-          engine/simulation/executor common net backend/api)
+          engine/invariants engine/analysis engine/analysis/incidents engine/client/session engine/client/recipes
+          engine/server/control engine/simulation/executor common net backend/api)
 qs_module(backend/recording USES engine/base engine/trace/* common recording backend/api)
 
 qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/config engine/trace/* common)
@@ -81,6 +81,8 @@ if(QS_SANITIZE)
   target_compile_options(app_model PRIVATE -O1)
   set_target_properties(app_model PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # They were compiled with -O0.
 endif()
+
+qs_module(diagnostics USES engine/base engine/trace/record engine/analysis/* model/store)
 
 qs_module(client USES engine/base engine/base/io engine/base/platform engine/zookeeper/tree engine/trace/command
           engine/client/session common net model/znodes LINKS PkgConfig::libsasl2)

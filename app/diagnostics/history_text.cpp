@@ -1,0 +1,107 @@
+#include "app/diagnostics/history_text.h"
+
+#include <QRegularExpression>
+
+#include "app/model/store/text.h"
+#include "engine/base/printable.h"
+
+namespace qs::diagnostics {
+
+using namespace Qt::StringLiterals;
+using model::toQString;
+
+QString HistoryText::time(VirtualTime time, const analysis::WallClock& clock, Precision precision) {
+    if (!clock.isReal()) return toQString(time);
+
+    const QDateTime clockTime = QDateTime::fromMSecsSinceEpoch(clock.toUnixMs(time));
+    QString format = precision == Precision::Seconds ? u"HH:mm:ss"_s : u"HH:mm:ss.zzz"_s;
+    if (clockTime.date() != QDate::currentDate()) format.prepend(u"yyyy-MM-dd "_s);
+    return clockTime.toString(format);
+}
+
+QString HistoryText::duration(VirtualTime duration) {
+    const double ms = static_cast<double>(duration.us) / 1000;
+    if (ms < 9.95) return tr("%1 ms").arg(ms, 0, 'f', duration.us % 1000 == 0 ? 0 : 1);
+    if (ms < 999.5) return tr("%1 ms").arg(qRound(ms));
+    if (ms < 2000) return tr("%1 s").arg(ms / 1000, 0, 'f', 2);
+    if (ms < 59'950) return tr("%1 s").arg(ms / 1000, 0, 'f', 1);
+
+    const qint64 seconds = qRound64(ms / 1000);
+    if (seconds < 3600) return tr("%1 min %2 s").arg(seconds / 60).arg(seconds % 60);
+    return tr("%1 h %2 min").arg(seconds / 3600).arg(seconds / 60 % 60);
+}
+
+QString HistoryText::quoted(std::string_view text) {
+    constexpr qsizetype MaxLength = 120;
+    const QString out = toQString(printable(text));
+    return out.size() <= MaxLength ? out : out.left(MaxLength) + u'…';
+}
+
+QString HistoryText::program(const analysis::ClientProcess& client) {
+    return quoted(client.program.empty() ? client.name : client.program);
+}
+
+QString HistoryText::process(const analysis::ClientProcess& client) {
+    if (client.processId != 0) return tr("%1 (PID %2)").arg(program(client), QString::number(client.processId));
+    return client.name.empty() ? tr("an unknown client") : program(client);
+}
+
+QStringList HistoryText::session(const analysis::TracedSession& session, const RunContext& run) {
+    const auto at = [&run](VirtualTime when) { return time(when, run.clock, Precision::Milliseconds); };
+    QStringList out{tr("Session %1 belongs to %2.").arg(toQString(session.id), process(session.client))};
+    if (session.timeout != VirtualTime{}) out << tr("Its timeout is %1.").arg(duration(session.timeout));
+    if (!session.openedAt.isNever()) out << tr("It was opened at %1.").arg(at(session.openedAt));
+
+    for (const analysis::SessionConnection& connection : session.connections) {
+        const QString server = toQString(connection.server);
+        if (connection.isOpen()) {
+            out << tr("It connected to server %1 at %2.").arg(server, at(connection.openedAt));
+            continue;
+        }
+        const QString reason =
+            connection.closeReason.empty() ? tr("the server exited") : model::translated(connection.closeReason);
+        out << tr("It was connected to server %1 from %2 to %3 (%4).")
+                   .arg(server, at(connection.openedAt), at(connection.closedAt), reason);
+    }
+
+    switch (session.end) {
+        case analysis::SessionEnd::None:
+            return out << tr("It is still open at %1.").arg(at(run.now));
+        case analysis::SessionEnd::Closed:
+            return out << tr("Its client closed it at %1.").arg(at(session.endedAt));
+        case analysis::SessionEnd::Expired:
+            break;
+    }
+    return out << tr("It expired at %1.").arg(at(session.endedAt));
+}
+
+std::optional<ClockSpan> parseClockTime(const QString& text, const QDateTime& reference) {
+    static const QRegularExpression pattern(
+        uR"(^(?:(?<date>\d{4}-\d\d-\d\d)[T ])?(?<hour>\d\d?):(?<minute>\d\d)(?::(?<second>\d\d)(?:[.,](?<fraction>\d{1,9}))?)?)"
+        uR"( ?(?<zone>Z|[+-]\d\d:?\d\d)?$)"_s);
+    const QRegularExpressionMatch match = pattern.match(text.trimmed());
+    if (!match.hasMatch()) return std::nullopt;
+
+    const QString second = match.captured(u"second");
+    const QString fraction = match.captured(u"fraction").left(3);
+    const QString timeOfDay = u"%1:%2:%3.%4%5"_s.arg(match.captured(u"hour").rightJustified(2, u'0'),
+                                                     match.captured(u"minute"), second.rightJustified(2, u'0'),
+                                                     fraction.leftJustified(3, u'0'), match.captured(u"zone"));
+    const auto onDay = [&timeOfDay](const QString& date) {
+        return QDateTime::fromString(date + u'T' + timeOfDay, Qt::ISODateWithMs);
+    };
+
+    QDateTime start = onDay(match.captured(u"date"));
+    const bool hasDate = !match.captured(u"date").isEmpty();
+    // In another zone, it can already be tomorrow.
+    for (int days = 1; !hasDate && days >= -2 && (!start.isValid() || start > reference); --days)
+        start = onDay(reference.date().addDays(days).toString(Qt::ISODate));
+    if (!start.isValid()) return std::nullopt;
+
+    qint64 lengthMs = second.isEmpty() ? 60'000 : 1000;
+    for (qsizetype digit = 0; digit < fraction.size(); ++digit)
+        lengthMs /= 10;
+    return ClockSpan{start.toMSecsSinceEpoch(), start.toMSecsSinceEpoch() + lengthMs - 1};
+}
+
+}  // namespace qs::diagnostics

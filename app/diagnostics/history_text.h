@@ -1,0 +1,51 @@
+// Formats the times, durations and clients in the history of a run. The window and the shell share these texts.
+#pragma once
+
+#include <QCoreApplication>
+#include <QDateTime>
+
+#include "engine/analysis/history/session_directory.h"
+#include "engine/analysis/history/wall_clock.h"
+#include "engine/trace/record/ensemble_settings.h"
+
+namespace qs::diagnostics {
+
+/// What the texts need to know about the run.
+struct RunContext {
+    trace::EnsembleSettings settings;
+    analysis::WallClock clock;
+    VirtualTime now;  ///< The end of the recording. Whatever is still going on has lasted until then.
+};
+
+class HistoryText {
+    Q_DECLARE_TR_FUNCTIONS(HistoryText)
+public:
+    enum class Precision : std::uint8_t { Seconds, Milliseconds };
+
+    /// Returns the local time of day, such as "14:09:12". The date precedes it unless it is today. A run in virtual
+    /// time has the time since its start instead, such as "12.345 s".
+    static QString time(VirtualTime time, const analysis::WallClock& clock, Precision precision = Precision::Seconds);
+    /// Returns a duration with about three digits, such as "0.4 ms", "215 ms", "1.05 s", "9.0 s" or "2 min 5 s".
+    static QString duration(VirtualTime duration);
+    /// Returns the program's name, such as "orders.py", or else the client's. Empty if the owner is unknown.
+    static QString program(const analysis::ClientProcess& client);
+    /// Returns "orders.py (PID 8790)", the client's name if the process is unknown, or "an unknown client".
+    static QString process(const analysis::ClientProcess& client);
+    /// Returns untrusted text without control characters, and shortened to a length that fits into a sentence.
+    static QString quoted(std::string_view text);
+    /// Describes the life of a session in sentences, without the cause of an expiry.
+    static QStringList session(const analysis::TracedSession& session, const RunContext& run);
+};
+
+/// A span of clock time, in milliseconds since 1970.
+struct ClockSpan {
+    qint64 firstUnixMs = 0;
+    qint64 lastUnixMs = 0;
+};
+
+/// Parses a clock time as applications log it: "14:09", "14:09:12", "14:09:12.345" or "14:09:12,345", optionally after
+/// a date as in "2027-01-02 14:09:12" or ISO 8601 with a zone. A time without a date is the latest one that is not
+/// after `reference`. Returns the span that the text denotes, such as the whole minute for "14:09", or nullopt.
+std::optional<ClockSpan> parseClockTime(const QString& text, const QDateTime& reference);
+
+}  // namespace qs::diagnostics
