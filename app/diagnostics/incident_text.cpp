@@ -264,6 +264,7 @@ QString IncidentText::ofServerInBrief(const Cause& cause, const Effect& effect) 
         case CauseKind::DiskFull:
             return tr("%1 exited because its disk was full.").arg(server);
         case CauseKind::Stalled:
+            if (cause.isIntermittent) return tr("%1 ran too slowly to keep up.").arg(server);
             if (cause.end.isNever()) return tr("%1 has been stalled since %2.").arg(server, time(cause.start));
             return tr("%1 stalled for %2.").arg(server, durationOf(cause.start, cause.end));
         case CauseKind::SlowDisk:
@@ -290,7 +291,7 @@ QString IncidentText::inBrief(const Cause& cause, const Effect& effect) const {
         case CauseKind::ConnectionReset:
             return tr("The connection between servers %1 and %2 broke.").arg(from, to);
         case CauseKind::MembersChanged:
-            return tr("The members of the ensemble changed.");
+            return cause.node ? tr("Server %1 was removed from the ensemble.").arg(from) : tr("The members of the ensemble changed.");
         case CauseKind::Election:
             return tr("There was no leader.");
         case CauseKind::Queue:
@@ -338,6 +339,10 @@ QString IncidentText::evidenceOf(const Cause& cause, const Effect& effect) const
         case CauseKind::NotRunning:
             return tr("%1, server %2 had no process.").arg(period, server);
         case CauseKind::Stalled:
+            if (cause.isIntermittent) {
+                return tr("%1, the timers of server %2 were late by up to %3. This happens when a process is overloaded, or gets too little CPU time.")
+                    .arg(period, server, longest);
+            }
             return tr("%1, server %2 was running but did nothing, although its timers were due. This happens when a "
                       "process is "
                       "stopped, is swapped out, or gets no CPU time.")

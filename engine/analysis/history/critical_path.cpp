@@ -32,28 +32,58 @@ bool makesDurable(const Record& record, Zxid zxid) {
     return accepted && accepted->slot == zxid.value;
 }
 
-/// Returns the records that every path of the request passes through: its call, the proposal and the commit of a write,
-/// and its response. Servers work in batches, so a chain of causes can lead away to another request. The path therefore
-/// starts again at each of these records.
-std::vector<Record> milestonesOf(const TracedRequest& request, const Record& response, const RecordLookup& records) {
+/// The records of a request's write. All are unset if they are not available.
+struct WriteRecords {
     std::optional<Record> proposal;
     std::optional<Record> commit;
-    for (std::uint64_t seq = request.endSeq - 1; request.zxid != Zxid{} && seq > request.callSeq && !proposal; --seq) {
-        const std::optional<Record> record = records(seq);
-        if (!record) break;
-        if (commits(*record, request.zxid)) commit = record;
-        if (proposes(*record, request.zxid)) proposal = record;
-    }
+    /// The record with which each server submitted the write to its disk.
+    std::map<NodeId, Record> submissions;
+    std::map<NodeId, Record> fsyncs;
+};
 
-    std::vector<Record> out{{.seq = request.callSeq, .at = request.receivedAt, .node = request.server, .event = {}}};
-    if (proposal) out.push_back(*proposal);
-    if (commit) out.push_back(*commit);
-    out.push_back(response);
+void addWriteRecord(const Record& record, Zxid zxid, const RecordLookup& records, WriteRecords& write) {
+    if (proposes(record, zxid) && !write.commit) {
+        // A new leader proposes an entry again, and its proposal is the one that commits.
+        write = {};
+        write.proposal = record;
+        write.submissions[record.node] = record;
+    } else if (commits(record, zxid) && !write.commit) {
+        write.commit = record;
+    } else if (const auto* logged = trace::as<trace::TxnLogged>(record); logged && logged->zxid == zxid) {
+        write.submissions[record.node] = record;
+    } else if (makesDurable(record, zxid) && write.proposal && !write.fsyncs.contains(record.node)) {
+        // A follower in a request log has no record for the submission but the message that has caused it.
+        const std::optional<Record> cause = trace::as<trace::SlotAccepted>(record) ? records(record.cause) : std::nullopt;
+        if (cause && cause->seq > write.proposal->seq) write.submissions.emplace(record.node, *cause);
+        if (write.submissions.contains(record.node)) write.fsyncs[record.node] = record;
+    }
+}
+
+/// Searches from the call up to the record `lastSeq`.
+WriteRecords findWrite(const TracedRequest& request, std::uint64_t lastSeq, const RecordLookup& records) {
+    WriteRecords out;
+    for (std::uint64_t seq = request.callSeq; request.zxid != Zxid{} && seq <= lastSeq; ++seq) {
+        const std::optional<Record> record = records(seq);
+        const bool isPastResponse = seq > request.endSeq;
+        if (isPastResponse && (!record || record->at > request.endTime() + MaxFsyncSearchTime)) break;
+        if (record) addWriteRecord(*record, request.zxid, records, out);
+    }
     return out;
 }
 
+/// Whether a server wrote the record in the step in which it learned that an fsync had ended. Such a record names the
+/// cause of that disk write as its own, and not the end of the fsync.
+bool followsFsync(const Record& record, const RecordLookup& records) {
+    for (std::uint64_t seq = record.seq; seq > record.cause; --seq) {
+        const std::optional<Record> earlier = records(seq);
+        if (!earlier || earlier->at != record.at) return false;
+        if (earlier->node == record.node && reportsFsync(*earlier)) return true;
+    }
+    return false;
+}
+
 /// Describes the time between a record and its cause.
-PathStep stepBetween(const Record& cause, const Record& effect) {
+PathStep stepBetween(const Record& cause, const Record& effect, const RecordLookup& records) {
     PathStep out{.start = cause.at, .end = effect.at, .node = effect.node, .endSeq = effect.seq};
     if (const auto* received = trace::as<trace::MessageReceived>(effect)) {
         out.kind = StepKind::Message;
@@ -63,23 +93,31 @@ PathStep stepBetween(const Record& cause, const Record& effect) {
     } else if (const auto* fired = trace::as<trace::TimerFired>(effect)) {
         out.kind = StepKind::Timer;
         out.timer = fired->timer;
-    } else if (reportsFsync(effect)) {
+    } else if (effect.at > cause.at && followsFsync(effect, records)) {
         out.kind = StepKind::Fsync;
     }
     return out;
 }
 
 /// Appends the steps from `to` back to `from`, latest first.
-void walkBack(const Record& from, const Record& to, const RecordLookup& records, std::vector<PathStep>& out) {
+void walkBack(const Record& from, const Record& to, const WriteRecords& write, const RecordLookup& records,
+              std::vector<PathStep>& out) {
     Record current = to;
     while (current.at > from.at) {
         std::optional<Record> cause = current.cause == 0 ? std::nullopt : records(current.cause);
-        const bool isFollowed = cause && cause->node;
-        PathStep step = stepBetween(isFollowed ? *cause : from, current);
+        if (cause && !cause->node) cause.reset();
+        PathStep step = stepBetween(cause.value_or(from), current, records);
+
+        // One fsync covers many writes, and its records name the last of them. Follow this request's write instead.
+        const auto fsync = write.fsyncs.find(current.node);
+        if (step.kind == StepKind::Fsync && fsync != write.fsyncs.end() && fsync->second.at == current.at) {
+            cause = write.submissions.at(current.node);
+            step.start = cause->at;
+        }
 
         // Whatever precedes `from` was caused by another request. This request has waited for it only since then.
         // A timer is not followed, because its cause is merely the previous tick.
-        const bool isLast = !isFollowed || step.start <= from.at || step.kind == StepKind::Timer;
+        const bool isLast = !cause || step.start <= from.at || step.kind == StepKind::Timer;
         if (isLast) step.start = from.at;
         if (step.end > step.start) out.push_back(step);
 
@@ -104,40 +142,39 @@ std::vector<PathStep> joinWaits(const std::vector<PathStep>& steps) {
     return out;
 }
 
-std::vector<ReplicaFsync> fsyncsOf(const TracedRequest& request, const std::vector<PathStep>& path,
-                                   const RecordLookup& records) {
+std::vector<PathStep> pathOf(const TracedRequest& request, const WriteRecords& write, const RecordLookup& records) {
+    const std::optional<Record> response = request.end == RequestEnd::Answered ? records(request.endSeq) : std::nullopt;
+    if (!response || request.latency == VirtualTime{})
+        return {{.start = request.receivedAt, .end = request.endTime(), .node = request.server, .endSeq = request.endSeq}};
+
+    // Servers work in batches, so a chain of causes can lead away to another request. The path therefore starts again
+    // at each of the records that it must pass through.
+    std::vector<Record> milestones{{.seq = request.callSeq, .at = request.receivedAt, .node = request.server, .event = {}}};
+    for (const std::optional<Record>& record : {write.proposal, write.commit})
+        if (record && record->seq < response->seq) milestones.push_back(*record);
+    milestones.push_back(*response);
+
+    std::vector<PathStep> steps;
+    for (std::size_t i = milestones.size() - 1; i > 0; --i)
+        walkBack(milestones[i - 1], milestones[i], write, records, steps);
+
+    std::ranges::reverse(steps);
+    return joinWaits(steps);
+}
+
+std::vector<ReplicaFsync> fsyncsOf(const WriteRecords& write, const std::vector<PathStep>& path) {
+    const NodeSet quorum(write.commit ? trace::as<trace::Committed>(*write.commit)->acks : 0);
     std::vector<ReplicaFsync> out;
-    std::map<NodeId, VirtualTime> loggedAt;
-    NodeSet synced;
-    NodeSet quorum;
-    for (std::uint64_t seq = request.callSeq; seq < request.endSeq + MaxFsyncSearchRecords; ++seq) {
-        const std::optional<Record> record = records(seq);
-        if (!record || record->at > request.endTime() + MaxFsyncSearchTime) break;
-
-        const auto* logged = trace::as<trace::TxnLogged>(*record);
-        if (logged && logged->zxid == request.zxid) loggedAt.emplace(record->node, record->at);
-        if (commits(*record, request.zxid) && quorum.empty())
-            quorum = NodeSet(trace::as<trace::Committed>(*record)->acks);
-        if (!makesDurable(*record, request.zxid) || synced.contains(record->node)) continue;
-
-        // A server that receives the transaction in a snapshot has no fsync for it.
-        const bool isBatched = trace::as<trace::Persisted>(*record) != nullptr;
-        const std::optional<Record> cause = isBatched ? std::nullopt : records(record->cause);
-        if (!cause && !loggedAt.contains(record->node)) continue;
-
-        synced.insert(record->node);
-        const VirtualTime start = std::max(request.receivedAt, cause ? cause->at : loggedAt.at(record->node));
-        out.push_back(
-            {{.kind = StepKind::Fsync, .start = start, .end = record->at, .node = record->node, .endSeq = seq}});
-    }
-
-    for (ReplicaFsync& fsync : out) {
+    for (const auto& [node, durable] : write.fsyncs) {
+        const PathStep fsync{.kind = StepKind::Fsync, .start = write.submissions.at(node).at, .end = durable.at, .node = node, .endSeq = durable.seq};
         const auto isSame = [&fsync](const PathStep& step) {
-            return step.kind == StepKind::Fsync && step.node == fsync.step.node && step.end == fsync.step.end;
+            return step.kind == StepKind::Fsync && step.node == fsync.node && step.end == fsync.end;
         };
-        fsync.isCritical = std::ranges::any_of(path, isSame);
-        fsync.isInQuorum = fsync.isCritical || quorum.contains(fsync.step.node);
+        const bool isCritical = std::ranges::any_of(path, isSame);
+        out.push_back({fsync, isCritical, isCritical || quorum.contains(node)});
     }
+
+    std::ranges::stable_sort(out, {}, [](const ReplicaFsync& each) { return each.step.end; });
     return out;
 }
 
@@ -161,6 +198,10 @@ private:
     }
 
     bool load(std::uint64_t seq) {
+        const bool isInRecording = m_recording.summary(m_recording.firstSegment()).firstSeq <= seq &&
+                                   seq <= m_recording.summary(m_recording.lastSegment()).lastSeq;
+        if (!isInRecording || m_error) return false;
+
         const auto segment = m_recording.segment(m_recording.segmentOf(seq));
         if (!segment) {
             m_error = segment.error();
@@ -182,18 +223,7 @@ bool reportsFsync(const Record& record) {
 }
 
 std::vector<PathStep> criticalPathOf(const TracedRequest& request, const RecordLookup& records) {
-    const std::optional<Record> response = request.end == RequestEnd::Answered ? records(request.endSeq) : std::nullopt;
-    if (!response || request.latency == VirtualTime{})
-        return {
-            {.start = request.receivedAt, .end = request.endTime(), .node = request.server, .endSeq = request.endSeq}};
-
-    const std::vector<Record> milestones = milestonesOf(request, *response, records);
-    std::vector<PathStep> steps;
-    for (std::size_t i = milestones.size() - 1; i > 0; --i)
-        walkBack(milestones[i - 1], milestones[i], records, steps);
-
-    std::ranges::reverse(steps);
-    return joinWaits(steps);
+    return pathOf(request, findWrite(request, request.endSeq, records), records);
 }
 
 const PathStep& longestStep(const std::vector<PathStep>& steps) {
@@ -201,9 +231,10 @@ const PathStep& longestStep(const std::vector<PathStep>& steps) {
 }
 
 RequestTimeline timelineOf(const TracedRequest& request, const RecordLookup& records) {
-    RequestTimeline out{request, criticalPathOf(request, records), {}};
-    if (request.zxid != Zxid{}) out.fsyncs = fsyncsOf(request, out.steps, records);
-    return out;
+    const WriteRecords write = findWrite(request, request.endSeq + MaxFsyncSearchRecords, records);
+    std::vector<PathStep> steps = pathOf(request, write, records);
+    std::vector<ReplicaFsync> fsyncs = fsyncsOf(write, steps);
+    return {request, std::move(steps), std::move(fsyncs)};
 }
 
 Result<RequestTimeline> timelineOf(const TracedRequest& request, trace::Recording& recording) {

@@ -1,6 +1,7 @@
 #include "engine/analysis/incidents/diagnosis.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace qs::analysis {
 
@@ -19,6 +20,10 @@ constexpr std::uint64_t MinRepeatedRefusals = 3;
 bool isExit(const Cause& cause) {
     return cause.kind == CauseKind::Crashed || cause.kind == CauseKind::Stopped ||
            cause.kind == CauseKind::NotRunning || cause.kind == CauseKind::DiskFull;
+}
+
+bool isRemoval(const Cause& cause) {
+    return cause.kind == CauseKind::MembersChanged && cause.node;
 }
 
 bool isOnLink(const Cause& cause) {
@@ -66,10 +71,18 @@ Diagnosis::Diagnosis(std::span<const Symptom> symptoms, const trace::EnsembleSet
       m_reactionTime(settings.timeLimits.syncTimeout() + settings.timeLimits.tick) {
     for (const Symptom& symptom : symptoms)
         addFault(symptom);
+    std::ranges::stable_sort(m_faults, {}, &Cause::start);
+    joinStalls();
+    markSlowProcesses();
     removeExplainedFaults();
 
     for (const Symptom& symptom : symptoms)
         if (symptom.as<Outage>()) m_outages.push_back(explainOutage(symptom));
+
+    for (const Symptom& symptom : symptoms) {
+        std::optional<Effect> lag = symptom.as<Lag>() ? explainLag(symptom) : std::nullopt;
+        if (lag) m_lags.push_back(std::move(*lag));
+    }
 }
 
 // --- Faults ----------------------------------------------------------------------------------------------------------
@@ -84,8 +97,10 @@ void Diagnosis::addFault(const Symptom& symptom) {
     if (const auto* downtime = symptom.as<Downtime>()) {
         fault.kind = causeOf(downtime->exit);
         fault.error = downtime->error;
-    } else if (symptom.as<Stall>()) {
+    } else if (const auto* stall = symptom.as<Stall>()) {
         fault.kind = CauseKind::Stalled;
+        fault.isIntermittent = stall->lateness != VirtualTime{};
+        fault.longest = fault.isIntermittent ? stall->lateness : periodOf(symptom).end - symptom.start;
     } else if (const auto* disk = symptom.as<SlowDisk>()) {
         fault.kind = CauseKind::SlowDisk;
         fault.longest = disk->longest;
@@ -104,19 +119,74 @@ void Diagnosis::addFault(const Symptom& symptom) {
     } else if (const auto* reset = symptom.as<ConnectionReset>()) {
         fault.kind = CauseKind::ConnectionReset;
         fault.peer = reset->peer;
-    } else if (symptom.as<Reconfiguration>()) {
+    } else if (const auto* change = symptom.as<Reconfiguration>()) {
         fault.kind = CauseKind::MembersChanged;
+        for (const NodeId node : change->removed.nodes())
+            m_faults.push_back({.kind = fault.kind, .node = node, .start = fault.start, .end = VirtualTime::never()});
     } else {
         return;
     }
     m_faults.push_back(std::move(fault));
 }
 
+/// A process that gets too little CPU time runs for a moment between its stalls.
+void Diagnosis::joinStalls() {
+    std::vector<Cause> out;
+    std::map<NodeId, std::size_t> lastStall;
+    for (Cause& fault : m_faults) {
+        const auto last = fault.kind == CauseKind::Stalled ? lastStall.find(fault.node) : lastStall.end();
+        if (last != lastStall.end() && fault.start - m_settings.timeLimits.tick <= out[last->second].end) {
+            Cause& stall = out[last->second];
+            stall.end = std::max(stall.end, fault.end);
+            stall.longest = std::max(stall.longest, fault.longest);
+            // A process that resumes after a long stall can be late once more, while it works off its backlog.
+            stall.isIntermittent = 2 * stall.longest.us < (std::min(stall.end, m_now) - stall.start).us;
+            continue;
+        }
+
+        if (fault.kind == CauseKind::Stalled) lastStall[fault.node] = out.size();
+        out.push_back(std::move(fault));
+    }
+    m_faults = std::move(out);
+}
+
+/// A process that cannot keep up handles all of its input late, both the messages and the ends of its fsyncs.
+void Diagnosis::markSlowProcesses() {
+    constexpr std::int64_t MaxRatio = 4;
+    const auto waiterOf = [](const Cause& delay) { return isOnLink(delay) ? delay.peer : delay.node; };
+    const auto mark = [&](Cause& delay, const Cause& other) {
+        if (delay.kind == CauseKind::Stalled || other.longest.us * MaxRatio < delay.longest.us) return;
+        delay.alternative = CauseKind::Stalled;
+        delay.alternativeNode = waiterOf(delay);
+    };
+
+    for (auto first = m_faults.begin(); first != m_faults.end(); ++first) {
+        if (first->longest == VirtualTime{}) continue;
+
+        const VirtualTime end = std::min(first->end, m_now) + m_settings.timeLimits.tick;
+        for (auto second = std::next(first); second != m_faults.end() && second->start <= end; ++second) {
+            const bool areBothLinks = isOnLink(*first) && isOnLink(*second);
+            const bool isOtherInput = first->kind != second->kind && !areBothLinks && second->longest > VirtualTime{};
+            if (!isOtherInput || waiterOf(*first) != waiterOf(*second)) continue;
+            mark(*first, *second);
+            mark(*second, *first);
+        }
+    }
+}
+
 /// It takes a while until an exit or a stall is certain. Until then, it looks like trouble with a link or a disk.
 void Diagnosis::removeExplainedFaults() {
+    std::map<NodeId, VirtualTime> removedAt;
+    for (const Cause& fault : m_faults)
+        if (isRemoval(fault)) removedAt[fault.node] = fault.start;
+    std::erase_if(m_faults, [&removedAt](const Cause& fault) {
+        const auto removal = removedAt.find(fault.node);
+        return fault.kind == CauseKind::Stopped && removal != removedAt.end() && fault.start >= removal->second - ExitReportDelay;
+    });
+
     std::vector<Cause> failures;
     std::ranges::copy_if(m_faults, std::back_inserter(failures),
-                         [](const Cause& each) { return isExit(each) || each.kind == CauseKind::Stalled; });
+                         [](const Cause& each) { return isExit(each) || isRemoval(each) || each.kind == CauseKind::Stalled; });
 
     std::erase_if(m_faults, [&](const Cause& fault) {
         const bool isInDoubt = fault.alternative == CauseKind::Stalled || fault.kind == CauseKind::ConnectionReset;
@@ -150,7 +220,7 @@ bool Diagnosis::isSevere(const Cause& fault) const {
         case CauseKind::SlowLink:
             return fault.longest >= quarterOfSyncLimit;
         default:
-            return fault.kind != CauseKind::MembersChanged;
+            return static_cast<bool>(fault.node);
     }
 }
 
@@ -190,11 +260,10 @@ std::vector<Cause> Diagnosis::causesOfLostLeadership(const Symptom& symptom) con
     if (outage.isEpochExhausted)
         return {{.kind = CauseKind::EpochExhausted, .node = leader, .start = lostAt, .end = lostAt}};
 
-    // A leader that exits has not first stalled in any way that matters, unless it did so for a long time.
     const Period before{lostAt - m_reactionTime, lostAt};
-    std::vector<Cause> causes = faultsDuring({before.start, lostAt + VirtualTime{}}, [&](const Cause& fault) {
+    std::vector<Cause> causes = faultsDuring({before.start, lostAt + ExitReportDelay}, [&](const Cause& fault) {
         const bool hasFailed = (isExit(fault) && fault.end > lostAt) || fault.kind == CauseKind::Stalled;
-        return fault.node == leader && hasFailed && isSevere(fault);
+        return fault.node == leader && ((hasFailed && fault.start <= lostAt && isSevere(fault)) || isRemoval(fault));
     });
     if (!causes.empty()) return causes;
 
@@ -207,7 +276,7 @@ std::vector<Cause> Diagnosis::causesOfLostLeadership(const Symptom& symptom) con
     addNew(causes, obstaclesOf(leader, {}, before));
 
     const std::vector<Cause> changes = faultsDuring({before.start, lostAt + ExitReportDelay}, [](const Cause& fault) {
-        return fault.kind == CauseKind::MembersChanged;
+        return fault.kind == CauseKind::MembersChanged && !fault.node;
     });
     if (!changes.empty() && leavesQuorum(causes, outage.voters, leader)) return changes;
     if (!changes.empty()) return causes;
@@ -221,11 +290,14 @@ Effect Diagnosis::explainOutage(const Symptom& symptom) const {
     Effect out{symptom, latestFirst(causesOfLostLeadership(symptom))};
     Outage& outage = std::get<Outage>(out.symptom.detail);
 
-    // Writes have stopped with the fault, not only when the servers noticed it.
-    if (!out.causes.empty()) {
-        const VirtualTime faultStart = std::max(out.causes.front().start, symptom.start - m_reactionTime);
-        out.symptom.start = std::min(symptom.start, faultStart);
+    // Writes have stopped with the fault that took the leader's quorum, not only when the servers noticed it.
+    std::vector<Cause> earliest;
+    for (const Cause& cause : std::views::reverse(out.causes)) {
+        earliest.push_back(cause);
+        if (!leavesQuorum(earliest, outage.voters, symptom.node)) break;
     }
+    if (!earliest.empty())
+        out.symptom.start = std::clamp(earliest.back().start, symptom.start - m_reactionTime, symptom.start);
 
     // An election takes moments. If it has taken longer, look for what kept it from succeeding.
     const Period period = periodOf(symptom);
@@ -257,15 +329,25 @@ std::vector<Cause> Diagnosis::causesOfExpiry(const Symptom& symptom) const {
     // A client pings after a third of its timeout, so a fault that covers less than half of it is not enough.
     const Period timeout = periodOf(symptom);
     const bool isConnected = expiry.disconnectedAt.isNever();
-    std::vector<Cause> causes;
-    if (symptom.node) causes = obstaclesOf(symptom.node, expiry.leader, timeout);
-    std::erase_if(causes, [&](const Cause& each) {
-        const bool keepsPingsFlowing = each.kind == CauseKind::SlowDisk && !expiry.wasDisconnectedByServer;
-        const bool hasLeftBefore =
-            !isConnected && !expiry.wasDisconnectedByServer && each.start > expiry.disconnectedAt;
-        return keepsPingsFlowing || hasLeftBefore || 2 * timeout.overlapWith(each).us < expiry.timeout.us;
-    });
+    const auto mayBeTheCause = [&](const Cause& fault) {
+        // Pings flow past a slow disk, until the client gives up on a write and must resume its session.
+        if (isConnected && fault.kind == CauseKind::SlowDisk) return false;
+
+        const bool hasLeftBefore = !isConnected && !expiry.wasDisconnectedByServer && fault.start > expiry.disconnectedAt;
+        return !hasLeftBefore && isSevere(fault) && 2 * timeout.overlapWith(fault).us >= expiry.timeout.us;
+    };
+
+    std::vector<Cause> causes = symptom.node ? obstaclesOf(symptom.node, expiry.leader, timeout) : std::vector<Cause>();
+    std::erase_if(causes, std::not_fn(mayBeTheCause));
     if (!causes.empty()) return causes;
+
+    // After its fault, the server may have needed time to rejoin.
+    const Effect* lag = lagDuring(symptom.node, timeout);
+    if (lag && expiry.wasDisconnectedByServer) return lag->causes;
+
+    // Resuming a session can need a commit.
+    causes = faultsDuring(timeout, mayBeTheCause);
+    if (!isConnected && !leavesQuorum(causes, m_settings.membership.voters, expiry.leader)) return causes;
 
     if (isConnected) return ofClient(CauseKind::ClientSilent, symptom.start);
     return ofClient(expiry.returnedAt.isNever() ? CauseKind::ClientLeft : CauseKind::ClientLate, expiry.disconnectedAt);
@@ -273,14 +355,13 @@ std::vector<Cause> Diagnosis::causesOfExpiry(const Symptom& symptom) const {
 
 // --- Requests --------------------------------------------------------------------------------------------------------
 
-/// Returns the faults that account for at least half of the step.
-std::vector<Cause> Diagnosis::causesOfStep(const PathStep& step, NodeId leader) const {
+/// Returns the faults that account for at least half of the step. `server` has received the request.
+std::vector<Cause> Diagnosis::causesOfStep(const PathStep& step, NodeId server, NodeId leader) const {
     const Period period{step.start, step.end};
     const auto find = [&](const CauseFilter& isRelevant) {
         return faultsDuring(period, [&](const Cause& fault) {
-            const bool isDelay = fault.longest > VirtualTime{};
-            const bool isLongEnough = !isDelay || 4 * fault.longest.us >= step.duration().us || fault.end.isNever() ||
-                                      fault.kind == CauseKind::SlowDisk;
+            const bool isDelay = isOnLink(fault) && fault.longest > VirtualTime{};
+            const bool isLongEnough = !isDelay || 4 * fault.longest.us >= step.duration().us || fault.end.isNever();
             return isRelevant(fault) && isLongEnough && 2 * period.overlapWith(fault).us >= step.duration().us;
         });
     };
@@ -304,13 +385,13 @@ std::vector<Cause> Diagnosis::causesOfStep(const PathStep& step, NodeId leader) 
     // The path does not show what the request waited for. It needs its own server, the leader and a quorum.
     causes = find([&](const Cause& fault) {
         const bool stallsLeader = fault.kind == CauseKind::Stalled && fault.node == leader;
-        return stallsLeader || (isOnLink(fault) && joins(fault, step.node, leader));
+        return stallsLeader || (isOnLink(fault) && joins(fault, server, leader));
     });
     if (!causes.empty()) return causes;
 
     causes = find([&](const Cause& fault) { return !isOnLink(fault) || fault.node == leader || fault.peer == leader; });
     if (!leavesQuorum(causes, m_settings.membership.voters, leader)) return causes;
-    return find([&](const Cause& fault) { return isSlowDisk(fault) && fault.node == step.node; });
+    return find([&](const Cause& fault) { return isSlowDisk(fault) && (fault.node == step.node || fault.node == server); });
 }
 
 std::vector<Cause> Diagnosis::causesOfSlowRequests(const Symptom& symptom) const {
@@ -333,7 +414,7 @@ std::vector<Cause> Diagnosis::causesOfSlowRequests(const Symptom& symptom) const
 
     // Servers that are working at full speed also make each other's messages and fsyncs wait.
     const bool hasLargeWrites = slow.byteRate >= BusyByteRate && slow.byteRate >= slow.commitRate * MinLargeWriteBytes;
-    std::vector<Cause> causes = causesOfStep(step, slow.leader);
+    std::vector<Cause> causes = causesOfStep(step, slow.slowest.server, slow.leader);
     const bool mayBeLoad =
         std::ranges::all_of(causes, [](const Cause& each) { return each.alternative == CauseKind::Queue; });
     if (hasLargeWrites && std::ranges::count(causes, CauseKind::Stalled, &Cause::kind) == 0)
@@ -341,6 +422,8 @@ std::vector<Cause> Diagnosis::causesOfSlowRequests(const Symptom& symptom) const
     if (slow.commitRate >= BusyCommitRate && (causes.empty() || (mayBeLoad && step.kind != StepKind::Message)))
         return ofCluster(CauseKind::Queue);
     if (!causes.empty()) return causes;
+
+    if (const Effect* lag = lagDuring(slow.slowest.server, period)) return lag->causes;
 
     // Several short delays can add up to a slow request, without any of them being a symptom.
     const bool isShort = step.duration() < SlowStepTime + SlowStepTime;
@@ -378,8 +461,7 @@ std::optional<Effect> Diagnosis::explainLag(const Symptom& symptom) const {
     if (out.causes.empty() && beginsWithElection) out.causes = outage->causes;
     if (out.causes.empty()) {
         out.causes = faultsDuring(nearStart, [&](const Cause& fault) {
-            return (fault.kind == CauseKind::Stalled && fault.node == leader) ||
-                   fault.kind == CauseKind::MembersChanged;
+            return (fault.kind == CauseKind::Stalled && fault.node == leader) || (fault.kind == CauseKind::MembersChanged && !fault.node);
         });
     }
 
@@ -388,8 +470,16 @@ std::optional<Effect> Diagnosis::explainLag(const Symptom& symptom) const {
     return out;
 }
 
+const Effect* Diagnosis::lagDuring(NodeId server, Period period) const {
+    const auto lag = std::ranges::find_if(m_lags, [&](const Effect& each) {
+        return each.symptom.node == server && 2 * period.overlapWith(each.symptom).us >= (period.end - period.start).us;
+    });
+    return lag == m_lags.end() ? nullptr : &*lag;
+}
+
 std::vector<Effect> Diagnosis::effects() const {
     std::vector<Effect> out = m_outages;
+    out.insert(out.end(), m_lags.begin(), m_lags.end());
     for (const Symptom& symptom : m_symptoms) {
         const auto* refusals = symptom.as<Refusals>();
         const bool needsNoCause =
@@ -400,8 +490,6 @@ std::vector<Effect> Diagnosis::effects() const {
             out.push_back({symptom, causesOfExpiry(symptom)});
         } else if (symptom.as<SlowRequests>()) {
             out.push_back({symptom, causesOfSlowRequests(symptom)});
-        } else if (const std::optional<Effect> lag = symptom.as<Lag>() ? explainLag(symptom) : std::nullopt) {
-            out.push_back(*lag);
         }
     }
 

@@ -30,6 +30,8 @@ private:
     using CauseFilter = std::function<bool(const Cause&)>;
 
     void addFault(const Symptom& symptom);
+    void joinStalls();
+    void markSlowProcesses();
     void removeExplainedFaults();
     /// Returns the faults during the period that `isRelevant` accepts.
     std::vector<Cause> faultsDuring(Period period, const CauseFilter& isRelevant) const;
@@ -40,13 +42,15 @@ private:
     bool leavesQuorum(const std::vector<Cause>& faults, NodeSet voters, NodeId leader = {}) const;
     /// Returns the outage that covers most of the period, or null if none overlaps it.
     const Effect* outageDuring(Period period) const;
+    /// Returns the lag of the server that covers at least half of the period, or null.
+    const Effect* lagDuring(NodeId server, Period period) const;
     Period periodOf(const Symptom& symptom) const { return {symptom.start, std::min(symptom.end, m_now)}; }
 
     Effect explainOutage(const Symptom& symptom) const;
     std::vector<Cause> causesOfLostLeadership(const Symptom& symptom) const;
     std::vector<Cause> causesOfExpiry(const Symptom& symptom) const;
     std::vector<Cause> causesOfSlowRequests(const Symptom& symptom) const;
-    std::vector<Cause> causesOfStep(const PathStep& step, NodeId leader) const;
+    std::vector<Cause> causesOfStep(const PathStep& step, NodeId server, NodeId leader) const;
     std::optional<Effect> explainLag(const Symptom& symptom) const;
 
     const std::span<const Symptom> m_symptoms;
@@ -54,8 +58,10 @@ private:
     const VirtualTime m_now;
     /// How long the servers may take to react to a fault.
     const VirtualTime m_reactionTime;
-    std::vector<Cause> m_faults;  ///< What went wrong with the servers and links, whether or not it had an effect.
+    /// What went wrong with the servers and links, whether or not it had an effect, in the order of the start.
+    std::vector<Cause> m_faults;
     std::vector<Effect> m_outages;
+    std::vector<Effect> m_lags;
 };
 
 }  // namespace qs::analysis

@@ -8,63 +8,76 @@ namespace {
 
 /// A disk shows that it is slow only when something is written.
 constexpr VirtualTime MaxDiskPause = VirtualTime::ofMs(5000);
-/// The precision of the times of earlier records, and how many are kept. That is at least two minutes.
-constexpr VirtualTime TimestampInterval{500};
-constexpr std::size_t MaxTimestamps = 240'000;
+constexpr std::size_t MaxTriggers = 65'536;
 /// The weight of an fsync in the moving average is one in this number.
 constexpr std::int64_t AverageDivisor = 8;
 /// An acceptor answers an outdated proposal without a write, but a leader repeats a proposal that gets no answer.
-constexpr int MinUnansweredAccepts = 3;
+constexpr std::size_t MinUnansweredAccepts = 3;
 
 }  // namespace
 
-DiskMonitor::DiskMonitor(const ProcessMonitor& processes, SymptomSink& sink)
-    : m_processes(processes), m_slowDisks(sink, MaxDiskPause) {}
+DiskMonitor::DiskMonitor(const trace::EnsembleSettings& settings, const ProcessMonitor& processes, SymptomSink& sink)
+    : m_settings(settings), m_processes(processes), m_slowDisks(sink, MaxDiskPause) {}
 
 void DiskMonitor::apply(const trace::Record& record) {
-    if (m_timestamps.empty() || record.at - m_timestamps.back().at >= TimestampInterval) {
-        if (m_timestamps.size() == MaxTimestamps) m_timestamps.pop_front();
-        m_timestamps.push_back({record.seq, record.at});
-    }
-
-    if (reportsFsync(record)) {
+    const auto submit = [&](std::uint64_t position) { m_disks[record.node].writes.push_back({position, record.at}); };
+    if (const auto* sent = trace::as<trace::MessageSent>(record)) {
+        const bool answersAccept = sent->kind == MessageKind::Accepted || sent->kind == MessageKind::Reject;
+        if (answersAccept) m_disks[record.node].unansweredAccepts.clear();
+    } else if (const auto* received = trace::as<trace::MessageReceived>(record)) {
+        onReceived(record, received->kind);
+    } else if (reportsFsync(record)) {
         onDurable(record);
-    } else if (isOneOf<trace::TxnLogged, trace::SlotProposed, trace::EntriesAppended>(record.event)) {
-        Disk& disk = m_disks[record.node];
-        disk.waitingSince = std::min(disk.waitingSince, record.at);
-    } else if (isOneOf<trace::MessageSent, trace::MessageReceived>(record.event)) {
-        onProposalTraffic(record);
+    } else if (const auto* logged = trace::as<trace::TxnLogged>(record)) {
+        submit(logged->zxid.value);
+    } else if (const auto* proposed = trace::as<trace::SlotProposed>(record)) {
+        submit(proposed->slot);
+    } else if (const auto* appended = trace::as<trace::EntriesAppended>(record)) {
+        submit(appended->first);
     } else if (isOneOf<trace::NodeKilled, trace::TraceGap>(record.event)) {
-        m_disks[record.node].waitingSince = VirtualTime::never();
+        Disk& disk = m_disks[record.node];
+        disk.writes.clear();
+        disk.unansweredAccepts.clear();
     }
 }
 
-/// A Multi-Paxos acceptor has no record for the submission of its vote.
-void DiskMonitor::onProposalTraffic(const trace::Record& record) {
-    const auto* sent = trace::as<trace::MessageSent>(record);
-    if (sent && (sent->kind == MessageKind::Accepted || sent->kind == MessageKind::Reject))
-        m_disks[record.node].acceptCount = 0;
-
-    const auto* received = trace::as<trace::MessageReceived>(record);
-    if (!received || received->kind != MessageKind::Accept) return;
+void DiskMonitor::onReceived(const trace::Record& record, MessageKind kind) {
+    // An observer learns a proposal without voting for it.
+    const bool isAccept = kind == MessageKind::Accept && m_settings.membership.voters.contains(record.node);
+    const MessagePurpose purpose = typeOf(kind).purpose;
+    if (!isAccept && purpose != MessagePurpose::Vote && purpose != MessagePurpose::Sync) return;
 
     Disk& disk = m_disks[record.node];
-    if (++disk.acceptCount == MinUnansweredAccepts) disk.waitingSince = std::min(disk.waitingSince, record.at);
+    if (disk.triggers.size() == MaxTriggers) disk.triggers.pop_front();
+    disk.triggers.push_back({record.seq, record.at});
+    if (isAccept && disk.unansweredAccepts.size() < MinUnansweredAccepts) disk.unansweredAccepts.push_back(record.at);
 }
 
-VirtualTime DiskMonitor::timeOf(std::uint64_t seq) const {
-    const auto later = std::ranges::upper_bound(m_timestamps, seq, {}, &Timestamp::seq);
-    return later == m_timestamps.begin() ? VirtualTime::never() : std::prev(later)->at;
+VirtualTime DiskMonitor::takeSubmission(Disk& disk, const trace::Record& record) {
+    const auto* persisted = trace::as<trace::Persisted>(record);
+    const auto* accepted = trace::as<trace::SlotAccepted>(record);
+    std::uint64_t position = accepted ? accepted->slot : 0;
+    if (persisted && persisted->what == trace::PersistedKind::Txn) position = persisted->zxid.value;
+
+    VirtualTime out = VirtualTime::never();
+    for (; !disk.writes.empty() && disk.writes.front().position <= position; disk.writes.pop_front())
+        out = std::min(out, disk.writes.front().at);
+
+    // Writes become durable in order, so those that precede this one's trigger have been replaced or abandoned.
+    for (; !disk.triggers.empty() && disk.triggers.front().seq <= record.cause; disk.triggers.pop_front())
+        if (disk.triggers.front().seq == record.cause) out = std::min(out, disk.triggers.front().at);
+    while (!disk.writes.empty() && !out.isNever() && disk.writes.front().at < out)
+        disk.writes.pop_front();
+    return out;
 }
 
 void DiskMonitor::onDurable(const trace::Record& record) {
     Disk& disk = m_disks[record.node];
-    const VirtualTime waitingSince = std::exchange(disk.waitingSince, VirtualTime::never());
+    const VirtualTime submitted = takeSubmission(disk, record);
     const VirtualTime previousEnd = std::exchange(disk.lastFsyncEnd, record.at);
-    disk.acceptCount = 0;
+    disk.unansweredAccepts.clear();
     if (record.at == previousEnd) return;  // One fsync makes many writes durable.
 
-    const VirtualTime submitted = std::min(waitingSince, timeOf(record.cause));
     const VirtualTime start = std::max({submitted, previousEnd, m_processes.workingSince(record.node)});
     if (start.isNever()) return;
 
@@ -92,7 +105,11 @@ SlowDisk& DiskMonitor::addSlowFsync(NodeId node, VirtualTime start, VirtualTime 
 
 void DiskMonitor::check(VirtualTime now) {
     for (const auto& [node, disk] : m_disks) {
-        const VirtualTime start = std::max(disk.waitingSince, m_processes.workingSince(node));
+        VirtualTime submitted = disk.writes.empty() ? VirtualTime::never() : disk.writes.front().at;
+        if (disk.unansweredAccepts.size() == MinUnansweredAccepts)
+            submitted = std::min(submitted, disk.unansweredAccepts.front());
+
+        const VirtualTime start = std::max({submitted, disk.lastFsyncEnd, m_processes.workingSince(node)});
         if (!start.isNever() && now - start >= SlowStepTime) addSlowFsync(node, start, VirtualTime::never(), now);
     }
     m_slowDisks.flush(now);

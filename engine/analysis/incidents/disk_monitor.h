@@ -12,7 +12,7 @@ namespace qs::analysis {
 class DiskMonitor {
 public:
     /// Requires: `processes` applies each record first.
-    DiskMonitor(const ProcessMonitor& processes, SymptomSink& sink);
+    DiskMonitor(const trace::EnsembleSettings& settings, const ProcessMonitor& processes, SymptomSink& sink);
 
     void apply(const trace::Record& record);
     void check(VirtualTime now);
@@ -20,30 +20,36 @@ public:
     std::vector<Sample::Fsync> takeFsyncTimes();
 
 private:
+    /// A write that is not durable yet. `position` is its zxid or slot.
+    struct Write {
+        std::uint64_t position = 0;
+        VirtualTime at;
+    };
+    /// A received message whose receiver may write to its disk, without a record for that write.
+    struct Trigger {
+        std::uint64_t seq = 0;
+        VirtualTime at;
+    };
     struct Disk {
         VirtualTime lastFsyncEnd;
-        /// The first write that has been submitted since then, or never().
-        VirtualTime waitingSince = VirtualTime::never();
-        int acceptCount = 0;  ///< The number of Multi-Paxos proposals that have arrived since the node's last answer.
+        std::deque<Write> writes;      ///< Oldest first.
+        std::deque<Trigger> triggers;  ///< Oldest first.
+        /// When a Multi-Paxos acceptor received each of the first proposals since its last answer.
+        std::vector<VirtualTime> unansweredAccepts;
         VirtualTime usual;
         std::optional<VirtualTime> longestInSample;
         DelaySeries delays;
     };
-    /// The first record of a millisecond.
-    struct Timestamp {
-        std::uint64_t seq = 0;
-        VirtualTime at;
-    };
 
+    void onReceived(const trace::Record& record, MessageKind kind);
     void onDurable(const trace::Record& record);
-    void onProposalTraffic(const trace::Record& record);
-    /// Returns the time of a recent record, or never() if it is unknown.
-    VirtualTime timeOf(std::uint64_t seq) const;
+    /// Forgets the writes that the record has made durable. Returns when the first was submitted, or never().
+    static VirtualTime takeSubmission(Disk& disk, const trace::Record& record);
     SlowDisk& addSlowFsync(NodeId node, VirtualTime start, VirtualTime end, VirtualTime now);
 
+    const trace::EnsembleSettings& m_settings;
     const ProcessMonitor& m_processes;
     std::map<NodeId, Disk> m_disks;
-    std::deque<Timestamp> m_timestamps;
     Bursts<NodeId, SlowDisk> m_slowDisks;
 };
 

@@ -98,9 +98,10 @@ void EnsembleMonitor::updateMembership(const trace::Record& record) {
     const Membership& members = m_membership.committed();
     if (members.voters == before.voters && members.observers == before.observers) return;
 
-    m_sink.report({.start = record.at, .end = record.at, .detail = Reconfiguration{members.voters}});
-    for (const NodeId removed : before.allMembers().without(members.allMembers()).nodes())
-        updateLag(removed, record.at);
+    const NodeSet removed = before.allMembers().without(members.allMembers());
+    m_sink.report({.start = record.at, .end = record.at, .detail = Reconfiguration{removed}});
+    for (const NodeId node : removed.nodes())
+        updateLag(node, record.at);
 }
 
 void EnsembleMonitor::noteCatchUp(const trace::Record& record) {

@@ -23,7 +23,7 @@ enum class CauseKind : std::uint8_t {
     FailedLink,       ///< They did not arrive within half of syncLimit, after which the protocols may give up.
     ConnectionReset,  ///< Their connection broke. The direction is meaningless.
     // The cluster.
-    MembersChanged,
+    MembersChanged,  ///< If Cause::node is set, that server was removed.
     Election,     ///< There was no leader. The causes of that outage follow.
     Queue,        ///< The servers were busy with earlier requests.
     LargeWrites,  ///< The servers were busy with the data of large requests.
@@ -40,10 +40,11 @@ struct Cause {
     NodeId peer = {};
     VirtualTime start = {};
     VirtualTime end = {};  ///< never() while the cause lasts.
-    /// For a disk or a link, the longest delay. For a disk, also the time that an fsync usually takes, or 0.
+    /// For a disk, a link or a stall, the longest delay. For a disk, also the time that an fsync usually takes, or 0.
     VirtualTime longest = {};
     VirtualTime usual = {};
     std::string error = {};  ///< See Downtime::error.
+    bool isIntermittent = false;  ///< For a stall, whether the process did some work in between.
 
     /// If the records fit a second cause equally well, that cause. It is Stalled or Queue.
     std::optional<CauseKind> alternative = {};

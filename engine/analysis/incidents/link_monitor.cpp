@@ -20,7 +20,10 @@ void LinkMonitor::apply(const trace::Record& record) {
     if (const auto* sent = trace::as<trace::MessageSent>(record)) {
         // Only the simulator shows the end of a connection as a message.
         if (sent->kind == MessageKind::End) return;
-        m_lanes[{record.node, sent->to}].inFlight.push_back({record.seq, record.at});
+        
+        Lane& lane = m_lanes[{record.node, sent->to}];
+        const bool replacesMessage = lane.inFlight.empty() && lane.emptiedAt == record.at;
+        lane.inFlight.push_back({record.seq, replacesMessage ? lane.lostSince : record.at});
     } else if (const auto* received = trace::as<trace::MessageReceived>(record)) {
         if (received->kind == MessageKind::End) return;
         m_lastInput[record.node.toByte()] = record.seq;
@@ -52,7 +55,17 @@ bool LinkMonitor::resolve(Direction direction, Lane& lane, std::uint64_t seq, Fa
     if (message == lane.inFlight.end() || message->seq != seq) return false;
 
     const VirtualTime sentAt = message->sentAt;
+    const bool wasOldest = message == lane.inFlight.begin();
     lane.inFlight.erase(message);
+
+    // A heartbeat or a vote replaces the previous one that is still waiting, and inherits its delay.
+    if (fate == Fate::Dropped && lane.inFlight.empty()) {
+        lane.emptiedAt = now;
+        lane.lostSince = sentAt;
+    } else if (fate == Fate::Dropped && wasOldest) {
+        lane.inFlight.front().sentAt = sentAt;
+    }
+
     if (now - sentAt >= SlowStepTime) {
         examine(direction, lane, sentAt, fate, now);
     } else if (fate == Fate::Received) {

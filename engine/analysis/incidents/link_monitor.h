@@ -27,6 +27,9 @@ private:
     };
     struct Lane {
         std::deque<Message> inFlight;  ///< Oldest first.
+        /// When the last message in flight was dropped, and since when it had been waiting.
+        VirtualTime emptiedAt = VirtualTime::never();
+        VirtualTime lostSince;
         DelaySeries delays;
         std::uint64_t receivedCount = 0;  ///< Since the last check.
         bool isBusy = false;              ///< At the last check.

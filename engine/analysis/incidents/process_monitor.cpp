@@ -20,6 +20,9 @@ bool mentionsFullDisk(const Text& text) {
 
 }  // namespace
 
+ProcessMonitor::ProcessMonitor(const trace::EnsembleSettings& settings, SymptomSink& sink)
+    : m_settings(settings), m_sink(sink), m_lateHeartbeats(sink, settings.timeLimits.tick) {}
+
 bool ProcessMonitor::isSignOfLife(const trace::Record& record) const {
     if (isOneOf<trace::MessageSent, trace::ClientReturn>(record.event)) return true;
 
@@ -49,10 +52,14 @@ void ProcessMonitor::apply(const trace::Record& record, TableView tables) {
 
     if (isSignOfLife(record)) {
         onActive(record, process);
+    } else if (const auto* set = trace::as<trace::TimerSet>(record)) {
+        // Other timers can be postponed without a record.
+        if (typeOf(set->timer).purpose == TimerPurpose::Heartbeat) process.heartbeatDue = set->due;
     } else if (const auto* role = trace::as<trace::RoleChanged>(record)) {
         // The new role's timer starts now. On Apache's servers, the change itself is no sign of life.
         process.lastActive = process.stall ? process.lastActive : record.at;
         process.maxSilence = maxSilenceOf(*role);
+        if (!traitsOf(m_settings.protocol).hasRequestLog) process.heartbeatDue = VirtualTime::never();
         if (process.workingSince.isNever()) process.workingSince = record.at;
     } else if (trace::as<trace::NodeStarted>(record)) {
         m_sink.finish(process.downtime, record.at);
@@ -69,6 +76,7 @@ void ProcessMonitor::apply(const trace::Record& record, TableView tables) {
         m_sink.finish(process.gap, record.at);
         if (gap->on) m_sink.begin(process.gap, record.node, record.at, Gap{});
         process.lastActive = process.workingSince = record.at;
+        process.heartbeatDue = VirtualTime::never();
     } else if (trace::as<trace::ServerRemoved>(record)) {
         m_sink.finish(process.downtime, record.at);
     }
@@ -90,6 +98,21 @@ void ProcessMonitor::onActive(const trace::Record& record, Process& process) {
         process.workingSince = record.at;
     }
     process.lastActive = record.at;
+
+    const auto* fired = trace::as<trace::TimerFired>(record);
+    if (fired && typeOf(fired->timer).purpose == TimerPurpose::Heartbeat) {
+        detectLateHeartbeat(record.node, process, record.at, record.at);
+        process.heartbeatDue = VirtualTime::never();
+    }
+}
+
+void ProcessMonitor::detectLateHeartbeat(NodeId node, const Process& process, VirtualTime end, VirtualTime now) {
+    const VirtualTime due = std::max(process.heartbeatDue, workingSince(node));
+    const bool hasDoneOtherWork = process.lastActive > due;
+    if (!hasDoneOtherWork || now - due < MinStall) return;
+
+    Stall& stall = m_lateHeartbeats.add(node, node, due, end);
+    stall.lateness = std::max(stall.lateness, now - due);
 }
 
 void ProcessMonitor::onKilled(const trace::Record& record, trace::ExitKind how, Process& process) {
@@ -114,8 +137,12 @@ void ProcessMonitor::detectStall(NodeId node, Process& process, VirtualTime now)
 }
 
 void ProcessMonitor::check(VirtualTime now) {
-    for (std::uint8_t id = 1; id <= NodeId::MaxTraceableId; ++id)
+    for (std::uint8_t id = 1; id <= NodeId::MaxTraceableId; ++id) {
+        if (!m_processes[id].isRunning) continue;
         detectStall(NodeId{id}, m_processes[id], now);
+        detectLateHeartbeat(NodeId{id}, m_processes[id], VirtualTime::never(), now);
+    }
+    m_lateHeartbeats.flush(now);
 }
 
 void ProcessMonitor::reportMissing(NodeSet members, VirtualTime since) {

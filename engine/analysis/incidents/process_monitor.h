@@ -13,7 +13,7 @@ namespace qs::analysis {
 
 class ProcessMonitor {
 public:
-    ProcessMonitor(const trace::EnsembleSettings& settings, SymptomSink& sink) : m_settings(settings), m_sink(sink) {}
+    ProcessMonitor(const trace::EnsembleSettings& settings, SymptomSink& sink);
 
     void apply(const trace::Record& record, TableView tables);
     void check(VirtualTime now);
@@ -38,6 +38,7 @@ private:
         VirtualTime workingSince = VirtualTime::never();
         VirtualTime lastActive;
         VirtualTime maxSilence = VirtualTime::never();  ///< The period of the timer that runs in its role.
+        VirtualTime heartbeatDue = VirtualTime::never();
         VirtualTime silenceStart;
         VirtualTime silenceEnd;
         bool hasWokenOnTime = false;
@@ -51,12 +52,15 @@ private:
     bool isSignOfLife(const trace::Record& record) const;
     VirtualTime maxSilenceOf(const trace::RoleChanged& role) const;
     void detectStall(NodeId node, Process& process, VirtualTime now);
+    /// `end` is never() if the timer has not fired yet.
+    void detectLateHeartbeat(NodeId node, const Process& process, VirtualTime end, VirtualTime now);
     void onActive(const trace::Record& record, Process& process);
     void onKilled(const trace::Record& record, trace::ExitKind how, Process& process);
 
     const trace::EnsembleSettings& m_settings;
     SymptomSink& m_sink;
     std::array<Process, NodeId::MaxTraceableId + 1> m_processes;
+    Bursts<NodeId, Stall> m_lateHeartbeats;
 };
 
 }  // namespace qs::analysis

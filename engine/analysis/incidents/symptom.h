@@ -27,9 +27,12 @@ struct Downtime {
     Exit exit = Exit::Unknown;
     std::string error = {};  ///< The error that the process reported before it exited, or empty.
 };
-/// The process was running, but did nothing although one of its timers was overdue. The symptom starts at its last
-/// sign of life.
-struct Stall {};
+/// The process was running, but one of its timers was overdue.
+struct Stall {
+    /// If 0, the process did nothing at all, and the symptom starts at its last sign of life. Otherwise, the process
+    /// was too slow to keep up, and its heartbeat timer was late by up to this time.
+    VirtualTime lateness = {};
+};
 /// Fsyncs took at least SlowStepTime.
 struct SlowDisk {
     VirtualTime longest = {};
@@ -51,7 +54,7 @@ struct ConnectionReset {
 };
 /// The voters or observers changed.
 struct Reconfiguration {
-    NodeSet voters = {};  ///< The new voters.
+    NodeSet removed = {};  ///< The servers that are no longer members.
 };
 
 // --- What users notice. These symptoms are the effects of incidents. -------------------------------------------------

@@ -19,6 +19,8 @@ void SymptomDetector::restore(const trace::Checkpoint& checkpoint, TableView tab
     // The records in between are missing, so the times of the retained ones would suggest stalls.
     for (trace::Record record : checkpoint.retained) {
         applyClockJump(record);
+        if (isOneOf<trace::TimerSet, trace::TimerFired>(record.event)) continue;
+
         record.at = checkpoint.time;
         m_processes.apply(record, tables);
         m_ensemble.restore(record, tables);

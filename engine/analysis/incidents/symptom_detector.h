@@ -36,7 +36,7 @@ private:
     SessionDirectory m_sessions;
     ProcessMonitor m_processes{m_settings, m_sink};
     LinkMonitor m_links{m_settings, m_processes, m_sink};
-    DiskMonitor m_disks{m_processes, m_sink};
+    DiskMonitor m_disks{m_settings, m_processes, m_sink};
     EnsembleMonitor m_ensemble{m_settings, m_processes, m_sink};
     RequestMonitor m_requests{m_sessions, m_ensemble, m_sink};
     ClientMonitor m_clients{m_settings, m_sessions, m_processes, m_sink};
