@@ -291,7 +291,8 @@ QString IncidentText::inBrief(const Cause& cause, const Effect& effect) const {
         case CauseKind::ConnectionReset:
             return tr("The connection between servers %1 and %2 broke.").arg(from, to);
         case CauseKind::MembersChanged:
-            return cause.node ? tr("Server %1 was removed from the ensemble.").arg(from) : tr("The members of the ensemble changed.");
+            return cause.node ? tr("Server %1 was removed from the ensemble.").arg(from)
+                              : tr("The members of the ensemble changed.");
         case CauseKind::Election:
             return tr("There was no leader.");
         case CauseKind::Queue:
@@ -340,7 +341,8 @@ QString IncidentText::evidenceOf(const Cause& cause, const Effect& effect) const
             return tr("%1, server %2 had no process.").arg(period, server);
         case CauseKind::Stalled:
             if (cause.isIntermittent) {
-                return tr("%1, the timers of server %2 were late by up to %3. This happens when a process is overloaded, or gets too little CPU time.")
+                return tr("%1, the timers of server %2 were late by up to %3. This happens when a process is "
+                          "overloaded, or gets too little CPU time.")
                     .arg(period, server, longest);
             }
             return tr("%1, server %2 was running but did nothing, although its timers were due. This happens when a "
@@ -471,7 +473,7 @@ QString IncidentText::describeExpiry(const Effect& effect) const {
     QStringList out{tr("At %1, the leader expired session %2 of %3.")
                         .arg(time(symptom.end), toQString(expiry.session), HistoryText::process(expiry.client))};
 
-    const bool isServersFault = !effect.causes.empty() && effect.causes.front().node;
+    const bool isServersFault = !effect.causes.empty() && effect.causes.back().node;
     if (isServersFault) {
         out << tr("Its server, %1, could not renew the session, and the client did not reach another server within %2.")
                    .arg(toQString(symptom.node), HistoryText::duration(expiry.timeout));

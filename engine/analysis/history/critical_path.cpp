@@ -53,7 +53,8 @@ void addWriteRecord(const Record& record, Zxid zxid, const RecordLookup& records
         write.submissions[record.node] = record;
     } else if (makesDurable(record, zxid) && write.proposal && !write.fsyncs.contains(record.node)) {
         // A follower in a request log has no record for the submission but the message that has caused it.
-        const std::optional<Record> cause = trace::as<trace::SlotAccepted>(record) ? records(record.cause) : std::nullopt;
+        const std::optional<Record> cause =
+            trace::as<trace::SlotAccepted>(record) ? records(record.cause) : std::nullopt;
         if (cause && cause->seq > write.proposal->seq) write.submissions.emplace(record.node, *cause);
         if (write.submissions.contains(record.node)) write.fsyncs[record.node] = record;
     }
@@ -145,11 +146,13 @@ std::vector<PathStep> joinWaits(const std::vector<PathStep>& steps) {
 std::vector<PathStep> pathOf(const TracedRequest& request, const WriteRecords& write, const RecordLookup& records) {
     const std::optional<Record> response = request.end == RequestEnd::Answered ? records(request.endSeq) : std::nullopt;
     if (!response || request.latency == VirtualTime{})
-        return {{.start = request.receivedAt, .end = request.endTime(), .node = request.server, .endSeq = request.endSeq}};
+        return {
+            {.start = request.receivedAt, .end = request.endTime(), .node = request.server, .endSeq = request.endSeq}};
 
     // Servers work in batches, so a chain of causes can lead away to another request. The path therefore starts again
     // at each of the records that it must pass through.
-    std::vector<Record> milestones{{.seq = request.callSeq, .at = request.receivedAt, .node = request.server, .event = {}}};
+    std::vector<Record> milestones{
+        {.seq = request.callSeq, .at = request.receivedAt, .node = request.server, .event = {}}};
     for (const std::optional<Record>& record : {write.proposal, write.commit})
         if (record && record->seq < response->seq) milestones.push_back(*record);
     milestones.push_back(*response);
@@ -166,7 +169,11 @@ std::vector<ReplicaFsync> fsyncsOf(const WriteRecords& write, const std::vector<
     const NodeSet quorum(write.commit ? trace::as<trace::Committed>(*write.commit)->acks : 0);
     std::vector<ReplicaFsync> out;
     for (const auto& [node, durable] : write.fsyncs) {
-        const PathStep fsync{.kind = StepKind::Fsync, .start = write.submissions.at(node).at, .end = durable.at, .node = node, .endSeq = durable.seq};
+        const PathStep fsync{.kind = StepKind::Fsync,
+                             .start = write.submissions.at(node).at,
+                             .end = durable.at,
+                             .node = node,
+                             .endSeq = durable.seq};
         const auto isSame = [&fsync](const PathStep& step) {
             return step.kind == StepKind::Fsync && step.node == fsync.node && step.end == fsync.end;
         };

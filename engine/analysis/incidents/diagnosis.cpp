@@ -15,6 +15,8 @@ constexpr VirtualTime MinLaggingFsync = VirtualTime::ofMs(500);
 constexpr std::uint64_t BusyCommitRate = 1000;
 constexpr std::uint64_t BusyByteRate = std::uint64_t{4} << 20U;
 constexpr std::uint64_t MinLargeWriteBytes = std::uint64_t{32} << 10U;
+/// ZooKeeper's default for maxSessionTimeout.
+constexpr std::int64_t MaxSessionTimeoutTicks = 20;
 constexpr std::uint64_t MinRepeatedRefusals = 3;
 
 bool isExit(const Cause& cause) {
@@ -155,7 +157,9 @@ void Diagnosis::markSlowProcesses() {
     constexpr std::int64_t MaxRatio = 4;
     const auto waiterOf = [](const Cause& delay) { return isOnLink(delay) ? delay.peer : delay.node; };
     const auto mark = [&](Cause& delay, const Cause& other) {
-        if (delay.kind == CauseKind::Stalled || other.longest.us * MaxRatio < delay.longest.us) return;
+        const VirtualTime comparable = std::min(delay.longest, m_settings.timeLimits.syncTimeout());
+        if (delay.kind == CauseKind::Stalled || other.longest.us * MaxRatio < comparable.us) return;
+
         delay.alternative = CauseKind::Stalled;
         delay.alternativeNode = waiterOf(delay);
     };
@@ -181,19 +185,23 @@ void Diagnosis::removeExplainedFaults() {
         if (isRemoval(fault)) removedAt[fault.node] = fault.start;
     std::erase_if(m_faults, [&removedAt](const Cause& fault) {
         const auto removal = removedAt.find(fault.node);
-        return fault.kind == CauseKind::Stopped && removal != removedAt.end() && fault.start >= removal->second - ExitReportDelay;
+        return fault.kind == CauseKind::Stopped && removal != removedAt.end() &&
+               fault.start >= removal->second - ExitReportDelay;
     });
 
     std::vector<Cause> failures;
-    std::ranges::copy_if(m_faults, std::back_inserter(failures),
-                         [](const Cause& each) { return isExit(each) || isRemoval(each) || each.kind == CauseKind::Stalled; });
+    std::ranges::copy_if(m_faults, std::back_inserter(failures), [](const Cause& each) {
+        return isExit(each) || isRemoval(each) || each.kind == CauseKind::Stalled;
+    });
 
     std::erase_if(m_faults, [&](const Cause& fault) {
         const bool isInDoubt = fault.alternative == CauseKind::Stalled || fault.kind == CauseKind::ConnectionReset;
-        const auto explains = [&fault](const Cause& failure) {
-            const bool isInvolved = failure.node == fault.node || failure.node == fault.peer;
-            const Period period{failure.start - (isExit(failure) ? ExitReportDelay : VirtualTime{}), failure.end};
-            return isInvolved && period.overlaps(fault);
+        const Period period{fault.start, std::min(fault.end, m_now)};
+        const auto explains = [&](const Cause& failure) {
+            if (failure.node != fault.node && failure.node != fault.peer) return false;
+            if (failure.kind != CauseKind::Stalled)
+                return period.overlaps(Period{failure.start - ExitReportDelay, failure.end});
+            return period.overlaps(failure) && 2 * period.overlapWith(failure).us >= (period.end - period.start).us;
         };
         return isInDoubt && std::ranges::any_of(failures, explains);
     });
@@ -326,6 +334,14 @@ std::vector<Cause> Diagnosis::causesOfExpiry(const Symptom& symptom) const {
     };
     if (expiry.isForced) return ofClient(CauseKind::ForcedExpiry, symptom.end);
 
+    // Either the client has given up on a slow handshake, or the session is left over from an earlier run.
+    if (!symptom.node) {
+        const VirtualTime maxTimeout{m_settings.timeLimits.tick.us * MaxSessionTimeoutTicks};
+        const Period before{symptom.end - maxTimeout - m_reactionTime, symptom.end};
+        const bool wasHealthy = faultsDuring(before, std::bind_front(&Diagnosis::isSevere, this)).empty();
+        return wasHealthy ? ofClient(CauseKind::ClientLeft, symptom.start) : std::vector<Cause>();
+    }
+
     // A client pings after a third of its timeout, so a fault that covers less than half of it is not enough.
     const Period timeout = periodOf(symptom);
     const bool isConnected = expiry.disconnectedAt.isNever();
@@ -333,11 +349,12 @@ std::vector<Cause> Diagnosis::causesOfExpiry(const Symptom& symptom) const {
         // Pings flow past a slow disk, until the client gives up on a write and must resume its session.
         if (isConnected && fault.kind == CauseKind::SlowDisk) return false;
 
-        const bool hasLeftBefore = !isConnected && !expiry.wasDisconnectedByServer && fault.start > expiry.disconnectedAt;
+        const bool hasLeftBefore =
+            !isConnected && !expiry.wasDisconnectedByServer && fault.start > expiry.disconnectedAt;
         return !hasLeftBefore && isSevere(fault) && 2 * timeout.overlapWith(fault).us >= expiry.timeout.us;
     };
 
-    std::vector<Cause> causes = symptom.node ? obstaclesOf(symptom.node, expiry.leader, timeout) : std::vector<Cause>();
+    std::vector<Cause> causes = obstaclesOf(symptom.node, expiry.leader, timeout);
     std::erase_if(causes, std::not_fn(mayBeTheCause));
     if (!causes.empty()) return causes;
 
@@ -350,7 +367,15 @@ std::vector<Cause> Diagnosis::causesOfExpiry(const Symptom& symptom) const {
     if (!isConnected && !leavesQuorum(causes, m_settings.membership.voters, expiry.leader)) return causes;
 
     if (isConnected) return ofClient(CauseKind::ClientSilent, symptom.start);
-    return ofClient(expiry.returnedAt.isNever() ? CauseKind::ClientLeft : CauseKind::ClientLate, expiry.disconnectedAt);
+
+    // A client that its server has dropped had enough time to come back, but would not have had to without that fault.
+    const Period disconnection{expiry.disconnectedAt, expiry.disconnectedAt + VirtualTime{1}};
+    const Effect* drop = lagDuring(symptom.node, disconnection);
+    if (!drop) drop = outageDuring(disconnection);
+    causes = drop && expiry.wasDisconnectedByServer ? drop->causes : std::vector<Cause>();
+    addNew(causes, ofClient(expiry.returnedAt.isNever() ? CauseKind::ClientLeft : CauseKind::ClientLate,
+                            expiry.disconnectedAt));
+    return causes;
 }
 
 // --- Requests --------------------------------------------------------------------------------------------------------
@@ -391,7 +416,8 @@ std::vector<Cause> Diagnosis::causesOfStep(const PathStep& step, NodeId server, 
 
     causes = find([&](const Cause& fault) { return !isOnLink(fault) || fault.node == leader || fault.peer == leader; });
     if (!leavesQuorum(causes, m_settings.membership.voters, leader)) return causes;
-    return find([&](const Cause& fault) { return isSlowDisk(fault) && (fault.node == step.node || fault.node == server); });
+    return find(
+        [&](const Cause& fault) { return isSlowDisk(fault) && (fault.node == step.node || fault.node == server); });
 }
 
 std::vector<Cause> Diagnosis::causesOfSlowRequests(const Symptom& symptom) const {
@@ -461,7 +487,10 @@ std::optional<Effect> Diagnosis::explainLag(const Symptom& symptom) const {
     if (out.causes.empty() && beginsWithElection) out.causes = outage->causes;
     if (out.causes.empty()) {
         out.causes = faultsDuring(nearStart, [&](const Cause& fault) {
-            return (fault.kind == CauseKind::Stalled && fault.node == leader) || (fault.kind == CauseKind::MembersChanged && !fault.node);
+            const bool isOwnDelay =
+                isOnLink(fault) ? joins(fault, symptom.node, leader) : fault.node == symptom.node && !isExit(fault);
+            return isOwnDelay || (fault.kind == CauseKind::Stalled && fault.node == leader) ||
+                   (fault.kind == CauseKind::MembersChanged && !fault.node);
         });
     }
 

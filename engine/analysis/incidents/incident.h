@@ -24,9 +24,9 @@ enum class CauseKind : std::uint8_t {
     ConnectionReset,  ///< Their connection broke. The direction is meaningless.
     // The cluster.
     MembersChanged,  ///< If Cause::node is set, that server was removed.
-    Election,     ///< There was no leader. The causes of that outage follow.
-    Queue,        ///< The servers were busy with earlier requests.
-    LargeWrites,  ///< The servers were busy with the data of large requests.
+    Election,        ///< There was no leader. The causes of that outage follow.
+    Queue,           ///< The servers were busy with earlier requests.
+    LargeWrites,     ///< The servers were busy with the data of large requests.
     // The client of an expired session.
     ClientSilent,  ///< Its connection was open. The process was paused, or cut off.
     ClientLeft,    ///< It disconnected, and has not returned.
@@ -43,7 +43,7 @@ struct Cause {
     /// For a disk, a link or a stall, the longest delay. For a disk, also the time that an fsync usually takes, or 0.
     VirtualTime longest = {};
     VirtualTime usual = {};
-    std::string error = {};  ///< See Downtime::error.
+    std::string error = {};       ///< See Downtime::error.
     bool isIntermittent = false;  ///< For a stall, whether the process did some work in between.
 
     /// If the records fit a second cause equally well, that cause. It is Stalled or Queue.

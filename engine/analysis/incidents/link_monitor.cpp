@@ -20,7 +20,7 @@ void LinkMonitor::apply(const trace::Record& record) {
     if (const auto* sent = trace::as<trace::MessageSent>(record)) {
         // Only the simulator shows the end of a connection as a message.
         if (sent->kind == MessageKind::End) return;
-        
+
         Lane& lane = m_lanes[{record.node, sent->to}];
         const bool replacesMessage = lane.inFlight.empty() && lane.emptiedAt == record.at;
         lane.inFlight.push_back({record.seq, replacesMessage ? lane.lostSince : record.at});
@@ -81,7 +81,7 @@ void LinkMonitor::examine(Direction direction, Lane& lane, VirtualTime sentAt, F
 
     const VirtualTime delay = now - start;
     const bool isSteady = fate == Fate::Received && lane.delays.addLongDelay(delay, now);
-    const NodeId suspect = isSteady ? NodeId{} : suspectOf(direction, start, fate, now);
+    const NodeId suspect = suspectOf(direction, start, fate, isSteady, now);
 
     SlowLink& link = m_slowLinks.add(direction, sender, start, fate == Fate::InFlight ? VirtualTime::never() : now);
     const bool isFirst = !link.receiver;
@@ -91,16 +91,21 @@ void LinkMonitor::examine(Direction direction, Lane& lane, VirtualTime sentAt, F
     if (isFirst || link.suspect) link.suspect = suspect;
 }
 
-NodeId LinkMonitor::suspectOf(Direction direction, VirtualTime start, Fate fate, VirtualTime now) const {
+NodeId LinkMonitor::suspectOf(Direction direction, VirtualTime start, Fate fate, bool isSteady, VirtualTime now) const {
     const auto [sender, receiver] = direction;
+    // A server that gives up on its peer at the right time has been waiting for the message all along.
+    const auto hasWaited = [&](NodeId node) { return fate == Fate::Dropped && m_processes.hasWokenOnTime(node); };
     const auto mayHaveStalled = [&](NodeId node) {
-        // A server that gives up on its peer at the right time has been waiting for the message all along.
-        if (fate == Fate::Dropped && m_processes.hasWokenOnTime(node)) return false;
-        return DelaySeries::explains(m_processes.lastSilenceWithin(node, start, now), now - start);
+        return !isSteady && !hasWaited(node) &&
+               DelaySeries::explains(m_processes.lastSilenceWithin(node, start, now), now - start);
     };
 
+    // The proxy of an Apache server is always prompt.
+    const bool mayBeSlow =
+        m_settings.coverage.isComplete() && m_processes.lastPromptAt(receiver) < start && !hasWaited(receiver);
+    if (mayBeSlow || mayHaveStalled(receiver)) return receiver;
+
     // A real server records a message just before it sends it, and can stall in between.
-    if (mayHaveStalled(receiver)) return receiver;
     return mayHaveStalled(sender) ? sender : NodeId{};
 }
 

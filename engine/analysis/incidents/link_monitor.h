@@ -38,7 +38,8 @@ private:
     /// Removes the message from the lane, and returns false if it is not there.
     bool resolve(Direction direction, Lane& lane, std::uint64_t seq, Fate fate, VirtualTime now);
     void examine(Direction direction, Lane& lane, VirtualTime sentAt, Fate fate, VirtualTime now);
-    NodeId suspectOf(Direction direction, VirtualTime start, Fate fate, VirtualTime now) const;
+    /// Returns SlowLink::suspect. `isSteady` is the result of DelaySeries::addLongDelay().
+    NodeId suspectOf(Direction direction, VirtualTime start, Fate fate, bool isSteady, VirtualTime now) const;
     void onClosed(const trace::Record& record, const trace::ConnectionClosed& closed);
 
     const trace::EnsembleSettings& m_settings;

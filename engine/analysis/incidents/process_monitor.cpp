@@ -52,14 +52,18 @@ void ProcessMonitor::apply(const trace::Record& record, TableView tables) {
 
     if (isSignOfLife(record)) {
         onActive(record, process);
+    } else if (reportsFsync(record)) {
+        if (record.at > process.lastActive && record.at - process.lastActive < SlowStepTime)
+            process.lastPromptAt = record.at;
     } else if (const auto* set = trace::as<trace::TimerSet>(record)) {
-        // Other timers can be postponed without a record.
+        // Other timers can be postponed without a record, so they only show when a server is on time.
+        process.timersDue[set->timer] = set->due;
         if (typeOf(set->timer).purpose == TimerPurpose::Heartbeat) process.heartbeatDue = set->due;
     } else if (const auto* role = trace::as<trace::RoleChanged>(record)) {
         // The new role's timer starts now. On Apache's servers, the change itself is no sign of life.
         process.lastActive = process.stall ? process.lastActive : record.at;
         process.maxSilence = maxSilenceOf(*role);
-        if (!traitsOf(m_settings.protocol).hasRequestLog) process.heartbeatDue = VirtualTime::never();
+        process.heartbeatDue = VirtualTime::never();
         if (process.workingSince.isNever()) process.workingSince = record.at;
     } else if (trace::as<trace::NodeStarted>(record)) {
         m_sink.finish(process.downtime, record.at);
@@ -93,17 +97,24 @@ void ProcessMonitor::onActive(const trace::Record& record, Process& process) {
         process.hasWokenOnTime = isWokenByTimer && silence - MinSilence <= process.maxSilence;
     }
 
+    const auto* fired = trace::as<trace::TimerFired>(record);
+    const bool isOnTime = fired && record.at - process.timersDue[fired->timer] < MinSilence;
+    const bool followsQuickly = silence > VirtualTime{} && silence < SlowStepTime;
+    if (isOnTime || followsQuickly) process.lastPromptAt = record.at;
+
     if (process.stall) {
         m_sink.finish(process.stall, record.at);
         process.workingSince = record.at;
     }
     process.lastActive = record.at;
 
-    const auto* fired = trace::as<trace::TimerFired>(record);
     if (fired && typeOf(fired->timer).purpose == TimerPurpose::Heartbeat) {
         detectLateHeartbeat(record.node, process, record.at, record.at);
         process.heartbeatDue = VirtualTime::never();
     }
+    // A Raft candidate restarts its heartbeat timer with each round.
+    if (fired && typeOf(fired->timer).purpose == TimerPurpose::ElectionTimeout)
+        process.heartbeatDue = VirtualTime::never();
 }
 
 void ProcessMonitor::detectLateHeartbeat(NodeId node, const Process& process, VirtualTime end, VirtualTime now) {

@@ -29,6 +29,8 @@ public:
     /// Returns how much of the time from `from` to `now` the node's last silence covers. The node may have been stalled
     /// for that long without anybody noticing.
     VirtualTime lastSilenceWithin(NodeId node, VirtualTime from, VirtualTime now) const;
+    /// Returns when the node has last shown that it handles its input promptly.
+    VirtualTime lastPromptAt(NodeId node) const { return of(node).lastPromptAt; }
     /// Returns true if the node's last silence has ended when its timer was due, so that it was merely idle.
     bool hasWokenOnTime(NodeId node) const { return of(node).hasWokenOnTime; }
 
@@ -39,6 +41,8 @@ private:
         VirtualTime lastActive;
         VirtualTime maxSilence = VirtualTime::never();  ///< The period of the timer that runs in its role.
         VirtualTime heartbeatDue = VirtualTime::never();
+        std::map<TimerKind, VirtualTime> timersDue;
+        VirtualTime lastPromptAt;
         VirtualTime silenceStart;
         VirtualTime silenceEnd;
         bool hasWokenOnTime = false;

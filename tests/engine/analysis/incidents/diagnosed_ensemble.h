@@ -18,7 +18,8 @@ inline trace::Record blinded(trace::Record record, const trace::Record* cause) {
 
         const auto isRecipeEvent = []<class E>(const E&) { return InFamily<E, RecipeEvents>; };
         return std::visit(isRecipeEvent, r.event) ||
-               isOneOf<CommandIssued, FaultChanged, MessageHeld, MessageReleased, ResponseReceived, RequestAbandoned>(r.event);
+               isOneOf<CommandIssued, FaultChanged, MessageHeld, MessageReleased, ResponseReceived, RequestAbandoned>(
+                   r.event);
     };
 
     if (cause && isSecret(*cause)) record.cause = 0;
@@ -81,8 +82,8 @@ inline std::string describe(const std::vector<analysis::Incident>& incidents) {
     std::string out;
     for (const analysis::Incident& incident : incidents) {
         for (const analysis::Effect& effect : incident.effects) {
-            out += fmt::format("{}{} {} {}..{}:", &effect == &incident.mainEffect() ? "" : "  ", analysis::kindOf(effect),
-                               effect.symptom.node, effect.symptom.start, effect.symptom.end);
+            out += fmt::format("{}{} {} {}..{}:", &effect == &incident.mainEffect() ? "" : "  ",
+                               analysis::kindOf(effect), effect.symptom.node, effect.symptom.start, effect.symptom.end);
             for (const analysis::Cause& cause : effect.causes) {
                 out += fmt::format(" {} {}", cause.kind, cause.node);
                 if (cause.peer) out += fmt::format("->{}", cause.peer);
