@@ -573,7 +573,7 @@ QString IncidentText::injectedFaults() const {
     QStringList out;
     const std::size_t count = std::min(m_incident.injectedFaults.size(), MaxMentionedFaults);
     for (const Symptom& fault : std::span(m_incident.injectedFaults).first(count)) {
-        const QString command = HistoryText::quoted(fault.as<InjectedFault>()->command);
+        const QString command = HistoryText::quoted(fault.as<FaultCommand>()->command);
         out << tr("Quorumscope ran the command \"%1\" at %2.").arg(command, time(fault.start));
     }
     if (const std::size_t rest = m_incident.injectedFaults.size() - count)

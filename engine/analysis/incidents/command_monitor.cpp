@@ -41,7 +41,7 @@ void CommandMonitor::onCommand(const trace::Record& record, const std::string& t
     m_command = text;
     const auto parsed = command::parse(text);
     if (parsed && isInstantFault(*parsed))
-        m_sink.report({.start = record.at, .end = record.at, .detail = InjectedFault{text}});
+        m_sink.report({.start = record.at, .end = record.at, .detail = FaultCommand{text}});
 }
 
 void CommandMonitor::onFault(const trace::Record& record, const Target& target, bool isOn) {
@@ -57,7 +57,7 @@ void CommandMonitor::onFault(const trace::Record& record, const Target& target, 
     const bool isInjected = record.cause != 0 && record.cause == m_commandSeq;
     if (!isOn || !isInjected) return;
 
-    m_sink.begin(m_active[target], {}, record.at, InjectedFault{m_command});
+    m_sink.begin(m_active[target], {}, record.at, FaultCommand{m_command});
     const auto* fault = trace::as<trace::FaultChanged>(record);
     const VirtualTime end =
         fault ? Fault{.kind = fault->kind, .amount = fault->amount}.endTime() : VirtualTime::never();

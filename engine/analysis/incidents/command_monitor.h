@@ -1,4 +1,4 @@
-// Notes the faults that commands inject. Reports InjectedFault. No other monitor reads commands or fault events, so an
+// Notes the faults that commands inject. Reports FaultCommand. No other monitor reads commands or fault events, so an
 // incident has the same causes whether or not Quorumscope has injected its fault.
 #pragma once
 

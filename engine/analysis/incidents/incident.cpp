@@ -149,7 +149,7 @@ void addInjectedFaults(Incident& incident, const std::vector<const Symptom*>& in
     // A command has one symptom for each node or link.
     for (const Symptom* fault : injected) {
         const auto isSame = [fault](const Symptom& each) {
-            return each.as<InjectedFault>()->command == fault->as<InjectedFault>()->command &&
+            return each.as<FaultCommand>()->command == fault->as<FaultCommand>()->command &&
                    fault->start - each.start < VirtualTime::ofMs(100);
         };
         if (period.overlaps(*fault) && std::ranges::none_of(incident.injectedFaults, isSame))
@@ -178,7 +178,7 @@ std::vector<Incident> incidentsOf(std::span<const Symptom> symptoms, const trace
 
     std::vector<const Symptom*> injected;
     for (const Symptom& symptom : symptoms)
-        if (symptom.as<InjectedFault>()) injected.push_back(&symptom);
+        if (symptom.as<FaultCommand>()) injected.push_back(&symptom);
 
     std::vector<Incident> out;
     for (auto& [group, incident] : byGroup) {

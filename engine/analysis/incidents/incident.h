@@ -87,7 +87,7 @@ struct Incident {
     /// The repetitions and consequences of one cause. The first is the most severe, and the others are in the order of
     /// their start. Never empty.
     std::vector<Effect> effects;
-    /// The InjectedFault symptoms of the same time, oldest first.
+    /// The FaultCommand symptoms of the same time, oldest first.
     std::vector<Symptom> injectedFaults = {};
 
     const Effect& mainEffect() const { return effects.front(); }

@@ -145,7 +145,7 @@ struct Gap {};
 // --- Context ---------------------------------------------------------------------------------------------------------
 
 /// A command injected a fault. It is mentioned with an incident, but never used to find the cause.
-struct InjectedFault {
+struct FaultCommand {
     std::string command = {};
 };
 /// See trace::WallClockChanged.
@@ -155,7 +155,7 @@ struct ClockJump {
 
 struct Symptom {
     using Detail = std::variant<Downtime, Stall, SlowDisk, SlowLink, ConnectionReset, Reconfiguration, Outage, Expiry,
-                                SlowRequests, Lag, Herd, Growth, Refusals, Gap, InjectedFault, ClockJump>;
+                                SlowRequests, Lag, Herd, Growth, Refusals, Gap, FaultCommand, ClockJump>;
 
     /// A detector reports a symptom again with the same ID when it changes. 0 until the first report.
     std::uint64_t id = 0;
