@@ -116,7 +116,7 @@ set_source_files_properties(engine/protocols/zab/tst_ensemble_id.cpp engine/simu
                             PROPERTIES COMPILE_OPTIONS -O1 SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 
 # Tests that use other directories, mostly to obtain traces from the simulator.
-set(test_engine_analysis_uses engine_simulation_simulator engine_trace_text)
+set(test_engine_analysis_uses engine_simulation_simulator)
 set(test_engine_protocols_uses engine_trace_text)
 set(test_engine_simulation_uses engine_server_files)
 set(test_engine_trace_uses engine_simulation_scenario)

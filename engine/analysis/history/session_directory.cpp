@@ -50,6 +50,8 @@ void SessionDirectory::apply(const trace::Record& record, TableView tables) {
         onCall(record, *call);
     } else if (const auto* connected = trace::as<trace::ClientConnected>(record)) {
         m_connections[connected->connection] = {record.node};
+        const auto requester = connected->external ? m_requesters.end() : m_requesters.find(record.cause);
+        if (requester != m_requesters.end()) m_connections[connected->connection].client = {requester->second};
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         onOpened(record, *opened);
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
@@ -71,10 +73,9 @@ void SessionDirectory::onCommand(const trace::Record& record, const std::string&
     const auto parsed = command::parse(text);
     if (!parsed) return;
 
-    if (const auto* request = std::get_if<command::ClientRequest>(&*parsed)) {
-        m_requesters[record.seq] = request->client;
-        if (m_requesters.size() > MaxRequesters) m_requesters.erase(m_requesters.begin());
-    }
+    if (const auto* request = std::get_if<command::ClientRequest>(&*parsed)) m_requesters[record.seq] = request->client;
+    if (const auto* start = std::get_if<command::StartClient>(&*parsed)) m_requesters[record.seq] = start->name;
+    if (m_requesters.size() > MaxRequesters) m_requesters.erase(m_requesters.begin());
 
     const auto* named = std::get_if<command::NameClient>(&*parsed);
     const auto connection = named ? m_connections.find(named->connection) : m_connections.end();
@@ -108,7 +109,9 @@ void SessionDirectory::onCall(const trace::Record& record, const trace::ClientCa
     if (session == m_open.end()) return;
 
     ++session->second.requestCount;
-    if (const auto requester = m_requesters.extract(record.cause)) session->second.client = {requester.mapped()};
+    const auto requester = m_requesters.find(record.cause);
+    ClientProcess& owner = session->second.client;
+    if (requester != m_requesters.end() && owner.name.empty()) owner = {requester->second};
 }
 
 void SessionDirectory::onApplied(const trace::Record& record, const tree::Txn& txn) {

@@ -91,7 +91,7 @@ private:
     std::map<SessionId, TracedSession> m_open;
     /// The sessions that have ended last, because the response to a closeSession request follows the end.
     std::deque<TracedSession> m_ended;
-    /// The built-in client of each recent request command, by the command's record.
+    /// The built-in client of each recent `client` command, by the command's record.
     std::map<std::uint64_t, std::string> m_requesters;
     Zxid m_lastZxid;
     const tree::Txn* m_newTxn = nullptr;

@@ -45,15 +45,15 @@ std::vector<Symptom> symptomsBefore(std::span<const Symptom> symptoms, VirtualTi
         if (symptom.start >= (isPartOfShutdown ? lastStart : time)) continue;
 
         out.push_back(symptom);
-        out.back().end = std::min(symptom.end, time);
+        if (!symptom.as<Downtime>()) out.back().end = std::min(symptom.end, time);  // Its end would be a restart.
     }
     return out;
 }
 
-std::string idOf(const Effect& effect, VirtualTime detectedAt, std::int64_t startUnixMs) {
+std::string idOf(const Effect& effect, std::int64_t startUnixMs) {
     const auto* expiry = effect.symptom.as<Expiry>();
     const std::string identity =
-        fmt::format("{} {} {} {} {}", startUnixMs, detectedAt.us, effect.symptom.detail.index(), effect.symptom.node,
+        fmt::format("{} {} {} {} {}", startUnixMs, effect.symptom.start.us, effect.symptom.detail.index(), effect.symptom.node,
                     expiry ? expiry->session.value : 0);
     constexpr std::uint32_t SixDigits = 0xFFFFFF;
     return fmt::format("i{:06x}", trace::sectionChecksum(identity) & SixDigits);
@@ -66,38 +66,33 @@ struct Subject {
 };
 
 std::string subjectOf(const Cause& cause, const Effect& effect) {
-    if (cause.peer)
-        return fmt::format("link {} {}", std::min(cause.node, cause.peer), std::max(cause.node, cause.peer));
+    if (cause.peer) return fmt::format("link {} {}", std::min(cause.node, cause.peer), std::max(cause.node, cause.peer));
+    if (cause.kind == CauseKind::Election) return fmt::format("outage {}", cause.start.us);
 
     const auto* expiry = effect.symptom.as<Expiry>();
-    const bool isAboutClient = expiry && !cause.node;
-    if (!isAboutClient) return fmt::format("{} {}", cause.kind, cause.node);
+    if (!expiry || cause.node) return fmt::format("{} {}", cause.kind, cause.node);
 
-    const std::string process = expiry->client.key();
-    const bool isSilent = cause.kind == CauseKind::ClientSilent || cause.kind == CauseKind::ForcedExpiry;
-    return fmt::format("{} {}", isSilent ? cause.kind : CauseKind::ClientLeft, process);
+    // Whether a client returns is known only later, and must not change the groups.
+    const CauseKind kind = cause.kind == CauseKind::ClientLate ? CauseKind::ClientLeft : cause.kind;
+    return fmt::format("{} {}", kind, expiry->client.key());
 }
 
-/// A fault that was there long before has contributed, but is an incident of its own.
 std::vector<Subject> subjectsOf(const Effect& effect, VirtualTime reactionTime) {
     const Symptom& symptom = effect.symptom;
-    const bool isSeparate = isOneOf<Herd, Growth, Refusals>(symptom.detail);
-    if (isSeparate) return {};
-    if (effect.causes.empty())
-        return {{fmt::format("unexplained {}", symptom.detail.index()), {symptom.start, symptom.end}}};
-
+    const Period period{symptom.start, symptom.end};
     std::vector<Subject> out;
+    if (isOneOf<Herd, Growth, Refusals>(symptom.detail)) return out;
+
+    if (symptom.as<Outage>()) out.push_back({subjectOf({.kind = CauseKind::Election, .start = symptom.start}, effect), period});
+    if (effect.causes.empty()) {
+        out.push_back({fmt::format("unexplained {}", symptom.detail.index()), period});
+        return out;
+    }
+
+    // A fault that was there long before has contributed, but is an incident of its own.
     const VirtualTime latest = std::ranges::max(effect.causes, {}, &Cause::start).start;
     for (const Cause& cause : effect.causes)
         if (cause.start >= latest - reactionTime) out.push_back({subjectOf(cause, effect), {cause.start, cause.end}});
-
-    // Requests that wait for an election belong to its outage.
-    if (symptom.as<Outage>())
-        out.push_back({subjectOf({.kind = CauseKind::Election}, effect) + std::to_string(symptom.start.us),
-                       {symptom.start, symptom.end}});
-    for (Subject& subject : out)
-        if (subject.name == subjectOf({.kind = CauseKind::Election}, effect))
-            subject.name += std::to_string(subject.period.start.us);
     return out;
 }
 
@@ -167,7 +162,7 @@ std::vector<Incident> incidentsOf(std::span<const Symptom> symptoms, const trace
     std::map<std::size_t, Incident> byGroup;
     for (std::size_t i = 0; i < effects.size(); ++i) {
         Effect& effect = effects[i];
-        effect.id = idOf(effect, effect.symptom.start, startUnixMs);
+        effect.id = idOf(effect, startUnixMs);
 
         const Symptom& symptom = effect.symptom;
         Incident& incident =

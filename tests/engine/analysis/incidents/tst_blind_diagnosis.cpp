@@ -4,7 +4,6 @@
 
 #include "engine/analysis/commit_tracker.h"
 #include "engine/base/rng.h"
-#include "engine/trace/text/transcript.h"  // DEBUG
 #include "tests/engine/analysis/incidents/diagnosed_ensemble.h"
 
 namespace tst_blind_diagnosis {
@@ -298,17 +297,10 @@ private slots:
             narrowed += grade.hasIncident && grade.isNarrowed;
             mistaken += !grade.mistakes.empty();
 
-            const bool isSingle = qEnvironmentVariableIsSet("QS_BLIND_SEED");
-            const bool isListed = !grade.isNamed && qEnvironmentVariableIsSet("QS_BLIND_LIST");
-            if (!grade.mistakes.empty() || isSingle || isListed)
-                qInfo("seed %d: %s\n%s%s", static_cast<int>(seed), fault.command.c_str(), grade.mistakes.c_str(),
-                      test::describe(incidents).c_str());
-            if (isSingle) {
-                qInfo("%s", trial.ensemble.script.c_str());
-                for (const auto& r : trial.ensemble.records)
-                    printf("%d <%d %s\n", (int)r.seq, (int)r.cause,
-                           trace::transcriptLine(r, trial.ensemble.simulator.tables()).c_str());  // DEBUG
-            }
+            if (grade.mistakes.empty() && !qEnvironmentVariableIsSet("QS_BLIND_SEED")) continue;
+            const std::string report = fmt::format("seed {}: {}\n{}{}\n{}", seed, fault.command, grade.mistakes,
+                                                   test::describe(incidents), trial.ensemble.script);
+            qInfo("%s", report.c_str());
         }
 
         qInfo("%d runs with an incident: %d name the fault, and %d more name it as one of two causes", withIncident,
