@@ -28,7 +28,7 @@ public:
     std::string commandDisplayText(const std::string& text) const override {
         QString brief = elidedCommandText(toQString(text));
         if (m_clients && brief.startsWith(u"name conn ")) {
-            const QString name = brief.section(u' ', -1);
+            const QString name = brief.section(u' ', 3, 3);
             const QString before =
                 toQString(m_clients->requests.nameAt(currentClientName(name.toStdString()), m_seq - 1));
             if (before != name) brief = RecordText::tr("%1 (%2 renamed to %3)").arg(brief, before, name);

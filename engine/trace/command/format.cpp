@@ -33,6 +33,12 @@ std::string hex(std::string_view bytes) {
     return out;
 }
 
+std::string nameText(const NameClient& c) {
+    std::string out = fmt::format("name conn {} {}", c.connection.value, c.name);
+    if (c.processId != 0) out += fmt::format(" process {} {}", c.processId, quoteIfNeeded(c.program));
+    return out;
+}
+
 std::string_view verbKeyword(ClientVerb verb) {
     for (const auto& [text, known] : ClientVerbKeywords)
         if (known == verb) return text;
@@ -197,7 +203,7 @@ std::string format(const Command& command) {
             [](const OpenClientConnection& c) { return fmt::format("conn {} open {}", c.connection.value, c.node); },
             [](const SendClientBytes& c) { return fmt::format("conn {} send {}", c.connection.value, hex(c.bytes)); },
             [](const CloseClientConnection& c) { return fmt::format("conn {} close", c.connection.value); },
-            [](const NameClient& c) { return fmt::format("name conn {} {}", c.connection.value, c.name); },
+            [](const NameClient& c) { return nameText(c); },
             [](const StartClient& c) { return startText(c); },
             [](const ClientRequest& c) { return requestText(c); },
             [](const ReleaseAll&) { return std::string("release all"); },

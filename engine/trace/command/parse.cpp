@@ -182,7 +182,15 @@ Command Parser::nameClient() {
     const Token word = keyword("conn");
     if (word.text != "conn") fail(word, "conn");
     const ConnectionId id = connectionId();
-    return NameClient{id, clientName()};
+    NameClient out{id, clientName()};
+    if (!consume("process")) return out;
+
+    const Token process = next(Phrase::ExpectNumber);
+    constexpr std::int64_t MaxProcessId = INT32_MAX;
+    if (!number(process.text, out.processId) || out.processId < 1 || out.processId > MaxProcessId)
+        fail(process, makeText<Phrase::ExpectNumberInRange>(1, MaxProcessId));
+    out.program = next("PROGRAM").text;
+    return out;
 }
 
 std::string Parser::hexBytes(const Token& token) {

@@ -86,6 +86,8 @@ private slots:
                                  "client x at 1,2 readonly misbehaving",
                                  "client x at 4 send-timeout 1s",
                                  "name conn 51 billing",
+                                 "name conn 5 python3-2 process 8812 worker.py",
+                                 "name conn 5 java process 1 \"order service.jar\"",
                                  "recipe lock /lock",
                                  "recipe lock /a/b clients=50 wake=all fence=off",
                                  "recipe lock /lock wake=next fence=on",
