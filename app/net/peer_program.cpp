@@ -1,12 +1,18 @@
 #include "app/net/peer_program.h"
 
+#include <dirent.h>
+#include <unistd.h>
+
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
+#include <QFileInfo>
+#include <QRegularExpression>
 #include <algorithm>
-#include <filesystem>
+#include <memory>
 
 #include "engine/base/platform/platform.h"
+#include "engine/base/printable.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::net {
@@ -21,6 +27,9 @@ enum Column { Local = 1, Remote = 2, Inode = 9 };
 enum StatField { StateField = 0, ParentField = 1, StartTimeField = 19 };
 /// Maximum number of bits in a PID (Linux PID_MAX_LIMIT).
 constexpr int IdBits = 22;
+constexpr qsizetype MaxNameLength = 64;
+/// Each recent process that does not own the socket costs a scan of its file descriptors.
+constexpr std::size_t MaxRecentProcesses = 16;
 
 quint16 portOf(const QByteArray& address) {
     return address.mid(address.lastIndexOf(':') + 1).toUShort(nullptr, 16);
@@ -46,11 +55,15 @@ QByteArray inodeBetween(quint16 from, quint16 to) {
 }
 
 bool ownsSocket(qint64 pid, const std::string& socket) {
-    std::error_code error;
-    std::error_code ignored;
-    std::filesystem::directory_iterator each("/proc/" + std::to_string(pid) + "/fd", error);
-    for (; !error && each != end(each); each.increment(error))
-        if (std::filesystem::read_symlink(each->path(), ignored) == socket) return true;
+    const std::string path = "/proc/" + std::to_string(pid) + "/fd";
+    const std::unique_ptr<DIR, int (*)(DIR*)> descriptors(::opendir(path.c_str()), ::closedir);
+    if (!descriptors) return false;
+
+    std::string target(socket.size() + 1, '\0');
+    while (const dirent* each = ::readdir(descriptors.get())) {
+        const ssize_t length = ::readlinkat(::dirfd(descriptors.get()), each->d_name, target.data(), target.size());
+        if (length == std::ssize(socket) && target.starts_with(socket)) return true;
+    }
     return false;
 }
 
@@ -74,11 +87,14 @@ QList<QByteArray> statFieldsOf(qint64 pid) {
     return stat.mid(stat.lastIndexOf(')') + 2).split(' ');
 }
 
+QByteArray fileNameOf(const QByteArray& path) {
+    return path.mid(path.lastIndexOf('/') + 1);
+}
+
 /// Returns the process name. Linux truncates it, so a long name is completed from the command line, which has the
 /// program or its script, or else from the executable's path.
 QByteArray fullNameOf(qint64 id) {
     constexpr qsizetype TruncatedLength = 15;
-    constexpr qsizetype MaxLength = 64;
     QByteArray name = readProcFile(id, "comm");
     name.chop(1);  // the line break
     if (name.size() < TruncatedLength) return name;
@@ -86,40 +102,102 @@ QByteArray fullNameOf(qint64 id) {
     const QList<QByteArray> paths = readProcFile(id, "cmdline").split('\0') << executable;
     for (const QByteArray& path : paths) {
         // A program can overwrite its command line with a status text.
-        const QByteArray file = path.mid(path.lastIndexOf('/') + 1).split(' ').first();
-        if (file.startsWith(name)) return file.left(MaxLength);
+        const QByteArray file = fileNameOf(path).split(' ').first();
+        if (file.startsWith(name)) return file.left(MaxNameLength);
     }
     return name;
 }
 
-/// Returns the process name, sanitized for use as a client name.
-std::string nameOf(qint64 id) {
-    std::string name = fullNameOf(id).trimmed().toStdString();
+std::string toClientName(const QByteArray& processName) {
+    std::string name = processName.toStdString();
     for (char& c : name)
         if (!command::isValidClientName({&c, 1})) c = '-';
     return name;
 }
 
+/// Returns the JAR file, the source file or the unqualified main class, or an empty array if there is none.
+QByteArray javaProgramOf(const QByteArrayList& arguments) {
+    static const QRegularExpression optionWithValue(
+        u"^(-cp|-classpath|-p|--(class|module|upgrade-module)-path|--add-[a-z]+|--(limit-modules|patch-module|source|"
+        "enable-native-access))$"_s);
+    for (qsizetype i = 0; i < arguments.size(); ++i) {
+        const QByteArray& argument = arguments[i];
+        if (argument == "-jar") return fileNameOf(arguments.value(i + 1));
+        // An argument file may name the main class. The arguments after it would then be the program's own.
+        if (argument.startsWith('@')) return {};
+
+        if (optionWithValue.match(QString::fromUtf8(argument)).hasMatch()) ++i;
+        if (argument.startsWith('-')) continue;
+
+        const QByteArray name = fileNameOf(argument);
+        return name.endsWith(".java") ? name : name.mid(name.lastIndexOf('.') + 1);
+    }
+    return {};
+}
+
+/// Returns an interpreter's script or module, or an empty array if its code is inline or comes from standard input.
+QByteArray scriptOf(const QByteArrayList& arguments, const QString& directory) {
+    static const QRegularExpression inlineCode(u"^(-|-[A-Za-z]*[ce]|--eval)$"_s);
+    static const QRegularExpression scriptName(uR"(^\S+\.(py|[cm]?js|ts|rb|pl|php)$)"_s);
+    for (qsizetype i = 0; i < arguments.size(); ++i) {
+        const QString argument = QString::fromUtf8(arguments[i]);
+        if (argument == u"-m") return arguments.value(i + 1);
+        if (inlineCode.match(argument).hasMatch()) return {};
+        if (argument.startsWith(u'-')) continue;
+
+        // Any other word is the value of an option. The file may be out of reach if the directory has changed.
+        const bool isScript = scriptName.match(argument).hasMatch() || QFileInfo(QDir(directory), argument).isFile();
+        if (isScript) return fileNameOf(arguments[i]);
+    }
+    return {};
+}
+
+PeerProgram describeProcess(qint64 pid) {
+    const QByteArray name = fullNameOf(pid).trimmed();
+    const QByteArray line = readProcFile(pid, "cmdline");
+    const QString directory = QFile::symLinkTarget(u"/proc/%1/cwd"_s.arg(pid));
+    const QByteArray program = programRunBy(name, line.split('\0').mid(1), directory);
+    return {.name = toClientName(name),
+            .processKey = processKeyOf(pid),
+            .launchHash = QCryptographicHash::hash(directory.toUtf8() + '\0' + line, QCryptographicHash::Sha256),
+            .program = toPrintable(QString::fromUtf8(program).left(MaxNameLength).toStdString())};
+}
+
+/// Returns the first of the processes that has opened the socket, or 0 if none has.
+qint64 findOwner(const std::vector<qint64>& pids, const std::string& socket) {
+    for (const qint64 pid : pids) {
+        if (!ownsSocket(pid, socket)) continue;
+
+        const bool isInherited = ownsSocket(statFieldsOf(pid).value(ParentField).toLongLong(), socket);
+        if (!isInherited) return pid;
+    }
+    return 0;
+}
+
 }  // namespace
 
-PeerProgram findPeerProgram(quint16 from, quint16 to, qint64 likelyProcess) {
+QByteArray programRunBy(const QByteArray& processName, const QByteArrayList& arguments, const QString& directory) {
+    static const QRegularExpression interpreter(u"^(python|pypy|node|nodejs|ruby|perl|php)[0-9.]*$"_s);
+    QByteArray program;
+    if (processName == "java") program = javaProgramOf(arguments);
+    if (interpreter.match(QString::fromUtf8(processName)).hasMatch()) program = scriptOf(arguments, directory);
+    return program.isEmpty() ? processName : program;
+}
+
+PeerProgram PeerProgramFinder::find(quint16 from, quint16 to) {
     QByteArray inode = inodeBetween(from, to);
     if (inode.isEmpty()) inode = inodeBetween(from, to);  // A read can skip a row if the table changes meanwhile.
     if (inode.isEmpty()) return {};
+
     const std::string socket = "socket:[" + inode.toStdString() + "]";
-    // A child that has the socket of its parent has only inherited it.
-    const auto isOwner = [&socket](qint64 id) {
-        return ownsSocket(id, socket) && !ownsSocket(statFieldsOf(id).value(ParentField).toLongLong(), socket);
-    };
-    const qint64 likely = pidOf(likelyProcess);
-    for (const qint64 id : isOwner(likely) ? std::vector{likely} : allPids()) {
-        if (!isOwner(id)) continue;
-        const QByteArray line = readProcFile(id, "cmdline");
-        const QByteArray directory = QFile::symLinkTarget(u"/proc/%1/cwd"_s.arg(id)).toUtf8();
-        return {nameOf(id), processKeyOf(id),
-                QCryptographicHash::hash(directory + '\0' + line, QCryptographicHash::Sha256)};
-    }
-    return {};
+    qint64 pid = findOwner(m_recentPids, socket);
+    if (pid == 0) pid = findOwner(allPids(), socket);
+    if (pid == 0) return {};
+
+    std::erase(m_recentPids, pid);
+    m_recentPids.insert(m_recentPids.begin(), pid);
+    if (m_recentPids.size() > MaxRecentProcesses) m_recentPids.pop_back();
+    return describeProcess(pid);
 }
 
 qint64 processKeyOf(qint64 pid) {

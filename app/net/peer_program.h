@@ -1,17 +1,14 @@
 // Identifies the program at the other end of a local connection.
 #pragma once
 
-#include <QByteArray>
+#include <QByteArrayList>
+#include <QString>
 #include <string>
 #include <vector>
 
 #include "app/common/clients.h"
 
 namespace qs::net {
-
-/// findPeerProgram() is expensive, so it is skipped when the number of external connections exceeds this limit.
-/// See ProgramNames::needsLookup().
-inline constexpr std::size_t MaxConnectionsForLookup = 16;
 
 /// `quorumscope run` sets this environment variable of its program to its own process key. It identifies the processes
 /// that have lost their parent.
@@ -33,12 +30,25 @@ struct PeerProgram {
     qint64 processKey = 0;
     /// Hash of the command line and working directory. The command line may contain a password, so it is not stored.
     QByteArray launchHash = {};
+    std::string program = {};  ///< See programRunBy(). Empty if unknown.
 };
 
-/// Returns the program whose socket connects local port `from` to local port `to`. The result is empty if there is no
-/// such program or it belongs to another user. Scans the file descriptors of all processes, which takes a few
-/// milliseconds, unless the process key `likelyProcess` is the answer.
-PeerProgram findPeerProgram(quint16 from, quint16 to, qint64 likelyProcess = 0);
+class PeerProgramFinder {
+public:
+    /// Returns the program whose socket connects local port `from` to local port `to`. The result is empty if there is
+    /// no such program or it belongs to another user. Scans the file descriptors of all processes, which takes a few
+    /// milliseconds, unless the process has been found recently.
+    PeerProgram find(quint16 from, quint16 to);
+
+private:
+    std::vector<qint64> m_recentPids;  ///< Most recent first.
+};
+
+/// Returns what a user calls the program that a process runs. For an interpreter, this is its script or module, and for
+/// Java its JAR file or main class. Otherwise, it is `processName`. No other argument is ever returned, because
+/// arguments can contain passwords. `arguments` excludes the executable. `directory` is the working directory.
+QByteArray programRunBy(const QByteArray& processName, const QByteArrayList& arguments, const QString& directory);
+
 /// Returns the value for PeerProgram::processKey, or 0 if the process has exited.
 qint64 processKeyOf(qint64 pid);
 int pidOf(qint64 processKey);

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/trace/command/command.h"
-
 namespace qs::net {
 
 std::string ProgramNames::chooseName(const PeerProgram& program, const NameStatusLookup& statusOf) {
@@ -13,11 +11,7 @@ std::string ProgramNames::chooseName(const PeerProgram& program, const NameStatu
     const std::string wanted = program.name.empty() ? "client" : program.name;
     if (program.processKey == 0) return newName(wanted, statusOf);
     auto holder = std::ranges::find(m_holders, reusableName(program.processKey, statusOf), &Holder::name);
-    if (holder == m_holders.end())
-        holder = std::ranges::find_if(m_holders, [&](const Holder& each) {
-            return each.launchHash == program.launchHash && !statusOf(each.name).isBuiltIn &&
-                   !m_isRunning(each.process);
-        });
+    if (holder == m_holders.end()) holder = findExitedHolder(program.launchHash, statusOf);
     if (holder == m_holders.end()) holder = m_holders.insert(holder, {newName(wanted, statusOf), program.launchHash});
     holder->process = program.processKey;
     holder->assignedAt = ++m_assignments;
@@ -43,14 +37,22 @@ std::string ProgramNames::testedName(qint64 process, const NameStatusLookup& sta
     }
 }
 
-std::vector<std::string> ProgramNames::releaseExitedPrograms() {
-    std::vector<std::string> out;
-    std::erase_if(m_holders, [&](const Holder& each) {
-        if (m_isRunning(each.process)) return false;
-        m_used.erase(out.emplace_back(each.name));
-        return true;
+std::vector<ProgramNames::Holder>::iterator ProgramNames::findExitedHolder(const QByteArray& launchHash,
+                                                                           const NameStatusLookup& statusOf) {
+    std::set<qint64> running;  // A process can have thousands of names, and m_isRunning reads a file.
+    return std::ranges::find_if(m_holders, [&](const Holder& each) {
+        if (each.launchHash != launchHash || running.contains(each.process)) return false;
+        if (!m_isRunning(each.process)) return !statusOf(each.name).isBuiltIn;
+
+        running.insert(each.process);
+        return false;
     });
-    m_counts.clear();
+}
+
+std::vector<std::string> ProgramNames::exitedPrograms() const {
+    std::vector<std::string> out;
+    for (const Holder& each : m_holders)
+        if (!m_isRunning(each.process)) out.push_back(each.name);
     return out;
 }
 
@@ -63,6 +65,9 @@ std::string ProgramNames::newName(const std::string& wanted, const NameStatusLoo
     std::string name = wanted;
     while (!isFree(name))
         name = wanted + "-" + std::to_string(++count);
+
+    // The numbered names need no entry, because the count only grows.
+    m_used.insert(wanted);
     return name;
 }
 
@@ -92,6 +97,11 @@ std::string ProgramNames::reusableName(qint64 process, const NameStatusLookup& s
 
 bool ProgramNames::isReserved(const std::string& name) const {
     return std::ranges::count(m_holders, name, &Holder::name) != 0;
+}
+
+command::NameClient namingCommand(ConnectionId connection, const std::string& name, const PeerProgram& program) {
+    if (program.processKey == 0) return {connection, name};
+    return {.connection = connection, .name = name, .processId = pidOf(program.processKey), .program = program.program};
 }
 
 }  // namespace qs::net

@@ -11,6 +11,7 @@
 
 #include "app/net/peer_program.h"
 #include "engine/trace/command/client_name_status.h"
+#include "engine/trace/command/command.h"
 
 namespace qs::net {
 
@@ -22,12 +23,8 @@ public:
     explicit ProgramNames(IsRunningPredicate isRunning = isProcessRunning) : m_isRunning(std::move(isRunning)) {}
 
     void setProgramUnderTest(const ProgramUnderTest& program) { m_tested = program; }
-    /// Returns true if chooseName() should get the result of findPeerProgram(), given the number of connections.
-    bool needsLookup(std::size_t connectionCount) const {
-        return connectionCount <= MaxConnectionsForLookup || m_tested.root != 0;
-    }
-    /// Makes the names of the programs that have exited available again, and returns them.
-    std::vector<std::string> releaseExitedPrograms();
+    /// Returns the names of the programs that have exited. The names stay reserved.
+    std::vector<std::string> exitedPrograms() const;
     /// Returns the name for a new session of the program. In order of preference, this is:
     /// 1. the latest name of the same process,
     /// 2. the name of an exited process with the same launch hash, or
@@ -52,15 +49,20 @@ private:
     };
 
     std::string testedName(qint64 process, const NameStatusLookup& statusOf) const;
+    /// Returns the first holder whose process has exited and had this launch hash, or the end of m_holders.
+    std::vector<Holder>::iterator findExitedHolder(const QByteArray& launchHash, const NameStatusLookup& statusOf);
     std::string newName(const std::string& wanted, const NameStatusLookup& statusOf);
 
     IsRunningPredicate m_isRunning;
     ProgramUnderTest m_tested;
     std::map<std::string, qint64> m_testedProcesses;  ///< the last process of m_tested that has used each name
     std::vector<Holder> m_holders;                    ///< names of programs with a known process, oldest first
-    std::set<std::string> m_used;                     ///< all names that were ever in m_holders or involved in a rename
+    std::set<std::string> m_used;                     ///< the names that newName() must not return again
     std::map<std::string, int> m_counts;              ///< last numeric suffix used for each program name
     std::uint64_t m_assignments = 0;                  ///< number of names assigned so far
 };
+
+/// Returns the command that records a client's name and process.
+command::NameClient namingCommand(ConnectionId connection, const std::string& name, const PeerProgram& program);
 
 }  // namespace qs::net

@@ -332,9 +332,9 @@ class NamedCluster(Case, Rules):
                         "recipe lock /lock\nexpect committed path=/lock/*\n" % node)
             self.assertEqual(self.cluster.znode("ls", "/lock").stdout, b"")
 
-    def test_names_start_over(self):
-        for number in range(2):
-            process = self.start("wait client %s within 100s\n" % os.path.basename(sys.executable))
+    def test_name_stays_with_its_command_line(self):
+        for number, suffix in ((0, ""), (1, "-2"), (0, "")):
+            process = self.start("wait client %s%s within 100s\n" % (os.path.basename(sys.executable), suffix))
             self.assertIn("serving", process.stdout.readline())
             subprocess.run(python("connect()  # %d" % number)[1:], env=dict(os.environ, ZOOKEEPER_HOSTS=self.hosts), check=True)
             self.finish(process)

@@ -143,10 +143,10 @@ QList<ExternalClient> Gateway::clients() const {
     return out;
 }
 
-net::PeerProgram Gateway::programOf(ConnectionId connection) const {
+net::PeerProgram Gateway::programOf(ConnectionId connection) {
     const auto it = m_clients.find(connection);
     if (it == m_clients.end() || !it->second.socket) return {};
-    return net::findPeerProgram(it->second.socket->peerPort(), it->second.socket->localPort());
+    return m_programFinder.find(it->second.socket->peerPort(), it->second.socket->localPort());
 }
 
 int Gateway::pendingConnectionCount() const {

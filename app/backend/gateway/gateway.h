@@ -46,8 +46,8 @@ public:
     void setPasswordMask(std::uint64_t mask) { m_passwordMask = mask; }
     QList<ReplicaEndpoint> endpoints() const;
     QList<ExternalClient> clients() const;
-    /// Returns the program that owns the connection. See findPeerProgram().
-    net::PeerProgram programOf(ConnectionId connection) const;
+    /// Returns the program that owns the connection. See PeerProgramFinder::find().
+    net::PeerProgram programOf(ConnectionId connection);
     /// Returns the number of connections with queued commands.
     int pendingConnectionCount() const;
     /// Returns the longest real time that any client has been waiting for a response, or 0 if none is waiting.
@@ -128,6 +128,7 @@ private:
     WallMs m_lastTick = 0;
     WallMs m_lastReopen = 0;
     bool m_clientsChanged = false;
+    net::PeerProgramFinder m_programFinder;
 };
 
 }  // namespace qs::backend

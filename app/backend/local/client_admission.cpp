@@ -8,9 +8,13 @@
 namespace qs::backend {
 
 void ClientAdmission::update(const trace::Batch& batch) {
-    for (const ConnectionId resumed : m_names.update(batch, m_trace.collector().tables()))
-        if (!m_names.isConnected(resumed))
-            assignName(resumed, m_names.programs().chooseName(findProgram(resumed), m_statusOf));
+    for (const ConnectionId resumed : m_names.update(batch, m_trace.collector().tables())) {
+        if (m_names.isConnected(resumed)) continue;
+
+        const net::PeerProgram program = findProgram(resumed);
+        assignName(resumed, m_names.programs().chooseName(program, m_statusOf), program);
+    }
+
     for (WaitingClient& client : std::exchange(m_waiting, {}))
         if ((batch.endTime < client.since || !tryToAdmit(client)) && !client.deadline.hasExpired())
             m_waiting.push_back(std::move(client));
@@ -25,7 +29,7 @@ bool ClientAdmission::tryToAdmit(WaitingClient& client) {
         if (!client.program) client.program = findProgram(connection);
         const std::string name = m_names.programs().chooseName(*client.program, m_statusOf);
         if (m_statusOf(name).fault.unreachableNodes.contains(client.server)) return false;
-        assignName(connection, name);
+        assignName(connection, name, *client.program);
         client.isNamed = true;
     }
     return m_servers.admit(client.server, {client.connection, *client.lost});
@@ -41,17 +45,14 @@ LostMessage ClientAdmission::askInjector(const WaitingClient& client, Connection
 }
 
 net::PeerProgram ClientAdmission::findProgram(ConnectionId connection) {
-    if (!m_names.programs().needsLookup(m_names.connectionCount())) return {};
     const auto from = m_trace.collector().clientEndpoint(connection);
-    net::PeerProgram out = from ? net::findPeerProgram(from->second, m_servers.clientPort(from->first), m_lastProcess)
-                                : net::PeerProgram();
-    m_lastProcess = out.processKey;
-    return out;
+    if (!from) return {};
+    return m_finder.find(from->second, m_servers.clientPort(from->first));
 }
 
-void ClientAdmission::assignName(ConnectionId connection, const std::string& name) {
+void ClientAdmission::assignName(ConnectionId connection, const std::string& name, const net::PeerProgram& program) {
     m_names.assignName(connection, name);
-    const std::string text = command::format(command::NameClient{connection, name});
+    const std::string text = command::format(net::namingCommand(connection, name, program));
     m_trace.write({}, {trace::CommandIssued{trace::CommandSource::ExternalClient, {}}, nullptr, text});
 }
 

@@ -41,14 +41,14 @@ private:
     /// `traced` is the ID of the client's connection in the trace.
     LostMessage askInjector(const WaitingClient& client, ConnectionId traced);
     net::PeerProgram findProgram(ConnectionId connection);
-    void assignName(ConnectionId connection, const std::string& name);
+    void assignName(ConnectionId connection, const std::string& name, const net::PeerProgram& program);
 
     ServerSupervisor& m_servers;
     LocalTraceSource& m_trace;
     ExternalClientNames& m_names;
     executor::FaultTarget& m_target;
     const net::ProgramNames::NameStatusLookup m_statusOf;
-    qint64 m_lastProcess = 0;
+    net::PeerProgramFinder m_finder;
     std::vector<WaitingClient> m_waiting;  ///< Oldest first.
 };
 

@@ -53,8 +53,6 @@ public:
     }
     /// Requires: contains(name).
     VirtualTime sessionTimeoutOf(const std::string& name) const { return m_open.at(sessionOf(name)); }
-    /// Returns the number of external connections.
-    std::size_t connectionCount() const { return m_connections.size(); }
 
 private:
     struct Connection {

@@ -93,7 +93,7 @@ std::vector<std::string> LocalFaultTarget::recoveryCommands() {
 }
 
 void LocalFaultTarget::forgetExitedPrograms() {
-    for (const std::string& name : m_external.programs().releaseExitedPrograms()) {
+    for (const std::string& name : m_external.programs().exitedPrograms()) {
         if (m_clientFaults.faultOf(name).isActive()) m_clientFaults.set(name, {});
         m_external.releaseName(name);
     }
@@ -202,10 +202,10 @@ executor::ClientInfo LocalFaultTarget::client(const std::string& name) const {
 }
 
 command::ClientNameStatus LocalFaultTarget::nameStatus(const std::string& name) const {
-    const executor::ClientInfo info = client(name);
-    const bool isBuiltIn = info.startCommand != nullptr;
-    const bool isExternal = info.isExternal || m_external.isPending(name);
-    return {isBuiltIn, isExternal, info.fault};
+    // This runs for every name of a process that opens a session, so it avoids the linear search in client().
+    const bool isBuiltIn = m_clients.clientInfo(name).startCommand != nullptr;
+    const bool isExternal = m_external.contains(name) || m_external.isPending(name);
+    return {isBuiltIn, isExternal, m_clientFaults.faultOf(name)};
 }
 
 std::set<std::string> LocalFaultTarget::clientNames() const {

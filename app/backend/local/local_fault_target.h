@@ -22,7 +22,7 @@ public:
     QStringList activeFaults() const;
     /// Returns the commands that would clear all faults and start all servers, in the order in which they must run.
     std::vector<std::string> recoveryCommands();
-    /// Releases the names of the external programs that have exited, and clears their faults.
+    /// Clears the faults of the external programs that have exited, and detaches their names from their sessions.
     void forgetExitedPrograms();
     ExternalClientNames& externalNames() { return m_external; }
     /// Takes the next step of the pending membership changes.

@@ -65,20 +65,17 @@ bool GatewayBridge::executeRequests() {
     return !commands.empty();
 }
 
-net::PeerProgram GatewayBridge::programOf(ConnectionId connection) const {
-    const auto count = static_cast<std::size_t>(m_gateway.clients().size());
-    return m_programs.needsLookup(count) ? m_gateway.programOf(connection) : net::PeerProgram();
-}
-
 /// Names the client before the simulation receives the handshake, so that faults already injected for that name apply
 /// immediately. A four-letter word needs no name, and a resumed session already has one.
 void GatewayBridge::nameClient(const command::SendClientBytes& handshake) {
     const auto request = codec::decodeConnectRequest(handshake.bytes.substr(codec::LengthPrefixBytes));
     if (!request || m_run.simulator().hasSessionName(request->session)) return;
-    const std::string name = m_programs.chooseName(programOf(handshake.connection), [this](const std::string& each) {
-        return m_run.simulator().clientNameStatus(each);
-    });
-    (void)m_run.execute(command::NameClient{handshake.connection, name}, trace::CommandSource::ExternalClient, false);
+
+    const net::PeerProgram program = m_gateway.programOf(handshake.connection);
+    const std::string name = m_programs.chooseName(
+        program, [this](const std::string& each) { return m_run.simulator().clientNameStatus(each); });
+    (void)m_run.execute(net::namingCommand(handshake.connection, name, program), trace::CommandSource::ExternalClient,
+                        false);
 }
 
 void GatewayBridge::propagate() {
@@ -88,7 +85,8 @@ void GatewayBridge::propagate() {
         const auto statusOf = [this](const std::string& each) {
             return command::ClientNameStatus{false, m_run.simulator().clientNameStatus(each).isExternal, {}};
         };
-        m_programs.rename(m_programs.reusableName(programOf(named.connection).processKey, statusOf), named.name);
+        const qint64 process = m_gateway.programOf(named.connection).processKey;
+        m_programs.rename(m_programs.reusableName(process, statusOf), named.name);
     }
     const simulator::Simulator& simulator = m_run.simulator();
     const NodeSet nodes = simulator.membership().allMembers();

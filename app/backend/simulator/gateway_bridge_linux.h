@@ -30,7 +30,6 @@ public:
     void closeAll() override { m_gateway.closeAll(); }
 
 private:
-    net::PeerProgram programOf(ConnectionId connection) const;
     void nameClient(const command::SendClientBytes& handshake);
 
     Gateway m_gateway;

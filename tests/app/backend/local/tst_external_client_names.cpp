@@ -159,13 +159,13 @@ private slots:
     }
 
     /// Programs on other machines have no local process ID.
-    void doesNotRememberUnknownProcesses() {
+    void neverReusesNameOfUnknownProcess() {
         Fixture b;
         b.connectProgram(SessionId{1}, 0);
         b.connectProgram(SessionId{2}, 0);
         b.closeSession(SessionId{1});
         b.closeSession(SessionId{2});
-        QCOMPARE(b.connectProgram(SessionId{3}, 0), std::string("python3"));
+        QCOMPARE(b.connectProgram(SessionId{3}, 0), std::string("python3-3"));
     }
 };
 
