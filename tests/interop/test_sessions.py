@@ -25,7 +25,7 @@ SETTINGS = "syncLimit=240\ninitLimit=240"
 
 @contextlib.contextmanager
 def stalled_disk(process):
-    """Suspends all threads of a server except its event loop. `disk slow` can delay a sync by only one second."""
+    """Suspends all threads of a server except its event loop. `disk slow` would need a supervisor."""
     threads = [int(each) for each in os.listdir("/proc/%d/task" % process.pid) if int(each) != process.pid]
     for thread in threads:
         assert LIBC.ptrace(PTRACE_SEIZE, thread, None, None) == 0

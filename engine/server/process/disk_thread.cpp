@@ -32,6 +32,11 @@ bool syncsLog(const storage::FileOp& op) {
     return sync && sync->name.starts_with(storage::LogPrefix);
 }
 
+bool appendsToLog(const storage::FileOp& op) {
+    const auto* append = std::get_if<storage::Append>(&op);
+    return append && append->name.starts_with(storage::LogPrefix);
+}
+
 // What DiskThread needs to know about ZAB. The templates describe a request log.
 
 using ChunkSink = std::function<bool(std::string_view)>;
@@ -81,7 +86,27 @@ void encodeSnapshotTo(const ChunkSink& sink, const RequestLogStore<Consensus>&, 
 void DiskWriter::setFault(FaultKind kind, std::int64_t factor) {
     trace::DiskFaults faults = m_faults;
     faults.apply(kind, factor);
+
+    const std::lock_guard lock(m_delayMutex);
     m_faults = faults;
+    m_delayChanged.notify_all();
+}
+
+void DiskWriter::stopDelaying() {
+    const std::lock_guard lock(m_delayMutex);
+    m_hasStoppedDelaying = true;
+    m_delayChanged.notify_all();
+}
+
+/// Simulates a slow disk. A change of the fault also applies to a delay that has already begun.
+void DiskWriter::delaySync() {
+    const Time begin = std::chrono::steady_clock::now();
+    std::unique_lock lock(m_delayMutex);
+    while (!m_hasStoppedDelaying) {
+        const Time end = begin + NominalSyncTime * (m_faults.load().slowdownFactor() - 1);
+        if (std::chrono::steady_clock::now() >= end) return;
+        m_delayChanged.wait_until(lock, end);
+    }
 }
 
 /// Fails if a simulated fault affects `op`.
@@ -98,9 +123,14 @@ Result<void> DiskWriter::execute(const storage::FileOp& op) {
     QS_TRY(checkInjectedFaults(op));
     const auto begin = std::chrono::steady_clock::now();
     Result<void> result = m_directory.execute(op);
-    if (const auto factor = m_faults.load().slowdownFactor(); factor > 1 && storage::isSync(op))
-        std::this_thread::sleep_for(NominalSyncTime * (factor - 1));
-    if (syncsLog(op) && m_directory.syncsLogs()) {
+    if (storage::isSync(op)) delaySync();
+
+    if (appendsToLog(op) || syncsLog(op)) m_logWriteTime += std::chrono::steady_clock::now() - begin;
+    if (!syncsLog(op)) return result;
+
+    const auto duration = std::chrono::duration_cast<std::chrono::milliseconds>(std::exchange(m_logWriteTime, {}));
+    if (m_callbacks.onLogSynced) m_callbacks.onLogSynced(std::get<storage::Fsync>(op).name, duration);
+    if (m_directory.syncsLogs()) {
         const std::lock_guard lock(m_timesMutex);
         m_times.logSyncTimes.add(msSince(begin));
     }
@@ -146,6 +176,7 @@ DiskThread<Store>::DiskThread(DataDirectory directory, Store store, Callbacks ca
 
 template <class Store>
 DiskThread<Store>::~DiskThread() {
+    stopDelaying();
     m_abandonSnapshot = true;
     if (m_snapshotThread.joinable()) m_snapshotThread.join();
     {

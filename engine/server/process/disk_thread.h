@@ -5,6 +5,7 @@
 #pragma once
 
 #include <atomic>
+#include <chrono>
 #include <condition_variable>
 #include <functional>
 #include <mutex>
@@ -29,6 +30,8 @@ public:
         /// Called when all writes up to and including `id` are durable.
         std::function<void(std::uint64_t id)> onDurable;
         std::function<void(const std::string& reason)> onFailed;  ///< the disk has failed; nothing more is written
+        /// Called after each sync of a log, with the time that the sync and its writes have taken. May be empty.
+        std::function<void(const std::string& file, std::chrono::milliseconds duration)> onLogSynced;
     };
 
     /// See trace::DiskFaults::apply().
@@ -46,6 +49,8 @@ protected:
         : m_directory(std::move(directory)), m_callbacks(std::move(callbacks)) {}
     /// Executes the steps and calls the callbacks. Returns false if the disk has failed.
     bool execute(const storage::FileSteps& steps);
+    /// Ends the current delay of a slow disk, and skips all later ones.
+    void stopDelaying();
     /// Writes and syncs a snapshot file.
     Result<void> writeSnapshotFile(const std::string& name, const DataDirectory::ContentWriter& fill);
 
@@ -56,7 +61,13 @@ protected:
 private:
     Result<void> execute(const storage::FileOp& op);
     Result<void> checkInjectedFaults(const storage::FileOp& op) const;
+    void delaySync();
 
+    std::mutex m_delayMutex;
+    std::condition_variable m_delayChanged;
+    bool m_hasStoppedDelaying = false;  ///< guarded by m_delayMutex
+    /// The time spent on log writes since the last sync. With direct I/O, a slow disk also delays the writes.
+    std::chrono::steady_clock::duration m_logWriteTime{};
     mutable std::mutex m_timesMutex;
     DiskTimings m_times;  ///< guarded by m_timesMutex
 };

@@ -180,7 +180,27 @@ DiskWriter::Callbacks Server::diskCallbacks() {
         });
     };
     out.onFailed = [this](const std::string& reason) { asio::post(m_loop, [this, reason] { fail(reason); }); };
+    out.onLogSynced = [this](const std::string& file, std::chrono::milliseconds duration) {
+        if (duration.count() > m_config.fsyncWarningThreshold.ms()) logSlowSync(file, duration);
+    };
     return out;
+}
+
+/// Logs at most one line per second, because a low threshold can match every sync. Source: ZooKeeper's FileTxnLog.
+void Server::logSlowSync(const std::string& file, std::chrono::milliseconds duration) {
+    if (Clock::now() < m_nextSlowSyncLine) {
+        ++m_unloggedSlowSyncs;
+        return;
+    }
+    m_nextSlowSyncLine = Clock::now() + std::chrono::seconds(1);
+
+    std::string line = fmt::format(
+        "fsync-ing the write ahead log {} took {} ms, which will adversely affect operation latency "
+        "(fsync.warningthresholdms is {})",
+        file, duration.count(), m_config.fsyncWarningThreshold.ms());
+    if (const std::uint64_t omitted = std::exchange(m_unloggedSlowSyncs, 0))
+        line += fmt::format("; {} more since the previous warning", omitted);
+    logLine(LogLevel::Warn, line);
 }
 
 void Server::begin() {

@@ -126,6 +126,7 @@ private:
 
     void execute(replica::Effect& effect);
     void logEvent(const trace::EmittedEvent& emitted);
+    void logSlowSync(const std::string& file, std::chrono::milliseconds duration);
     replica::ProcessEnvironment processEnvironment();
     HttpServer::Handler httpHandler(std::optional<HttpResponse> (*respond)(std::string_view, const MonitoredServer&));
     void replyWithEnvironment(const replica::EnvironmentRequest& request);
@@ -151,7 +152,9 @@ private:
     control::Status m_status;
     std::string m_failure;
     LogThrottle m_clientNotices;
-    replica::Effects m_effects;  ///< empty buffer, reused to avoid allocations
+    Clock::time_point m_nextSlowSyncLine;   ///< accessed only by the thread that is writing to the disk
+    std::uint64_t m_unloggedSlowSyncs = 0;  ///< likewise
+    replica::Effects m_effects;             ///< empty buffer, reused to avoid allocations
 };
 
 }  // namespace qs::server

@@ -239,6 +239,10 @@ private:
             m_out.minSessionTimeoutMs = sessionTimeout(p);
         } else if (key == "maxSessionTimeout") {
             m_out.maxSessionTimeoutMs = sessionTimeout(p);
+        } else if (key == "fsync.warningthresholdms") {
+            const auto ms = decodeJavaInteger(p.value);
+            m_out.fsyncWarningThreshold =
+                VirtualTime::ofMs(numberOr(m_out.fsyncWarningThreshold.ms(), ms >= 0 ? ms : std::nullopt, p));
         } else if (key == "znode.container.checkIntervalMs") {
             const auto ms = decodeJavaInteger(p.value);
             m_out.containerCheckInterval =

@@ -64,6 +64,8 @@ struct ZooConfig {
     /// The server stops reading from clients when more requests than this are outstanding. 0 means unlimited.
     std::size_t globalOutstandingLimit = 1000;
     bool forceSync = true;
+    /// A log sync that takes longer than this is logged (fsync.warningthresholdms).
+    VirtualTime fsyncWarningThreshold = VirtualTime::ofMs(1000);
     std::uint64_t preAllocBytes =
         /// The number of bytes to preallocate for a log file. The preAllocSize key specifies this value in KiB.
         std::uint64_t{64} * 1024 * 1024;

@@ -50,6 +50,7 @@ std::string textOf(const ZooConfig& c, const std::string& key) {
         {"clientPortAddress", client},
         {"snapshot.trust.empty", flag(c.trustEmptySnapshot)},
         {"snapCount", std::to_string(c.snapCount)},
+        {"fsync.warningthresholdms", std::to_string(c.fsyncWarningThreshold.ms())},
         {"globalOutstandingLimit", std::to_string(c.globalOutstandingLimit)},
         {"preAllocSize", std::to_string(c.preAllocBytes)},
         {"jute.maxbuffer", std::to_string(c.maxBufferBytes)},
