@@ -234,6 +234,7 @@ void Server::feed(const replica::Input& input) {
     m_replica.setClockOrigin(m_originMs);
     replica::Effects effects =
         std::exchange(m_effects, {});  // moved out, because executing the effects may call feed() again
+    m_expiryLog.onInput(input, at);
     m_replica.step(input, at, effects);
     m_clients.scheduleClientSlices(m_replica.yieldedConnections());
     for (const ConnectionId connection : m_replica.gatedConnections())
@@ -285,13 +286,13 @@ void Server::logEvent(const trace::EmittedEvent& emitted) {
     }
     if (const auto* sync = std::get_if<trace::SyncChosen>(&emitted.event))
         info(fmt::format("synchronizing server {} with {}", sync->learner, sync->mode));
-    // Clients decide how many of the following lines there are, so they require a supervisor that rotates the log.
+    m_expiryLog.onEvent(emitted, m_replica.tree());
+
+    // Clients decide how many sessions there are, so logging each requires a supervisor that rotates the log.
     if (!m_recorder) return;
     if (const auto* opened = std::get_if<trace::SessionOpened>(&emitted.event))
         info(fmt::format("{} session {} with a timeout of {} ms", opened->resumed ? "resumed" : "opened",
                          opened->session, opened->timeoutMs));
-    if (const auto* expired = std::get_if<trace::SessionExpired>(&emitted.event))
-        info(fmt::format("expiring session {}", expired->session));
 }
 
 HttpServer::Handler Server::httpHandler(std::optional<HttpResponse> (*respond)(std::string_view,

@@ -16,6 +16,7 @@
 #include "engine/server/net/replica_timers.h"
 #include "engine/server/net/time_slicer.h"
 #include "engine/server/process/disk_thread.h"
+#include "engine/server/process/expiry_log.h"
 #include "engine/server/process/log_throttle.h"
 #include "engine/server/process/monitoring.h"
 #include "engine/server/process/trace_sender.h"
@@ -152,6 +153,7 @@ private:
     control::Status m_status;
     std::string m_failure;
     LogThrottle m_clientNotices;
+    ExpiryLog m_expiryLog{m_recorder != nullptr};
     Clock::time_point m_nextSlowSyncLine;   ///< accessed only by the thread that is writing to the disk
     std::uint64_t m_unloggedSlowSyncs = 0;  ///< likewise
     replica::Effects m_effects;             ///< empty buffer, reused to avoid allocations

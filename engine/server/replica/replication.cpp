@@ -70,9 +70,11 @@ void Replication::passEvent(protocols::Emit&& emitted, StepContext& ctx) {
     if (ctx.watches.hasPendingEvents() && std::holds_alternative<trace::Applied>(event)) flushPendingEvents(ctx);
     ctx.adminCommands.observe(emitted.event, ctx.now, ctx.statistics);
 
-    // Without a trace, nobody reads the events that every write causes.
+    // Without a trace, nobody reads the events that every write causes. The end of a session is logged.
+    const bool endsSession = std::holds_alternative<trace::Applied>(event) &&
+                             std::holds_alternative<tree::CloseSessionTxn>(emitted.event.txn->body);
     const bool isRoutine = isOneOf<trace::Proposed, trace::ProposalAcked, trace::Committed, trace::Applied>(event);
-    if (isRoutine && ctx.config.traceLevel == trace::TraceLevel::Off) return;
+    if (isRoutine && !endsSession && ctx.config.traceLevel == trace::TraceLevel::Off) return;
     ctx.out.push_back(std::move(emitted));
 }
 
