@@ -44,9 +44,9 @@ Result<std::unique_ptr<Server>> RequestLogServer<Consensus>::start(Startup& star
     }
     std::unique_ptr<RequestLogServer> out(new RequestLogServer(startup, *found));
     QS_TRY(out->listen());
-    QS_TRY(startup.files.prepare());
+    QS_TRY(out->failIfError(startup.files.prepare()));
     for (const storage::FileStep& step : found->repairSteps)
-        QS_TRY(startup.files.execute(step.op));
+        QS_TRY(out->failIfError(startup.files.execute(step.op)));
     out->m_disk = std::make_unique<DiskThread<Store>>(std::move(startup.files), store, out->diskCallbacks());
     out->begin();
     return std::unique_ptr<Server>(std::move(out));

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <asio/post.hpp>
+#include <cerrno>
+#include <cstring>
 #include <random>
 #include <utility>
 
@@ -39,6 +41,19 @@ TimeSlicer::Clock::duration maxHold(const config::ZooConfig& config) {
     return config.isEnsemble() ? std::chrono::microseconds(config.tickTime.us / 4) : TimeSlicer::Clock::duration::max();
 }
 
+/// An Error has no error number, but a failed system call always ends its message with the result of strerror().
+bool isOutOfSpace(const std::string& failure) {
+    return failure.ends_with(std::strerror(ENOSPC)) || failure.ends_with(std::strerror(EDQUOT));
+}
+
+/// Returns the reason for a trace::DiskFailed record. If the disk is full, one of its parts is Phrase::DiskFull.
+Text tracedFailure(const std::string& failure) {
+    if (!isOutOfSpace(failure)) return failure;
+
+    const std::string repetition = std::string(": ") + std::strerror(ENOSPC);
+    return makeText<Phrase::AfterFault>(makeText<Phrase::DiskFull>(), failure.substr(0, failure.rfind(repetition)));
+}
+
 trace::EnsembleSettings settingOf(Protocol protocol, const zab::Config& config) {
     trace::EnsembleSettings out;
     out.protocol = protocol;
@@ -65,16 +80,21 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
     if (config.isEnsemble() && config.extendedTypesEnabled && self.value == NodeId::Max)
         return Error{config.filePath, "the server ID must be at most 254 when extendedTypesEnabled is set"};
     auto directory = openDataDirectory(config, LockTimeout);
-    if (!directory) return directory.error();
-    DataDirectory files = std::move(directory).value();
+    // A full disk belongs in the trace. After any other error, the directory may belong to a running server.
+    if (!directory && !isOutOfSpace(directory.error().message())) return directory.error();
+
     const replica::ReplicaConfig replica =
         makeReplicaConfig(config, self, wallMs(), randomNumber(), supervisor.traceLevel);
     std::unique_ptr<TraceRecorder> recorder;
     if (supervisor.traceLevel != trace::TraceLevel::Off) {
         recorder = std::make_unique<TraceRecorder>(self, settingOf(config.protocol, replica.peer));
+        if (!directory) recorder->onFailed(tracedFailure(directory.error().message()));
         // Send the trace now, because reading the disk can be slow.
         QS_TRY(supervisor.traceQueue->append(recorder->takeSections()));
     }
+    if (!directory) return directory.error();
+
+    DataDirectory files = std::move(directory).value();
     reserveTreeMemory(files.largestSnapshotBytes());
     Startup startup{loop, std::move(config), replica, std::move(files), std::move(supervisor), std::move(recorder)};
     if (!traitsOf(startup.config.protocol).hasRequestLog) return ZabServer::start(startup, scope);
@@ -389,12 +409,17 @@ void Server::flush() {
     m_timeSlicer.endIteration();
 }
 
+Result<void> Server::failIfError(const Result<void>& result) {
+    if (!result.ok()) fail(result.error().message());
+    return result;
+}
+
 void Server::fail(const std::string& reason) {
     if (!m_failure.empty()) return;
     m_failure = reason;
     if (m_recorder) {
         m_recorder->updateClock();
-        m_recorder->onFailed(reason);
+        m_recorder->onFailed(tracedFailure(reason));
         flushTrace();
     }
     m_loop.stop();

@@ -88,6 +88,8 @@ protected:
     void feed(const replica::Input& input);
     void flushSoon();
     void fail(const std::string& reason);
+    /// Returns `result`. If it is an error, also records it as a failure of the disk.
+    Result<void> failIfError(const Result<void>& result);
     VirtualTime now() const;
 
     asio::io_context& m_loop;

@@ -196,7 +196,7 @@ void TraceRecorder::onSnapshotStarted(Zxid zxid) {
     m_journal.write(m_self, Event{trace::SnapshotStarted{zxid}});
 }
 
-void TraceRecorder::onFailed(const std::string& reason) {
+void TraceRecorder::onFailed(const Text& reason) {
     m_journal.write(m_self, Event{trace::DiskFailed{m_journal.internText(reason), false}});
 }
 

@@ -71,7 +71,7 @@ public:
     /// the cause of subsequent records.
     void onEventEmitted(const trace::EmittedEvent& what);
     void onSnapshotStarted(Zxid zxid);
-    void onFailed(const std::string& reason);
+    void onFailed(const Text& reason);
 
     // Election traffic. onVoteSent() returns an ID to pass to onVoteReleased() or onVoteDropped().
     void onElectionConnected(NodeId peer, control::LinkName link);

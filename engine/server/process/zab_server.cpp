@@ -21,7 +21,7 @@ Result<std::unique_ptr<Server>> ZabServer::start(Startup& startup, HistoryScope 
     if (startup.recorder) startup.recorder->onRecovered(found);
     std::unique_ptr<ZabServer> out(new ZabServer(startup, found));
     QS_TRY(out->listen());
-    QS_TRY(prepareDiskForWriting(startup.config, startup.files, found));
+    QS_TRY(out->failIfError(prepareDiskForWriting(startup.config, startup.files, found)));
     out->m_disk = std::make_unique<DiskThread<storage::Store>>(std::move(startup.files), std::move(found.store),
                                                                out->diskCallbacks());
     out->begin();
