@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "engine/base/format.h"
+#include "engine/base/phrases.h"
 #include "engine/server/control/link_name.h"
 #include "engine/server/files/log.h"
 #include "engine/server/net/time_slicer.h"
@@ -15,7 +16,8 @@ namespace qs::server {
 namespace {
 
 constexpr std::chrono::seconds IdleCheckInterval{1};
-constexpr rlim_t ReservedDescriptors = 64;  ///< file descriptors reserved for the server itself
+constexpr std::uint64_t MaxReportedRefusals = 10;  ///< per IdleCheckInterval
+constexpr rlim_t ReservedDescriptors = 64;         ///< file descriptors reserved for the server itself
 /// Maximum unsent response bytes per client. Above this, the client is throttled until it has read all its responses.
 constexpr std::size_t MaxUnsentBytes = std::size_t{4} << 20U;
 /// Maximum unsent response bytes per client while the total for all clients exceeds SoftBacklogLimit.
@@ -45,22 +47,21 @@ FairQueue::WorkUnits workOf(std::chrono::nanoseconds cost) {
     return static_cast<FairQueue::WorkUnits>(std::clamp(cost, MinSliceCost, MaxSliceCost).count());
 }
 
-/// Returns true if a client received one of the last available file descriptors, which are needed for logs, snapshots
-/// and peers. The kernel always assigns the lowest free number.
-bool usesReservedDescriptor(Stream& client) {
+/// Returns how many file descriptors clients may use. The last ones are needed for logs, snapshots and peers.
+rlim_t clientDescriptorLimit() {
     rlimit limit{};
-    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY) return false;
-    return static_cast<rlim_t>(client.descriptor()) >=
-           limit.rlim_cur - std::min(ReservedDescriptors, limit.rlim_cur / 2);
+    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY) return RLIM_INFINITY;
+    return limit.rlim_cur - std::min(ReservedDescriptors, limit.rlim_cur / 2);
 }
 
 }  // namespace
 
 ClientConnectionManager::ClientConnectionManager(asio::io_context& loop, const config::ZooConfig& config,
-                                                 OnInput onInput, const replica::Replica& replica)
+                                                 OnInput onInput, OnRefused onRefused, const replica::Replica& replica)
     : m_loop(loop),
       m_config(config),
       m_onInput(std::move(onInput)),
+      m_onRefused(std::move(onRefused)),
       m_replica(replica),
       m_idleTimer(loop),
       m_lastIdleCheck(std::chrono::steady_clock::now()),
@@ -75,20 +76,28 @@ Result<void> ClientConnectionManager::listen(const config::HostPort& at) {
         m_loop, *where, [this](const StreamPtr& stream) { onAccepted(stream); }, m_listener);
 }
 
-void ClientConnectionManager::refuse(Stream& stream, const std::string& reason) {
+void ClientConnectionManager::refuse(Stream& stream, const Text& reason, const std::string& warning) {
     ++m_counts.refusedConnections;
-    if (!std::exchange(m_loggedRefusal, true)) logLine(LogLevel::Warn, reason);
+    ++m_recentRefusals;
+    if (m_recentRefusals == 1) logLine(LogLevel::Warn, warning);
+    if (m_recentRefusals <= MaxReportedRefusals)
+        m_onRefused(makeText<Phrase::RefusingClient>(stream.peerAddress(), reason));
     stream.close();
 }
 
 void ClientConnectionManager::onAccepted(const StreamPtr& stream) {
-    if (usesReservedDescriptor(*stream))
-        return refuse(*stream, "too many connections for the open file limit; raise it with ulimit -n");
-    int& countByAddress = m_countByAddress[stream->peerAddress()];
-    if (m_config.maxClientConnections > 0 && countByAddress >= m_config.maxClientConnections) {
-        return refuse(*stream, fmt::format("too many connections from {} (maxClientCnxns is {})", stream->peerAddress(),
-                                           m_config.maxClientConnections));
+    // The kernel always assigns the lowest free descriptor.
+    if (const rlim_t limit = clientDescriptorLimit(); static_cast<rlim_t>(stream->descriptor()) >= limit) {
+        return refuse(*stream, makeText<Phrase::TooManyConnections>(limit),
+                      "too many connections for the open file limit; raise it with ulimit -n");
     }
+
+    int& countByAddress = m_countByAddress[stream->peerAddress()];
+    if (const int limit = m_config.maxClientConnections; limit > 0 && countByAddress >= limit) {
+        return refuse(*stream, makeText<Phrase::TooManyConnectionsFromHost>(limit),
+                      fmt::format("too many connections from {} (maxClientCnxns is {})", stream->peerAddress(), limit));
+    }
+
     ++countByAddress;
     ConnectionId id;
     do
@@ -426,7 +435,7 @@ void ClientConnectionManager::closeIdleConnections() {
         m_onInput(replica::ClientClosed{id});
     }
     m_closing.enforceBytesLimit();
-    m_loggedRefusal = false;
+    m_recentRefusals = 0;
     m_idleTimer.expires_after(IdleCheckInterval);
     m_idleTimer.async_wait([this](const asio::error_code& error) {
         if (!error) closeIdleConnections();

@@ -24,9 +24,11 @@ namespace qs::server {
 class ClientConnectionManager {
 public:
     using OnInput = std::function<void(replica::Input)>;
+    /// Receives a Phrase::RefusingClient for a connection that exceeds a limit, at most ten times per second.
+    using OnRefused = std::function<void(const Text&)>;
 
     ClientConnectionManager(asio::io_context& loop, const config::ZooConfig& config, OnInput onInput,
-                            const replica::Replica& replica);
+                            OnRefused onRefused, const replica::Replica& replica);
     /// Moves the listener to `at`. On failure, it reopens the
     /// previous address if possible.
     Result<void> listen(const config::HostPort& at);
@@ -104,7 +106,7 @@ private:
 
     bool inspectConnectRequest(ConnectionId connection, Link& link, std::string_view bytes);
     void onAccepted(const StreamPtr& stream);
-    void refuse(Stream& stream, const std::string& reason);
+    void refuse(Stream& stream, const Text& reason, const std::string& warning);
     void onEnd(ConnectionId connection);
     void markEnded(Link& link);
     void removeConnection(ConnectionId connection);
@@ -127,6 +129,7 @@ private:
     asio::io_context& m_loop;
     const config::ZooConfig& m_config;
     OnInput m_onInput;
+    OnRefused m_onRefused;
     const replica::Replica& m_replica;
     std::unique_ptr<Listener> m_listener;
     asio::steady_timer m_idleTimer;
@@ -147,7 +150,7 @@ private:
     std::vector<ConnectionId> m_admissionRequests;
     std::uint32_t m_last = 0;
     ConnectionCounts m_counts;
-    bool m_loggedRefusal = false;  ///< a refused connection has been logged in this interval
+    std::uint64_t m_recentRefusals = 0;  ///< connections refused since the last idle check
 };
 
 }  // namespace qs::server

@@ -108,7 +108,8 @@ Server::Server(Startup& startup, replica::Replica&& replica)
       m_members(startup.replica.peer.self, m_config.ensemble),
       m_replica(std::move(replica)),
       m_clients(
-          m_loop, m_config, [this](const replica::Input& input) { feed(input); }, m_replica),
+          m_loop, m_config, [this](const replica::Input& input) { feed(input); },
+          [this](const Text& notice) { traceNotice(notice); }, m_replica),
       m_timeSlicer(m_loop, maxHold(m_config),
                    {[this] { m_clients.serveReadyConnections(); },
                     [this] { flush(); },
@@ -313,6 +314,14 @@ void Server::logEvent(const trace::EmittedEvent& emitted) {
     if (const auto* opened = std::get_if<trace::SessionOpened>(&emitted.event))
         info(fmt::format("{} session {} with a timeout of {} ms", opened->resumed ? "resumed" : "opened",
                          opened->session, opened->timeoutMs));
+}
+
+void Server::traceNotice(const Text& notice) {
+    if (!m_recorder) return;
+
+    m_recorder->updateClock();
+    m_recorder->onEventEmitted({trace::Notice{}, nullptr, notice});
+    flushSoon();
 }
 
 HttpServer::Handler Server::httpHandler(std::optional<HttpResponse> (*respond)(std::string_view,

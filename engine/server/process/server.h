@@ -129,6 +129,7 @@ private:
 
     void execute(replica::Effect& effect);
     void logEvent(const trace::EmittedEvent& emitted);
+    void traceNotice(const Text& notice);
     void logSlowSync(const std::string& file, std::chrono::milliseconds duration);
     replica::ProcessEnvironment processEnvironment();
     HttpServer::Handler httpHandler(std::optional<HttpResponse> (*respond)(std::string_view, const MonitoredServer&));
