@@ -8,8 +8,7 @@ namespace qs::analysis {
 
 namespace {
 
-/// The maximum delay for attributing two events to the same client. It applies between a rejected reconnect and a new
-/// session, and between the start of a session and the assignment of its client name.
+/// The maximum delay between the start of a session and the assignment of its client name.
 constexpr VirtualTime MaxMatchDelay = VirtualTime::ofMs(5000);
 
 bool isExternal(const ConnectionSpan* span) {
@@ -25,7 +24,8 @@ void ExpiryTracker::apply(const trace::Record& r) {
         if (verbForOpcode(call->opcode) == command::ClientVerb::Close) onClientExited(call->session, r.at);
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(r)) {
         if (m_tables->translatableText(disconnected->reason).phrase == Phrase::SessionExpired)
-            onRejected({r.seq, r.at, {}, isExternal(m_clients->connection(disconnected->connection))});
+            onRejected(
+                {r.seq, r.at, disconnected->session, isExternal(m_clients->connection(disconnected->connection))});
     } else if (const auto* opened = trace::as<trace::SessionOpened>(r); opened && !m_unnotifiedExpiries.empty()) {
         // A session survives if the leader that expired it fails before it can close the session.
         std::erase_if(m_unnotifiedExpiries, [opened](const Event& each) { return each.session == opened->session; });
@@ -66,35 +66,14 @@ void ExpiryTracker::onClientExited(SessionId session, VirtualTime at) {
     });
 }
 
-/// Determines which expired session a rejected reconnect belongs to. A partitioned client can be rejected several
-/// times, once for each queued connection attempt. Clients that appear to have exited are considered last.
+/// A partitioned client can be rejected several times, once for each queued connection attempt.
 void ExpiryTracker::onRejected(Event rejection) {
-    std::vector<SessionId> running;
-    std::vector<SessionId> ended;
-    for (const Event& each : m_unnotifiedExpiries) {
-        if (each.external != rejection.external) continue;
-        if (m_exitTimes.contains(each.session)) {
-            ended.push_back(each.session);
-        } else {
-            running.push_back(each.session);
-        }
-    }
-    const std::vector<SessionId>& candidates = running.empty() ? ended : running;
-
-    const Event* last = m_rejections.empty() ? nullptr : &m_rejections.back();
-    const bool mayRepeatLast =
-        last && last->session && last->external == rejection.external && rejection.at - last->at <= MaxMatchDelay;
-    if (running.empty() && mayRepeatLast) {
-        rejection.session = last->session;
-    } else if (candidates.size() == 1) {
-        rejection.session = candidates.front();
-        recordNotice(rejection.session, {ExpiryNotice::Kind::Notified, rejection.at});
-    }
     m_rejections.push_back(rejection);
+
+    const bool isFirstNotice = std::ranges::count(m_unnotifiedExpiries, rejection.session, &Event::session) != 0;
+    if (isFirstNotice) recordNotice(rejection.session, {ExpiryNotice::Kind::Notified, rejection.at});
 }
 
-/// Handles a new session. The latest rejected reconnect from an unknown client is attributed to the client that opened
-/// this session.
 void ExpiryTracker::onNewSession(const Event& opened) {
     const auto expired = std::ranges::find_if(m_unnotifiedExpiries, [&](const Event& each) {
         return each.seq < opened.seq &&
@@ -102,16 +81,8 @@ void ExpiryTracker::onNewSession(const Event& opened) {
     });
     if (expired == m_unnotifiedExpiries.end()) return;
 
-    for (auto rejection = m_rejections.rbegin(); rejection != m_rejections.rend(); ++rejection) {
-        const bool isTooOld = rejection->seq < expired->seq || opened.at - rejection->at > MaxMatchDelay;
-        if (isTooOld) break;
-
-        const bool mayBeThisClient = !rejection->session && rejection->external == expired->external;
-        if (!mayBeThisClient || rejection->seq > opened.seq) continue;
-
-        rejection->session = expired->session;
-        return recordNotice(expired->session, {ExpiryNotice::Kind::Notified, rejection->at});
-    }
+    // In an old recording, a rejection does not name its session, so it may have been this client's.
+    if (noticeFor(expired->session, opened.at).kind == ExpiryNotice::Kind::Unknown) return;
     recordNotice(expired->session, {ExpiryNotice::Kind::NewSession, opened.at});
 }
 

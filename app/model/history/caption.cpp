@@ -452,7 +452,9 @@ private:
         const trace::CommandIssued* userCommand = this->userCommand();
         const std::string text = userCommand ? m_context.records.tables().text(userCommand->text) : std::string();
         const bool isReset = text.starts_with("reset client ") || text.starts_with("conn ");
-        return isReset && e.session ? forSession(CaptionKind::ClientReset, e.session) : none();
+        const Phrase reason = m_context.records.tables().translatableText(e.reason).phrase;
+        const bool hadSession = e.session && reason != Phrase::SessionExpired;
+        return isReset && hadSession ? forSession(CaptionKind::ClientReset, e.session) : none();
     }
 
     std::optional<Caption> onLink(CaptionKind kind, const Link& link) const {

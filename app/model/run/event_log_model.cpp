@@ -8,6 +8,7 @@
 #include "app/model/store/time_slice.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/record_text.h"
+#include "engine/base/phrases.h"
 #include "engine/trace/text/transcript.h"
 
 namespace qs::model {
@@ -74,7 +75,11 @@ bool EventLogModel::collapseIfRepeated(const trace::Record& record) {
     const auto* link = trace::asFault(record, FaultKind::Cut);
     if (link && record.cause != 0) return collapseInto(m_links[{record.cause, link->on}], record);
     const auto* ended = trace::as<trace::ClientDisconnected>(record);
-    return ended && !ended->session && collapseInto(m_failedConnects[{record.node, ended->reason.index}], record);
+    if (!ended) return false;
+
+    const bool isExpired = m_records.tables().translatableText(ended->reason).phrase == Phrase::SessionExpired;
+    const bool isFailedAttempt = !ended->session || isExpired;
+    return isFailedAttempt && collapseInto(m_failedConnects[{record.node, ended->reason.index}], record);
 }
 
 void EventLogModel::readNewRecords() {

@@ -247,13 +247,14 @@ void CallFormatter::formatDisconnect(const model::ClientCallEntry& call, const t
     const analysis::ConnectionSpan* span = m_run->clients.sessions.connection(disconnected.connection);
     const bool isAttempt = !disconnected.session || (span && !span->session);
     out.verb = isAttempt ? QStringLiteral("connect") : QStringLiteral("disconnect");
-    out.status = disconnected.session ? views::CardResponseStatus::Outdated : views::CardResponseStatus::Failure;
+    const bool isRefused = !disconnected.session || why.phrase == Phrase::SessionExpired;
+    out.status = isRefused ? views::CardResponseStatus::Failure : views::CardResponseStatus::Outdated;
     if (!sessionOf(call)) out.clientName = CallStrings::tr("a program");
     if (const auto* broken =
             call.endSeq != 0 ? trace::as<trace::CommandIssued>(m_run->index.records().at(call.endSeq)) : nullptr) {
         out.result = broken->source == trace::CommandSource::User ? CallStrings::tr("dropped by you")
                                                                   : CallStrings::tr("dropped by the scenario");
-    } else if (!disconnected.session) {
+    } else if (isRefused) {
         out.result = why.phrase == Phrase::SessionExpired
                          ? CallStrings::tr("refused: session expired")
                          : CallStrings::tr("refused (restart the client): %1").arg(model::translated(why));

@@ -76,7 +76,8 @@ void ClientRelay::onClosed(Side by) {
     if (!m_isTraced) return;
     if (m_gate.isShut()) m_closeReason = m_gate.closeReason();
     const Text usual = by == Remote ? makeText<Phrase::ClientClosed>() : makeText<Phrase::ServerClosed>();
-    record(trace::ClientDisconnected{m_id, m_hasSession ? m_session : SessionId{}, {}},
+    const bool namesSession = m_hasSession || m_closeReason.phrase == Phrase::SessionExpired;
+    record(trace::ClientDisconnected{m_id, namesSession ? m_session : SessionId{}, {}},
            m_closeReason.empty() ? usual : m_closeReason);
 }
 

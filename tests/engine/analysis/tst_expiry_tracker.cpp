@@ -28,11 +28,11 @@ struct Fixture : test::AnalyzedEnsemble {
         record(Leader, trace::SessionExpired{session});
         flush();
     }
-    /// A server rejects a connection because its session has expired. The record does not name the session.
-    void rejectReconnect() {
+    /// A server rejects a connection because its session has expired. Old recordings do not name the session.
+    void rejectReconnect(SessionId session) {
         const ConnectionId connection{100};
         record(Leader, trace::ClientConnected{connection, false});
-        disconnect(connection, {}, makeText<Phrase::SessionExpired>());
+        disconnect(connection, session, makeText<Phrase::SessionExpired>());
     }
     std::uint64_t cutOff(const std::string& client, NodeSet nodes) {
         return record({}, trace::FaultChanged{.kind = FaultKind::ClientLink,
@@ -54,19 +54,22 @@ private slots:
         f.expire(ada);
         QVERIFY(f.expiries.noticeFor(ada, End).kind == Kind::None);
 
+        const SessionId bob = f.start("bob");
+        f.expire(bob);
         f.pass(1000);
-        f.rejectReconnect();
+        f.rejectReconnect(ada);
+        QVERIFY(f.expiries.noticeFor(bob, End).kind == Kind::None);
         QVERIFY(f.expiries.noticeFor(ada, VirtualTime::ofMs(999)).kind == Kind::None);
         QVERIFY(f.expiries.noticeFor(ada, VirtualTime::ofMs(1000)).kind == Kind::Notified);
     }
 
-    void rejectionIsNotAttributedIfTwoSessionsHaveExpired() {
+    void rejectionWithoutSessionIsNotAttributed() {
         Fixture f;
         const SessionId ada = f.start("ada");
         const SessionId bob = f.start("bob");
         f.expire(ada);
         f.expire(bob);
-        f.rejectReconnect();
+        f.rejectReconnect({});
         QVERIFY(f.expiries.noticeFor(ada, End).kind == Kind::Unknown);
         QVERIFY(f.expiries.noticeFor(bob, End).kind == Kind::Unknown);
     }

@@ -58,12 +58,12 @@ struct Fixture {
         return session;
     }
     /// Simulates a server notifying a program that its session has expired.
-    void notifyExpired() {
+    void notifyExpired(SessionId session) {
         const ConnectionId connection{++connections};
         ensemble.record(test::SmallEnsemble::Leader, trace::ClientConnected{connection, true});
         ensemble.record(
             test::SmallEnsemble::Leader,
-            trace::ClientDisconnected{connection, {}, ensemble.phraseText(makeText<Phrase::SessionExpired>())});
+            trace::ClientDisconnected{connection, session, ensemble.phraseText(makeText<Phrase::SessionExpired>())});
     }
     /// Closes the session's connection, as the operating system does when a process exits.
     void closeConnection(SessionId session) {
@@ -263,7 +263,7 @@ private slots:
             u"working. Meanwhile, b acquired the lock."_s;
         QCOMPARE(describeLostLock(b.lockState().recentLosses.at(0)), notNotified);
         b.ensemble.pass(12'000);
-        b.notifyExpired();
+        b.notifyExpired(first);
         QCOMPARE(describeLostLock(b.lockState().recentLosses.at(0)),
                  u"The client's session expired at 3.0 s. It was notified at 15.0 s and must stop on "
                  u"its own. It may have kept working for 12.0 s after b acquired the lock."_s);
@@ -291,7 +291,7 @@ private slots:
         const QString open = u"may still be working. Meanwhile, b acquired the lock."_s;
         QVERIFY2(b.lossSummary().endsWith(open), qPrintable(b.lossSummary()));
         if (sign == u"delete") b.sendRequest(first, 2, "/lock/x__lock__0000000000");
-        if (sign == u"notified") b.notifyExpired();
+        if (sign == u"notified") b.notifyExpired(first);
         if (sign == u"queue") b.joinAsProgram("a", 2);
         b.ensemble.pass(60'000);
         QCOMPARE(b.lossSummary(),
@@ -314,11 +314,10 @@ private slots:
                  u"exited. Meanwhile, b acquired the lock."_s);
         b.ensemble.pass(1000);
         b.expire(next);
-        b.notifyExpired();  // only b can have reconnected
-        b.notifyExpired();  // b's second attempt
+        b.notifyExpired(next);
+        b.notifyExpired(next);  // b's second attempt
         const LockState lock = b.lockState();
         QVERIFY(lock.recentLosses.at(0).expiryNotice.kind == analysis::ExpiryNotice::Kind::Notified);
-        QVERIFY(b.clients.expiryTracker.rejectedSession(b.ensemble.index.records().lastSeq()) == next);
         QVERIFY(describeLostLock(lock.recentLosses.at(1)).contains(u"probably exited"_s));
     }
 
@@ -348,13 +347,12 @@ private slots:
             b.closeConnection(session);
             b.ensemble.pass(6000);
             b.expire(session);
-            if (!isCut) b.notifyExpired();
+            if (!isCut) b.notifyExpired(session);
             QVERIFY2(b.lossSummary().endsWith(isCut ? u"may still be working."_s : u"must stop on its own."_s),
                      qPrintable(b.lossSummary()));
         }
     }
 
-    /// The record of a rejected reconnect does not identify the session.
     void attributesNotificationToProgramThatReconnects() {
         using enum analysis::ExpiryNotice::Kind;
         Fixture b;
@@ -370,8 +368,7 @@ private slots:
         };
         QVERIFY(b.lockState().isLockQueue && b.lockState().queue.empty());
         QVERIFY(notices() == std::pair(None, None));
-        b.notifyExpired();
-        QVERIFY(notices() == std::pair(Unknown, Unknown));
+        b.notifyExpired(first);
         b.connectProgram("a");
         QVERIFY(notices() == std::pair(Notified, None));
         b.connectProgram("b");
