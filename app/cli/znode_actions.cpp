@@ -8,10 +8,12 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <algorithm>
 #include <cstdio>
 #include <set>
 
 #include "app/cli/cluster_queries.h"
+#include "app/cli/znode_watch.h"
 #include "app/client/subtree_walk.h"
 #include "app/cluster/daemon/daemon_connection.h"
 #include "app/common/plain_error.h"
@@ -163,6 +165,7 @@ private:
             case ZnodeAction::Set:
                 return access(command::ClientVerb::Set);
             case ZnodeAction::Stat:
+            case ZnodeAction::Watch:
             case ZnodeAction::Export:
                 break;
         }
@@ -422,9 +425,9 @@ int runZnodeCommand(const ZnodeOptions& options) {
         const auto report = daemon ? (*daemon)->report() : daemon.error();
         if (!report) return process::failWith(report.error().message(), process::ExitRefused);
         // The client waits for a frozen server before it tries the next one.
-        ServersReport serving = *report;
-        serving.servers.removeIf([](const ServerStatus& server) { return !server.isHealthy(); });
-        address = (serving.address().isEmpty() ? *report : serving).address();
+        ServersReport healthyFirst = *report;
+        std::ranges::stable_partition(healthyFirst.servers, &ServerStatus::isHealthy);
+        address = healthyFirst.address();
     }
     const auto ensemble = client::parseConnectString(address.toStdString());
     if (!ensemble) return process::failWith("'" + address.toStdString() + "': " + ensemble.error().message());
@@ -432,6 +435,7 @@ int runZnodeCommand(const ZnodeOptions& options) {
         return process::failWith("the connect string has too many servers");
     const auto input = readZnodeInput(options);
     if (!input) return process::failWith(input.error().message());
+    if (options.action == ZnodeAction::Watch) return watchZnode(*ensemble, options, input->credentials);
     return ZnodeCommand(*ensemble, options, *input).run();
 }
 

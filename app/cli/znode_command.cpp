@@ -45,6 +45,7 @@ ZnodeParser::ZnodeParser(cli::Command program)
     remove.addFlag("-R,--recursive", "Also delete all its descendants", m_options.isRecursive)
         .excludes(addVersionOption(remove));
     addAction(ZnodeAction::Stat, "stat", "Show the metadata of a znode", "  quorumscope znode stat demo /app --json");
+    addWatch();
     addExportAndImport();
 }
 
@@ -98,6 +99,19 @@ void ZnodeParser::addCreate() {
     };
     create.addOption("--acl", "ACL", "SCHEME:ID:PERMS[,...] (default: world:anyone:cdrwa)",
                      storedBy(acl, u"an ACL such as world:anyone:r"_s));
+}
+
+void ZnodeParser::addWatch() {
+    const cli::Command watch =
+        addAction(ZnodeAction::Watch, "watch", "Print a line for each change of a znode",
+                  "  quorumscope znode watch demo /app --recursive\n\n"
+                  "Each line has the time of arrival, the event (created, changed, deleted or children) and\n"
+                  "the path. The znode does not have to exist. Changes are missed while no server is\n"
+                  "connected, which is reported on standard error. Press Ctrl+C to stop.\n"
+                  "Requires ZooKeeper 3.6 or later.");
+    watch.addFlag("-R,--recursive", "Also watch all its descendants", m_options.isRecursive);
+    watch.addOption("--count", "N", "Exit after N changes",
+                    integer(m_options.maxChanges, simulator::Bounds<qint64>{1, std::numeric_limits<int>::max()}));
 }
 
 void ZnodeParser::addExportAndImport() {

@@ -9,7 +9,7 @@
 
 namespace qs::cli {
 
-enum class ZnodeAction { List, Get, Set, Create, Delete, Stat, Export, Import };
+enum class ZnodeAction { List, Get, Set, Create, Delete, Stat, Watch, Export, Import };
 
 struct ZnodeOptions {
     ZnodeAction action = ZnodeAction::List;
@@ -21,6 +21,7 @@ struct ZnodeOptions {
     QString acl;
     int version = -1;  ///< the version that the znode must have, or -1 for any
     qint64 ttlMs = 0;
+    qint64 maxChanges = 0;  ///< for Watch, the number of changes after which to exit, or 0 for no limit
     bool isRecursive = false;
     bool createsParents = false;
     bool isSequential = false;
@@ -46,6 +47,7 @@ private:
     void addDataOptions(cli::Command subcommand);
     cli::Option addVersionOption(cli::Command subcommand);
     void addCreate();
+    void addWatch();
     void addExportAndImport();
 
     const cli::Command m_command;

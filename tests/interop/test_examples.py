@@ -94,6 +94,7 @@ EFFECTS = [
     (r"znode set demo /app --file app.bin --if-version 1", "q znode set demo /app x && printf new > app.bin", "has /app new"),
     (r"znode delete demo /app --recursive", "q znode create demo /app/child", "! q znode stat demo /app"),
     (r"znode stat demo /app --json", "", "grep '\"dataLength\": 3' out"),
+    (r"znode watch demo /app --recursive", "", "test ! -s out"),
     (r"znode export demo /app app.json", "", "grep '\"text\": \"old\"' app.json"),
     (r"znode import demo app.json /copy", "q znode export demo /app app.json", "has /copy old"),
     (r"run - --protocol multipaxos", "", "grep '^serving 127.0.0.1:' out"),
@@ -165,7 +166,7 @@ class Examples(unittest.TestCase):
         if "fault-test" in example:
             pathlib.Path(self.home, "service.py").write_text(ci_examples()["service.py"], encoding="utf-8")
             example = example.replace("python3", sys.executable) + " || [ $? = 1 ]"  # It may have findings.
-        if "--follow" in example or words.startswith("connect "):  # These run until they are stopped.
+        if "--follow" in example or words.startswith(("connect ", "znode watch ")):  # These run until they are stopped.
             example = "QT_QPA_PLATFORM=offscreen timeout 1 %s || [ $? = 124 ]" % example
         if "ignore-accepted" in example:
             example += " || [ $? = 3 ]"  # It shows a violation.

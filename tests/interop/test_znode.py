@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import signal
 import subprocess
 
 from kazoo.security import make_digest_acl
@@ -26,6 +27,42 @@ class Znodes(ClusterCase):
 
     def data(self, path):
         return fresh(self.zk).get(path)[0]
+
+    def watch(self, *arguments):
+        watcher = self.enterContext(subprocess.Popen([PROGRAM, "znode", "watch", "demo", *arguments], text=True,
+                                                     env=self.cluster.environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE))
+        self.addCleanup(watcher.kill)
+        self.assertIn("watching " + arguments[0], watcher.stderr.readline())
+        return watcher
+
+    def test_watch_prints_changes_of_a_missing_znode(self):
+        single, subtree = self.watch("/w", "--count", "3"), self.watch("/w", "-R", "--json")
+        self.zk.create("/w/a", makepath=True)
+        self.zk.set("/w", b"1")
+        self.zk.delete("/w/a")
+        lines = single.communicate(timeout=DEADLINE)[0].splitlines()
+        self.assertEqual((single.returncode, [line.split()[2:] for line in lines]),
+                         (0, [["created", "/w"], ["children", "/w"], ["changed", "/w"]]))
+        changes = [json.loads(subtree.stdout.readline()) for _ in range(4)]
+        self.assertEqual([(each["event"], each["path"]) for each in changes],
+                         [("created", "/w"), ("created", "/w/a"), ("changed", "/w"), ("deleted", "/w/a")])
+        subtree.stdout.close()
+        self.zk.delete("/w")
+        self.assertEqual((subtree.wait(DEADLINE), subtree.stderr.read()), (0, ""))
+
+    def test_watch_survives_failover_and_expiry(self):
+        watcher = self.watch("/w", "-R")
+        for number, fault in enumerate(("kill 1", "expire client quorumscope")):
+            self.cluster.ok("exec", fault)
+            self.assertIn("the connection was lost", watcher.stderr.readline())
+            if number == 1:
+                self.assertIn("the session has expired", watcher.stderr.readline())
+            self.assertIn("changes may have been missed", watcher.stderr.readline())
+            path = "/w" * (number + 1)
+            self.zk.retry(self.zk.ensure_path, path)
+            self.assertEqual(watcher.stdout.readline().split()[2:], ["created", path])
+        watcher.send_signal(signal.SIGINT)
+        self.assertEqual((watcher.wait(DEADLINE), watcher.stdout.read()), (0, ""))
 
     def test_data_is_exact(self):
         data = bytes(range(256)) * 3000
