@@ -41,8 +41,9 @@ struct ConnectionRecords {
     NodeId node;
     SessionId session;
     bool isOpen = true;
-    Records lifetime;              ///< The connect, the handshake and the end.
-    const Record* name = nullptr;  ///< The latest command that named the client.
+    Records lifetime;                 ///< The connect, the handshake and the end.
+    const Record* name = nullptr;     ///< The latest command that named the client.
+    const Record* process = nullptr;  ///< The latest command that named the client's process. A rename does not.
     std::map<std::int32_t, const Record*> calls;
     std::map<std::string, WatchRecords> watches;
 };
@@ -187,7 +188,7 @@ void Compactor::on([[maybe_unused]] const E& e) {
         m_expiries[e.session] = m_record;
     } else if constexpr (OneOf<E, ClientConnected>) {
         m_open[e.connection] = m_connections.size();
-        m_connections.push_back({m_record->node, {}, true, {m_record}, nullptr, {}, {}});
+        m_connections.push_back({m_record->node, {}, true, {m_record}, nullptr, nullptr, {}, {}});
     } else if constexpr (OneOf<E, SessionOpened, ClientDisconnected, ClientCall, ClientReturn, WatchSet, WatchFired,
                                WatchRemoved>) {
         if (ConnectionRecords* connection = openConnection(e.connection)) onConnectionEvent(*connection, e);
@@ -276,7 +277,11 @@ void Compactor::onCommand(const CommandIssued& e) {
     const auto parsed = command::parse(text);
     if (!parsed) return;
     if (const auto* named = std::get_if<command::NameClient>(&*parsed)) {
-        if (ConnectionRecords* connection = openConnection(named->connection)) connection->name = m_record;
+        ConnectionRecords* connection = openConnection(named->connection);
+        if (!connection) return;
+
+        connection->name = m_record;
+        if (named->processId != 0) connection->process = m_record;
     } else if (const auto* start = std::get_if<command::StartClient>(&*parsed)) {
         const Record*& known = m_clientStarts[start->name];
         if (!known || textOf(std::get<CommandIssued>(known->event).text) != text) known = m_record;
@@ -360,15 +365,20 @@ std::vector<Record> Compactor::retained(const tree::Tree& committed) const {
         ofRecipes.insert(session);
     for (const auto& [session, expiry] : m_expiries)
         if (exists(session) || ofRecipes.contains(session)) all.push_back(expiry);
-    // A session needs its newest connection even if that is closed, and the connection on which it got its name.
+    // A session needs its newest connection even if that is closed, and the connections on which it got its name and
+    // its process.
     std::set<SessionId> connected;
     std::set<SessionId> named;
+    std::set<SessionId> withProcess;
     for (auto each = m_connections.rbegin(); each != m_connections.rend(); ++each) {
         const bool isNewest = connected.insert(each->session).second;
         const bool givesName = each->name && named.insert(each->session).second;
-        if (!each->isOpen && !(exists(each->session) && (isNewest || givesName))) continue;
+        const bool givesProcess = each->process && withProcess.insert(each->session).second;
+        const bool isNeededBySession = exists(each->session) && (isNewest || givesName || givesProcess);
+        if (!each->isOpen && !isNeededBySession) continue;
+
         addAll(each->lifetime);
-        all.push_back(each->name);
+        addAll({each->name, each->process});
         for (const auto& [xid, call] : each->calls)
             all.push_back(call);
         for (const auto& [path, watches] : each->watches)

@@ -12,6 +12,7 @@
 #include "engine/trace/recording/trace_window.h"
 #include "engine/trace/stream/encoding.h"
 #include "engine/trace/stream/stream_writer.h"
+#include "engine/zookeeper/codec/client_protocol.h"
 #include "tests/support/recordings.h"
 
 namespace tst_recording {
@@ -322,6 +323,42 @@ private slots:
         };
         for (const std::size_t segmentRecords : {100U, 400U, 1000U})
             QCOMPARE(lastTree(0, segmentRecords), lastTree(UINT64_MAX, segmentRecords));
+    }
+
+    void checkpointKeepsProcessOfRenamedAndResumedSession() {
+        simulator::Simulator simulator(simulator::SimulatorConfig{});
+        const auto run = [&](const std::string& text) {
+            QS_CHECK(simulator.execute(command::parse(text).value(), CommandSource::User).ok());
+            simulator.runUntil(simulator.now() + VirtualTime::ofMs(500));
+        };
+        const auto connect = [&](std::uint32_t connection, SessionId session) {
+            codec::ConnectRequest request;
+            request.timeoutMs = 30'000;
+            request.session = session;
+            request.password = codec::sessionPassword(session, {});
+            run(fmt::format("conn {} open {}", connection, connection));
+            run(command::format(command::SendClientBytes{{connection}, codec::encodeConnectRequest(request)}));
+        };
+        test::MemoryRecorder memory(simulator.ensembleSettings(), 100'000, UINT64_MAX);
+
+        run("heal all");
+        connect(1, {});
+        run("name conn 1 python3 process 8812 worker.py");
+        run("name conn 1 billing");
+        const Batch first = simulator.takeBatch();
+        const auto opened = std::ranges::find_if(first.records, [](const Record& r) { return as<SessionOpened>(r); });
+        memory.recorder.append(first);
+
+        run("conn 1 close");
+        connect(2, as<SessionOpened>(*opened)->session);
+        run("name conn 2 orders");
+        memory.recorder.append(simulator.takeBatch());
+
+        const Segment& segment = memory.recording.currentSegment();
+        std::string commands;
+        for (const Record& record : checkpointAfter(segment, tree::Tree()).retained)
+            if (const auto* issued = as<CommandIssued>(record)) commands += segment.tables.text(issued->text) + '\n';
+        QCOMPARE(commands, "name conn 1 python3 process 8812 worker.py\nname conn 1 billing\nname conn 2 orders\n");
     }
 
     void oversizedSegmentSparesOlderFiles() {
