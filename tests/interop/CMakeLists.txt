@@ -92,6 +92,7 @@ qs_interop_tests("interop;full" quorumscope code_raft lock_raft recipes_raft ora
 qs_interop_tests("interop;full" quorumscope-replica kazoo_suite_raft burst_raft)
 qs_interop_tests(interop quorumscope-replica sessions sessions_multipaxos sessions_raft)
 qs_interop_tests(interop quorumscope commands)
+qs_interop_tests(interop quorumscope diagnostics diagnostics_multipaxos diagnostics_raft)
 
 # One script tests copies on both kinds of server. It claims any free range of ports.
 set(znode_copy ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_znode_copy.py $<TARGET_FILE:quorumscope>)
@@ -102,7 +103,7 @@ qs_interop_tests("interop;full" quorumscope changed_files changed_files_multipax
                  apache_settings)
 
 # These tests use only subcommands that do not draw.
-set(headless commands harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
+set(headless commands diagnostics harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
              cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes
              apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers

@@ -51,6 +51,13 @@ class Sessions(unittest.TestCase):
         self.addCleanup(stop, zk)
         return zk
 
+    def test_expiry_is_logged_without_supervisor(self):
+        silent = wire.Session(self.servers.port(self.follower), 1000)
+        self.addCleanup(silent.link.close)
+        line = "session %#x has expired: client 127.0.0.1:%d, last contact" % (silent.id, silent.link.getsockname()[1])
+        require(lambda: line in self.servers.log(self.follower), "the client's server logs the expiry")
+        self.assertIn("expiring session %#x" % silent.id, self.servers.log(self.leader))
+
     def test_lock_survives_stalled_disk_of_follower(self):
         witness = self.connect(self.leader)
         holder = self.connect(self.follower, TIMEOUT_MS / 1000)
