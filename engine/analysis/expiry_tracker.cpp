@@ -116,9 +116,4 @@ VirtualTime ExpiryTracker::exitTime(SessionId session) const {
     return end == m_exitTimes.end() ? VirtualTime::never() : end->second;
 }
 
-SessionId ExpiryTracker::rejectedSession(std::uint64_t seq) const {
-    const auto rejection = std::ranges::lower_bound(m_rejections, seq, {}, &Event::seq);
-    return rejection != m_rejections.end() && rejection->seq == seq ? rejection->session : SessionId{};
-}
-
 }  // namespace qs::analysis

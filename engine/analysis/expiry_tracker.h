@@ -1,6 +1,5 @@
 // Tracks expired sessions and when each client learned of the expiry. A client learns of it only when a server rejects
-// its reconnect attempt. The trace record of that rejection has no session ID, so the tracker infers the session. The
-// inference succeeds if only one client could have reconnected, or if the rejected client then opens a new session.
+// its reconnect attempt. In old recordings, the record of that rejection does not name the session.
 #pragma once
 
 #include <map>
@@ -45,8 +44,6 @@ public:
     /// client is assumed to have exited if it closed a later session, or if it disconnected and did not reconnect even
     /// though no fault prevented it.
     VirtualTime exitTime(SessionId session) const;
-    /// Returns the session that record `seq` rejected as expired, or a null ID if the session is unknown.
-    SessionId rejectedSession(std::uint64_t seq) const;
     /// Returns the number of clients for which an ExpiryNotice has been recorded.
     std::size_t noticeCount() const { return m_notices.size(); }
 

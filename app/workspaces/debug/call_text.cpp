@@ -132,7 +132,6 @@ std::string CallFormatter::clientNameOf(const model::ClientCallEntry& call) cons
 }
 
 SessionId CallFormatter::sessionOf(const model::ClientCallEntry& call) const {
-    if (const SessionId refused = m_run->clients.expiryTracker.rejectedSession(call.beginSeq)) return refused;
     return std::visit(
         [](const auto& event) {
             if constexpr (requires { event.session; }) return SessionId{event.session};
