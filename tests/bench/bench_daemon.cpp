@@ -4,11 +4,15 @@
 //   bench_daemon QUORUMSCOPE soak [SMALL [LARGE]]
 //       Makes that many writes of 100 bytes and of 1 MB, restarts the cluster, and reports the daemon's memory, the
 //       size of the history and the time for `run --cluster`. Fails unless `verify` has checked the invariants.
+//   bench_daemon QUORUMSCOPE incidents [WRITES]
+//       Makes that many writes, with a slow disk in the middle, and reports the time and the memory that listing the
+//       incidents takes while the cluster runs and after it has stopped.
 //   bench_daemon QUORUMSCOPE large-tree [WRITES_PER_SECOND [SECONDS]]
 //       Overwrites a tree of 100 MB at a fixed rate with each protocol, and reports the latency without a history, with
 //       one, and with one that is too small. Then stops the daemon for 30 s. Fails after an election or a lost
 //       connection.
 #include <fcntl.h>
+#include <sys/resource.h>
 
 #include <algorithm>
 #include <csignal>
@@ -145,6 +149,35 @@ void soak(const std::string& program, int smallCount, int largeCount) {
     cluster.run("cluster remove bench");
 }
 
+// --- Incidents
+
+/// The memory is the peak of all commands so far, and therefore an upper bound.
+void timeListing(const ManagedCluster& cluster, const char* state) {
+    const Clock::time_point start = Clock::now();
+    cluster.run("history incidents bench");
+    const std::chrono::duration<double> elapsed = Clock::now() - start;
+
+    rusage usage{};
+    ::getrusage(RUSAGE_CHILDREN, &usage);
+    const double megabytes = static_cast<double>(usage.ru_maxrss) * 1024 / 1e6;
+    std::printf("| %s | %.0f | %.2f | %.0f |\n", state, historyMiB(cluster), elapsed.count(), megabytes);
+}
+
+void listIncidents(const std::string& program, int writeCount) {
+    const ManagedCluster cluster(program, "");
+    const std::uint16_t port = cluster.ports().front();
+    write(port, writeCount / 2, 1000, 100, 100);
+    cluster.run(
+        "run - --cluster bench <<END\ndisk all slow 600\nclient ann at 1\nclient ann: create /slow\nexpect response "
+        "ann ok\ndisk all ok\nEND");
+    write(port, writeCount - writeCount / 2, 1000, 101, 100);
+
+    std::puts("| cluster | history, MiB | time, s | memory, MB |\n|---|---|---|---|");
+    timeListing(cluster, "running");
+    cluster.run("cluster stop bench");
+    timeListing(cluster, "stopped");
+}
+
 // --- Large tree
 
 constexpr int LargeZnodes = 200;
@@ -232,13 +265,17 @@ int main(int argc, char** argv) try {
     };
     if (mode == "throughput") return compareThroughput(argv[1], number(3, 5), number(4, 4)), 0;
     if (mode == "soak") return soak(argv[1], number(3, 3'000'000), number(4, 3'000)), 0;
+    if (mode == "incidents") {
+        listIncidents(argv[1], number(3, 1'000'000));
+        return 0;
+    }
     if (mode == "large-tree") {
         compareLargeTrees(argv[1], number(3, 20), number(4, 30));
         return 0;
     }
     throw std::runtime_error(
         "usage: bench_daemon QUORUMSCOPE (throughput [PAIRS [SECONDS]] | soak [SMALL [LARGE]] | "
-        "large-tree [WRITES_PER_SECOND [SECONDS]])");
+        "incidents [WRITES] | large-tree [WRITES_PER_SECOND [SECONDS]])");
 } catch (const std::exception& error) {
     std::fprintf(stderr, "bench_daemon: %s\n", error.what());
     return 1;

@@ -28,13 +28,13 @@ public:
     /// follow a run, call it again with the same recording or with a later copy. Fails if the segment is damaged, or if
     /// the recording has dropped the records that come next.
     Result<bool> readSegment(trace::Recording& recording, RecordConsumer& consumer);
-    /// Calls readSegment() until the recording ends or time() has passed `until`.
+    /// Calls readSegment() until the recording ends or readUpTo() has passed `until`.
     Result<void> read(trace::Recording& recording, RecordConsumer& consumer, VirtualTime until = VirtualTime::never());
 
     /// Returns true if the recording does not have the records that come next.
     bool isOvertaken(const trace::Recording& recording) const;
     /// Returns the time up to which the recording has been read.
-    VirtualTime time() const { return m_time; }
+    VirtualTime readUpTo() const { return m_time; }
 
 private:
     std::optional<std::uint64_t> m_lastSeq;  ///< Unset before the first segment.

@@ -22,7 +22,8 @@ DiskMonitor::DiskMonitor(const trace::EnsembleSettings& settings, const ProcessM
 void DiskMonitor::apply(const trace::Record& record) {
     const auto submit = [&](std::uint64_t position) { m_disks[record.node].writes.push_back({position, record.at}); };
     if (const auto* sent = trace::as<trace::MessageSent>(record)) {
-        const bool answersAccept = sent->kind == MessageKind::Accepted || sent->kind == MessageKind::Reject;
+        const MessageType& type = typeOf(sent->kind);
+        const bool answersAccept = type.subject == MessageSubject::OneSlot || type.isRefusal;
         if (answersAccept) m_disks[record.node].unansweredAccepts.clear();
     } else if (const auto* received = trace::as<trace::MessageReceived>(record)) {
         onReceived(record, received->kind);
@@ -42,9 +43,10 @@ void DiskMonitor::apply(const trace::Record& record) {
 }
 
 void DiskMonitor::onReceived(const trace::Record& record, MessageKind kind) {
-    // An observer learns a proposal without voting for it.
-    const bool isAccept = kind == MessageKind::Accept && m_settings.membership.voters.contains(record.node);
+    // A Multi-Paxos observer learns a proposal without voting for it.
     const MessagePurpose purpose = typeOf(kind).purpose;
+    const bool isAccept = purpose == MessagePurpose::Proposal && typeOf(kind).subject == MessageSubject::OneSlot &&
+                          m_settings.membership.voters.contains(record.node);
     if (!isAccept && purpose != MessagePurpose::Vote && purpose != MessagePurpose::Sync) return;
 
     Disk& disk = m_disks[record.node];

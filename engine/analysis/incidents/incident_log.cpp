@@ -95,10 +95,10 @@ std::optional<bool> IncidentLog::readStored(const trace::Recording& recording) {
     add(std::move(*observations));
 
     const VirtualTime endTime = recording.summary(number).endTime;
-    const bool hasNews = !unread.empty() || endTime > m_endTime;
+    const bool hasGrown = !unread.empty() || endTime > m_endTime;
     m_endTime = std::max(m_endTime, endTime);
     m_stored.byteCount += unread.size();
-    if (number == recording.lastSegment()) return hasNews;
+    if (number == recording.lastSegment()) return hasGrown;
 
     m_stored = {recording.summary(number + 1).firstSeq};
     return true;
@@ -107,7 +107,7 @@ std::optional<bool> IncidentLog::readStored(const trace::Recording& recording) {
 Result<bool> IncidentLog::readRecords(trace::Recording& recording) {
     const Result<bool> hasRead = m_cursor.readSegment(recording, *m_detector);
     add(m_detector->take());
-    m_endTime = std::max(m_endTime, m_cursor.time());
+    m_endTime = std::max(m_endTime, m_cursor.readUpTo());
     return hasRead;
 }
 

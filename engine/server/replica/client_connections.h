@@ -63,7 +63,7 @@ struct ClientConnection {
     // Set by the handshake.
     Stage stage = Stage::New;
     SessionId session;
-    SessionId expiredSession;  ///< the session that the client has tried to resume in vain
+    SessionId expiredSession;  ///< the expired session that the client has tried to resume
     std::int32_t timeoutMs = 0;
     Zxid lastZxidSeen;
     bool hasReadOnlyField = true;

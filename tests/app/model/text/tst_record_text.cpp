@@ -281,6 +281,7 @@ private:
         add(trace::Notice{text("free-form text %1")});
         for (const bool on : {false, true})
             add(trace::TraceGap{on});
+        add(trace::WallClockChanged{1});
     }
     void broadcast() {
         add(trace::Proposed{txn(), At});

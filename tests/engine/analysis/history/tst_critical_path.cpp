@@ -69,8 +69,11 @@ private slots:
         std::vector<std::pair<StepKind, NodeId>> steps;
         for (const PathStep& step : timeline.steps)
             steps.emplace_back(step.kind, step.node);
-        const decltype(steps) expected{{StepKind::Message, e.near}, {StepKind::Message, e.leader}, {StepKind::Fsync, e.near},
-                                       {StepKind::Message, e.near}, {StepKind::Message, e.leader}};
+        const decltype(steps) expected{{StepKind::Message, e.near},
+                                       {StepKind::Message, e.leader},
+                                       {StepKind::Fsync, e.near},
+                                       {StepKind::Message, e.near},
+                                       {StepKind::Message, e.leader}};
         QVERIFY(steps == expected);
 
         QCOMPARE(timeline.request.client.name, std::string("ann"));
@@ -94,9 +97,11 @@ private slots:
 
         const std::vector<TracedRequest> requests = e.requests();
         const RequestTimeline timeline = timelineOf(requests.at(requests.size() - 2), e.recording()).value();
-        const PathStep& longest = longestStep(timeline.steps);
-        QVERIFY(longest.kind == StepKind::Fsync);
-        QVERIFY(timeline.request.latency - longest.duration() < VirtualTime::ofMs(60));
+        VirtualTime otherTime;
+        for (const PathStep& step : timeline.steps)
+            if (step.kind != StepKind::Fsync) otherTime = otherTime + step.duration();
+        QVERIFY(timeline.request.latency > VirtualTime::ofMs(600));
+        QVERIFY(otherTime < VirtualTime::ofMs(100));
     }
 
     void stepsAddUpToTheLatency_data() { addProtocols(); }
@@ -105,12 +110,23 @@ private slots:
         Ensemble e(protocol);
         e.run("client bob at all");
         Rng rng(1);
-        const std::array commands{"client ann: set /a y", "client bob: set /a z",   "client bob: get -w /a", "client ann: sync /a",
-                                  "client ann: create /a", "client ann: exists /a", "client bob: set /a y"};
-        const std::array faults{"disk followers slow 90", "disk all ok", "freeze leader", "thaw all", "thaw all", "kill leader",
-                                "restart all", "restart all", "delay leader<->follower 150ms", "heal all", "reset leader<->follower"};
+        const std::array commands{"client ann: set /a y", "client bob: set /a z",  "client bob: get -w /a",
+                                  "client ann: sync /a",  "client ann: create /a", "client ann: exists /a",
+                                  "client bob: set /a y"};
+        const std::array faults{"disk followers slow 90",
+                                "disk all ok",
+                                "freeze leader",
+                                "thaw all",
+                                "thaw all",
+                                "kill leader",
+                                "restart all",
+                                "restart all",
+                                "delay leader<->follower 150ms",
+                                "heal all",
+                                "reset leader<->follower"};
         for (int i = 0; i < 1500; ++i) {
-            e.tryToRun(i % 40 == 39 ? faults[rng.uniformBelow(faults.size())] : commands[rng.uniformBelow(commands.size())]);
+            e.tryToRun(i % 40 == 39 ? faults[rng.uniformBelow(faults.size())]
+                                    : commands[rng.uniformBelow(commands.size())]);
             e.pass(rng.uniformBetween(0, 60));
         }
 
@@ -118,12 +134,13 @@ private slots:
         QVERIFY(requests.size() > 500);
         for (const TracedRequest& request : requests) {
             VirtualTime reached = request.receivedAt;
-            for (const PathStep& step : timelineOf(request, e.recording()).value().steps) {
-                QCOMPARE(step.start, reached);
+            const RequestTimeline timeline = timelineOf(request, e.recording()).value();
+            for (const PathStep& step : timeline.steps) {
+                QCOMPARE(step.start.us, reached.us);
                 QVERIFY(step.end >= step.start);
                 reached = step.end;
             }
-            QCOMPARE(reached - request.receivedAt, request.latency);
+            QCOMPARE((reached - request.receivedAt).us, request.latency.us);
         }
     }
 

@@ -84,11 +84,13 @@ trace::Recording reopen(const trace::Recording& recording) {
 /// Records a leader's crash and a slow disk in short segments. `store` returns the symptoms for each batch.
 trace::Recording recordFaults(const std::function<std::optional<std::string>(std::string)>& store) {
     simulator::Simulator simulator({});
-    trace::Recording out({simulator.ensembleSettings()}, [] { return trace::makeMemoryFile(); }, UINT64_MAX);
+    trace::Recording out(
+        {simulator.ensembleSettings()}, [] { return trace::makeMemoryFile(); }, UINT64_MAX);
     trace::Recorder recorder(out, 500);
     SymptomDetector detector(simulator.ensembleSettings());
-    const std::map<int, const char*> commands{{30, "client ann at all"}, {31, "client ann: create /a"}, {50, "kill leader"},
-                                              {90, "restart all"},       {500, "disk all slow 300"},    {560, "disk all ok"}};
+    const std::map<int, const char*> commands{{30, "client ann at all"},  {31, "client ann: create /a"},
+                                              {50, "kill leader"},        {90, "restart all"},
+                                              {500, "disk all slow 300"}, {560, "disk all ok"}};
     for (int step = 0; step < 700; ++step) {
         const char* text = commands.contains(step) ? commands.at(step) : "client ann: set /a x";
         (void)simulator.execute(command::parse(text).value(), trace::CommandSource::User);
@@ -232,7 +234,8 @@ private slots:
 
             const std::vector<Cause> causes = e.incidents().at(0).mainEffect().causes;
             const CauseKind expected = isLarge ? CauseKind::LargeWrites : CauseKind::Queue;
-            QVERIFY2(causes.at(0).kind == expected || causes.at(0).alternative == expected, test::describe(e.incidents()).c_str());
+            QVERIFY2(causes.at(0).kind == expected || causes.at(0).alternative == expected,
+                     test::describe(e.incidents()).c_str());
         }
     }
 
@@ -329,9 +332,9 @@ private slots:
         const WallClock& clock = script.log.clock();
         QCOMPARE(clock.toUnixMs(VirtualTime::ofMs(4000)), 1'004'000);
         QCOMPARE(clock.toUnixMs(VirtualTime::ofMs(6000)), 9'006'000);
-        QCOMPARE(clock.fromUnixMs(1'004'000), VirtualTime::ofMs(4000));
-        QCOMPARE(clock.fromUnixMs(5'000'000), VirtualTime::ofMs(5000));
-        QCOMPARE(clock.fromUnixMs(9'006'000), VirtualTime::ofMs(6000));
+        QCOMPARE(clock.fromUnixMs(1'004'000).ms(), 4000);
+        QCOMPARE(clock.fromUnixMs(5'000'000).ms(), 5000);
+        QCOMPARE(clock.fromUnixMs(9'006'000).ms(), 6000);
     }
 
     void storedSymptomsEqualThoseOfTheRecords() {
@@ -342,13 +345,16 @@ private slots:
 
         // The stored symptoms are really used, unless they are from another version or malformed.
         QCOMPARE(describeAll(reopen(recordFaults([](auto) { return std::string(); }))), std::string());
-        const auto ofOtherVersion = [](std::string bytes) { return bytes.empty() ? bytes : bytes.replace(0, 1, "\xEE"); };
+        const auto ofOtherVersion = [](std::string bytes) {
+            return bytes.empty() ? bytes : bytes.replace(0, 1, "\xEE");
+        };
         QVERIFY(describeAll(reopen(recordFaults(ofOtherVersion))) == expected);
     }
 
     void historyThatHasDroppedItsBeginningKeepsLaterIncidents() {
         for (const bool isStored : {true, false}) {
-            trace::Recording whole = recordFaults([&](std::string bytes) { return isStored ? std::optional(bytes) : std::nullopt; });
+            trace::Recording whole =
+                recordFaults([&](std::string bytes) { return isStored ? std::optional(bytes) : std::nullopt; });
             std::string bytes = trace::encodeRecordingHeader(whole.header());
             for (std::size_t i = whole.segmentAt(VirtualTime::ofMs(45'000)); i <= whole.lastSegment(); ++i)
                 bytes += trace::encodeBlock(*whole.segment(i).value()).value();
@@ -365,9 +371,9 @@ private slots:
     void damagedSymptomsNeverCrash() {
         std::string bytes;
         recordFaults([&bytes](const std::string& part) {
- bytes += part;
- return part;
- });
+            bytes += part;
+            return part;
+        });
         bytes = encodeObservations({.symptoms = decodeObservations(bytes).value().symptoms});
 
         trace::EnsembleSettings settings{.membership = Membership::ofSize(3, 0)};
@@ -375,7 +381,8 @@ private slots:
             for (const char value : {'\0', '\x09', '\xFF'}) {
                 std::string damaged = bytes;
                 damaged[at] = value;
-                if (const auto decoded = decodeObservations(damaged)) findIncidents(decoded->symptoms, settings, VirtualTime::ofMs(70'000));
+                if (const auto decoded = decodeObservations(damaged))
+                    findIncidents(decoded->symptoms, settings, VirtualTime::ofMs(70'000));
             }
         }
     }

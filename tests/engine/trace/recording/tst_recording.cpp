@@ -228,9 +228,9 @@ private slots:
 
     void newerVersionIsRefused() {
         std::string bytes = recordingOf(traceOf(0), 100);
-        bytes[RecordingMagic.size()] = 4;
+        bytes[RecordingMagic.size()] = 5;
         QCOMPARE(openBytes(bytes).error().message(),
-                 "byte 8: the recording has format version 4, and this build reads versions 1 to 3");
+                 "byte 8: the recording has format version 5, and this build reads versions 1 to 4");
     }
 
     void traceStreamIsNotARecording() {
@@ -407,6 +407,7 @@ private slots:
         checkGoldenFiles({}, "version1.qsrec");
         checkGoldenFiles(ProxyCoverage, "version2.qsrec");
         checkGoldenFiles(ProxyCoverage, "version3.qsrec");
+        checkGoldenFiles({}, "version4.qsrec", "symptoms");
     }
 
     /// The events that FaultChanged has replaced are read as the events that the same commands produce now.
@@ -425,12 +426,18 @@ private slots:
     }
 
 private:
-    static void checkGoldenFiles(const Coverage& coverage, const char* recordingName) {
+    static void checkGoldenFiles(const Coverage& coverage, const char* recordingName,
+                                 const std::optional<std::string>& symptoms = {}) {
         Trace trace = traceOf(2);
         trace.settings.coverage = coverage;
+        trace.batches.front().symptoms = symptoms;
         const std::string expected = golden("records.txt", dump(trace.batches));
         Recording recording = openBytes(golden(recordingName, flushedRecordingOf(trace, 60))).value();
         QVERIFY(recording.header().settings.coverage == coverage);
+        std::optional<std::string> stored;
+        for (std::size_t i = recording.firstSegment(); i <= recording.lastSegment(); ++i)
+            appendSymptoms(stored, recording.symptoms(i));
+        QVERIFY(stored == symptoms);
         QVERIFY(dump(std::move(recording)) == expected);
     }
 };
