@@ -53,8 +53,8 @@ std::vector<Symptom> symptomsBefore(std::span<const Symptom> symptoms, VirtualTi
 std::string idOf(const Effect& effect, std::int64_t startUnixMs) {
     const auto* expiry = effect.symptom.as<Expiry>();
     const std::string identity =
-        fmt::format("{} {} {} {} {}", startUnixMs, effect.symptom.start.us, effect.symptom.detail.index(), effect.symptom.node,
-                    expiry ? expiry->session.value : 0);
+        fmt::format("{} {} {} {} {}", startUnixMs, effect.symptom.start.us, effect.symptom.detail.index(),
+                    effect.symptom.node, expiry ? expiry->session.value : 0);
     constexpr std::uint32_t SixDigits = 0xFFFFFF;
     return fmt::format("i{:06x}", trace::sectionChecksum(identity) & SixDigits);
 }
@@ -66,7 +66,8 @@ struct Subject {
 };
 
 std::string subjectOf(const Cause& cause, const Effect& effect) {
-    if (cause.peer) return fmt::format("link {} {}", std::min(cause.node, cause.peer), std::max(cause.node, cause.peer));
+    if (cause.peer)
+        return fmt::format("link {} {}", std::min(cause.node, cause.peer), std::max(cause.node, cause.peer));
     if (cause.kind == CauseKind::Election) return fmt::format("outage {}", cause.start.us);
 
     const auto* expiry = effect.symptom.as<Expiry>();
@@ -83,7 +84,8 @@ std::vector<Subject> subjectsOf(const Effect& effect, VirtualTime reactionTime) 
     std::vector<Subject> out;
     if (isOneOf<Herd, Growth, Refusals>(symptom.detail)) return out;
 
-    if (symptom.as<Outage>()) out.push_back({subjectOf({.kind = CauseKind::Election, .start = symptom.start}, effect), period});
+    if (symptom.as<Outage>())
+        out.push_back({subjectOf({.kind = CauseKind::Election, .start = symptom.start}, effect), period});
     if (effect.causes.empty()) {
         out.push_back({fmt::format("unexplained {}", symptom.detail.index()), period});
         return out;
@@ -157,7 +159,7 @@ std::vector<Incident> incidentsOf(std::span<const Symptom> symptoms, const trace
     std::vector<Effect> effects = Diagnosis(symptoms, settings, now).effects();
     std::ranges::stable_sort(effects, {}, [](const Effect& each) { return each.symptom.start; });
 
-    const VirtualTime reactionTime = settings.timeLimits.syncTimeout() + settings.timeLimits.tick;
+    const VirtualTime reactionTime = reactionTimeOf(settings);
     const std::vector<std::size_t> groups = groupsOf(effects, reactionTime);
     std::map<std::size_t, Incident> byGroup;
     for (std::size_t i = 0; i < effects.size(); ++i) {

@@ -97,9 +97,10 @@ private slots:
 
         const std::vector<TracedRequest> requests = e.requests();
         const RequestTimeline timeline = timelineOf(requests.at(requests.size() - 2), e.recording()).value();
+        // A Raft leader with an unanswered AppendEntries sends further entries with its next heartbeat.
         VirtualTime otherTime;
         for (const PathStep& step : timeline.steps)
-            if (step.kind != StepKind::Fsync) otherTime = otherTime + step.duration();
+            if (step.kind != StepKind::Fsync && step.kind != StepKind::Timer) otherTime = otherTime + step.duration();
         QVERIFY(timeline.request.latency > VirtualTime::ofMs(600));
         QVERIFY(otherTime < VirtualTime::ofMs(100));
     }

@@ -1,0 +1,240 @@
+#include "engine/analysis/incidents/fault_history.h"
+
+#include <algorithm>
+
+namespace qs::analysis {
+
+namespace {
+
+CauseKind causeOf(Downtime::Exit exit) {
+    switch (exit) {
+        case Downtime::Exit::Crash:
+            return CauseKind::Crashed;
+        case Downtime::Exit::Shutdown:
+            return CauseKind::Stopped;
+        case Downtime::Exit::DiskFull:
+            return CauseKind::DiskFull;
+        case Downtime::Exit::Unknown:
+            break;
+    }
+    return CauseKind::NotRunning;
+}
+
+}  // namespace
+
+bool isExit(const Cause& cause) {
+    return cause.kind == CauseKind::Crashed || cause.kind == CauseKind::Stopped ||
+           cause.kind == CauseKind::NotRunning || cause.kind == CauseKind::DiskFull;
+}
+
+bool isRemoval(const Cause& cause) {
+    return cause.kind == CauseKind::MembersChanged && cause.node;
+}
+
+bool isOnLink(const Cause& cause) {
+    return static_cast<bool>(cause.peer);
+}
+
+bool joins(const Cause& cause, NodeId a, NodeId b) {
+    return (cause.node == a && cause.peer == b) || (cause.node == b && cause.peer == a);
+}
+
+bool hinders(const Cause& cause, NodeId node, NodeId peer) {
+    return isOnLink(cause) ? joins(cause, node, peer) : cause.node == node;
+}
+
+void addNew(std::vector<Cause>& to, const std::vector<Cause>& causes) {
+    for (const Cause& cause : causes) {
+        const auto isSame = [&cause](const Cause& each) {
+            return each.kind == cause.kind && each.node == cause.node && each.peer == cause.peer;
+        };
+        if (std::ranges::none_of(to, isSame)) to.push_back(cause);
+    }
+}
+
+std::vector<Cause> latestFirst(std::vector<Cause> causes) {
+    std::ranges::stable_sort(causes, std::greater(), &Cause::start);
+    return causes;
+}
+
+FaultHistory::FaultHistory(std::span<const Symptom> symptoms, const trace::EnsembleSettings& settings, VirtualTime now)
+    : m_settings(settings), m_now(now) {
+    for (const Symptom& symptom : symptoms)
+        addFault(symptom);
+    std::ranges::stable_sort(m_faults, {}, &Cause::start);
+
+    joinStalls();
+    markSlowProcesses();
+    removePlannedStops();
+    removeExplainedFaults();
+}
+
+void FaultHistory::addFault(const Symptom& symptom) {
+    Cause fault{.node = symptom.node, .start = symptom.start, .end = symptom.end};
+    const auto setStallAlternative = [&fault](NodeId suspect) {
+        fault.alternative = CauseKind::Stalled;
+        fault.alternativeNode = suspect;
+    };
+
+    if (const auto* downtime = symptom.as<Downtime>()) {
+        fault.kind = causeOf(downtime->exit);
+        fault.error = downtime->error;
+    } else if (const auto* stall = symptom.as<Stall>()) {
+        fault.kind = CauseKind::Stalled;
+        fault.isIntermittent = stall->lateness != VirtualTime{};
+        fault.longest = fault.isIntermittent ? stall->lateness : std::min(symptom.end, m_now) - symptom.start;
+    } else if (const auto* disk = symptom.as<SlowDisk>()) {
+        fault.kind = CauseKind::SlowDisk;
+        fault.longest = disk->longest;
+        fault.usual = disk->usual;
+        if (disk->mayBeStall) setStallAlternative(symptom.node);
+    } else if (const auto* link = symptom.as<SlowLink>()) {
+        fault.peer = link->receiver;
+        fault.longest = link->longest;
+        const bool hasFailed = 2 * link->longest.us >= m_settings.timeLimits.syncTimeout().us;
+        fault.kind = hasFailed ? CauseKind::FailedLink : CauseKind::SlowLink;
+        if (link->suspect) {
+            setStallAlternative(link->suspect);
+        } else if (link->isReceiverBusy) {
+            fault.alternative = CauseKind::Queue;
+        }
+    } else if (const auto* reset = symptom.as<ConnectionReset>()) {
+        fault.kind = CauseKind::ConnectionReset;
+        fault.peer = reset->peer;
+    } else if (const auto* change = symptom.as<Reconfiguration>()) {
+        fault.kind = CauseKind::MembersChanged;
+        for (const NodeId node : change->removed.nodes())
+            m_faults.push_back({.kind = fault.kind, .node = node, .start = fault.start, .end = VirtualTime::never()});
+    } else {
+        return;
+    }
+    m_faults.push_back(std::move(fault));
+}
+
+/// A process that gets too little CPU time runs for a moment between its stalls.
+void FaultHistory::joinStalls() {
+    std::vector<Cause> out;
+    std::map<NodeId, std::size_t> lastStall;
+    for (Cause& fault : m_faults) {
+        const auto last = fault.kind == CauseKind::Stalled ? lastStall.find(fault.node) : lastStall.end();
+        if (last != lastStall.end() && fault.start - m_settings.timeLimits.tick <= out[last->second].end) {
+            Cause& stall = out[last->second];
+            stall.end = std::max(stall.end, fault.end);
+            stall.longest = std::max(stall.longest, fault.longest);
+            // A process that resumes after a long stall can be late once more, while it works off its backlog.
+            stall.isIntermittent = 2 * stall.longest.us < (std::min(stall.end, m_now) - stall.start).us;
+            continue;
+        }
+
+        if (fault.kind == CauseKind::Stalled) lastStall[fault.node] = out.size();
+        out.push_back(std::move(fault));
+    }
+    m_faults = std::move(out);
+}
+
+/// A process that cannot keep up handles all of its input late, both the messages and the ends of its fsyncs.
+void FaultHistory::markSlowProcesses() {
+    constexpr std::int64_t MaxRatio = 4;
+    const auto waiterOf = [](const Cause& delay) { return isOnLink(delay) ? delay.peer : delay.node; };
+    const auto mark = [&](Cause& delay, const Cause& other) {
+        const VirtualTime comparable = std::min(delay.longest, m_settings.timeLimits.syncTimeout());
+        if (delay.kind == CauseKind::Stalled || other.longest.us * MaxRatio < comparable.us) return;
+
+        delay.alternative = CauseKind::Stalled;
+        delay.alternativeNode = waiterOf(delay);
+    };
+
+    for (auto first = m_faults.begin(); first != m_faults.end(); ++first) {
+        if (first->longest == VirtualTime{}) continue;
+
+        const VirtualTime end = std::min(first->end, m_now) + m_settings.timeLimits.tick;
+        for (auto second = std::next(first); second != m_faults.end() && second->start <= end; ++second) {
+            const bool areBothLinks = isOnLink(*first) && isOnLink(*second);
+            const bool isOtherInput = first->kind != second->kind && !areBothLinks && second->longest > VirtualTime{};
+            if (!isOtherInput || waiterOf(*first) != waiterOf(*second)) continue;
+            mark(*first, *second);
+            mark(*second, *first);
+        }
+    }
+}
+
+/// A removed server is stopped as a matter of course.
+void FaultHistory::removePlannedStops() {
+    std::map<NodeId, VirtualTime> removedAt;
+    for (const Cause& fault : m_faults)
+        if (isRemoval(fault)) removedAt[fault.node] = fault.start;
+    std::erase_if(m_faults, [&removedAt](const Cause& fault) {
+        const auto removal = removedAt.find(fault.node);
+        return fault.kind == CauseKind::Stopped && removal != removedAt.end() &&
+               fault.start >= removal->second - ExitReportDelay;
+    });
+}
+
+/// It takes a while until an exit or a stall is certain. Until then, it looks like trouble with a link or a disk.
+void FaultHistory::removeExplainedFaults() {
+    std::vector<Cause> failures;
+    std::ranges::copy_if(m_faults, std::back_inserter(failures), [](const Cause& each) {
+        return isExit(each) || isRemoval(each) || each.kind == CauseKind::Stalled;
+    });
+
+    std::erase_if(m_faults, [&](const Cause& fault) {
+        const bool isInDoubt = fault.alternative == CauseKind::Stalled || fault.kind == CauseKind::ConnectionReset;
+        const Period period{fault.start, std::min(fault.end, m_now)};
+        const auto explains = [&](const Cause& failure) {
+            if (failure.node != fault.node && failure.node != fault.peer) return false;
+            if (failure.kind != CauseKind::Stalled)
+                return period.overlaps(Period{failure.start - ExitReportDelay, failure.end});
+            return period.isMostlyWithin(failure);
+        };
+        return isInDoubt && std::ranges::any_of(failures, explains);
+    });
+}
+
+std::vector<Cause> FaultHistory::during(Period period, const Filter& isRelevant) const {
+    std::vector<Cause> out;
+    for (const Cause& fault : m_faults)
+        if (period.overlaps(fault) && isRelevant(fault)) out.push_back(fault);
+
+    // Of several faults of the same kind and place, only the latest is kept.
+    std::vector<Cause> distinct;
+    addNew(distinct, latestFirst(std::move(out)));
+    return distinct;
+}
+
+bool FaultHistory::isSevere(const Cause& fault) const {
+    const VirtualTime quarterOfSyncLimit{m_settings.timeLimits.syncTimeout().us / 4};
+    switch (fault.kind) {
+        case CauseKind::Stalled:
+            return std::min(fault.end, m_now) - fault.start >= quarterOfSyncLimit;
+        case CauseKind::SlowDisk:
+        case CauseKind::SlowLink:
+            return fault.longest >= quarterOfSyncLimit;
+        default:
+            return static_cast<bool>(fault.node);
+    }
+}
+
+std::vector<Cause> FaultHistory::obstaclesOf(NodeId node, NodeId peer, Period period) const {
+    return during(period, [&](const Cause& fault) { return isSevere(fault) && hinders(fault, node, peer); });
+}
+
+bool FaultHistory::leavesQuorum(const std::vector<Cause>& faults, NodeSet voters, NodeId leader) const {
+    Membership members = m_settings.membership;
+    if (members.voters != voters) members = {voters, {}, {}, {}};
+
+    NodeSet working = voters;
+    for (const Cause& fault : faults)
+        if (fault.node && !isOnLink(fault)) working.erase(fault.node);
+
+    const auto reachesQuorum = [&](NodeId candidate) {
+        NodeSet reachable = working;
+        for (const Cause& fault : faults) {
+            if (isOnLink(fault) && fault.node == candidate) reachable.erase(fault.peer);
+            if (isOnLink(fault) && fault.peer == candidate) reachable.erase(fault.node);
+        }
+        return (!leader || candidate == leader) && members.isQuorum(reachable);
+    };
+    return std::ranges::any_of(working.nodes(), reachesQuorum);
+}
+
+}  // namespace qs::analysis

@@ -1,0 +1,75 @@
+// What went wrong with the servers and their links, whether or not it had an effect. Each fault is a possible Cause.
+#pragma once
+
+#include <functional>
+
+#include "engine/analysis/incidents/incident.h"
+
+namespace qs::analysis {
+
+/// The supervisor can notice the exit of a process this much later than the other servers do.
+inline constexpr VirtualTime ExitReportDelay = VirtualTime::ofMs(1000);
+
+/// A closed range of time. `other` is anything with a start and an end.
+struct Period {
+    VirtualTime start;
+    VirtualTime end;
+
+    bool overlaps(const auto& other) const { return other.start <= end && start <= other.end; }
+
+    // The following functions require that this period has an end.
+
+    VirtualTime length() const { return end - start; }
+    /// Returns the length of the common part, or 0.
+    VirtualTime overlapWith(const auto& other) const {
+        return std::max(std::min(end, other.end) - std::max(start, other.start), VirtualTime{});
+    }
+    /// Whether `other` covers at least half of this period.
+    bool isMostlyWithin(const auto& other) const { return overlaps(other) && 2 * overlapWith(other).us >= length().us; }
+};
+
+/// Whether the server's process was not running.
+bool isExit(const Cause& cause);
+/// Whether the server was removed from the ensemble.
+bool isRemoval(const Cause& cause);
+bool isOnLink(const Cause& cause);
+/// Whether the cause is on the link between the two servers, in either direction.
+bool joins(const Cause& cause, NodeId a, NodeId b);
+/// Whether the cause is at the server `node`, or on its link to `peer`.
+bool hinders(const Cause& cause, NodeId node, NodeId peer);
+/// Appends the causes whose kind and place are not in `to` yet.
+void addNew(std::vector<Cause>& to, const std::vector<Cause>& causes);
+std::vector<Cause> latestFirst(std::vector<Cause> causes);
+
+class FaultHistory {
+public:
+    using Filter = std::function<bool(const Cause&)>;
+
+    /// Requires: `settings` outlives the history.
+    FaultHistory(std::span<const Symptom> symptoms, const trace::EnsembleSettings& settings, VirtualTime now);
+
+    /// Returns the faults in the order of their start.
+    const std::vector<Cause>& all() const { return m_faults; }
+    /// Returns the faults during the period that `isRelevant` accepts, the latest first, and one of each kind and
+    /// place.
+    std::vector<Cause> during(Period period, const Filter& isRelevant) const;
+    /// Returns the severe faults during the period that keep `node` from working, or from reaching `peer`.
+    std::vector<Cause> obstaclesOf(NodeId node, NodeId peer, Period period) const;
+    /// Whether the fault is long enough to make one server give up on another.
+    bool isSevere(const Cause& fault) const;
+    /// Returns true if some voter can reach a quorum despite these faults. If `leader` is set, it must be that voter.
+    bool leavesQuorum(const std::vector<Cause>& faults, NodeSet voters, NodeId leader = {}) const;
+
+private:
+    void addFault(const Symptom& symptom);
+    void joinStalls();
+    void markSlowProcesses();
+    void removePlannedStops();
+    void removeExplainedFaults();
+
+    const trace::EnsembleSettings& m_settings;
+    const VirtualTime m_now;
+    std::vector<Cause> m_faults;
+};
+
+}  // namespace qs::analysis
