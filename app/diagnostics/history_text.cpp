@@ -33,7 +33,7 @@ QString HistoryText::duration(VirtualTime duration) {
 
 QString HistoryText::quoted(std::string_view text) {
     constexpr qsizetype MaxLength = 120;
-    const QString out = toQString(printable(text));
+    const QString out = toQString(toPrintable(text));
     return out.size() <= MaxLength ? out : out.left(MaxLength) + u'…';
 }
 
