@@ -82,7 +82,11 @@ Result<std::optional<TracedTxn>> findTxn(trace::Recording& recording, Zxid zxid)
         if (!hasRead) return hasRead.error();
         if (!*hasRead) break;
     }
-    return finder.found();
+
+    const std::optional<TracedTxn>& found = finder.found();
+    const bool isFromEarlierRun = found && !found->request && found->txn->timeMs < recording.header().startUnixMs;
+    if (isFromEarlierRun) return std::optional<TracedTxn>();
+    return found;
 }
 
 Result<std::optional<TracedSession>> findSession(trace::Recording& recording, SessionId id) {

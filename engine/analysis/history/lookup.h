@@ -14,8 +14,8 @@ struct TracedTxn {
     std::optional<TracedRequest> request;
 };
 
-/// Returns nullopt if no server applies the transaction in the recording. Reads only the segments around it. Fails if
-/// one of them is damaged.
+/// Returns nullopt if no server applies the transaction in the recording, or if it was only recovered from the disks of
+/// an earlier run. Reads only the segments around it. Fails if one of them is damaged.
 Result<std::optional<TracedTxn>> findTxn(trace::Recording& recording, Zxid zxid);
 /// Returns nullopt if the recording does not mention the session. Reads the recording up to the end of the session.
 Result<std::optional<TracedSession>> findSession(trace::Recording& recording, SessionId id);

@@ -56,6 +56,9 @@ void SessionDirectory::apply(const trace::Record& record, TableView tables) {
         onOpened(record, *opened);
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
         close(gone->connection, record.at, tables.text(gone->reason));
+    } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
+        // The session may be from an earlier run. A new leader can also expire a session that has just ended.
+        if (!find(expired->session)) sessionWithId(expired->session);
     } else if (trace::as<trace::NodeKilled>(record)) {
         for (const auto& [id, connection] : std::map(m_connections))
             if (connection.server == record.node) close(id, record.at, {});
@@ -117,10 +120,10 @@ void SessionDirectory::onCall(const trace::Record& record, const trace::ClientCa
 void SessionDirectory::onApplied(const trace::Record& record, const tree::Txn& txn) {
     m_newTxn = &txn;
     const auto* closed = std::get_if<tree::CloseSessionTxn>(&txn.body);
-    if (!closed) return;
+    // A cluster that starts from its disks applies old transactions again. Their sessions ended in an earlier run.
+    if (!closed || !m_open.contains(txn.session)) return;
 
-    TracedSession session = std::move(sessionWithId(txn.session));
-    m_open.erase(txn.session);
+    TracedSession session = std::move(m_open.extract(txn.session).mapped());
     session.end = isUnrequestedClose(txn) ? SessionEnd::Expired : SessionEnd::Closed;
     session.endedAt = record.at;
     session.closeZxid = txn.zxid;
