@@ -90,8 +90,8 @@ qs_module(client USES engine/base engine/base/io engine/base/platform engine/zoo
 qs_module(cluster/files USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec
           engine/zookeeper/config engine/server/storage engine/server/control common net backend/local)
 qs_module(cluster/backup USES engine/base engine/trace/record engine/server/storage engine/server/files common)
-qs_module(cluster/history USES engine/trace/* recording)
-qs_module(cluster/daemon USES engine/base engine/base/platform engine/trace/recording engine/invariants common net
+qs_module(cluster/history USES engine/trace/* engine/invariants recording)
+qs_module(cluster/daemon USES engine/base engine/base/platform common net
           process backend/api backend/local cluster/files cluster/history)
 qs_module(cluster/lifecycle USES engine/base common process model/store cluster/files cluster/daemon)
 
@@ -129,10 +129,10 @@ qs_module(views/run/export USES engine/base engine/base/io common ui/* model/* v
           views/history/timeline views/run/pane LINKS Qt6::Svg GIF::GIF)
 
 set(precompiled qt_core)
-qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/trace/* engine/client/session
-          engine/server/control engine/simulation/simulator engine/simulation/cli common net process recording
-          backend/simulator model/store model/znodes client cluster/files cluster/backup cluster/daemon
-          cluster/lifecycle testing/run testing/campaign)
+qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/trace/* engine/analysis/*
+          engine/client/session engine/server/control engine/simulation/simulator engine/simulation/cli common net
+          process recording backend/simulator model/store model/znodes diagnostics client cluster/* testing/run
+          testing/campaign)
 
 set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator

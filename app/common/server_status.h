@@ -42,6 +42,7 @@ struct ServersReport {
     bool hasQuorum = false;        ///< A leader and a quorum of voters are serving.
     NodeId leader = {};            ///< The serving leader with the highest epoch, even if it is frozen, or null.
     QStringList faults = {};       ///< The commands that would inject the active faults of links, disks and clients.
+    bool tracesReads = false;      ///< The reads that set no watch are being recorded.
 
     /// Returns the connect string, which includes the members that are down.
     QString address() const {

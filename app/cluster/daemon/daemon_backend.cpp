@@ -10,7 +10,6 @@
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/installation.h"
-#include "engine/invariants/checker.h"
 
 namespace qs::cluster {
 
@@ -221,7 +220,7 @@ void DaemonBackend::handleHello(const daemon_protocol::Hello& hello) {
 
     if (m_state == State::Connected) {
         m_state = State::Ready;
-        m_socket->write(daemon_protocol::encode(daemon_protocol::Subscribe{}));
+        m_socket->write(daemon_protocol::encode(daemon_protocol::Subscribe{m_options.readsHistory}));
         for (const PendingRequest& each : std::as_const(m_pending))
             m_socket->write(daemon_protocol::encode(each.message));
     }
@@ -238,12 +237,8 @@ void DaemonBackend::openRecording(const daemon_protocol::TraceStart& start) {
     if (header->settings.membership != settingsOf(m_options).membership)
         return failWithReason(qs::makeText<Phrase::ClusterMembershipDiffers>(cluster.directory().toStdString()));
 
-    auto history = m_options.readsHistory ? openHistory(cluster.historyDirectory()) : Error{};
-    if (history) m_recording = std::make_shared<trace::Recording>(std::move(history).value());
-    // The files are missing, or belong to an earlier run, if the daemon has not stored anything yet.
-    if (!m_recording || m_recording->header().startUnixMs != header->startUnixMs)
-        m_recording = std::make_shared<trace::Recording>(*header, nullptr, 0,
-                                                         invariants::CheckerSuite(header->settings).statuses());
+    QStringList paths = m_options.readsHistory ? filesOfRun(cluster.historyDirectory(), *header) : QStringList();
+    m_recording = takePartToContinue(paths, *header).recording;
 }
 
 void DaemonBackend::handleBlock(const QByteArray& block) {

@@ -39,7 +39,7 @@ Result<std::unique_ptr<DaemonConnection>> DaemonConnection::open(const Cluster& 
 }
 
 Result<Text> DaemonConnection::execute(const daemon_protocol::Message& request) {
-    m_socket.write(daemon_protocol::encode(request));
+    send(request);
     const auto response = receive<daemon_protocol::Response>();
     if (!response) return response.error();
     if (!response->ok) return Error{{}, response->text};
@@ -47,11 +47,17 @@ Result<Text> DaemonConnection::execute(const daemon_protocol::Message& request) 
 }
 
 Result<ServersReport> DaemonConnection::report() {
-    m_socket.write(daemon_protocol::encode(daemon_protocol::ReportRequest{}));
+    send(daemon_protocol::ReportRequest{});
     auto out = receive<ServersReport>();
     // A daemon has no servers between a failure of the cluster and its own exit.
     if (out && out->servers.isEmpty()) return Error{{}, makeText<Phrase::DaemonExited>()};
     return out;
+}
+
+Result<void> DaemonConnection::setReadTracing(bool on) {
+    send(daemon_protocol::ReadTracing{on});
+    QS_TRY(execute(daemon_protocol::AwaitServers{}));
+    return {};
 }
 
 Result<daemon_protocol::Message> DaemonConnection::next(const QDeadlineTimer& deadline) {

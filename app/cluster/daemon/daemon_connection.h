@@ -1,4 +1,4 @@
-// A blocking connection to a cluster's daemon, for commands and worker threads. It does not receive the trace.
+// A blocking connection to a cluster's daemon, for commands and worker threads.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -21,9 +21,12 @@ public:
     /// Fails, with the reason, unless the cluster is running.
     static Result<void> checkRunning(const Cluster& cluster);
 
+    void send(const daemon_protocol::Message& message) { m_socket.write(daemon_protocol::encode(message)); }
     /// Sends a message that the daemon answers with a Response. A refusal is an error.
     Result<Text> execute(const daemon_protocol::Message& request);
     Result<ServersReport> report();
+    /// Turns the recording of reads without a watch on or off, and waits until the servers have done so.
+    Result<void> setReadTracing(bool on);
     /// Waits for the next message of this type, and skips all others.
     template <class Wanted>
     Result<Wanted> receive() {

@@ -13,7 +13,7 @@
 
 namespace qs::cluster::daemon_protocol {
 
-inline constexpr quint32 Version = 14;
+inline constexpr quint32 Version = 15;
 
 // --- Daemon to client
 
@@ -22,7 +22,7 @@ struct Hello {
     quint32 version = Version;
     bool operator==(const Hello&) const = default;
 };
-/// The next block of the cluster's recording (trace::BlockReader). The first one starts the current segment.
+/// The next block of the cluster's recording (trace::BlockReader). The first one starts a segment.
 struct TraceBlock {
     QByteArray bytes;
     bool operator==(const TraceBlock&) const = default;
@@ -89,7 +89,7 @@ struct TraceStart {
 
 // --- Both directions
 
-/// From a GUI, a call of ReadTracingControl. From the daemon, the current setting.
+/// From a client, a call of ReadTracingControl. From the daemon, the current setting.
 struct ReadTracing {
     bool isOn = false;
     bool operator==(const ReadTracing&) const = default;
@@ -103,6 +103,9 @@ struct Request {
 };
 /// Requests the trace and the updates that a GUI needs.
 struct Subscribe {
+    /// The trace starts with the current segment. If this is set and the history is not being stored, it starts with
+    /// the oldest segment that the daemon has in memory.
+    bool wantsHistory = false;
     bool operator==(const Subscribe&) const = default;
 };
 /// Requests a ServersReport.

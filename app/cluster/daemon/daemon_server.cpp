@@ -68,6 +68,7 @@ void DaemonServer::forwardSignals(const backend::Backend* from) {
             });
     connect(&from->serverSignals, &backend::ServerSignals::serversReported, this, [this](ServersReport report) {
         report.historyProblem = m_historyProblem;
+        report.tracesReads = m_readTracing.isOn;
         if (const auto socket = m_reportRequesters.dequeue()) socket->write(daemon_protocol::encode(report));
     });
     connect(&from->serverSignals, &backend::ServerSignals::serverPaused, this, [this](NodeId server, VirtualTime time) {
@@ -120,8 +121,12 @@ void DaemonServer::remove(QLocalSocket* socket) {
     m_dispatcher.call(&backend::TriggerControl::setTrigger, {}, [](bool, const Text&) {});
 }
 
-void DaemonServer::subscribe(QLocalSocket* socket) {
-    m_clients.at(socket).trace.emplace(m_recording, m_recording.lastSegment(), trace::Compression::None);
+void DaemonServer::subscribe(QLocalSocket* socket, const daemon_protocol::Subscribe& request) {
+    const bool isOnlyInMemory = m_recording.diskBytes() == 0 || !m_historyProblem.isEmpty();
+    const std::size_t first =
+        request.wantsHistory && isOnlyInMemory ? m_recording.firstSegment() : m_recording.lastSegment();
+    m_clients.at(socket).trace.emplace(m_recording, first, trace::Compression::None);
+
     const QByteArray header = QByteArray::fromStdString(trace::encodeRecordingHeader(m_recording.header()));
     socket->write(daemon_protocol::encode(daemon_protocol::TraceStart{m_clockOrigin, header}));
     socket->write(daemon_protocol::encode(m_endpoints));
@@ -149,7 +154,7 @@ void DaemonServer::handleRequestMessage(QLocalSocket* socket, const daemon_proto
     using namespace daemon_protocol;
     std::visit(
         overload{
-            [&](const Subscribe&) { subscribe(socket); },
+            [&](const Subscribe& m) { subscribe(socket, m); },
             [&](const Request& m) { execute(socket, m.command, respond); },
             [&](const ReadTracing& m) { m_backend.call(&backend::ReadTracingControl::setReadTracing, m.isOn); },
             [&](const ResumeServer& m) { m_backend.call(&backend::TriggerControl::resumeServer, m.server); },

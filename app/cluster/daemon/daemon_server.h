@@ -41,7 +41,7 @@ private:
     };
     void forwardSignals(const backend::Backend* backend);
     void accept();
-    void subscribe(QLocalSocket* socket);
+    void subscribe(QLocalSocket* socket, const daemon_protocol::Subscribe& request);
     void remove(QLocalSocket* socket);
     void readMessages(QLocalSocket* socket);
     void handleRequestMessage(QLocalSocket* socket, const daemon_protocol::Message& message);

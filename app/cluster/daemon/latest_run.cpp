@@ -1,57 +1,75 @@
 #include "app/cluster/daemon/latest_run.h"
 
-#include <QEventLoop>
-
-#include "app/cluster/daemon/daemon_backend.h"
-#include "app/cluster/daemon/daemon_connection.h"
-#include "app/cluster/history/cluster_history.h"
 #include "app/common/monotonic_clock.h"
 
 namespace qs::cluster {
 
-namespace {
+Result<std::shared_ptr<LatestRun>> LatestRun::open(const Cluster& cluster, int timeoutMs) {
+    auto daemon = DaemonConnection::open(cluster, timeoutMs);
+    if (!daemon) return daemon.error();
 
-using SharedRecording = std::shared_ptr<trace::Recording>;
-
-Result<SharedRecording> receiveHistory(const Cluster& cluster) {
-    const auto set = cluster.servers();
-    if (!set) return set.error();
-    QS_TRY(DaemonConnection::open(cluster));
-
-    const VirtualTime end = monotonicNow();
-    DaemonBackend backend({cluster, *set});
-    QEventLoop loop;
-    SharedRecording out;
-    std::optional<Error> failure;
-    QObject::connect(&backend, &backend::Backend::failed, &loop, [&](const Text& reason) {
-        failure = Error{{}, reason};
-        loop.quit();
-    });
-    QObject::connect(&backend, &backend::Backend::recordingOpened, &loop, [&out](const SharedRecording& recording) {
-        out = recording;
-        out->setFileFactory([] { return trace::makeMemoryFile(); });
-    });
-    QObject::connect(&backend, &backend::Backend::blockReceived, &loop, [&](const QByteArray& block) {
-        const auto progress = out->appendBlock(block.toStdString());
-        if (!progress) failure = progress.error();
-        if (!progress || *backend.clockOrigin() + progress->endTime >= end) return loop.quit();
-        backend.acknowledge();
-    });
-
-    QTimer::singleShot(0, &backend, &DaemonBackend::start);
-    loop.exec();
-    backend.stop();
-    return failure ? Result<SharedRecording>(*failure) : out;
+    auto out = std::make_shared<LatestRun>();
+    out->m_daemon = std::move(daemon).value();
+    QS_TRY(out->catchUp(cluster));
+    return out;
 }
 
-}  // namespace
+Result<void> LatestRun::catchUp(const Cluster& cluster) {
+    const VirtualTime present = monotonicNow();
+    m_daemon->send(daemon_protocol::Subscribe{.wantsHistory = true});
+    const auto start = m_daemon->receive<daemon_protocol::TraceStart>();
+    const auto tracing = start ? m_daemon->receive<daemon_protocol::ReadTracing>() : start.error();
+    if (!tracing) return tracing.error();
+    m_tracesReads = tracing->isOn;
 
-Result<SharedRecording> readLatestRun(const Cluster& cluster) {
-    if (cluster.state() == Cluster::State::Running) return receiveHistory(cluster);
+    std::size_t headerBytes = 0;
+    const auto header = trace::decodeRecordingHeader(start->header.toStdString(), headerBytes);
+    if (!header) return header.error();
 
-    auto history = openHistory(cluster.historyDirectory());
-    if (!history) return history.error();
-    return std::make_shared<trace::Recording>(std::move(history).value());
+    // The files are opened after the subscription, so that they reach up to its first block.
+    const QStringList paths = filesOfRun(cluster.historyDirectory(), *header);
+    m_earlierPaths = paths;
+    m_part = takePartToContinue(m_earlierPaths, *header);
+    trace::Recording& recording = *m_part.recording;
+    recording.setFileFactory([] { return trace::makeMemoryFile(); });
+    recording.setMaxDiskBytes(UINT64_MAX);
+
+    const std::uint64_t firstStoredSeq = recording.summary(recording.firstSegment()).firstSeq;
+    QS_TRY(receiveBlock());
+    const bool continuesFiles = recording.summary(recording.firstSegment()).firstSeq <= firstStoredSeq;
+    if (!continuesFiles) {
+        m_earlierPaths = paths;
+        m_part.paths.clear();
+    }
+
+    while (start->origin + recording.summary(recording.lastSegment()).endTime < present)
+        QS_TRY(receiveBlock());
+    return {};
+}
+
+Result<void> LatestRun::receiveBlock() {
+    const auto block = m_daemon->receive<daemon_protocol::TraceBlock>();
+    if (!block) return block.error();
+
+    QS_TRY(m_part.recording->appendBlock({block->bytes.constData(), static_cast<std::size_t>(block->bytes.size())}));
+    return {};
+}
+
+Result<void> LatestRun::follow() {
+    m_part.recording->setMaxDiskBytes(0);
+    return receiveBlock();
+}
+
+Result<std::shared_ptr<trace::Recording>> readLatestRun(const Cluster& cluster) {
+    if (cluster.state() == Cluster::State::Running) {
+        const auto run = LatestRun::open(cluster, DaemonConnection::DefaultTimeoutMs);
+        if (!run) return run.error();
+        return (*run)->part().recording;
+    }
+
+    const auto part = openHistory(cluster.historyDirectory());
+    if (!part) return part.error();
+    return part->recording;
 }
 
 }  // namespace qs::cluster

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "app/recording/recording_files.h"
+#include "engine/invariants/checker.h"
 
 namespace qs::cluster {
 
@@ -36,21 +37,83 @@ QStringList historyFiles(const QString& directory) {
     return out;
 }
 
-Result<trace::Recording> openHistory(const QString& directory) {
-    const QStringList paths = historyFiles(directory);
-    std::vector<trace::RecordingFilePtr> files;
-    std::int64_t startUnixMs = 0;
-    for (auto path = paths.rbegin(); path != paths.rend(); ++path) {
-        const auto file = recording::openRecordingFile(*path);
-        const auto header = file ? trace::readRecordingHeader(**file) : file.error();
-        if (!header && files.empty()) continue;  // The daemon was killed just after creating the file.
-        if (!header || (!files.empty() && header->startUnixMs != startUnixMs)) break;
-        startUnixMs = header->startUnixMs;
+std::vector<StoredRun> groupByRun(const QStringList& paths) {
+    std::vector<StoredRun> out;
+    for (const QString& path : paths) {
+        const auto header = recording::readTraceHeader(path);
+        // The daemon has just deleted the file, or was killed just after creating it.
+        if (!header && QFileInfo(path).size() == 0) continue;
+
+        const std::int64_t startUnixMs = header ? header->startUnixMs : 0;
+        if (out.empty() || out.back().startUnixMs != startUnixMs) out.push_back({startUnixMs, {}});
+        out.back().paths << path;
+    }
+    return out;
+}
+
+QStringList filesOfRun(const QString& directory, const trace::RecordingHeader& header) {
+    QStringList out;
+    for (const StoredRun& run : groupByRun(historyFiles(directory)))
+        if (run.startUnixMs == header.startUnixMs) out << run.paths;
+    return out;
+}
+
+Error HistoryPart::locate(const Error& error, VirtualTime time) const {
+    const auto later = paths.upper_bound(time);
+    if (later == paths.begin()) return error;
+    return {std::prev(later)->second.toStdString(), error.message()};
+}
+
+Result<HistoryPart> takeLastPart(QStringList& paths) {
+    const auto newest = recording::openRecordingFile(paths.last());
+    if (!newest) {
+        paths.removeLast();
+        return newest.error();
+    }
+
+    std::vector<trace::RecordingFilePtr> files{*newest};
+    for (qsizetype i = paths.size() - 2; i >= 0; --i) {
+        const auto file = recording::openRecordingFile(paths[i]);
+        if (!file) break;
         files.insert(files.begin(), *file);
     }
-    auto out = files.empty() ? Error{{}, "the cluster has no history"} : recording::openRecordingIn(files);
-    if (!out) return Error{directory.toStdString(), out.error().message()};
+
+    auto opened = recording::openRecordingIn(files);
+    if (!opened) return Error{paths.takeLast().toStdString(), opened.error().message()};
+    HistoryPart out{std::make_shared<trace::Recording>(std::move(opened).value())};
+
+    // The contents of a saved recording are its header, one range for each segment, and its trailer.
+    const trace::Recording& saved = *out.recording;
+    const std::vector<trace::FileRange> ranges = saved.contents().value();
+    const auto indexOf = [&](std::size_t segment) {
+        const trace::RecordingFilePtr& file = ranges[segment - saved.firstSegment() + 1].file;
+        return paths.size() - (files.end() - std::ranges::find(files, file));
+    };
+    for (std::size_t segment = saved.firstSegment(); segment <= saved.lastSegment(); ++segment) {
+        const bool beginsFile = segment == saved.firstSegment() || indexOf(segment) != indexOf(segment - 1);
+        if (beginsFile) out.paths[saved.summary(segment).startTime] = paths[indexOf(segment)];
+    }
+    // A problem can be in a file that has no readable segment.
+    if (indexOf(saved.lastSegment()) != paths.size() - 1) out.paths[VirtualTime::never()] = paths.last();
+
+    paths.resize(indexOf(saved.firstSegment()));
     return out;
+}
+
+HistoryPart takePartToContinue(QStringList& paths, const trace::RecordingHeader& header) {
+    while (!paths.isEmpty())
+        if (auto part = takeLastPart(paths)) return std::move(part).value();
+
+    const invariants::CheckerSuite checkers(header.settings);
+    return {std::make_shared<trace::Recording>(header, nullptr, 0, checkers.statuses())};
+}
+
+Result<HistoryPart> openHistory(const QString& directory) {
+    std::vector<StoredRun> runs = groupByRun(historyFiles(directory));
+    std::erase_if(runs, [](const StoredRun& run) { return run.startUnixMs == 0; });
+    if (runs.empty()) return Error{directory.toStdString(), "the cluster has no history"};
+
+    return takeLastPart(runs.back().paths);
 }
 
 HistoryWriter::HistoryWriter(QString directory, const trace::RecordingHeader& header, std::uint64_t maxBytes)
@@ -86,18 +149,53 @@ std::uint64_t HistoryWriter::allowedBytes() const {
     return std::min(m_maxBytes, (room - std::min(room, recording::ReservedDiskBytes)) / 4);
 }
 
+HistoryWriter::~HistoryWriter() {
+    m_nextRetry = QDeadlineTimer(0);
+    flush();
+    m_recording.close();
+}
+
 void HistoryWriter::append(const trace::Batch& batch) {
     m_recorder.append(batch);
-    if (!std::ranges::all_of(batch.records, isRoutine)) m_nextFlush = std::min(m_nextFlush, QDeadlineTimer(100ms));
-    if (!m_nextFlush.hasExpired()) return;
+
+    const bool hasSymptoms = batch.symptoms && !batch.symptoms->empty();
+    if (hasSymptoms || !std::ranges::all_of(batch.records, isRoutine))
+        m_nextFlush = std::min(m_nextFlush, QDeadlineTimer(100ms));
+    if (m_nextFlush.hasExpired()) flush();
+}
+
+void HistoryWriter::flush() {
     m_nextFlush.setRemainingTime(10s);
     if (m_recording.problem() && m_nextRetry.hasExpired()) {
         m_nextRetry.setRemainingTime(1min);
         m_recording.setFileFactory(std::bind_front(&HistoryWriter::createFile, this));
     }
+
     m_recording.setMaxDiskBytes(allowedBytes());
+    if (!m_isStored && !m_recording.problem() && m_recording.diskBytes() == 0) storeBacklog();
     m_recording.flush();
     m_isStored = m_recording.isStored();
+}
+
+void HistoryWriter::storeBacklog() {
+    const std::size_t first = m_recording.firstSegment();
+    if (first == m_recording.lastSegment() || m_recording.maxDiskBytes() <= m_backlogBytes) return;
+
+    std::string bytes = trace::encodeRecordingHeader(m_recording.header());
+    for (std::size_t number = first; number < m_recording.lastSegment(); ++number) {
+        const auto segment = m_recording.segment(number);
+        const auto block = segment ? trace::encodeBlock(**segment) : segment.error();
+        if (!block) return;
+        bytes += *block;
+    }
+    bytes += trace::RecordingEndMarker;
+    m_backlogBytes = bytes.size() > m_recording.maxDiskBytes() ? bytes.size() : 0;
+    if (m_backlogBytes != 0) return;
+
+    const auto file = createFile();
+    if (!file) return;
+    if (!(*file)->append(bytes)) return (*file)->discard();
+    m_recording.addOlderFile(*file);
 }
 
 std::string HistoryWriter::problem() const {

@@ -4,6 +4,7 @@
 
 #include <QDeadlineTimer>
 #include <QStringList>
+#include <map>
 
 #include "engine/trace/recording/recorder.h"
 
@@ -11,8 +12,32 @@ namespace qs::cluster {
 
 /// Returns the paths of the files in `directory`, oldest first.
 QStringList historyFiles(const QString& directory);
-/// Opens the files of the run that wrote the newest one, as far as they are consecutive.
-Result<trace::Recording> openHistory(const QString& directory);
+
+/// The files that one start of the cluster has written.
+struct StoredRun {
+    std::int64_t startUnixMs = 0;  ///< From the header of the files, or 0 if the header is unreadable.
+    QStringList paths;             ///< Oldest first. Never empty.
+};
+/// Groups the result of historyFiles(), oldest first. Reads only the headers, and leaves out empty files.
+std::vector<StoredRun> groupByRun(const QStringList& paths);
+/// Returns the files of the run with this header. There are none if the run has not stored anything.
+QStringList filesOfRun(const QString& directory, const trace::RecordingHeader& header);
+
+/// A stretch of one run without a break. A run has several if its files are damaged, or were not stored for a while.
+struct HistoryPart {
+    std::shared_ptr<trace::Recording> recording;
+    std::map<VirtualTime, QString> paths = {};  ///< The files, by the time at which they begin.
+
+    /// Adds the name of the file that contains `time` to an error of the recording.
+    Error locate(const Error& error, VirtualTime time) const;
+};
+/// Opens the newest consecutive files of one run, and removes them from `paths`. On failure, removes only the newest
+/// file, which the error names. Requires: `paths` is not empty.
+Result<HistoryPart> takeLastPart(QStringList& paths);
+/// Like takeLastPart(), for a run whose daemon will send the rest. Returns an empty recording if no file is readable.
+HistoryPart takePartToContinue(QStringList& paths, const trace::RecordingHeader& header);
+/// Opens the last part of the newest run.
+Result<HistoryPart> openHistory(const QString& directory);
 
 /// Records one run of a cluster. The history stays within `maxBytes`, and within a quarter of the disk space that would
 /// be free without it. It therefore shrinks as the disk fills, and is gone before the servers run out of space.
@@ -21,7 +46,7 @@ public:
     HistoryWriter(QString directory, const trace::RecordingHeader& header, std::uint64_t maxBytes);
     HistoryWriter(const HistoryWriter&) = delete;
     HistoryWriter& operator=(const HistoryWriter&) = delete;
-    ~HistoryWriter() { m_recording.close(); }
+    ~HistoryWriter();
 
     /// Records the next batch. It is on disk after about 0.1 s, or 10 s if it has only pings.
     void append(const trace::Batch& batch);
@@ -32,6 +57,9 @@ public:
 private:
     Result<trace::RecordingFilePtr> createFile();
     std::uint64_t allowedBytes() const;
+    void flush();
+    /// Stores the finished segments that are only in memory. They show what happened while the disk was full.
+    void storeBacklog();
 
     const QString m_directory;
     const std::uint64_t m_maxBytes;
@@ -41,6 +69,7 @@ private:
     QDeadlineTimer m_nextFlush{0};
     QDeadlineTimer m_nextRetry{0};  ///< After a write error.
     bool m_isStored = true;
+    std::uint64_t m_backlogBytes = 0;  ///< The size of the backlog when it last exceeded the limit, or 0.
 };
 
 }  // namespace qs::cluster

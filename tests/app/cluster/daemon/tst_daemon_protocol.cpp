@@ -92,7 +92,7 @@ private slots:
 
     void rejectsMalformedMessage_data() {
         QTest::addColumn<QByteArray>("bytes");
-        QByteArray longer = daemon_protocol::encode(daemon_protocol::Subscribe{});
+        QByteArray longer = daemon_protocol::encode(daemon_protocol::ReportRequest{});
         longer[3] = 2;
         longer += '\0';
         QByteArray many = daemon_protocol::encode(daemon_protocol::EndpointsUpdate{});
