@@ -60,6 +60,7 @@ private:
     WindowParser m_window{m_root, m_display};
     ClusterParser m_cluster{m_root, m_display};
     ZnodeParser m_znode{m_root};
+    HistoryParser m_history{m_root, m_display};
     RunParser m_run{m_root, m_junitReportPath};
     FaultTestParser m_faultTest{m_root, m_display, m_junitReportPath};
     ExportParser m_export{m_root, m_display};
@@ -162,6 +163,7 @@ decltype(Invocation::options) ArgumentParser::finish(const QStringList& program)
 
     if (selected == m_cluster.command()) return m_cluster.finish();
     if (selected == m_znode.command()) return m_znode.finish();
+    if (selected == m_history.command()) return m_history.finish();
     if (selected == m_run.command() && m_run.isFast()) return m_run.finishFast(program);
     if (selected == m_run.command()) return m_run.finish(program);
     if (selected == m_faultTest.command()) return m_faultTest.finish(program);
@@ -181,7 +183,8 @@ std::string ArgumentParser::complete(const QStringList& words) const {
 
     const bool isHelp = words.value(0) == u"help";
     const bool isFirstArgument = !isHelp && previous.toStdString() == command.name();
-    const bool takesCluster = m_cluster.takesCluster(command) || m_znode.takesCluster(command);
+    const bool takesCluster =
+        m_cluster.takesCluster(command) || m_znode.takesCluster(command) || m_history.takesCluster(command);
     QStringList out;
     if (partial.startsWith(u'-')) {
         for (const std::string& option : command.visibleOptions())

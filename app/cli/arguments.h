@@ -11,6 +11,7 @@
 #include "app/cli/connect_command.h"
 #include "app/cli/export_command.h"
 #include "app/cli/fault_test_command.h"
+#include "app/cli/history_command.h"
 #include "app/cli/run_command.h"
 #include "app/cli/window_command.h"
 #include "app/cli/znode_command.h"
@@ -20,7 +21,7 @@ namespace qs::cli {
 /// A valid command line.
 struct Invocation {
     /// A cli::Action is a subcommand that needs only the engine, together with its options.
-    std::variant<WindowOptions, ClusterOptions, ZnodeOptions, testing::RunOptions, cli::FastRunOptions,
+    std::variant<WindowOptions, ClusterOptions, ZnodeOptions, HistoryOptions, testing::RunOptions, cli::FastRunOptions,
                  testing::FaultTestOptions, ExportOptions, ConnectOptions, CompareOptions, cli::Action>
         options;
     DisplayOptions display;

@@ -61,6 +61,7 @@ public:
             return printClusterConfig(m_cluster, m_options.settings, m_options.printsJson);
         if (action == Exec) return execute();
         if (action == Record) return record();
+        if (action == RecordReads) return recordReads();
         if (action == Create && !m_options.startsCluster)
             return succeed(tr("Created cluster '%1'.").arg(m_cluster.name()));
 
@@ -208,6 +209,17 @@ private:
         return succeed(tr("Saved %1, from %2 to %3.")
                            .arg(m_options.recordingPath, wallTime(saved.summary(saved.firstSegment()).startTime),
                                 wallTime(saved.summary(saved.lastSegment()).endTime)));
+    }
+
+    int recordReads() const {
+        const auto daemon = cluster::DaemonConnection::open(m_cluster);
+        const Result<void> changed = daemon ? (*daemon)->setReadTracing(m_options.recordsReads) : daemon.error();
+        const auto status = changed ? (*daemon)->report() : changed.error();
+        if (!status) return report(status.error(), process::ExitRefused);
+
+        if (m_options.recordsReads) return succeed(tr("All reads are being recorded."));
+        if (status->tracesReads) return succeed(tr("All reads are recorded until the running test ends."));
+        return succeed(tr("Reads that set no watch are not being recorded."));
     }
 
     const cluster::Cluster m_cluster;

@@ -199,6 +199,17 @@ void ClusterParser::addOtherActions() {
                   "  quorumscope cluster record demo failover.qsrec\n  quorumscope failover.qsrec");
     record.addOption("FILE", "", "The recording to write", fileName(m_options.recordingPath)).required();
 
+    const auto onOrOff = [this](const QString& text) {
+        m_options.recordsReads = text == u"on";
+        return m_options.recordsReads || text == u"off";
+    };
+    addAction(RecordReads, "record-reads", UseGroup, "Also record the reads that set no watch, or stop doing so",
+              "  quorumscope cluster record-reads demo on\n\n"
+              "This slows down a busy cluster, and shortens its history. The setting lasts until\n"
+              "the cluster stops. \"quorumscope history requests NAME\" lists the reads.")
+        .addOption("STATE", "", "on or off", storedBy(onOrOff, u"on or off"_s))
+        .required();
+
     const cli::Command open =
         addAction(Open, "open", UseGroup, "Show a running cluster in the window", "  quorumscope cluster open demo");
     addThemeOption(open, m_display);

@@ -22,6 +22,7 @@ enum class ClusterAction {
     Logs,
     Exec,
     Record,
+    RecordReads,
     Open,
     Remove,
     Daemon
@@ -47,6 +48,7 @@ struct ClusterOptions {
 
     QString command;              ///< For `exec`.
     QString recordingPath;        ///< For `record`.
+    bool recordsReads = false;    ///< For `record-reads`.
     bool addsObserver = false;    ///< For `add-server`.
     bool isRolling = false;       ///< For `restart`.
     bool follows = false;         ///< For `logs`.

@@ -7,6 +7,7 @@
 #include <QThread>
 #include <cstdio>
 
+#include "app/cli/history_actions.h"
 #include "app/cluster/daemon/daemon_connection.h"
 #include "app/cluster/files/cluster_config.h"
 #include "app/cluster/files/cluster_log.h"
@@ -23,7 +24,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 void printJson(const QJsonDocument& document, QJsonDocument::JsonFormat format = QJsonDocument::Indented) {
-    std::puts(document.toJson(format).trimmed().constData());
+    std::puts(printableJson(document, format).constData());
 }
 
 void printTable(const QList<QStringList>& rows) {
@@ -133,8 +134,18 @@ void printStatusText(const cluster::Cluster& cluster, const cluster::ClusterStat
     } else if (QFileInfo::exists(cluster.historyDirectory())) {
         add(u"History:"_s, {cluster.historyDirectory()});
     }
-    for (const QString& fault : report.faults)
-        add(&fault == report.faults.constData() ? u"Faults:"_s : QString(), {fault});
+    if (status.state == cluster::Cluster::State::Running)
+        add(u"Reads:"_s, {report.tracesReads ? u"all recorded"_s : u"recorded only if they set a watch"_s});
+
+    const auto addLines = [&add](QString label, const QStringList& lines) {
+        for (const QString& line : lines)
+            add(std::exchange(label, {}), {line});
+    };
+    addLines(u"Faults:"_s, report.faults);
+    QStringList incidents = readRecentIncidents(cluster).lines;
+    if (!incidents.isEmpty())
+        incidents << u"For details, run 'quorumscope history incidents %1 --since 1h'."_s.arg(status.name);
+    addLines(u"Incidents:"_s, incidents);
     printTable(summary);
     QList<QStringList> rows{u"ID STATE ROLE PORT PID ZXID CONNECTIONS MEMORY UPTIME"_s.split(u' ')};
     for (const ServerStatus& server : report.servers) {
@@ -212,6 +223,8 @@ int printClusterStatus(const cluster::Cluster& cluster, bool asJson) {
         json.insert(u"invariantsChecked"_s,
                     status.state == cluster::Cluster::State::Running && status.report.uncheckedReason.isEmpty());
         if (!status.report.historyProblem.isEmpty()) json.insert(u"historyProblem"_s, status.report.historyProblem);
+        json.insert(u"recordsReads"_s, status.report.tracesReads);
+        json.insert(u"recentIncidents"_s, readRecentIncidents(cluster).json);
         printJson(QJsonDocument(json));
     } else {
         printStatusText(cluster, status);

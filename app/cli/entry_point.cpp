@@ -6,6 +6,7 @@
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/cli/cluster_actions.h"
+#include "app/cli/history_actions.h"
 #include "app/cli/scenario_argument.h"
 #include "app/cli/znode_actions.h"
 #include "app/cluster/daemon/daemon_main.h"
@@ -112,6 +113,11 @@ struct CommandRunner {
 
     int operator()(const ZnodeOptions& options) {
         return runTranslated([&] { return runZnodeCommand(options); });
+    }
+
+    int operator()(const HistoryOptions& options) {
+        HistoryOutput output(process::standardOutput(), process::standardError());
+        return runTranslated([&] { return runHistoryCommand(options, output); });
     }
 
     int operator()(const ClusterOptions& options) {

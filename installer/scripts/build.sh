@@ -74,8 +74,8 @@ run() {
     local argument
     for argument in "$@"; do
         case $argument in
-            run | cluster | znode | fault-test | compare | export | fuzz | model-check | trace | check | list | help | \
-                --screenshot* | --help | --version)
+            run | cluster | znode | history | fault-test | compare | export | fuzz | model-check | trace | check | \
+                list | help | --screenshot* | --help | --version)
                 exec "$build/bin/quorumscope" "$@"
                 ;;
         esac

@@ -29,6 +29,7 @@ pids() { status | awk '/ serving / { print $5 }'; }
 restarted() { serving 3 && [ "$(pids | grep -cvxFf before)" = "$1" ]; }
 has() { [ "$(q znode get "${3:-demo}" "$1")" = "$2" ]; }
 http() { python3 -c 'import sys, urllib.request as r; print(r.urlopen(sys.argv[1]).read())' "http://127.0.0.1:$1" | grep -q "$2"; }
+incident() { q cluster exec demo kill leader && until q history incidents demo | grep -q leader-changed; do :; done; }
 scenario() { printf '%s\n' 'expect leader' 'at 4100ms' 'kill leader' 'expect leader' 'at 5s' > "$1"; }
 program() {
     echo 'expect present path=/done on leader' > test.scenario
@@ -85,6 +86,15 @@ EFFECTS = [
     (r"cluster exec demo expire client python3", "", "grep -i expir out"),
     (r"cluster exec demo help", "", "grep freeze out"),
     (r"cluster record demo failover.qsrec", "", "test -s failover.qsrec"),
+    (r"cluster record-reads demo on", "", "shows 'Reads: +all recorded'"),
+    (r"history incidents demo (--since 1h|--follow)", "incident", "grep -E '^i[0-9a-f]{6} .* leader-changed ' out"),
+    (r"history incidents failover.qsrec --json", "scenario in && q run in --fast --trace failover.qsrec", "grep crashed out"),
+    (r"history requests demo --slower-than 100ms .*",
+     "q znode create demo /orders && q cluster exec demo disk all slow 150 && q znode create demo /orders/1",
+     "grep /orders/1 out && ! grep /app out"),
+    (r"history requests demo --failed .*", "q znode delete demo /missing || true", "grep NoNode out && ! grep /app out"),
+    (r"history sessions demo", "", "grep ' closed ' out"),
+    (r"history explain demo (0x100000002|1:2 --json)", "", "grep 'create.* /app' out"),
     (r"znode create demo /app hello", "q znode delete demo /app", "has /app hello"),
     (r"znode create demo /app/jobs/job- .*", "", "has /app/jobs/job-0000000000 first"),
     (r"znode ls demo .*", "", "grep app out"),
@@ -138,7 +148,7 @@ def examples():
     while pending:
         words = pending.pop()
         texts.append(subprocess.check_output([PROGRAM, *words, "--help"], text=True))
-        if words in (["cluster"], ["znode"]):
+        if words in (["cluster"], ["znode"], ["history"]):
             pending += [[*words, name] for name in subcommands(*words)]
     pattern = r"^ *((?:.* \| )?quorumscope (?:%s) .*?)(?: +#.*)?$" % "|".join(commands)
     return sorted(line for line in set(re.findall(pattern, "\n".join(texts), re.MULTILINE)) if not SKIPPED.match(line))
@@ -159,7 +169,7 @@ class Examples(unittest.TestCase):
         self.assertTrue(entries, "add this example to EFFECTS")
         _, preparation, effect = entries[0]
         os.symlink(RESOURCES, os.path.join(self.home, "resources"))
-        if re.match(r"cluster (?!create)|znode |.* --cluster ", words):
+        if re.match(r"cluster (?!create)|znode |history \w+ demo|.* --cluster ", words):
             self.shell("q cluster create demo --port 2181 --start && q znode create demo /app old")
         self.shell(preparation)
         zk = client("127.0.0.1:2181") if "client python3" in example else None

@@ -75,12 +75,12 @@ private slots:
     }
 
     void completesSubcommandsAndOptions() {
-        QCOMPARE(textOf(u"--complete cluster re"_s), "restart\nremove-server\nremove\nrecord\n");
+        QCOMPARE(textOf(u"--complete cluster re"_s), "restart\nremove-server\nremove\nrecord\nrecord-reads\n");
         QCOMPARE(textOf(u"--complete cluster restart a --r"_s), "--rolling\n");
         QCOMPARE(textOf(u"--complete f"_s), "fault-test\nfuzz\n");
         QCOMPARE(textOf(u"--complete model-check --d"_s), "--depth\n");
         QCOMPARE(textOf(u"--complete list s"_s), "scenarios\n");
-        QCOMPARE(textOf(u"--complete h"_s), "help\n");
+        QCOMPARE(textOf(u"--complete h"_s), "history\nhelp\n");
         QCOMPARE(textOf(u"--complete help cluster cr"_s), "create\n");
     }
 

@@ -1,0 +1,340 @@
+#include "app/cli/history_actions.h"
+
+#include <poll.h>
+#include <unistd.h>
+
+#include <QFileInfo>
+#include <QThread>
+
+#include "app/cli/history_coverage.h"
+#include "app/cli/history_explanation.h"
+#include "app/cli/history_json.h"
+#include "app/cli/history_lists.h"
+#include "app/common/plain_error.h"
+#include "app/model/store/text.h"
+#include "app/process/quit_signals.h"
+#include "engine/base/phrases.h"
+
+namespace qs::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns true if standard output is a pipe whose reader has exited. A quiet cluster may never cause the write that
+/// would reveal this.
+bool isOutputPipeClosed() {
+    pollfd output{.fd = STDOUT_FILENO, .events = 0, .revents = 0};
+    return ::poll(&output, 1, 0) > 0;
+}
+
+class HistoryCommand {
+    Q_DECLARE_TR_FUNCTIONS(HistoryCommand)
+public:
+    HistoryCommand(HistorySource& source, const HistoryOptions& options, HistoryOutput& output)
+        : m_source(source), m_options(options), m_output(output) {}
+
+    Result<void> run() {
+        if (m_options.follows && !m_source.cluster())
+            return plainError(tr("--follow requires a cluster, but %1 is a recording").arg(m_options.source));
+
+        if (isRunning()) {
+            const auto error = m_source.connect(DaemonTimeoutMs).failure();
+            m_lacksDaemon = error && isRunning();
+            if (m_lacksDaemon)
+                m_output.warn(plainError(tr("%1; reading only the stored history").arg(model::translated(*error))));
+        }
+        return m_options.action == HistoryAction::Explain ? explain() : list();
+    }
+
+private:
+    static constexpr int DaemonTimeoutMs = 5'000;
+    static constexpr int RefreshIntervalMs = 500;
+    static constexpr int RestartCheckIntervalMs = 100;
+    /// An application logs a problem when it notices it, which can be a session timeout later.
+    static constexpr qint64 NearbyMs = 15'000;
+
+    bool isRunning() const {
+        return m_source.cluster() && m_source.cluster()->state() == cluster::Cluster::State::Running;
+    }
+
+    // --- Times -------------------------------------------------------------------------------------------------------
+
+    /// A time of day denotes its last occurrence up to this moment.
+    QDateTime latestMeantTime() const {
+        if (m_source.cluster()) return m_now;
+
+        constexpr qint64 HalfDayMs = qint64{12} * 3'600'000;
+        return QDateTime::fromMSecsSinceEpoch(m_source.openRun()->period().lastMs + HalfDayMs);
+    }
+
+    /// Requires: isHistoryTime(text).
+    Result<Period> resolve(const QString& text, const QDateTime& latest) const {
+        if (const std::optional<VirtualTime> duration = parseLongDuration(text)) {
+            const qint64 ms = m_source.hasClockTimes() ? m_now.toMSecsSinceEpoch() - duration->ms() : duration->ms();
+            return Period{ms, ms};
+        }
+
+        if (!m_source.hasClockTimes()) {
+            return plainError(tr("%1 is in virtual time; expected a time since its start, such as 4.5s, but got '%2'")
+                                  .arg(m_options.source, text));
+        }
+        const auto span = diagnostics::parseClockTime(text, latest);
+        if (!span) return plainError(tr("the time '%1' does not exist").arg(text));
+        return Period{span->firstUnixMs, span->lastUnixMs};
+    }
+
+    Result<Period> requestedPeriod() const {
+        Period out;
+        QDateTime latest = latestMeantTime();
+        if (!m_options.since.isEmpty()) {
+            const auto since = resolve(m_options.since, latest);
+            if (!since) return since.error();
+            out.firstMs = since->firstMs;
+
+            // In "--since 14:00 --until 15:00", both times are on the same day, even if it is only 14:30.
+            if (!parseLongDuration(m_options.since))
+                latest = QDateTime::fromMSecsSinceEpoch(out.firstMs - 1).addDays(1);
+        }
+
+        if (!m_options.until.isEmpty()) {
+            const auto until = resolve(m_options.until, latest);
+            if (!until) return until.error();
+            out.lastMs = until->lastMs;
+        }
+
+        if (out.firstMs <= out.lastMs) return out;
+        return plainError(tr("--since %1 is later than --until %2").arg(m_options.since, m_options.until));
+    }
+
+    // --- Lists -------------------------------------------------------------------------------------------------------
+
+    Result<void> list() {
+        const auto period = requestedPeriod();
+        if (!period) return period.error();
+
+        std::optional<process::QuitSignals> quitSignals;
+        if (m_options.follows) quitSignals.emplace();
+        if (m_options.action == HistoryAction::Requests) noteUnrecordedReads();
+
+        const std::unique_ptr<HistoryList> list = makeHistoryList(m_options, *period, m_output);
+        HistoryCoverage coverage(m_source, *period, m_output);
+        coverage.visit([&](const HistoryRun& run) {
+            list->read(run);
+            if (!m_options.follows || !run.isLive()) list->endRun(run);
+        });
+        if (!m_options.follows || !m_source.daemon()) list->flush();
+
+        if (m_options.follows && m_lacksDaemon) return plainError(tr("--follow requires the cluster's daemon"));
+        if (m_options.follows) return follow(*list, coverage);
+
+        if (!coverage.covers(*period))
+            return plainError(tr("nothing was recorded in the requested period; %1").arg(coverage.describeHistory()));
+        if (!list->emptyRemark().isEmpty()) m_output.note(list->emptyRemark().arg(coverage.describePeriod()));
+        return {};
+    }
+
+    void noteUnrecordedReads() {
+        if (!m_source.cluster()) {
+            const HistoryRun& run = *m_source.openRun();
+            const bool isSimulated = !run.context().clock.isReal();
+            if (!isSimulated && !run.recording().header().tracesAllReads)
+                m_output.note(tr("Reads that set no watch may not have been recorded."));
+        } else if (m_source.daemon() && m_source.daemon()->tracesReads()) {
+            m_output.note(tr("Reads that set no watch have been recorded only since that was turned on."));
+        } else {
+            m_output.note(tr("Reads that set no watch are not recorded unless you run 'quorumscope cluster "
+                             "record-reads %1 on'.")
+                              .arg(m_source.cluster()->name()));
+        }
+    }
+
+    bool isAbandoned() const { return m_output.isClosed() || isOutputPipeClosed(); }
+
+    Result<void> follow(HistoryList& list, HistoryCoverage& coverage) {
+        if (m_source.daemon()) followRun(list, coverage);
+
+        while (!isAbandoned()) {
+            QS_TRY(awaitNextRun());
+            if (isAbandoned()) break;
+
+            coverage.add(*m_source.openRun());
+            list.read(*m_source.openRun());
+            followRun(list, coverage);
+        }
+        return {};
+    }
+
+    /// Returns when the run ends, or nobody is reading.
+    void followRun(HistoryList& list, HistoryCoverage& coverage) {
+        const HistoryRun& run = *m_source.openRun();
+        for (QDeadlineTimer nextRefresh(0); !isAbandoned();) {
+            if (nextRefresh.hasExpired()) {
+                coverage.update(run);
+                list.refresh(run);
+                nextRefresh.setRemainingTime(RefreshIntervalMs);
+            }
+
+            const std::optional<Error> error = m_source.follow().failure();
+            list.read(run);
+            if (!error) continue;
+
+            const QString time = diagnostics::HistoryText::time(run.context().now, run.context().clock);
+            if (error->text.phrase == Phrase::DaemonUnresponsive) {
+                m_output.note(tr("The daemon has not responded since %1.").arg(time));
+                continue;
+            }
+
+            coverage.update(run);
+            list.refresh(run);
+            list.endRun(run);
+            m_output.note(tr("The run ended at %1 (%2). Waiting for the cluster to start again.")
+                              .arg(time, model::translated(*error)));
+            return;
+        }
+    }
+
+    /// Connects to the next daemon of the cluster, unless nobody is reading any more.
+    Result<void> awaitNextRun() {
+        const auto currentStart = [this] {
+            return m_source.openRun() ? m_source.openRun()->recording().header().startUnixMs : 0;
+        };
+        const std::int64_t previousStart = currentStart();
+        const cluster::Cluster& cluster = *m_source.cluster();
+
+        for (; !isAbandoned(); QThread::msleep(RestartCheckIntervalMs)) {
+            if (!QFileInfo::exists(cluster.directory()))
+                return plainError(tr("cluster '%1' has been removed").arg(cluster.name()));
+            if (!isRunning()) continue;
+
+            // A daemon that is starting or stopping can also fail to respond.
+            const std::optional<Error> error = m_source.connect(DaemonTimeoutMs).failure();
+            if (error && error->text.phrase == Phrase::DaemonVersionMismatch) return *error;
+            if (error) continue;
+
+            if (currentStart() == previousStart) return plainError(tr("the daemon has stopped sending the history"));
+            break;
+        }
+        return {};
+    }
+
+    // --- Explanations ------------------------------------------------------------------------------------------------
+
+    Result<void> explain() {
+        const QString& subject = m_options.subject;
+        HistoryExplanation explanation(m_output);
+        if (findById(explanation)) {
+            explanation.print(m_options.printsJson);
+            return {};
+        }
+
+        // "14:30" is a zxid or a time.
+        const bool mayBeTime = m_source.hasClockTimes() || !parseTransactionId(subject);
+        if (isHistoryTime(subject) && mayBeTime) return explainMoment(explanation);
+
+        HistoryCoverage coverage(m_source, Period(), m_output);
+        coverage.visit([](const HistoryRun&) {});
+        QString message = tr("found no transaction %1; %2");
+        if (isIncidentId(subject)) message = tr("found no incident %1; %2");
+        if (subject.startsWith(u"0x")) message = tr("found no session or transaction %1; %2");
+        return plainError(message.arg(subject, coverage.describeHistory()));
+    }
+
+    /// Searches the newest run first, because a cluster whose data was deleted uses the same zxids again.
+    bool search(const HistorySource::Visitor& find) {
+        bool isFound = false;
+        m_source.visit(HistorySource::Order::NewestFirst, [&](const HistoryRun& run) {
+            isFound = find(run);
+            if (!isFound) return true;
+
+            const bool wasKilled = m_source.cluster() && run.recording().isUnfinished();
+            if (run.logDamage()) m_output.warn(*run.logDamage());
+            if (run.fileDamage() && !wasKilled) m_output.warn(*run.fileDamage());
+            return false;
+        });
+        return isFound;
+    }
+
+    bool findById(HistoryExplanation& explanation) {
+        const std::string id = m_options.subject.toStdString();
+        if (isIncidentId(m_options.subject))
+            return search([&](const HistoryRun& run) { return explanation.findIncident(run, id); });
+
+        // A transaction is looked up first, because that reads only a few segments.
+        const std::optional<Zxid> zxid = parseTransactionId(m_options.subject);
+        if (zxid && search([&](const HistoryRun& run) { return explanation.findTransaction(run, *zxid); })) return true;
+
+        const std::optional<SessionId> session = parseSessionId(id);
+        return session && search([&](const HistoryRun& run) { return explanation.findSession(run, *session); });
+    }
+
+    Result<void> explainMoment(HistoryExplanation& explanation) {
+        const QString& subject = m_options.subject;
+        const auto moment = resolve(subject, latestMeantTime());
+        if (!moment) return moment.error();
+
+        const Period nearby{moment->firstMs - NearbyMs, moment->lastMs + NearbyMs};
+        HistoryCoverage coverage(m_source, nearby, m_output);
+        coverage.visit([&](const HistoryRun& run) {
+            if (run.period().overlaps(nearby)) explanation.examine(run, nearby);
+        });
+
+        if (!coverage.covers(*moment)) {
+            const QString message = parseTransactionId(subject)
+                                        ? tr("found no transaction %1, and nothing was recorded at that time; %2")
+                                        : tr("nothing was recorded at %1; %2");
+            return plainError(message.arg(subject, coverage.describeHistory()));
+        }
+        if (parseTransactionId(subject))
+            m_output.note(tr("The history has no transaction %1, so it is taken as a time.").arg(subject));
+
+        explanation.concludeMoment(coverage.describePeriod());
+        explanation.print(m_options.printsJson);
+        return {};
+    }
+
+    HistorySource& m_source;
+    const HistoryOptions& m_options;
+    HistoryOutput& m_output;
+    const QDateTime m_now = QDateTime::currentDateTime();
+    bool m_lacksDaemon = false;  ///< The cluster is running, but its daemon has not responded.
+};
+
+}  // namespace
+
+int runHistoryCommand(const HistoryOptions& options, HistoryOutput& output) {
+    const auto source = HistorySource::open(options.source);
+    const Result<void> result = source ? HistoryCommand(**source, options, output).run() : source.error();
+    if (!result) output.fail(result.error());
+    return output.exitCode();
+}
+
+RecentIncidents readRecentIncidents(const cluster::Cluster& cluster) {
+    constexpr int TimeoutMs = 1'000;
+    const QDateTime since = QDateTime::currentDateTime().addSecs(-3600);
+    QStringList paths = cluster::historyFiles(cluster.historyDirectory());
+    paths.removeIf([&since](const QString& path) { return QFileInfo(path).lastModified() < since; });
+
+    HistorySource source(cluster, paths);
+    if (paths.isEmpty() && !source.connect(TimeoutMs)) return {};
+
+    RecentIncidents out;
+    source.visit(HistorySource::Order::NewestFirst, [&](const HistoryRun& run) {
+        std::vector<analysis::Incident> incidents = run.log().incidents();
+        std::ranges::reverse(incidents);
+        for (const analysis::Incident& incident : incidents) {
+            if (run.periodOf(incident.start, incident.end).lastMs < since.toMSecsSinceEpoch()) continue;
+            if (out.json.size() == RecentIncidents::MaxListed) return false;
+
+            const QJsonObject json = incidentJson(incident, run);
+            out.json << json;
+            out.lines << u"%1  %2  %3"_s.arg(model::toQString(incident.id),
+                                             diagnostics::HistoryText::time(incident.start, run.context().clock),
+                                             json.value(u"title").toString());
+        }
+        return true;
+    });
+    return out;
+}
+
+}  // namespace qs::cli

@@ -1,0 +1,167 @@
+#include "app/cli/history_command.h"
+
+#include <QRegularExpression>
+
+#include "app/cli/option_values.h"
+#include "app/cli/usage.h"
+#include "app/diagnostics/history_text.h"
+
+namespace qs::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr const char* HistoryHelp =
+    "Examples:\n"
+    "  quorumscope history incidents demo --since 1h\n"
+    "  quorumscope history requests demo --slower-than 100ms --path '/orders/*' --json\n"
+    "  quorumscope history sessions demo\n"
+    "  quorumscope history explain demo 0x100000002";
+
+constexpr const char* HistoryExitCodesHelp =
+    "\n\nExit codes:\n"
+    "  0  Success\n"
+    "  1  The output is incomplete, because a file is damaged or the daemon does not respond\n"
+    "  2  The input is invalid, the history lacks the ID or time, or the output cannot be written";
+
+constexpr const char* IncidentsHelp =
+    "  quorumscope history incidents demo --since 1h\n"
+    "  quorumscope history incidents demo --follow\n"
+    "  quorumscope history incidents failover.qsrec --json\n\n"
+    "With --follow, an incident is printed again when it changes.";
+
+constexpr const char* RequestsHelp =
+    "  quorumscope history requests demo --slower-than 100ms --path '/orders/*' --json\n"
+    "  quorumscope history requests demo --failed --since 10m\n\n"
+    "Requests are listed in the order in which they ended. A cluster records the reads\n"
+    "that set no watch only after \"quorumscope cluster record-reads NAME on\".";
+
+constexpr const char* SessionsHelp =
+    "  quorumscope history sessions demo\n\n"
+    "With --follow, a session is printed when it opens and again when it ends.";
+
+constexpr const char* ExplainHelp =
+    "  quorumscope history explain demo 0x100000002\n"
+    "  quorumscope history explain demo 1:2 --json\n\n"
+    "WHAT is one of the following:\n"
+    "  i3f9a1c                 An incident\n"
+    "  0x100000003a20001       A session\n"
+    "  0x200000011, 2:17, 17   A transaction, by its zxid or its position in the log\n"
+    "  14:09:12.345            What happened at about that time. A date may precede it";
+
+cli::OptionValue historyTime(QString& out) {
+    return storedBy([&out](const QString& text) { return isHistoryTime(out = text); },
+                    u"a duration such as 90s, 10m or 1h, or a time such as 14:09:12"_s);
+}
+
+}  // namespace
+
+std::optional<VirtualTime> parseLongDuration(const QString& text) {
+    static const QRegularExpression pattern(uR"(^(\d{1,5})(m|min|h|d)$)"_s);
+    const QRegularExpressionMatch match = pattern.match(text);
+    if (!match.hasMatch()) return parseDuration(text);
+
+    qint64 minutes = match.captured(1).toLongLong();
+    if (match.captured(2) == u"h") minutes *= 60;
+    if (match.captured(2) == u"d") minutes *= qint64{24} * 60;
+    return VirtualTime::ofMs(minutes * 60'000);
+}
+
+bool isIncidentId(const QString& text) {
+    static const QRegularExpression pattern(u"^i[0-9a-f]+$"_s);
+    return pattern.match(text).hasMatch();
+}
+
+std::optional<Zxid> parseTransactionId(const QString& text) {
+    static const QRegularExpression leadingZero(uR"((^|:)0\d)"_s);
+    if (text.contains(leadingZero)) return std::nullopt;
+
+    bool isSlot = false;
+    const quint64 slot = text.toULongLong(&isSlot);
+    return isSlot ? Zxid{slot} : parseZxid(text.toStdString());
+}
+
+bool isHistoryTime(const QString& text) {
+    return parseLongDuration(text) || diagnostics::parseClockTime(text, QDateTime::currentDateTime());
+}
+
+HistoryParser::HistoryParser(cli::Command program, DisplayOptions& display)
+    : m_display(display),
+      m_command(program.addCommand("history", "Find out what went wrong in a local cluster or a recording, and why",
+                                   std::string(HistoryHelp) + HistoryExitCodesHelp)) {
+    using enum HistoryAction;
+    addListOptions(addAction(Incidents, "incidents", "List what went wrong, with the causes", IncidentsHelp));
+
+    const cli::Command requests = addAction(Requests, "requests", "List the requests of clients", RequestsHelp);
+    addListOptions(requests);
+    const auto latency = [this](const QString& text) {
+        return (m_options.slowerThan = parseLongDuration(text)).has_value();
+    };
+    requests.addOption("--slower-than", "DURATION", "Only requests that took longer",
+                       storedBy(latency, u"a duration such as 100ms or 1.5s"_s));
+    const auto path = [this](const QString& text) { return (m_options.pathGlob = text).startsWith(u'/'); };
+    requests.addOption("--path", "GLOB", "Only requests for these paths; * matches any text, including slashes",
+                       storedBy(path, u"a path that starts with /, such as '/orders/*'"_s));
+    requests.addFlag("--failed", "Only requests that returned an error or lost their connection",
+                     m_options.selectsFailed);
+    addClientOptions(requests);
+
+    const cli::Command sessions =
+        addAction(Sessions, "sessions", "List the open and ended sessions, by process", SessionsHelp);
+    addListOptions(sessions);
+    addClientOptions(sessions);
+
+    const auto subject = [this](const QString& text) {
+        m_options.subject = text;
+        return isIncidentId(text) || parseTransactionId(text) || isHistoryTime(text);
+    };
+    addAction(Explain, "explain", "Explain an incident, a session, a transaction or a moment", ExplainHelp)
+        .addOption("WHAT", "", "The ID of an incident or a session, a zxid, or a time",
+                   storedBy(subject, u"an incident such as i3f9a1c, a session ID, a zxid or a time"_s))
+        .required();
+}
+
+cli::Command HistoryParser::addAction(HistoryAction action, const char* name, const char* description,
+                                      const char* help) {
+    const cli::Command out =
+        m_command.addCommand(name, description, std::string("Examples:\n") + help + HistoryExitCodesHelp);
+    m_actions[out] = action;
+
+    out.addOption("SOURCE", "", "A cluster, running or stopped, or a recording", fileName(m_options.source)).required();
+    out.addFlag("--json", "Print JSON, one object per line", m_options.printsJson);
+    addLanguageOption(out, m_display);
+    return out;
+}
+
+void HistoryParser::addListOptions(cli::Command list) {
+    list.addOption("--since", "TIME",
+                   "Start this long ago (1h), or at this time (14:09, '2027-01-02 14:09:12'). In a simulator's "
+                   "recording, a duration counts from its start",
+                   historyTime(m_options.since));
+    list.addOption("--until", "TIME", "End at this time, in the same forms", historyTime(m_options.until));
+    list.addFlag("-f,--follow", "Keep printing, also after a restart of the cluster", m_options.follows);
+}
+
+void HistoryParser::addClientOptions(cli::Command list) {
+    const auto session = [this](const QString& text) {
+        m_options.session = parseSessionId(text.toStdString()).value_or(SessionId{});
+        return static_cast<bool>(m_options.session);
+    };
+    list.addOption("--session", "ID", "Only this session",
+                   storedBy(session, u"a session ID such as 0x100000003a20001"_s));
+    list.addOption("--program", "NAME", "Only this program or client", anyText(m_options.program));
+    list.addOption("--pid", "PID", "Only this process", processId(m_options.processId));
+}
+
+HistoryOptions HistoryParser::finish() const {
+    const std::optional<cli::Command> subcommand = m_command.selectedCommand();
+    if (!subcommand) throw UsageError{u"expected a subcommand; see 'quorumscope history --help'"_s};
+    if (m_options.follows) forbid(*subcommand, {"--until"}, u"--follow"_s);
+
+    HistoryOptions out = m_options;
+    out.action = m_actions.at(*subcommand);
+    return out;
+}
+
+}  // namespace qs::cli

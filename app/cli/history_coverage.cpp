@@ -1,0 +1,133 @@
+#include "app/cli/history_coverage.h"
+
+#include <algorithm>
+
+namespace qs::cli {
+
+using diagnostics::HistoryText;
+
+QString periodTimeText(qint64 ms, bool isClockTime, HistoryText::Precision precision) {
+    if (isClockTime) return HistoryText::time({}, analysis::WallClock(ms), precision);
+    return HistoryText::time(VirtualTime::ofMs(ms), analysis::WallClock(), precision);
+}
+
+void HistoryCoverage::visit(const std::function<void(const HistoryRun&)>& read) {
+    m_source.visit(HistorySource::Order::OldestFirst, [&](const HistoryRun& run) {
+        add(run);
+        if (run.isLive() || run.period().overlaps(m_period)) read(run);
+        return !m_output.isClosed();
+    });
+
+    for (const Error& error : m_source.takeUnreadable())
+        m_output.warn(error);
+    if (!m_runs.empty() && !m_source.daemon()) reportEnd();
+}
+
+void HistoryCoverage::add(const HistoryRun& run) {
+    if (m_runs.empty()) {
+        reportBeginning(run);
+    } else {
+        reportBreakBefore(run);
+    }
+
+    m_runs.emplace_back();
+    m_startUnixMs = run.recording().header().startUnixMs;
+    m_wasKilled = m_source.cluster() && run.recording().isUnfinished();
+    m_damage = m_wasKilled ? std::nullopt : run.fileDamage();
+    update(run);
+}
+
+void HistoryCoverage::update(const HistoryRun& run) {
+    m_runs.back() = run.period();
+    if (!run.period().overlaps(m_period)) return;
+    if (run.logDamage()) m_output.warn(*run.logDamage());
+
+    for (const analysis::Incident& incident : run.log().incidents()) {
+        for (const analysis::Effect& effect : incident.effects) {
+            const analysis::Symptom& symptom = effect.symptom;
+            const Period gap = run.periodOf(symptom.start, symptom.end);
+            if (!symptom.as<analysis::Gap>() || !gap.overlaps(m_period)) continue;
+
+            if (symptom.isOngoing()) {
+                m_output.note(tr("The recording has a gap from %1 on. Requests and incidents are missing.")
+                                  .arg(time(gap.firstMs)));
+            } else {
+                m_output.note(tr("The recording has a gap from %1 to %2. Requests and incidents are missing.")
+                                  .arg(time(gap.firstMs), time(gap.lastMs)));
+            }
+        }
+    }
+}
+
+void HistoryCoverage::reportBeginning(const HistoryRun& first) {
+    const qint64 startMs = first.period().firstMs;
+    if (m_period.firstMs >= startMs) return;
+
+    if (first.isLive() && first.part().paths.empty()) {
+        m_output.note(tr("The history is not being stored, because it is turned off or the disk has no room. The "
+                         "daemon has only the part from %1 on.")
+                          .arg(time(startMs)));
+    } else if (!first.hasBeginning()) {
+        m_output.note(tr("The history begins at %1. What precedes it was dropped or not stored.").arg(time(startMs)));
+    } else if (m_period.firstMs != Period::Earliest) {
+        m_output.note(tr("The history begins at %1.").arg(time(startMs)));
+    }
+}
+
+void HistoryCoverage::reportBreakBefore(const HistoryRun& run) {
+    const Period gap{m_runs.back().lastMs, std::max(m_runs.back().lastMs, run.period().firstMs)};
+    if (!gap.overlaps(m_period)) return;
+    if (m_damage) m_output.warn(*m_damage);
+
+    const bool isSameRun = run.recording().header().startUnixMs == m_startUnixMs;
+    QString remark = tr("The history has nothing from %1 to %2, when the cluster was started again.");
+    if (m_damage || isSameRun || !run.hasBeginning()) {
+        remark = tr("The history from %1 to %2 is damaged or was not stored.");
+    } else if (m_wasKilled) {
+        remark = tr("The history has nothing from %1, when the daemon exited unexpectedly, to %2.");
+    }
+
+    const auto precision =
+        gap.lastMs - gap.firstMs < 2000 ? HistoryText::Precision::Milliseconds : HistoryText::Precision::Seconds;
+    m_output.note(
+        remark.arg(periodTimeText(gap.firstMs, true, precision), periodTimeText(gap.lastMs, true, precision)));
+}
+
+void HistoryCoverage::reportEnd() {
+    const qint64 endMs = m_runs.back().lastMs;
+    if (m_period.lastMs <= endMs) return;
+    if (m_damage) m_output.warn(*m_damage);
+
+    const std::optional<cluster::Cluster>& cluster = m_source.cluster();
+    if (cluster && cluster->state() != cluster::Cluster::State::Running) {
+        m_output.note(tr("The history ends at %1. The cluster is not running.").arg(time(endMs)));
+    } else if (cluster || m_damage || m_period.lastMs != Period::Latest) {
+        m_output.note(tr("The history ends at %1.").arg(time(endMs)));
+    }
+}
+
+bool HistoryCoverage::covers(Period period) const {
+    return std::ranges::any_of(m_runs, [period](Period run) { return run.overlaps(period); });
+}
+
+QString HistoryCoverage::describeHistory() const {
+    if (m_runs.empty())
+        return tr("the history is empty, because it is turned off, the disk was full, or the cluster has never run");
+
+    const QString first = time(m_runs.front().firstMs);
+    const QString last = time(m_runs.back().lastMs);
+    if (m_runs.size() == 1) return tr("the history covers %1 to %2").arg(first, last);
+    return tr("the history covers %1 to %2, with interruptions").arg(first, last);
+}
+
+QString HistoryCoverage::describePeriod() const {
+    std::vector<Period> runs = m_runs;
+    std::erase_if(runs, [this](Period run) { return !run.overlaps(m_period); });
+
+    const QString first = time(std::max(runs.front().firstMs, m_period.firstMs));
+    const QString last = time(std::min(runs.back().lastMs, m_period.lastMs));
+    if (runs.size() == 1) return tr("from %1 to %2").arg(first, last);
+    return tr("in the recorded parts of %1 to %2").arg(first, last);
+}
+
+}  // namespace qs::cli

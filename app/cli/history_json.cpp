@@ -1,0 +1,224 @@
+#include "app/cli/history_json.h"
+
+#include <QJsonArray>
+
+#include "app/diagnostics/incident_text.h"
+#include "app/model/store/text.h"
+#include "engine/trace/record/multi_operations.h"
+
+namespace qs::cli {
+
+using namespace Qt::StringLiterals;
+using model::toQString;
+
+namespace {
+
+QJsonValue jsonOfTime(std::optional<qint64> ms, bool isClockTime) {
+    if (!ms) return {};
+    if (!isClockTime) return *ms;
+
+    const QDateTime local = QDateTime::fromMSecsSinceEpoch(*ms);
+    return local.toOffsetFromUtc(local.offsetFromUtc()).toString(Qt::ISODateWithMs);
+}
+
+QJsonValue jsonOfTime(VirtualTime time, const HistoryRun& run) {
+    if (time.isNever()) return {};
+    return jsonOfTime(run.msAt(time), run.context().clock.isReal());
+}
+
+QJsonValue jsonOfDuration(VirtualTime duration) {
+    return static_cast<double>(duration.us) / 1000;
+}
+
+QJsonValue jsonOfCount(std::uint64_t count) {
+    return static_cast<qint64>(count);
+}
+
+QJsonValue jsonOfNode(NodeId node) {
+    return node ? QJsonValue(node.value) : QJsonValue();
+}
+
+QJsonValue jsonOfText(const std::string& text) {
+    return text.empty() ? QJsonValue() : QJsonValue(toQString(text));
+}
+
+/// `names` are in the order of the enumerators.
+template <class Enum>
+QJsonValue jsonOfEnum(Enum value, std::initializer_list<const char*> names) {
+    QS_CHECK(static_cast<std::size_t>(value) < names.size());
+    return QLatin1String(std::data(names)[static_cast<std::size_t>(value)]);
+}
+
+void addOwner(QJsonObject& out, const analysis::ClientProcess& client) {
+    out.insert(u"client"_s, jsonOfText(client.name));
+    out.insert(u"program"_s, jsonOfText(client.program));
+    out.insert(u"pid"_s, client.processId == 0 ? QJsonValue() : QJsonValue(qint64{client.processId}));
+}
+
+QJsonArray jsonOfCauses(const analysis::Effect& effect, const HistoryRun& run) {
+    QJsonArray out;
+    for (const analysis::Cause& cause : effect.causes) {
+        QJsonObject json{{u"kind"_s, toQString(cause.kind)},     {u"node"_s, jsonOfNode(cause.node)},
+                         {u"peer"_s, jsonOfNode(cause.peer)},    {u"start"_s, jsonOfTime(cause.start, run)},
+                         {u"end"_s, jsonOfTime(cause.end, run)}, {u"alternative"_s, QJsonValue()}};
+        if (cause.alternative) {
+            json.insert(u"alternative"_s, QJsonObject{{u"kind"_s, toQString(*cause.alternative)},
+                                                      {u"node"_s, jsonOfNode(cause.alternativeNode)}});
+        }
+        if (cause.longest != VirtualTime{}) json.insert(u"longestMs"_s, jsonOfDuration(cause.longest));
+        if (!cause.error.empty()) json.insert(u"error"_s, toQString(cause.error));
+        out << json;
+    }
+    return out;
+}
+
+void addDetails(QJsonObject& out, const analysis::Symptom& symptom, const HistoryRun& run) {
+    if (const auto* outage = symptom.as<analysis::Outage>()) {
+        out.insert(u"nextLeader"_s, jsonOfNode(outage->nextLeader));
+    } else if (const auto* expiry = symptom.as<analysis::Expiry>()) {
+        out.insert(u"session"_s, toQString(expiry->session));
+        out.insert(u"ephemeralCount"_s, jsonOfCount(expiry->ephemeralCount));
+        addOwner(out, expiry->client);
+    } else if (const auto* slow = symptom.as<analysis::SlowRequests>()) {
+        out.insert(u"count"_s, jsonOfCount(slow->writeCount + slow->otherCount));
+        out.insert(u"slowest"_s, requestJson(slow->slowest, run));
+    } else if (const auto* lag = symptom.as<analysis::Lag>()) {
+        out.insert(u"catchUp"_s, jsonOfEnum(lag->catchUp, {"none", "backlog", "diff", "trunc", "snapshot", "entries"}));
+    } else if (const auto* herd = symptom.as<analysis::Herd>()) {
+        out.insert(u"path"_s, toQString(herd->path));
+        out.insert(u"count"_s, jsonOfCount(herd->sessionCount));
+    } else if (const auto* growth = symptom.as<analysis::Growth>()) {
+        out.insert(u"resource"_s, jsonOfEnum(growth->resource, {"sessions", "watches", "znodes"}));
+        out.insert(u"count"_s, jsonOfCount(growth->added));
+        addOwner(out, growth->client);
+    } else if (const auto* refusals = symptom.as<analysis::Refusals>()) {
+        out.insert(u"reason"_s, jsonOfEnum(refusals->reason, {"sasl", "tls", "authentication", "connection-limit",
+                                                              "watch-limit", "foreign-zxid", "malformed-request"}));
+        out.insert(u"count"_s, jsonOfCount(refusals->count));
+        addOwner(out, refusals->client);
+    }
+}
+
+QJsonObject jsonOfEffect(const analysis::Effect& effect, const HistoryRun& run) {
+    const analysis::Symptom& symptom = effect.symptom;
+    QJsonObject out{{u"id"_s, toQString(effect.id)},          {u"kind"_s, toQString(analysis::kindOf(effect))},
+                    {u"node"_s, jsonOfNode(symptom.node)},    {u"start"_s, jsonOfTime(symptom.start, run)},
+                    {u"end"_s, jsonOfTime(symptom.end, run)}, {u"causes"_s, jsonOfCauses(effect, run)}};
+    addDetails(out, symptom, run);
+    return out;
+}
+
+QJsonObject jsonOfStep(const analysis::PathStep& step, VirtualTime origin) {
+    QJsonObject out{{u"kind"_s, jsonOfEnum(step.kind, {"message", "fsync", "timer", "wait"})},
+                    {u"node"_s, jsonOfNode(step.node)},
+                    {u"startUs"_s, qint64{(step.start - origin).us}},
+                    {u"durationUs"_s, qint64{step.duration().us}}};
+    if (step.kind == analysis::StepKind::Message) {
+        out.insert(u"peer"_s, jsonOfNode(step.receiver));
+        out.insert(u"message"_s, toQString(step.message));
+    }
+    return out;
+}
+
+}  // namespace
+
+SessionSummary SessionSummary::of(const analysis::TracedSession& session, const HistoryRun& run) {
+    SessionSummary out{.id = session.id,
+                       .client = session.client,
+                       .end = session.end,
+                       .timeout = session.timeout,
+                       .requestCount = session.requestCount};
+    if (!session.openedAt.isNever()) out.openedMs = run.msAt(session.openedAt);
+    if (!session.endedAt.isNever()) out.endedMs = run.msAt(session.endedAt);
+    if (!session.connections.empty()) out.server = session.connections.back().server;
+    return out;
+}
+
+QString SessionSummary::state() const {
+    return isLost ? u"unknown"_s : jsonOfEnum(end, {"open", "closed", "expired"}).toString();
+}
+
+QJsonObject incidentJson(const analysis::Incident& incident, const HistoryRun& run) {
+    QJsonArray effects;
+    for (const analysis::Effect& effect : incident.effects)
+        effects << jsonOfEffect(effect, run);
+
+    QJsonArray faults;
+    for (const analysis::Symptom& fault : incident.injectedFaults) {
+        faults << QJsonObject{{u"time"_s, jsonOfTime(fault.start, run)},
+                              {u"command"_s, toQString(fault.as<analysis::FaultCommand>()->command)}};
+    }
+
+    const diagnostics::IncidentText text(incident, run.context());
+    return {{u"id"_s, toQString(incident.id)},
+            {u"kind"_s, toQString(incident.kind())},
+            {u"start"_s, jsonOfTime(incident.start, run)},
+            {u"end"_s, jsonOfTime(incident.end, run)},
+            {u"title"_s, text.title()},
+            {u"summary"_s, text.summary()},
+            {u"causes"_s, jsonOfCauses(incident.mainEffect(), run)},
+            {u"effects"_s, effects},
+            {u"injectedFaults"_s, faults}};
+}
+
+QJsonObject requestJson(const analysis::TracedRequest& request, const HistoryRun& run) {
+    QJsonValue result = jsonOfEnum(request.end, {"pending", "ok", "unknown"});
+    if (request.error != tree::ErrorCode::Ok) result = toQString(request.error);
+
+    QJsonObject out{{u"time"_s, jsonOfTime(request.receivedAt, run)},
+                    {u"latencyMs"_s, jsonOfDuration(request.latency)},
+                    {u"server"_s, jsonOfNode(request.server)},
+                    {u"session"_s, toQString(request.session)},
+                    {u"operation"_s, toQString(trace::opcodeName(request.opcode))},
+                    {u"path"_s, jsonOfText(request.path)},
+                    {u"result"_s, result},
+                    {u"zxid"_s, request.zxid == Zxid{} ? QJsonValue() : jsonOfText(toHex(request.zxid))}};
+    if (trace::hasOperations(request.opcode)) {
+        out.insert(u"path"_s, QJsonValue());
+        out.insert(u"operations"_s,
+                   QJsonArray::fromStringList(toQString(request.path).split(u'\n', Qt::SkipEmptyParts)));
+    }
+    addOwner(out, request.client);
+    return out;
+}
+
+QJsonObject timelineJson(const analysis::RequestTimeline& timeline, const HistoryRun& run) {
+    const analysis::TracedRequest& request = timeline.request;
+    QJsonArray steps;
+    for (const analysis::PathStep& step : timeline.steps)
+        steps << jsonOfStep(step, request.receivedAt);
+
+    QJsonArray fsyncs;
+    for (const analysis::ReplicaFsync& fsync : timeline.fsyncs) {
+        QJsonObject json = jsonOfStep(fsync.step, request.receivedAt);
+        json.insert(u"critical"_s, fsync.isCritical);
+        json.insert(u"inQuorum"_s, fsync.isInQuorum);
+        fsyncs << json;
+    }
+
+    QJsonObject out = requestJson(request, run);
+    out.insert(u"latencyUs"_s, qint64{request.latency.us});
+    out.insert(u"steps"_s, steps);
+    out.insert(u"fsyncs"_s, fsyncs);
+    return out;
+}
+
+QJsonObject sessionJson(const SessionSummary& session, bool hasClockTimes) {
+    QJsonObject out{{u"session"_s, toQString(session.id)},
+                    {u"state"_s, session.state()},
+                    {u"start"_s, jsonOfTime(session.openedMs, hasClockTimes)},
+                    {u"end"_s, jsonOfTime(session.endedMs, hasClockTimes)},
+                    {u"server"_s, jsonOfNode(session.server)},
+                    {u"timeoutMs"_s, session.timeout == VirtualTime{} ? QJsonValue() : jsonOfDuration(session.timeout)},
+                    {u"requestCount"_s, jsonOfCount(session.requestCount)}};
+    addOwner(out, session.client);
+    return out;
+}
+
+QJsonObject transactionJson(const tree::Txn& txn, VirtualTime appliedAt, const HistoryRun& run) {
+    return {{u"zxid"_s, toQString(toHex(txn.zxid))},
+            {u"time"_s, jsonOfTime(appliedAt, run)},
+            {u"session"_s, txn.session ? QJsonValue(toQString(txn.session)) : QJsonValue()}};
+}
+
+}  // namespace qs::cli

@@ -1,0 +1,379 @@
+#include "app/cli/history_lists.h"
+
+#include <algorithm>
+#include <set>
+
+#include "app/cli/history_coverage.h"
+#include "app/cli/history_json.h"
+#include "app/diagnostics/incident_text.h"
+#include "app/diagnostics/request_text.h"
+#include "app/model/store/text.h"
+#include "engine/trace/record/multi_operations.h"
+
+namespace qs::cli {
+
+using namespace Qt::StringLiterals;
+using diagnostics::HistoryText;
+using model::toQString;
+
+namespace {
+
+bool selectsClient(const HistoryOptions& options, SessionId session, const analysis::ClientProcess& client) {
+    if (options.session && options.session != session) return false;
+    if (options.processId != 0 && options.processId != client.processId) return false;
+    if (options.program.isEmpty()) return true;
+
+    const std::string name = options.program.toStdString();
+    return name == client.program || name == client.name;
+}
+
+/// A cell is never empty, so that awk finds the columns after it.
+QString orDash(const QString& cell) {
+    return cell.isEmpty() ? u"-"_s : cell;
+}
+
+QString pidCell(const analysis::ClientProcess& client) {
+    return client.processId == 0 ? u"-"_s : QString::number(client.processId);
+}
+
+class IncidentList final : public HistoryList {
+    Q_DECLARE_TR_FUNCTIONS(HistoryList)
+public:
+    IncidentList(const HistoryOptions& options, Period period, HistoryOutput& output)
+        : m_options(options), m_period(period), m_output(output) {}
+
+    void read(const HistoryRun&) override {}
+
+    void refresh(const HistoryRun& run) override {
+        const qint64 logStartMs = run.msAt(run.log().startTime());
+        if (logStartMs > std::max(run.period().firstMs, m_period.firstMs)) {
+            m_output.note(tr("Incidents before %1 may be missing.")
+                              .arg(HistoryText::time(run.log().startTime(), run.context().clock)));
+        }
+
+        std::map<std::string, QString> states;
+        std::vector<analysis::Incident> changed;
+        for (analysis::Incident& incident : run.log().incidents()) {
+            if (!run.periodOf(incident.start, incident.end).overlaps(m_period)) continue;
+
+            const QString& state = states[incident.id] = stateOf(incident, run);
+            if (m_printed[incident.id] != state) changed.push_back(std::move(incident));
+        }
+        m_printed = std::move(states);
+        print(changed, run);
+    }
+
+    void endRun(const HistoryRun& run) override {
+        refresh(run);
+        m_printed.clear();
+    }
+
+    QString emptyRemark() const override { return m_hasFound ? QString() : tr("No incidents %1."); }
+
+private:
+    /// Returns a text that changes when the incident is worth printing again. The numbers of an ongoing incident change
+    /// all the time.
+    static QString stateOf(const analysis::Incident& incident, const HistoryRun& run) {
+        QStringList out{toQString(incident.kind()), QString::number(incident.effects.size())};
+        for (const analysis::Cause& cause : incident.mainEffect().causes)
+            out << toQString(cause.kind) << toQString(cause.node) << toQString(cause.peer);
+
+        if (!incident.isOngoing()) out << cellsOf(incident, run);
+        return out.join(u' ');
+    }
+
+    static QStringList cellsOf(const analysis::Incident& incident, const HistoryRun& run) {
+        QString duration = HistoryText::duration(std::min(incident.end, run.context().now) - incident.start);
+        if (incident.isOngoing()) duration = run.isLive() ? tr("ongoing") : u">"_s + duration;
+
+        const diagnostics::IncidentText text(incident, run.context());
+        return {toQString(incident.id), HistoryText::time(incident.start, run.context().clock), duration,
+                toQString(incident.kind()), tr("%1. %2").arg(text.title(), text.summary())};
+    }
+
+    void print(const std::vector<analysis::Incident>& incidents, const HistoryRun& run) {
+        static const QStringList titles = u"ID|START|DURATION  |KIND           |WHAT HAPPENED"_s.split(u'|');
+        m_hasFound = m_hasFound || !incidents.empty();
+        if (m_options.printsJson) {
+            for (const analysis::Incident& incident : incidents)
+                m_output.printJson(incidentJson(incident, run));
+            return;
+        }
+
+        QList<QStringList> rows;
+        for (const analysis::Incident& incident : incidents)
+            m_output.reserve(rows.emplaceBack(cellsOf(incident, run)));
+        for (const QStringList& row : rows)
+            m_output.printRow(titles, row);
+    }
+
+    const HistoryOptions& m_options;
+    const Period m_period;
+    HistoryOutput& m_output;
+    std::map<std::string, QString> m_printed;  ///< The stateOf() the current run's incidents, by ID.
+    bool m_hasFound = false;
+};
+
+class RequestList final : public HistoryList {
+    Q_DECLARE_TR_FUNCTIONS(HistoryList)
+public:
+    RequestList(const HistoryOptions& options, Period period, HistoryOutput& output)
+        : m_options(options), m_glob(options.pathGlob.toStdString()), m_period(period), m_output(output) {}
+
+    void read(const HistoryRun& run) override {
+        if (!m_scanner) {
+            const auto onRequest = [this, &run](const analysis::TracedRequest& request) { print(request, run); };
+            m_scanner.emplace(onRequest, nullptr, m_period, m_output);
+        }
+        m_scanner->read(run);
+    }
+
+    void refresh(const HistoryRun&) override {}
+
+    void endRun(const HistoryRun& run) override {
+        for (const analysis::TracedRequest& request : m_scanner->state().pendingRequests())
+            print(request, run);
+        m_scanner.reset();
+    }
+
+    QString emptyRemark() const override { return m_hasFound ? QString() : tr("No matching requests %1."); }
+
+private:
+    bool matchesPath(const analysis::TracedRequest& request) const {
+        if (!trace::hasOperations(request.opcode)) return matchesGlob(request.path, m_glob);
+
+        return std::ranges::any_of(toQString(request.path).split(u'\n'), [this](const QString& operation) {
+            return matchesGlob(operation.section(u' ', 1).toStdString(), m_glob);
+        });
+    }
+
+    bool selects(const analysis::TracedRequest& request, const HistoryRun& run) const {
+        if (m_options.slowerThan && request.latency <= *m_options.slowerThan) return false;
+
+        const bool hasFailed = request.end == analysis::RequestEnd::Aborted || request.error != tree::ErrorCode::Ok;
+        if (m_options.selectsFailed && !hasFailed) return false;
+        if (!m_glob.empty() && !matchesPath(request)) return false;
+        if (!selectsClient(m_options, request.session, request.client)) return false;
+        return run.periodOf(request.receivedAt, request.endTime()).overlaps(m_period);
+    }
+
+    void print(const analysis::TracedRequest& request, const HistoryRun& run) {
+        static const QStringList titles =
+            u"TIME|LATENCY|SERVER|SESSION|PROGRAM     |PID    |ZXID        |RESULT    |REQUEST"_s.split(u'|');
+        if (!selects(request, run)) return;
+
+        m_hasFound = true;
+        if (m_options.printsJson) return m_output.printJson(requestJson(request, run));
+
+        const QString zxid = request.zxid == Zxid{} ? u"-"_s : toQString(toHex(request.zxid));
+        m_output.printRow(
+            titles, {HistoryText::time(request.receivedAt, run.context().clock, HistoryText::Precision::Milliseconds),
+                     HistoryText::duration(request.latency), toQString(request.server), toQString(request.session),
+                     orDash(HistoryText::program(request.client)), pidCell(request.client), zxid,
+                     diagnostics::RequestText::result(request), diagnostics::RequestText::operation(request)});
+    }
+
+    const HistoryOptions& m_options;
+    const std::string m_glob;
+    const Period m_period;
+    HistoryOutput& m_output;
+    std::optional<RunScanner> m_scanner;  ///< That of the current run.
+    bool m_hasFound = false;
+};
+
+class SessionList final : public HistoryList {
+    Q_DECLARE_TR_FUNCTIONS(HistoryList)
+public:
+    SessionList(const HistoryOptions& options, Period period, HistoryOutput& output)
+        : m_options(options), m_period(period), m_output(output) {}
+
+    void read(const HistoryRun& run) override {
+        if (!m_scanner) {
+            m_hasClockTimes = run.context().clock.isReal();
+            const auto onEnded = [this, &run](const analysis::TracedSession& session) {
+                add(takeSummary(session, run));
+                m_printedOpen.erase(session.id);
+            };
+            // The whole run is read, because a session can begin long before the period and end long after it.
+            m_scanner.emplace(nullptr, onEnded, Period(), m_output);
+        }
+        m_scanner->read(run);
+    }
+
+    void refresh(const HistoryRun& run) override {
+        for (const auto& [id, session] : m_scanner->state().sessions().openSessions())
+            if (m_printedOpen.insert(id).second) add(summaryOf(session, run));
+        printRows();
+        m_groupsRows = false;
+    }
+
+    void endRun(const HistoryRun& run) override {
+        std::map<SessionId, SessionSummary> open;
+        for (const auto& [id, session] : m_scanner->state().sessions().openSessions())
+            open.emplace(id, takeSummary(session, run));
+        m_scanner.reset();
+
+        // A session survives a restart, but the next run mentions it only if its client returns or it expires.
+        for (auto& [id, session] : std::exchange(m_earlier, std::move(open))) {
+            session.isLost = true;
+            m_earlier.emplace(id, session);
+        }
+        if (m_earlier.size() > MaxHeldSessions) addEarlier();
+    }
+
+    void flush() override {
+        addEarlier();
+        printRows();
+    }
+
+    QString emptyRemark() const override { return m_hasFound ? QString() : tr("No matching sessions %1."); }
+
+private:
+    /// Grouping requires holding the rows back. A longer list is printed in several parts.
+    static constexpr std::size_t MaxHeldSessions = 50'000;
+
+    /// Adds what the earlier runs know about the session.
+    SessionSummary summaryOf(const analysis::TracedSession& session, const HistoryRun& run) const {
+        SessionSummary out = SessionSummary::of(session, run);
+        const auto found = m_earlier.find(session.id);
+        if (found == m_earlier.end()) return out;
+
+        const SessionSummary& earlier = found->second;
+        out.openedMs = earlier.openedMs;
+        out.requestCount += earlier.requestCount;
+        if (out.client.key().empty()) out.client = earlier.client;
+        if (out.timeout == VirtualTime{}) out.timeout = earlier.timeout;
+        if (!out.server) out.server = earlier.server;
+        return out;
+    }
+
+    SessionSummary takeSummary(const analysis::TracedSession& session, const HistoryRun& run) {
+        SessionSummary out = summaryOf(session, run);
+        m_earlier.erase(session.id);
+        return out;
+    }
+
+    void addEarlier() {
+        for (const auto& [id, session] : std::exchange(m_earlier, {}))
+            if (!m_printedOpen.contains(id)) add(session);
+        m_printedOpen.clear();
+    }
+
+    void add(const SessionSummary& session) {
+        const Period life{session.openedMs.value_or(Period::Earliest), session.endedMs.value_or(Period::Latest)};
+        if (!life.overlaps(m_period) || !selectsClient(m_options, session.id, session.client)) return;
+
+        m_hasFound = true;
+        if (m_options.printsJson) return m_output.printJson(sessionJson(session, m_hasClockTimes));
+
+        m_rows.push_back(session);
+        if (m_rows.size() == MaxHeldSessions) printRows();
+    }
+
+    QStringList cellsOf(const SessionSummary& session) const {
+        const auto time = [this](std::optional<qint64> ms) {
+            return ms ? periodTimeText(*ms, m_hasClockTimes) : u"-"_s;
+        };
+        const QString timeout = session.timeout == VirtualTime{} ? u"-"_s : HistoryText::duration(session.timeout);
+        return {toQString(session.id),
+                session.state(),
+                time(session.openedMs),
+                time(session.endedMs),
+                toQString(session.server),
+                timeout,
+                QString::number(session.requestCount),
+                pidCell(session.client),
+                orDash(HistoryText::program(session.client))};
+    }
+
+    void printRows() {
+        static const QStringList titles =
+            u"SESSION|STATE  |OPENED|ENDED   |SERVER|TIMEOUT|REQUESTS|PID    |PROGRAM"_s.split(u'|');
+        std::map<std::pair<QString, qint64>, std::vector<SessionSummary>> processes;
+        for (const SessionSummary& session : std::exchange(m_rows, {})) {
+            m_output.reserve(cellsOf(session));
+            processes[{HistoryText::program(session.client), session.client.processId}].push_back(session);
+        }
+
+        for (auto& [process, sessions] : processes) {
+            m_output.printTitles(titles);
+            if (m_groupsRows) printHeading(sessions);
+
+            std::ranges::stable_sort(sessions, {}, &SessionSummary::openedMs);
+            for (const SessionSummary& session : sessions)
+                m_output.printRow(titles, cellsOf(session));
+        }
+    }
+
+    void printHeading(const std::vector<SessionSummary>& sessions) {
+        const auto openCount = std::ranges::count(sessions, u"open"_s, &SessionSummary::state);
+        m_output.printLine({});
+        m_output.printLine(tr("%1: %2 open, %3 in total")
+                               .arg(HistoryText::process(sessions.front().client), QString::number(openCount),
+                                    QString::number(sessions.size())));
+    }
+
+    const HistoryOptions& m_options;
+    const Period m_period;
+    HistoryOutput& m_output;
+    std::optional<RunScanner> m_scanner;            ///< That of the current run.
+    std::map<SessionId, SessionSummary> m_earlier;  ///< The sessions that earlier runs have left open.
+    std::set<SessionId> m_printedOpen;              ///< The open sessions that refresh() has printed.
+    std::vector<SessionSummary> m_rows;             ///< Not printed yet.
+    bool m_groupsRows = true;                       ///< False once single changes are being printed.
+    bool m_hasClockTimes = true;
+    bool m_hasFound = false;
+};
+
+}  // namespace
+
+std::unique_ptr<HistoryList> makeHistoryList(const HistoryOptions& options, Period period, HistoryOutput& output) {
+    if (options.action == HistoryAction::Requests) return std::make_unique<RequestList>(options, period, output);
+    if (options.action == HistoryAction::Sessions) return std::make_unique<SessionList>(options, period, output);
+    return std::make_unique<IncidentList>(options, period, output);
+}
+
+RunScanner::RunScanner(analysis::RequestScanner::RequestSink onRequest, analysis::RequestScanner::SessionSink onSession,
+                       Period period, HistoryOutput& output)
+    : m_onRequest(std::move(onRequest)), m_onSession(std::move(onSession)), m_period(period), m_output(output) {}
+
+void RunScanner::startAt(VirtualTime time) {
+    m_cursor.emplace(time);
+    m_scanner = std::make_unique<analysis::RequestScanner>(m_onRequest, m_onSession);
+}
+
+bool RunScanner::hasPassedPeriod(const HistoryRun& run) const {
+    const std::vector<analysis::TracedRequest>& pending = m_scanner->pendingRequests();
+    const VirtualTime unfinishedFrom = pending.empty() ? m_cursor->readUpTo() : pending.front().receivedAt;
+    return run.msAt(unfinishedFrom) > m_period.lastMs;
+}
+
+void RunScanner::read(const HistoryRun& run) {
+    trace::Recording& recording = run.recording();
+    if (!m_cursor) {
+        const bool skipsBeginning = m_period.firstMs > run.period().firstMs;
+        startAt(skipsBeginning ? run.context().clock.fromUnixMs(m_period.firstMs - 1) : VirtualTime{});
+    }
+
+    if (m_cursor->isOvertaken(recording)) {
+        const VirtualTime resumesAt = recording.summary(recording.firstSegment()).startTime;
+        const QString remark = QCoreApplication::translate(
+            "HistoryList", "The history from %1 to %2 was dropped before this command had read it.");
+        m_output.note(remark.arg(HistoryText::time(m_cursor->readUpTo(), run.context().clock),
+                                 HistoryText::time(resumesAt, run.context().clock)));
+        startAt(resumesAt);
+    }
+
+    while (!m_output.isClosed() && !hasPassedPeriod(run)) {
+        const Result<bool> hasRead = m_cursor->readSegment(recording, *m_scanner);
+        if (hasRead && !*hasRead) return;
+        if (hasRead) continue;
+
+        const std::size_t damaged = recording.segmentAt(m_cursor->readUpTo());
+        m_output.warn(run.part().locate(hasRead.error(), recording.summary(damaged).startTime));
+        if (damaged == recording.lastSegment()) return;
+        startAt(recording.summary(damaged + 1).startTime);
+    }
+}
+
+}  // namespace qs::cli

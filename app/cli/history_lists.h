@@ -1,0 +1,53 @@
+// The lists of `quorumscope history`. They print what they find as they read, so their memory is bounded.
+#pragma once
+
+#include "app/cli/history_command.h"
+#include "app/cli/history_output.h"
+#include "app/cli/history_source.h"
+
+namespace qs::cli {
+
+/// Receives the runs oldest first: read() at least once for each, and then endRun().
+class HistoryList {
+public:
+    virtual ~HistoryList() = default;
+
+    /// Reads what is new in the run.
+    virtual void read(const HistoryRun& run) = 0;
+    /// Prints what has been held back, because a user is following the run. This takes longer than read().
+    virtual void refresh(const HistoryRun& run) = 0;
+    virtual void endRun(const HistoryRun& run) = 0;
+    /// Prints what has been held back, because no more runs follow for now.
+    virtual void flush() {}
+
+    /// Returns the sentence that says that nothing was found, with %1 for the period, or an empty string.
+    virtual QString emptyRemark() const = 0;
+};
+
+/// Requires: the action is not Explain, and the options and the output outlive the list.
+std::unique_ptr<HistoryList> makeHistoryList(const HistoryOptions& options, Period period, HistoryOutput& output);
+
+/// Passes the requests and sessions of one run to the functions of a RequestScanner. It reports a damaged segment, and
+/// continues after it.
+class RunScanner {
+public:
+    /// Skips the segments before `period`, and those after the end of its requests.
+    RunScanner(analysis::RequestScanner::RequestSink onRequest, analysis::RequestScanner::SessionSink onSession,
+               Period period, HistoryOutput& output);
+
+    void read(const HistoryRun& run);
+    const analysis::RequestScanner& state() const { return *m_scanner; }
+
+private:
+    void startAt(VirtualTime time);
+    bool hasPassedPeriod(const HistoryRun& run) const;
+
+    const analysis::RequestScanner::RequestSink m_onRequest;
+    const analysis::RequestScanner::SessionSink m_onSession;
+    const Period m_period;
+    HistoryOutput& m_output;
+    std::optional<analysis::RecordingCursor> m_cursor;  ///< Unset before the first read().
+    std::unique_ptr<analysis::RequestScanner> m_scanner;
+};
+
+}  // namespace qs::cli

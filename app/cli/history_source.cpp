@@ -1,0 +1,121 @@
+#include "app/cli/history_source.h"
+
+#include <QFileInfo>
+#include <algorithm>
+
+#include "app/common/plain_error.h"
+#include "app/model/store/text.h"
+#include "app/recording/recording_files.h"
+
+namespace qs::cli {
+
+HistoryRun::HistoryRun(cluster::HistoryPart part, bool isLive)
+    : m_part(std::move(part)), m_isLive(isLive), m_start(recording().summary(recording().firstSegment()).startTime) {
+    m_context.settings = recording().header().settings;
+    update();
+}
+
+void HistoryRun::update() {
+    if (const auto error = m_log.read(recording()).failure()) m_logDamage = m_part.locate(*error, m_log.endTime());
+
+    m_context.clock = m_log.clock();
+    m_context.now = recording().summary(recording().lastSegment()).endTime;
+}
+
+std::optional<Error> HistoryRun::fileDamage() const {
+    const std::optional<Error>& problem = recording().problem();
+    if (!problem) return std::nullopt;
+    return m_part.locate(*problem, VirtualTime::never());
+}
+
+Period HistoryRun::periodOf(VirtualTime start, VirtualTime end) const {
+    const qint64 startMs = msAt(start);
+    const qint64 endMs = msAt(std::min(end, m_context.now));
+    return {std::min(startMs, endMs), std::max(startMs, endMs)};  // The clock may have been set back.
+}
+
+Result<std::shared_ptr<HistorySource>> HistorySource::open(const QString& name) {
+    const bool isValidName = cluster::Cluster::nameError(name).isEmpty();
+    const bool isFile = QFileInfo(name).isFile() || name.endsWith(u".qsrec") || !isValidName;
+    if (!isFile || cluster::Cluster::names().contains(name)) {
+        const auto cluster = cluster::Cluster::open(name);
+        if (!cluster) return cluster.error();
+        return std::make_shared<HistorySource>(*cluster, cluster::historyFiles(cluster->historyDirectory()));
+    }
+
+    auto opened = recording::openTrace(name);
+    if (!opened) return opened.error();
+    const auto saved = std::make_shared<trace::Recording>(std::move(opened).value());
+
+    const Protocol protocol = saved->header().settings.protocol;
+    if (!analysis::hasIncidents(protocol)) {
+        return plainError(tr("%1: the protocol '%2' has no leader or sessions, and therefore no incidents; use "
+                             "'quorumscope trace' to print its events")
+                              .arg(name, model::toQString(protocol)));
+    }
+    return std::make_shared<HistorySource>(cluster::HistoryPart{saved, {{VirtualTime{}, name}}});
+}
+
+HistorySource::HistorySource(cluster::Cluster cluster, QStringList paths)
+    : m_cluster(std::move(cluster)), m_paths(std::move(paths)) {}
+
+HistorySource::HistorySource(cluster::HistoryPart recording)
+    : m_openRun(std::make_unique<HistoryRun>(std::move(recording), false)) {}
+
+Result<void> HistorySource::connect(int timeoutMs) {
+    const auto daemon = cluster::LatestRun::open(*m_cluster, timeoutMs);
+    if (!daemon) return daemon.error();
+
+    m_daemon = *daemon;
+    m_openRun = std::make_unique<HistoryRun>(m_daemon->part(), true);
+    return {};
+}
+
+Result<void> HistorySource::follow() {
+    QS_TRY(m_daemon->follow());
+    m_openRun->update();
+    return {};
+}
+
+std::vector<cluster::StoredRun> HistorySource::storedRuns() const {
+    std::vector<cluster::StoredRun> out = cluster::groupByRun(m_paths);
+    if (!m_daemon) return out;
+
+    const std::int64_t current = m_openRun->recording().header().startUnixMs;
+    std::erase_if(out, [current](const cluster::StoredRun& run) { return run.startUnixMs == current; });
+    if (!m_daemon->earlierPaths().isEmpty()) out.push_back({current, m_daemon->earlierPaths()});
+    return out;
+}
+
+std::vector<cluster::HistoryPart> HistorySource::openParts(QStringList paths) {
+    std::vector<cluster::HistoryPart> out;
+    while (!paths.isEmpty()) {
+        const QString newest = paths.last();
+        const auto part = cluster::takeLastPart(paths);
+        if (part) {
+            out.insert(out.begin(), *part);
+        } else if (QFileInfo::exists(newest)) {  // The daemon deletes old files at any time.
+            m_unreadable.push_back(part.error());
+        }
+    }
+    return out;
+}
+
+void HistorySource::visit(Order order, const Visitor& visitor) {
+    const bool isReversed = order == Order::NewestFirst;
+    if (isReversed && m_openRun && !visitor(*m_openRun)) return;
+
+    std::vector<cluster::StoredRun> runs = storedRuns();
+    if (isReversed) std::ranges::reverse(runs);
+    for (const cluster::StoredRun& run : runs) {
+        std::vector<cluster::HistoryPart> parts = openParts(run.paths);
+        if (isReversed) std::ranges::reverse(parts);
+
+        for (cluster::HistoryPart& part : parts)
+            if (!visitor(HistoryRun(std::move(part), false))) return;
+    }
+
+    if (!isReversed && m_openRun) visitor(*m_openRun);
+}
+
+}  // namespace qs::cli
