@@ -102,12 +102,16 @@ qs_add_test(interop_apache_znode_copy "interop;zookeeper" ${znode_copy} ApacheSe
 qs_interop_tests("interop;full" quorumscope changed_files changed_files_multipaxos changed_files_raft apache_changed_files
                  apache_settings)
 
+qs_interop_tests(interop quorumscope history_incidents)
+qs_interop_tests("interop;full" quorumscope history_incidents_multipaxos history_incidents_raft history_gaps apache_history)
+
 # These tests use only subcommands that do not draw.
 set(headless commands diagnostics harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
              cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes
              apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers
-             recorder apache_recorder znode_copy apache_znode_copy changed_files apache_changed_files apache_settings)
+             recorder apache_recorder znode_copy apache_znode_copy changed_files apache_changed_files apache_settings
+             history_incidents history_gaps apache_history)
 list(JOIN headless "|" headless)
 get_property(tests DIRECTORY PROPERTY TESTS)
 foreach(test ${tests})

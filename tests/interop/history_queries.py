@@ -1,0 +1,69 @@
+"""What the tests of `quorumscope history` share. A busy machine can cause further incidents, so the tests look for the
+expected one and ignore the others."""
+
+import json
+import os
+import signal
+import subprocess
+import sys
+
+from harness import DEADLINE, PROGRAM, require
+from kazoo_clients import client, stop
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+
+
+def has_cause(effect, kind, node=None):
+    """Returns whether the effect names this cause, either first or as the alternative that fits equally well."""
+    named = [each for cause in effect["causes"] for each in (cause, cause["alternative"]) if each]
+    return any(each["kind"] == kind and node in (None, each["node"]) for each in named)
+
+
+class HistoryQueries:
+    """A mixin for test cases that have the attribute `cluster`."""
+
+    def history(self, action, *arguments, source=None, status=0):
+        done = subprocess.run([PROGRAM, "history", action, source or self.cluster.name, *map(str, arguments)],
+                              env=self.cluster.environment, capture_output=True, text=True, timeout=DEADLINE, check=False)
+        self.assertEqual(done.returncode, status, done.stderr)
+        return done
+
+    def listed(self, action, *arguments, **options):
+        return [json.loads(line) for line in self.history(action, *arguments, "--json", **options).stdout.splitlines()]
+
+    def explained(self, subject):
+        return self.listed("explain", subject)[0]
+
+    def effects(self, kind, **options):
+        return [effect for incident in self.listed("incidents", **options) for effect in incident["effects"]
+                if effect["kind"] == kind]
+
+    def await_effect(self, kind, condition=bool):
+        """Waits for an effect of this kind that satisfies the condition, and returns it."""
+        try:
+            return require(lambda: next(filter(condition, self.effects(kind)), None), "an incident has the effect " + kind,
+                           every=0.2)
+        except AssertionError as error:
+            raise AssertionError("%s, but found:\n%s" % (error, self.history("incidents", "--json").stdout)) from None
+
+    def connect(self, address, timeout=30):
+        zk = client(address, timeout)
+        self.addCleanup(stop, zk)
+        return zk
+
+    def suspend(self, pid):
+        os.kill(pid, signal.SIGSTOP)
+        self.addCleanup(lambda: os.path.exists("/proc/%d" % pid) and os.kill(pid, signal.SIGCONT))
+
+    def expire_suspended_client(self, address):
+        """Suspends a process that owns an ephemeral znode. Returns its PID, and the effect for its expiry."""
+        owner = self.enterContext(subprocess.Popen([sys.executable, "-B", os.path.join(HERE, "ephemeral_owner.py"), address,
+                                                    "/owned", "2"], stdout=subprocess.PIPE))
+        self.addCleanup(owner.kill)
+        self.assertEqual(owner.stdout.readline(), b"ready\n")
+
+        os.kill(owner.pid, signal.SIGSTOP)
+        return owner.pid, self.await_effect("session-expired", lambda effect: effect["ephemeralCount"] == 1)
+
+    def assert_steps_add_up(self, request):
+        self.assertEqual(sum(step["durationUs"] for step in request["steps"]), request["latencyUs"])

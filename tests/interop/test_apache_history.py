@@ -1,0 +1,37 @@
+"""Tests `quorumscope history` on Apache's servers, whose trace has only what their network traffic shows."""
+
+import os
+import signal
+
+from apache_cluster import ApacheCase
+from harness import main
+from history_queries import HistoryQueries, has_cause
+
+
+class Incidents(HistoryQueries, ApacheCase):
+    def test_write_expiry_and_crash(self):
+        self.create()
+        answer = self.explained(hex(self.client().set("/", b"x").mzxid))
+        self.assert_steps_add_up(answer["request"])
+        self.assertIn("(inferred)", answer["text"])
+
+        _, expiry = self.expire_suspended_client(self.address)
+        self.assertEqual([each["kind"] for each in expiry["causes"]], ["client-silent"])
+
+        leader = self.cluster.leader()
+        os.kill(leader["pid"], signal.SIGKILL)
+        effect = self.await_effect("leader-changed", lambda each: each["node"] == leader["id"])
+        self.assertEqual([(each["kind"], each["node"]) for each in effect["causes"]], [("crashed", leader["id"])])
+
+    def test_suspended_leader_is_right_or_unknown(self):
+        self.create()
+        leader = self.cluster.leader()
+        self.suspend(leader["pid"])
+
+        effect = self.await_effect("leader-changed", lambda each: each["node"] == leader["id"])
+        for cause in effect["causes"]:
+            self.assertTrue(has_cause({"causes": [cause]}, "stalled", leader["id"]), cause)
+
+
+if __name__ == "__main__":
+    main()
