@@ -41,7 +41,8 @@ std::vector<Symptom> symptomsBefore(std::span<const Symptom> symptoms, VirtualTi
     const VirtualTime lastStart = time - VirtualTime::ofMs(500);
     std::vector<Symptom> out;
     for (const Symptom& symptom : symptoms) {
-        const bool isPartOfShutdown = isOneOf<Downtime, Outage, Lag, ConnectionReset>(symptom.detail);
+        const bool isPartOfShutdown =
+            symptom.as<ConnectionReset>() || (isOneOf<Outage, Lag>(symptom.detail) && symptom.end >= time);
         if (symptom.start >= (isPartOfShutdown ? lastStart : time)) continue;
 
         out.push_back(symptom);
