@@ -18,7 +18,7 @@ HistoryRun::HistoryRun(cluster::HistoryPart part, bool isLive)
 void HistoryRun::update() {
     if (const auto error = m_log.read(recording()).failure()) m_logDamage = m_part.locate(*error, m_log.endTime());
 
-    m_context.clock = m_log.clock();
+    m_context.clock = m_log.wallClock();
     m_context.now = recording().summary(recording().lastSegment()).endTime;
 }
 

@@ -34,7 +34,7 @@ public:
     std::vector<Incident> incidents() const;
     /// Returns the samples, oldest first.
     const std::vector<Sample>& samples() const { return m_samples; }
-    const WallClock& clock() const { return m_clock; }
+    const WallClock& wallClock() const { return m_clock; }
 
     /// The period that the log covers. It may still list an incident that began earlier.
     VirtualTime startTime() const { return m_startTime; }

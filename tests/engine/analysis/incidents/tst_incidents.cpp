@@ -329,7 +329,7 @@ private slots:
         script.record({}, trace::WallClockChanged{9'000'000});
         script.incidents();
 
-        const WallClock& clock = script.log.clock();
+        const WallClock& clock = script.log.wallClock();
         QCOMPARE(clock.toUnixMs(VirtualTime::ofMs(4000)), 1'004'000);
         QCOMPARE(clock.toUnixMs(VirtualTime::ofMs(6000)), 9'006'000);
         QCOMPARE(clock.fromUnixMs(1'004'000).ms(), 4000);
