@@ -1,6 +1,7 @@
 #include "app/diagnostics/incident_text.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "app/diagnostics/request_text.h"
 #include "app/model/store/text.h"
@@ -31,6 +32,25 @@ QString joinSentences(QStringList sentences) {
         out += sentence;
     }
     return out;
+}
+
+/// Whether there are several causes, and all are disks that were about equally slow.
+bool areAlikeDisks(const std::vector<Cause>& causes) {
+    const auto isAlike = [&causes](const Cause& each) {
+        const std::int64_t first = causes.front().longest.us;
+        const bool isCertain = each.kind == CauseKind::SlowDisk && !each.alternative && each.usual != VirtualTime{};
+        return isCertain && 2 * std::abs(each.longest.us - first) < first;
+    };
+    return causes.size() > 1 && std::ranges::all_of(causes, isAlike);
+}
+
+/// Whether the effect is only the slow disk that is among the causes of `main` anyway.
+bool restatesCause(const Effect& effect, const Effect& main) {
+    const auto* lag = effect.symptom.as<Lag>();
+    const auto isItsDisk = [&effect](const Cause& each) {
+        return each.kind == CauseKind::SlowDisk && each.node == effect.symptom.node;
+    };
+    return lag && !lag->leader && std::ranges::any_of(main.causes, isItsDisk);
 }
 
 QString programOrClient(const ClientProcess& client, const QString& unknown) {
@@ -68,6 +88,12 @@ QString IncidentText::label(IncidentKind kind) {
 
 QString IncidentText::durationOf(VirtualTime start, VirtualTime end) const {
     return HistoryText::duration(std::max(std::min(end, m_run.now) - start, VirtualTime{}));
+}
+
+QString IncidentText::periodOf(VirtualTime start, VirtualTime end) const {
+    if (end.isNever()) return tr("Since %1").arg(time(start));
+    if (time(start) == time(end)) return tr("At %1").arg(time(start));
+    return tr("From %1 to %2").arg(time(start), time(end));
 }
 
 std::vector<const Effect*> IncidentText::effectsLike(const Effect& effect) const {
@@ -318,8 +344,7 @@ QString IncidentText::inBrief(const Cause& cause, const Effect& effect) const {
 QString IncidentText::evidenceOf(const Cause& cause, const Effect& effect) const {
     const QString server = toQString(cause.node);
     const QString start = time(cause.start);
-    const QString period =
-        cause.end.isNever() ? tr("Since %1").arg(start) : tr("From %1 to %2").arg(start, time(cause.end));
+    const QString period = periodOf(cause.start, cause.end);
     const QString longest = HistoryText::duration(cause.longest);
     const QString restart =
         cause.end.isNever() ? tr("It has not been restarted.") : tr("It was restarted at %1.").arg(time(cause.end));
@@ -376,6 +401,19 @@ QString IncidentText::evidenceOf(const Cause& cause, const Effect& effect) const
     }
 }
 
+/// Requires: `disks` has several causes.
+QString IncidentText::evidenceOfDisks(const std::vector<Cause>& disks) const {
+    NodeSet servers;
+    for (const Cause& disk : disks)
+        servers.insert(disk.node);
+
+    const auto highest = [&disks](VirtualTime Cause::*time) { return std::ranges::max(disks, {}, time).*time; };
+    const QString period = periodOf(std::ranges::min(disks, {}, &Cause::start).start, highest(&Cause::end));
+    return tr("%1, an fsync took up to %2 on servers %3, instead of the usual %4.")
+        .arg(period, HistoryText::duration(highest(&Cause::longest)), model::nodeListPhrase(servers),
+             HistoryText::duration(highest(&Cause::usual)));
+}
+
 QString IncidentText::evidenceOfClient(const Cause& cause, const Effect& effect) const {
     const Expiry& expiry = *effect.symptom.as<Expiry>();
     const QString server = toQString(effect.symptom.node);
@@ -417,8 +455,7 @@ QString IncidentText::describe(const Effect& effect) const {
     if (symptom.as<Lag>()) return describeLag(effect);
 
     const QString start = time(symptom.start);
-    const QString period =
-        symptom.isOngoing() ? tr("Since %1").arg(start) : tr("From %1 to %2").arg(start, time(symptom.end));
+    const QString period = periodOf(symptom.start, symptom.end);
     if (const auto* slow = symptom.as<SlowRequests>()) {
         const int count = countOf(std::max<std::uint64_t>(slow->writeCount + slow->otherCount, 1));
         return joinSentences(
@@ -453,8 +490,8 @@ QString IncidentText::describeOutage(const Symptom& symptom) const {
     if (symptom.isOngoing()) {
         out << tr("The cluster has not been able to commit a write since %1.").arg(time(symptom.start));
     } else {
-        out << tr("From %1 to %2, for about %3, the cluster could not commit a write.")
-                   .arg(time(symptom.start), time(symptom.end), durationOf(symptom.start, symptom.end));
+        out << tr("%1, the cluster could not commit a write for about %2.")
+                   .arg(periodOf(symptom.start, symptom.end), durationOf(symptom.start, symptom.end));
     }
 
     if (outage.lacksQuorum)
@@ -494,7 +531,7 @@ QString IncidentText::describeLag(const Effect& effect) const {
     const QString server = toQString(symptom.node);
     if (symptom.isOngoing()) return tr("Server %1 has been behind since %2.").arg(server, time(symptom.start));
 
-    return joinSentences({tr("Server %1 was behind from %2 to %3.").arg(server, time(symptom.start), time(symptom.end)),
+    return joinSentences({tr("%1, server %2 was behind.").arg(periodOf(symptom.start, symptom.end), server),
                           catchUpOf(*symptom.as<Lag>())});
 }
 
@@ -583,7 +620,10 @@ QString IncidentText::injectedFaults() const {
 
 QStringList IncidentText::paragraphs(const Effect& effect) const {
     QStringList evidence;
-    for (const Cause& cause : effect.causes)
+    std::vector<Cause> causes = effect.causes;
+    if (m_run.settings.coverage.isComplete() && areAlikeDisks(causes))
+        evidence << evidenceOfDisks(std::exchange(causes, {}));
+    for (const Cause& cause : causes)
         evidence << evidenceOf(cause, effect) << doubtOf(cause);
 
     const bool needsCause = isOneOf<Outage, Expiry, SlowRequests, Lag>(effect.symptom.detail);
@@ -606,7 +646,7 @@ QStringList IncidentText::paragraphs() const {
     QStringList consequences;
     const std::size_t count = std::min(m_incident.effects.size(), MaxDescribedEffects);
     for (const Effect& effect : std::span(m_incident.effects).first(count).subspan(1))
-        consequences << describe(effect);
+        if (!restatesCause(effect, m_incident.mainEffect())) consequences << describe(effect);
     if (const std::size_t rest = m_incident.effects.size() - count)
         consequences << tr("The incident had %n more effect(s).", nullptr, countOf(rest));
 

@@ -28,6 +28,8 @@ public:
 
 private:
     QString time(VirtualTime time) const { return HistoryText::time(time, m_run.clock); }
+    /// Returns the beginning of a sentence, such as "From 14:09:12 to 14:09:19".
+    QString periodOf(VirtualTime start, VirtualTime end) const;
     QString durationOf(VirtualTime start, VirtualTime end) const;
     /// Returns the effects that have the same type of symptom as `effect`.
     std::vector<const analysis::Effect*> effectsLike(const analysis::Effect& effect) const;
@@ -42,6 +44,7 @@ private:
     QString ofServerInBrief(const analysis::Cause& cause, const analysis::Effect& effect) const;
     QString linksInBrief(const std::vector<analysis::Cause>& links) const;
     QString evidenceOf(const analysis::Cause& cause, const analysis::Effect& effect) const;
+    QString evidenceOfDisks(const std::vector<analysis::Cause>& disks) const;
     QString evidenceOfClient(const analysis::Cause& cause, const analysis::Effect& effect) const;
     QString doubtOf(const analysis::Cause& cause) const;
 

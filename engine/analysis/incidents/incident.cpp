@@ -138,11 +138,15 @@ void chooseMainEffect(Incident& incident, VirtualTime now) {
     std::rotate(incident.effects.begin(), main, std::next(main));
 }
 
-void addInjectedFaults(Incident& incident, const std::vector<const Symptom*>& injected, VirtualTime reactionTime) {
+void addInjectedFaults(Incident& incident, const std::vector<const Symptom*>& injected,
+                       const trace::EnsembleSettings& settings) {
     Period period{incident.start, incident.end};
-    for (const Cause& cause : incident.mainEffect().causes)
+    const std::vector<Cause>& causes = incident.mainEffect().causes;
+    for (const Cause& cause : causes)
         period.start = std::min(period.start, cause.start);
-    period.start = period.start - reactionTime;
+
+    // A cause shows within a tick of its command. Without one, there is no telling which command it was.
+    period.start = period.start - (causes.empty() ? reactionTimeOf(settings) : settings.timeLimits.tick);
 
     // A command has one symptom for each node or link.
     for (const Symptom* fault : injected) {
@@ -160,8 +164,7 @@ std::vector<Incident> incidentsOf(std::span<const Symptom> symptoms, const trace
     std::vector<Effect> effects = Diagnosis(symptoms, settings, now).effects();
     std::ranges::stable_sort(effects, {}, [](const Effect& each) { return each.symptom.start; });
 
-    const VirtualTime reactionTime = reactionTimeOf(settings);
-    const std::vector<std::size_t> groups = groupsOf(effects, reactionTime);
+    const std::vector<std::size_t> groups = groupsOf(effects, reactionTimeOf(settings));
     std::map<std::size_t, Incident> byGroup;
     for (std::size_t i = 0; i < effects.size(); ++i) {
         Effect& effect = effects[i];
@@ -181,7 +184,7 @@ std::vector<Incident> incidentsOf(std::span<const Symptom> symptoms, const trace
     std::vector<Incident> out;
     for (auto& [group, incident] : byGroup) {
         chooseMainEffect(incident, now);
-        addInjectedFaults(incident, injected, reactionTime);
+        addInjectedFaults(incident, injected, settings);
         out.push_back(std::move(incident));
     }
     return out;
