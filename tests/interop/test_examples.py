@@ -82,6 +82,8 @@ EFFECTS = [
     (r"cluster exec \w+ kill leader", "", "shows ' crashed '"),
     (r"cluster exec demo freeze 2", "", "shows '^2 +frozen'"),
     (r"cluster exec demo 'cut 1<->2'", "", "shows 'cut 1->2' && shows 'cut 2->1'"),
+    (r"cluster exec demo disk 2,3 slow 1000", "", "q znode set demo /app x && q cluster logs demo | grep fsync-ing"),
+    (r"cluster exec demo disk 2,3 ok", "q cluster exec demo disk 2,3 slow 10", "! shows Faults"),
     (r"cluster exec demo heal all", "q cluster exec demo 'cut 1->2'", "! shows Faults"),
     (r"cluster exec demo expire client python3", "", "grep -i expir out"),
     (r"cluster exec demo help", "", "grep freeze out"),
