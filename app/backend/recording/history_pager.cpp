@@ -58,6 +58,7 @@ bool HistoryPager::beginRun(const trace::Recorder::Mark* shared) {
     m_summaries.reset();
     m_damagedSegments.clear();
     m_isNewRun = true;
+    ++m_runNumber;
     // A recording that has failed is replaced, because the cause may be gone.
     m_sharedSeq = shared && !m_recording->problem() && m_recorder->truncate(*shared) ? shared->summary.lastSeq : 0;
     if (m_sharedSeq == 0) {

@@ -10,6 +10,7 @@
 
 #include "app/backend/api/backend.h"
 #include "app/common/history_extent.h"
+#include "app/recording/history_source.h"
 #include "engine/trace/recording/recorder.h"
 
 namespace qs::backend {
@@ -37,6 +38,9 @@ public:
     void setLimits(const HistoryLimits& limits);
     /// Returns the bytes of a recording of the run so far. See saveRecording().
     Result<std::vector<trace::FileRange>> contents() const { return m_recording->contents(); }
+    Result<recording::HistoryCopy> copyHistory(VirtualTime from) const {
+        return recording::copyHistory(*m_recording, from, m_runNumber);
+    }
 
 signals:
     /// Each update must be acknowledged.
@@ -81,6 +85,7 @@ private:
     std::optional<trace::Batch> m_unsent;
     std::shared_ptr<const std::vector<trace::SegmentSummary>> m_summaries;
     bool m_isIncomplete = false;
+    int m_runNumber = 0;
     bool m_isNewRun = false;        ///< Set for the next update if the backend has replaced its run.
     std::uint64_t m_sharedSeq = 0;  ///< The last record that the run shares with the previous one, or 0.
     /// The segments that could not be read. No window starts with one of them.
