@@ -239,6 +239,34 @@ std::vector<std::uint64_t> paxosMessageSeqsOf(const Caption& caption, const Reco
     return out;
 }
 
+std::optional<CaptionSubject> subjectOf(const Caption& caption, const RecordStore& records) {
+    const CaptionSubject incident{caption.record.at};
+    if (caption.isSessionExpired && !caption.sessions.empty())
+        return CaptionSubject{.time = caption.record.at, .session = *caption.sessions.begin()};
+
+    switch (caption.kind) {
+        case CaptionKind::Killed:
+        case CaptionKind::Frozen:
+        case CaptionKind::DiskCrash:
+        case CaptionKind::TraceGap:
+            return incident;
+        case CaptionKind::ElectionStarted:
+            return caption.previousRole == trace::Role::Down ? std::nullopt : std::optional(incident);
+        default:
+            break;
+    }
+
+    std::uint64_t seq = caption.record.seq;
+    for (int steps = 0; records.contains(seq) && steps < MaxChainLength; ++steps) {
+        const trace::Record& record = records.at(seq);
+        if (trace::as<trace::ClientCall>(record)) return CaptionSubject{.time = record.at, .callSeq = seq};
+        if (const auto* fired = trace::as<trace::TimerFired>(record))
+            return typeOf(fired->timer).detectsSilence ? std::optional(incident) : std::nullopt;
+        seq = record.cause;
+    }
+    return std::nullopt;
+}
+
 std::uint64_t causeSeqOf(const Caption& caption, const CaptionLog& log, const RecordStore& records) {
     return CauseFinder(caption, log, records).find();
 }

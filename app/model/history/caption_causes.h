@@ -12,6 +12,16 @@ namespace qs::model {
 /// either a captioned record or the originating command.
 std::uint64_t causeSeqOf(const Caption& caption, const CaptionLog& log, const RecordStore& records);
 
+/// What the analysis of the history can explain about a caption: a request, an expiry, or else an incident.
+struct CaptionSubject {
+    VirtualTime time;           ///< For a request, when it arrived.
+    std::uint64_t callSeq = 0;  ///< The ClientCall record of the request, or 0.
+    SessionId session = {};     ///< The expired session, or a null ID.
+};
+
+/// Returns nullopt if the caption's event is neither a part of a request nor a sign of an incident.
+std::optional<CaptionSubject> subjectOf(const Caption& caption, const RecordStore& records);
+
 /// Returns the sequence numbers of the MessageSent records for the Paxos messages that the caption describes, up to
 /// record `maxSeq`. These are the messages that the step sent or the response that triggered the step. The result may
 /// be empty.

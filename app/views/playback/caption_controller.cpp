@@ -150,10 +150,15 @@ void CaptionController::refreshNow() {
         m_goToLiveAction->setToolTip(tr("Go to the end of the recording (Ctrl+End)"));
     }
     m_goToLiveAction->setEnabled(!m_index.isLive());
-    const bool caused = displayedCause() != 0;
-    m_whyAction->setEnabled(caused);
-    m_whyAction->setToolTip(caused ? tr("Go to the event that caused this one (Ctrl+Left)")
-                                   : tr("No earlier event caused this one."));
+    const bool isExplained = subjectToExplain().has_value();
+    m_whyAction->setEnabled(isExplained || displayedCause() != 0);
+    if (isExplained) {
+        m_whyAction->setToolTip(tr("Show the explanation on the Debug tab (Ctrl+Left)"));
+    } else if (m_whyAction->isEnabled()) {
+        m_whyAction->setToolTip(tr("Go to the event that caused this one (Ctrl+Left)"));
+    } else {
+        m_whyAction->setToolTip(tr("No earlier event caused this one."));
+    }
     const CaptionParts newText = currentText();
     if (newText == m_captionText) return;
     m_captionText = newText;
@@ -409,6 +414,28 @@ quint64 CaptionController::displayedCause() const {
     return 0;
 }
 
+void CaptionController::setExplainer(Explainer explainer) {
+    m_explainer = std::move(explainer);
+    refreshNow();
+}
+
+std::optional<model::CaptionSubject> CaptionController::subjectToExplain() const {
+    if (!m_explainer || displayedCommand()) return std::nullopt;
+
+    // A request that the user has opened may have no caption of its own.
+    const trace::Record& selected = m_index.records().at(m_state.selectedRecord());
+    if (!m_index.isLive() && trace::as<trace::ClientCall>(selected))
+        return model::CaptionSubject{.time = selected.at, .callSeq = selected.seq};
+
+    const model::Caption* shown = shownCaption(m_index.shownState().seq());
+    if (!shown) return std::nullopt;
+
+    // The captions guess the cause of an expiry from the injected faults. Real processes also have other faults.
+    const bool isRealExpiry = shown->isSessionExpired && m_index.extent().startUnixMs != 0;
+    if (!isRealExpiry && displayedCause() != 0) return std::nullopt;
+    return model::subjectOf(*shown, m_index.records());
+}
+
 /// Moves to `cursor` and selects the event that the caption there describes, rather than the messages sent after the
 /// event.
 void CaptionController::goTo(const Cursor& cursor) {
@@ -456,6 +483,8 @@ void CaptionController::goForward() {
 }
 
 void CaptionController::goToCause() {
+    if (const auto subject = subjectToExplain()) return m_explainer(*subject);
+
     const quint64 cause = displayedCause();
     if (cause == 0) return;
     const model::Caption* caption = m_index.captions().captionAt(cause);

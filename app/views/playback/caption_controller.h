@@ -9,6 +9,7 @@
 #include <QObject>
 #include <QTimer>
 
+#include "app/model/history/caption_causes.h"
 #include "app/model/run/view_context.h"
 #include "app/ui/widgets/single_shot_timer.h"
 
@@ -40,6 +41,9 @@ public:
     QAction* forwardAction() const { return m_forwardAction; }
     QAction* goToCauseAction() const { return m_whyAction; }
     QAction* goToLiveAction() const { return m_goToLiveAction; }
+    using Explainer = std::function<void(const model::CaptionSubject&)>;
+    /// Lets Why? continue where the captions end. `explainer` shows what the analysis of the history has found.
+    void setExplainer(Explainer explainer);
     void refreshNow();
     void dismissNotice();
     /// Dismisses the status message, unless it has only just appeared and therefore belongs to the user's current
@@ -77,6 +81,8 @@ private:
     const trace::CommandIssued* displayedCommand() const;
     /// Returns the seq of the record that caused the displayed event, or 0 if there is none.
     quint64 displayedCause() const;
+    /// Returns the subject if Why? leads to the explainer, and not to an earlier event.
+    std::optional<model::CaptionSubject> subjectToExplain() const;
     void showNotice(const QString& notice);
     void dismissOnPauseChange();
     void goTo(const Cursor& cursor);
@@ -96,6 +102,7 @@ private:
     QAction* m_forwardAction;
     QAction* m_whyAction;
     QAction* m_goToLiveAction;
+    Explainer m_explainer;
     CaptionParts m_captionText;
     QString m_notice;
     /// The sequence number of the caption that was displayed when the current notice appeared.

@@ -115,7 +115,41 @@ void PlaybackController::setAnimationVisible(bool isVisible) {
 }
 
 void PlaybackController::replayRequest(quint64 callSeq) {
-    m_historyPlayer->replay({.kind = model::Replay::Kind::Request, .seq = callSeq});
+    const auto start = [this, callSeq] {
+        m_historyPlayer->replay({.kind = model::Replay::Kind::Request, .seq = callSeq});
+    };
+
+    const Cursor call{m_index.extent().endTime, callSeq};
+    if (isLoaded(call)) return start();
+    replayWhenLoaded(call, start);
+}
+
+void PlaybackController::replayFrom(VirtualTime time) {
+    replayWhenLoaded(Cursor{time}, [this] { m_historyPlayer->play(); });
+}
+
+bool PlaybackController::isLoaded(const Cursor& cursor) const {
+    const model::RecordStore& records = m_index.records();
+    if (cursor.recordSeq != 0) return records.firstSeq() <= cursor.recordSeq && cursor.recordSeq <= records.lastSeq();
+
+    return records.checkpoint().time <= cursor.time && cursor.time <= m_index.liveState().now();
+}
+
+void PlaybackController::replayWhenLoaded(const Cursor& cursor, const std::function<void()>& start) {
+    const HistoryExtent& extent = m_index.extent();
+    const bool isDropped = cursor.recordSeq != 0 ? cursor.recordSeq < extent.firstSeq : cursor.time < extent.startTime;
+    if (isDropped && !isLoaded(cursor))
+        return emit m_live.noticePosted(tr("This part of the history is no longer stored."));
+
+    m_historyPlayer->stop();
+    m_state.setCursor(cursor);
+    if (isLoaded(cursor)) return start();
+
+    const auto retry = [this, cursor, start] {
+        const bool isStillWanted = m_state.cursor() == cursor;
+        if (isStillWanted) replayWhenLoaded(cursor, start);
+    };
+    connect(&m_index, &model::TraceIndex::updated, this, retry, Qt::SingleShotConnection);
 }
 
 void PlaybackController::makeUntilMenu() {

@@ -46,6 +46,8 @@ public:
     void setAnimationVisible(bool isVisible);
     /// Replays the request whose ClientCall record is `callSeq`.
     void replayRequest(quint64 callSeq);
+    /// Plays the history from `time` on.
+    void replayFrom(VirtualTime time);
 
 public slots:
     /// Pauses or resumes the run. Resuming also turns off manual delivery and returns from history to the live state.
@@ -96,6 +98,9 @@ private:
     void pauseIfNewCaption();
     void onCursorChanged();
     /// Pauses or resumes. When viewing history, replays the recorded run from the cursor.
+    /// Moves the cursor, and calls `start` as soon as the records there are in memory.
+    void replayWhenLoaded(const Cursor& cursor, const std::function<void()>& start);
+    bool isLoaded(const Cursor& cursor) const;
     void togglePause();
     void followBranches();
     void showRunUntilDialog();
