@@ -3,6 +3,8 @@
 #include <QAbstractScrollArea>
 #include <QPainter>
 
+#include "app/common/plain_text.h"
+#include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 
 namespace qs::views {
@@ -12,6 +14,16 @@ namespace {
 // A slide is laid out smaller than it is projected, so that its text is legible from a distance.
 constexpr QSize SlideSize(1024, 576);
 constexpr QSize SideBySideSlideSize(1280, 720);
+constexpr qsizetype MaxFailureLength = 240;
+
+/// Returns whether the run is a failed test, and the cursor has reached the failure.
+bool showsFailure(const model::TraceIndex& index) {
+    const std::optional<trace::Verdict>& verdict = index.extent().verdict;
+    if (!verdict) return false;
+
+    const bool isInMemory = index.liveState().now() >= verdict->time || !index.hasLaterHistory();
+    return isInMemory && index.shownState().seq() >= index.records().lastSeqAt(verdict->time);
+}
 
 }  // namespace
 
@@ -47,7 +59,10 @@ QSize Slide::size(bool hasCaption) const {
 ui::CaptionContent Slide::caption() {
     m_captions.refreshNow();
     const CaptionController::CaptionParts& text = m_captions.captionText();
-    return {text.title, text.description, text.explanation};
+    if (!showsFailure(m_context.run.index)) return {text.title, text.description, text.explanation};
+
+    const QString message = model::toQString(m_context.run.index.extent().verdict->message);
+    return {tr("The test failed."), abbreviated(message.simplified(), MaxFailureLength), {}};
 }
 
 void Slide::paint(QPainter& p, bool hasCaption) {

@@ -2,6 +2,7 @@
 // which are never shown on screen.
 #pragma once
 
+#include <QCoreApplication>
 #include <QPointer>
 
 #include "app/ui/frame/caption_bar.h"
@@ -11,6 +12,7 @@
 namespace qs::views {
 
 class Slide {
+    Q_DECLARE_TR_FUNCTIONS(Slide)
 public:
     /// If `view` is not null, the slide shows that widget, scaled to fit, instead of the topology or sequence diagram.
     explicit Slide(const model::ViewContext& context, QWidget* view = nullptr);
