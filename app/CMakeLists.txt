@@ -26,11 +26,11 @@ qs_precompile(qt_widgets LINKS Qt6::Widgets HEADERS ${headers} ${widget_headers}
 
 # These modules are compiled apart from their siblings, so that an edit rebuilds quickly and no unit needs over 2 GiB.
 string(JOIN "|" separate_units backend/local views/topology "views/history/(charts|txn_log)" "views/znodes/.+"
-       "workspaces/(clusters|compare|debug|learn|recipes|remote)")
+       "workspaces/(clusters|compare|debug|incidents|learn|recipes|remote)")
 
 set(linux_only net process backend/gateway backend/local client cluster/files cluster/backup cluster/history
                cluster/daemon cluster/lifecycle testing/run testing/campaign cli workspaces/fault_test
-               workspaces/debug workspaces/remote workspaces/clusters workspaces/data_directory)
+               workspaces/incidents workspaces/debug workspaces/remote workspaces/clusters workspaces/data_directory)
 if(NOT EMSCRIPTEN)
   set(unused_modules web)
 endif()
@@ -111,7 +111,7 @@ qs_module(views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/
           engine/client/session common ui/widgets model/* views/znodes/editor)
 qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree engine/analysis common ui/* model/*
           views/znodes/editor views/znodes/actions)
-qs_module(views/clients USES engine/analysis common ui/widgets model/* views/common)
+qs_module(views/clients USES engine/analysis engine/analysis/history common ui/widgets model/* diagnostics views/common)
 qs_module(views/messages USES engine/trace/command ui/* model/* views/common)
 qs_module(views/faults USES engine/base ui/* model/* views/common views/messages)
 qs_module(views/playback USES engine/base engine/trace/* engine/analysis common ui/* model/* views/common)
@@ -145,8 +145,10 @@ qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/s
           ui/* model/* views/topology views/faults views/history/charts)
 qs_module(workspaces/recipes USES engine/base/platform engine/trace/command common ui/* model/*)
 qs_module(workspaces/fault_test USES engine/base engine/base/io common ui/* cluster/daemon testing/campaign)
+qs_module(workspaces/incidents USES engine/analysis/* common ui/* recording model/* diagnostics
+          views/history/charts)
 qs_module(workspaces/debug USES engine/base engine/trace/* common ui/* model/* views/common views/topology
-          views/clients views/faults workspaces/fault_test)
+          views/clients views/faults workspaces/fault_test workspaces/incidents)
 qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common ui/* net
           model/* client views/topology views/znodes/editor views/znodes/actions views/znodes/browser
           views/history/charts)
@@ -155,9 +157,10 @@ qs_module(workspaces/clusters USES engine/server/control engine/simulation/simul
 qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/* model/store model/znodes cluster/backup
           views/znodes/editor views/znodes/browser)
 
-qs_module(shell USES engine/base engine/base/platform engine/trace/command engine/server/control
+qs_module(shell USES engine/base engine/base/platform engine/trace/command engine/trace/recording engine/server/control
           engine/simulation/simulator engine/simulation/scenario common ui/* net process recording backend/* model/*
-          cluster/files cluster/daemon backend_factory views/* cli workspaces/* LINKS PkgConfig::libdeflate)
+          cluster/files cluster/history cluster/daemon backend_factory views/* cli workspaces/*
+          LINKS PkgConfig::libdeflate)
 
 qs_module(web USES common ui/* backend/simulator model/store shell)
 

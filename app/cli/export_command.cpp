@@ -20,7 +20,8 @@ constexpr const char* ExportHelp =
     "  .png .svg .pdf  The view with its caption, or with --sequence the sequence diagram\n"
     "  .mmd            The sequence diagram as Mermaid text\n"
     "  .gif            An animation\n"
-    "  .html           A self-contained page that steps through the events";
+    "  .html           A self-contained page that steps through the events. For the recording\n"
+    "                  of a failed test, or with --incident, a page for a bug report";
 
 }  // namespace
 
@@ -37,6 +38,7 @@ ExportParser::ExportParser(cli::Command program, DisplayOptions& display)
     m_command.addOption("--branch", "NAME", "The branch to export (default: as saved, or the first)",
                         anyText(out.branch));
     m_command.addOption("--beside", "NAME", "Show this branch side by side", anyText(out.besideBranch));
+    m_command.addOption("--incident", "ID", "Explain this incident of a recording", anyText(out.incident));
     addThemeOption(m_command, display);
     addLanguageOption(m_command, display);
 }

@@ -15,6 +15,7 @@ struct ExportOptions {
     std::optional<VirtualTime> from;
     std::optional<VirtualTime> to;
     bool isSequenceDiagram = false;
+    QString incident;      ///< The ID of the incident to explain, or empty.
     QString branch;        ///< Empty selects the saved view's branch, or the first one.
     QString besideBranch;  ///< The branch to show side by side, or empty.
 };

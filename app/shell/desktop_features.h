@@ -21,6 +21,7 @@ struct DesktopState {
     std::shared_ptr<workspaces::FaultTestSession> faultTest;
     QStringList shownClusters = {};     ///< The clusters that the window has shown, the latest first.
     QStringList stoppingClusters = {};  ///< The clusters that ClusterSwitcher is stopping.
+    QStringList shownRemotes = {};      ///< The addresses of the remote ensembles that have been shown.
     /// How many built-in clients were connected to each cluster when the window left it.
     std::map<QString, int> builtInConnections = {};
 };

@@ -3,11 +3,15 @@
 #include <QFileInfo>
 
 #include "app/cluster/files/cluster.h"
+#include "app/cluster/history/cluster_history.h"
+#include "app/recording/recording_files.h"
 #include "app/shell/cluster_switcher_linux.h"
 #include "app/shell/main_window.h"
 #include "app/shell/window_panels.h"
 #include "app/ui/frame/panel_column.h"
 #include "app/ui/frame/window_frame.h"
+#include "app/views/playback/caption_controller.h"
+#include "app/views/playback/playback_controller.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/clusters/clusters_tab.h"
 #include "app/workspaces/debug/debug.h"
@@ -20,25 +24,77 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void addDebugTab(MainWindow& window, WindowPanels& panels) {
+workspaces::ClusterHooks clusterHooksOf(MainWindow& window, ClusterLauncher& launcher) {
+    const std::shared_ptr<DesktopState> state = window.info().desktop;
+    const auto runningCluster = [state] {
+        for (const QString& name : state->shownClusters + cluster::Cluster::names()) {
+            const auto cluster = cluster::Cluster::open(name);
+            if (cluster && cluster->state() == cluster::Cluster::State::Running) return name;
+        }
+        return QString();
+    };
+    const auto remoteAddress = [state] {
+        for (const QString& address : std::as_const(state->shownRemotes))
+            if (state->remotes->find(address)) return address;
+        return QString();
+    };
+
+    return {.runningCluster = runningCluster,
+            .openCluster = [&launcher](const QString& name) { launcher.openCluster(name, u"debug"_s, false); },
+            .startCluster = [&window] { emit window.runFiles().defaultClusterRequested(); },
+            .remoteAddress = remoteAddress};
+}
+
+/// Returns `name` if the cluster's history has several runs, or else an empty string.
+QString nameIfRestarted(const QString& name) {
+    const auto cluster = cluster::Cluster::open(name);
+    const QStringList files = cluster ? cluster::historyFiles(cluster->historyDirectory()) : QStringList();
+    if (files.size() < 2) return {};
+
+    const auto first = recording::readTraceHeader(files.first());
+    const auto last = recording::readTraceHeader(files.last());
+    return first && last && first->startUnixMs == last->startUnixMs ? QString() : name;
+}
+
+workspaces::DebugTab& openDebugTab(ui::WindowFrame& frame) {
+    frame.open(u"debug"_s);
+    return *qobject_cast<workspaces::DebugTab*>(frame.currentView());
+}
+
+void addDebugTab(MainWindow& window, WindowPanels& panels, ClusterLauncher& launcher) {
     ui::WindowFrame& frame = window.frame();
     RunFiles& files = window.runFiles();
     model::Run& run = window.context().run;
-    const workspaces::DebugHooks debug{
-        window.info().clientHost, [&frame] { return frame.panelColumn().releasePanel(u"znodes"_s); },
+    const workspaces::DebugHooks programs{
+        [&frame] { return frame.panelColumn().releasePanel(u"znodes"_s); },
         [&panels](const std::string& path) { panels.znodePanel().revealZnode(path); },
         [&run](const std::string& path) { emit run.viewState.recipeRequested(command::Recipe::Lock, path); }};
-    const workspaces::FaultTestHooks faultTest{window.info().desktop->faultTest,
-                                               [&files](const QString& file) { files.openScenarioFile(file, false); },
-                                               std::bind_front(&ui::WindowFrame::setEnsembleShown, &frame)};
-    const auto startZab = [&files] { files.startSimulator({}); };
-    frame.addWorkspace(traitsOf(run.index.settings().protocol).hasLeader
-                           ? workspaces::debugWorkspace(window.context(), debug, faultTest)
-                           : workspaces::debugPlaceholderWorkspace(startZab, faultTest));
-    QObject::connect(&files, &RunFiles::faultTestRequested, &frame, [&frame] {
-        frame.open(u"debug"_s);
-        workspaces::showFaultTestPage(*frame.currentView());
-    });
+    const auto replayFrom = [&window](VirtualTime time) {
+        window.openPage(u"explore"_s);
+        window.playbackController().replayFrom(time);
+    };
+    frame.addWorkspace(workspaces::DebugTab::workspace(
+        window.context(), {.programs = programs,
+                           .clusters = clusterHooksOf(window, launcher),
+                           .host = window.info().clientHost,
+                           .clusterWithEarlierRuns = std::bind_front(nameIfRestarted, window.info().clusterName),
+                           .history = window.info().history,
+                           .faultTest = window.info().desktop->faultTest,
+                           .openFile = [&files](const QString& file) { files.openScenarioFile(file, false); },
+                           .replayFrom = replayFrom,
+                           .startZab = [&files] { files.startSimulator({}); },
+                           .setEnsembleShown = std::bind_front(&ui::WindowFrame::setEnsembleShown, &frame)}));
+
+    using Page = workspaces::DebugTab::Page;
+    QObject::connect(&files, &RunFiles::faultTestRequested, &frame,
+                     [&frame] { openDebugTab(frame).showPage(Page::FaultTest); });
+    QObject::connect(&panels, &WindowPanels::sessionListRequested, &frame,
+                     [&frame] { openDebugTab(frame).showPage(Page::Programs); });
+
+    // A lesson keeps its student on the Learn tab.
+    if (traitsOf(run.index.settings().protocol).hasLeader && !window.lesson())
+        window.captionController().setExplainer(
+            [&frame](const model::CaptionSubject& subject) { openDebugTab(frame).explain(subject); });
 }
 
 QWidget* makeClustersTab(MainWindow* window, ClusterLauncher* launcher) {
@@ -65,7 +121,7 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
     workspaces::RemoteEnsembles* remotes = state.remotes.get();
     auto* launcher = new ClusterLauncher(window.runFiles(), window.context().run, window);
     new ClusterSwitcher(window, *launcher);
-    addDebugTab(window, panels);
+    addDebugTab(window, panels, *launcher);
 
     constexpr int ClustersTabNumber = 6;
     const auto createTab = std::bind_front(makeClustersTab, &window, launcher);
@@ -74,6 +130,8 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
     QObject::connect(&window.runFiles(), &RunFiles::connectDialogRequested, &window,
                      [&window, remotes] { remotes->showConnectDialog(&window); });
     QObject::connect(remotes, &workspaces::RemoteEnsembles::showRequested, &window, [&window](const QString& address) {
+        QStringList& shown = window.info().desktop->shownRemotes;
+        if (!shown.contains(address)) shown << address;
         window.frame().open(u"clusters"_s);
         qobject_cast<workspaces::ClustersTab*>(window.frame().currentView())->showConnection(address);
     });

@@ -15,6 +15,7 @@
 #include "app/recording/recording_files.h"
 #include "app/shell/exported_run.h"
 #include "app/shell/theme_manager.h"
+#include "app/workspaces/incidents/report_page.h"
 
 namespace qs::shell {
 
@@ -31,6 +32,10 @@ bool showsOneMoment(const views::ExportRequest& request) {
            !request.isSequenceDiagram;
 }
 
+bool isWholePage(const cli::ExportOptions& options, views::ExportFormat format) {
+    return format == views::ExportFormat::Html && !options.from && !options.to && !options.isSequenceDiagram;
+}
+
 /// Returns the format and the span. If the span has no end, `to` is never().
 Result<views::ExportRequest> requestFor(const cli::ExportOptions& options) {
     const std::optional<views::ExportFormat> format = views::exportFormatOf(options.outputPath);
@@ -43,6 +48,8 @@ Result<views::ExportRequest> requestFor(const cli::ExportOptions& options) {
     if (!isView && options.time) return Error{{}, "this export shows a span; use --from and --to instead of --at"};
     if (!isView && isStillFormat(*format) && !options.besideBranch.isEmpty())
         return Error{{}, "a sequence diagram shows one branch; remove --beside"};
+    if (!options.incident.isEmpty() && !isWholePage(options, *format))
+        return Error{{}, "--incident needs a file name that ends in .html, and excludes --from, --to and --sequence"};
     if (out.from > out.to) return Error{{}, "--from must not be later than --to"};
     return out;
 }
@@ -109,6 +116,12 @@ Result<HistoryUpdate> readSpan(trace::Recording& recording, VirtualTime from, Vi
     return out;
 }
 
+int exportReport(const cli::ExportOptions& options, trace::Recording& recording) {
+    const auto page = workspaces::ReportPage::read(recording, options.incident.toStdString());
+    if (!page) return process::failWith(options.inputPath.toStdString() + ": " + page.error().message());
+    return process::exitCodeOf(page->save(options.outputPath));
+}
+
 int exportRecording(const cli::ExportOptions& options, views::ExportRequest request, const ThemeManager& theme) {
     const std::string path = options.inputPath.toStdString();
     if (!options.branch.isEmpty() || !options.besideBranch.isEmpty())
@@ -118,6 +131,10 @@ int exportRecording(const cli::ExportOptions& options, views::ExportRequest requ
     trace::Recording recording = std::move(opened).value();
     if (const auto& problem = recording.problem(); problem && !recording.isUnfinished())
         process::printDiagnostic(QString::fromStdString(path + ": the recording is incomplete: " + problem->message()));
+    const std::optional<trace::Verdict>& verdict = recording.verdict();
+    if (!options.incident.isEmpty() || (verdict && isWholePage(options, request.format)))
+        return exportReport(options, recording);
+
     const VirtualTime start = recording.summary(recording.firstSegment()).startTime;
     const VirtualTime end = recording.summary(recording.lastSegment()).endTime;
     request.from = std::max(request.from, start);
@@ -125,12 +142,14 @@ int exportRecording(const cli::ExportOptions& options, views::ExportRequest requ
     if (request.from > request.to || request.to > end)
         return process::failWith(path + ": the requested time is outside the recording, which lasts from " +
                                  toString(start) + " to " + toString(end));
-    const auto span = readSpan(recording, showsOneMoment(request) ? request.to : request.from, request.to);
+    auto span = readSpan(recording, showsOneMoment(request) ? request.to : request.from, request.to);
     if (!span) return process::failWith(path + ": " + span.error().message());
     request.title = QFileInfo(options.inputPath).completeBaseName();
     const auto subject = std::make_shared<ExportedRun>(recording.header().settings, theme.theme());
     subject->run().viewState.setSequenceDiagramShown(options.isSequenceDiagram);
-    subject->run().apply(*span);
+    HistoryUpdate update = std::move(span).value();
+    if (verdict && request.to >= std::min(verdict->time, end)) update.extent.verdict = verdict;
+    subject->run().apply(update);
     return runToEnd(
         *subject->exportTo(options.outputPath, request, views::fixedCursorAt(subject->run().index, request.to)));
 }
@@ -143,6 +162,8 @@ int runExport(const cli::ExportOptions& options, const cli::DisplayOptions& disp
     theme.setTheme(display.theme.isEmpty() ? u"light"_s : display.theme);
     const auto wanted = requestFor(options);
     if (wanted && recording::isRecordedTrace(options.inputPath)) return exportRecording(options, *wanted, theme);
+    if (wanted && !options.incident.isEmpty())
+        return process::failWith(options.inputPath.toStdString() + ": --incident needs a recording");
     const auto file = wanted ? backend::readScenario(options.inputPath, io::PipePolicy::Allow) : wanted.error();
     const auto view = file ? viewFor(options, *file) : file.error();
     if (!view) return process::failWith(view.error().message());

@@ -73,6 +73,9 @@ LiveSession::LiveSession(const backend_factory::AnyBackendOptions& backendOption
       m_language(language) {
     m_info.comparison = hostWindow.sharedComparison();
     m_info.desktop = hostWindow.desktopState();
+    m_info.history = [this](VirtualTime from, const auto& receive) {
+        m_feed.callPager([from, receive](backend::HistoryPager& pager) { receive(pager.copyHistory(from)); });
+    };
     connect(&m_feed, &HistoryFeed::updateReady, this, [this](const HistoryUpdate& update) {
         const bool opensFailedRun = update.extent.verdict && !m_run.index.extent().verdict;
         m_window->applyUpdate(update);

@@ -68,6 +68,7 @@ public:
     ui::WindowFrame& frame() { return *m_frame; }
     PresenterMode& presenterMode() { return *m_presenter; }
     views::PlaybackController& playbackController() { return *m_playback; }
+    views::CaptionController& captionController() { return *m_narrator; }
     const Preferences& preferences() const { return m_preferences; }
     EnsembleControls& ensembleControls() { return *m_ensembleControls; }
     RunFiles& runFiles() { return *m_files; }

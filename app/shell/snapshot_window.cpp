@@ -4,23 +4,26 @@
 
 #include "app/ui/frame/window_frame.h"
 #include "engine/base/phrases.h"
+#include "engine/trace/recording/recorder.h"
 
 namespace qs::shell {
 
 Result<std::unique_ptr<SnapshotWindow>> SnapshotWindow::open(const Settings& settings) {
     const LessonPosition& lesson = settings.lessonPosition;
-    const auto played = lesson.pageNumber > 0
-                            ? backend::playLesson(settings.scenarioPath, lesson.pageNumber, lesson.stage)
-                            : backend::playScenario(settings.scenarioPath, settings.time);
+    auto played = lesson.pageNumber > 0 ? backend::playLesson(settings.scenarioPath, lesson.pageNumber, lesson.stage)
+                                        : backend::playScenario(settings.scenarioPath, settings.time);
     if (!played) return played.error();
-    return std::unique_ptr<SnapshotWindow>(new SnapshotWindow(*played, settings));
+    return std::unique_ptr<SnapshotWindow>(new SnapshotWindow(std::move(played).value(), settings));
 }
 
-SnapshotWindow::SnapshotWindow(const backend::ScenarioPlaybackResult& played, const Settings& settings)
-    : m_language(settings.language), m_run(played.settings) {
+SnapshotWindow::SnapshotWindow(backend::ScenarioPlaybackResult played, const Settings& settings)
+    : m_language(settings.language), m_run(played.settings), m_trace(std::move(played.batch)) {
     m_theme.setTheme(settings.theme);
     const Capabilities capabilities = settings.clusterName.isEmpty() ? SimulatorCapabilities : Capabilities();
     WindowInfo info{played.name, played.seed, settings.clusterName, capabilities, played.question};
+    info.history = [this](VirtualTime from, const auto& receive) {
+        receive(recording::copyHistory(recordedTrace(), from));
+    };
     if (!played.pages.empty())
         info.lesson =
             std::make_shared<LessonState>(Lesson{settings.scenarioPath, played.name, played.pages, played.recap});
@@ -30,8 +33,8 @@ SnapshotWindow::SnapshotWindow(const backend::ScenarioPlaybackResult& played, co
     m_window->show();
     QApplication::processEvents();
     if (QWidget* focused = QApplication::focusWidget()) focused->clearFocus();
-    m_window->appendBatch(played.batch);
-    m_live.setDisplayTime(info.lesson ? played.batch.endTime : settings.time);
+    m_window->appendBatch(m_trace);
+    m_live.setDisplayTime(info.lesson ? m_trace.endTime : settings.time);
     if (info.lesson) {
         info.lesson->setPosition({played.position.pageNumber, LessonPosition::Stage::Question});
         info.lesson->selectChoice(settings.studentAnswer);
@@ -39,6 +42,15 @@ SnapshotWindow::SnapshotWindow(const backend::ScenarioPlaybackResult& played, co
         m_window->frame().open(QStringLiteral("learn"));
     }
     waitForStableLayout();
+}
+
+const trace::Recording& SnapshotWindow::recordedTrace() {
+    if (m_recording) return *m_recording;
+
+    const auto createFile = [] { return Result<trace::RecordingFilePtr>(trace::makeMemoryFile()); };
+    m_recording.emplace(trace::RecordingHeader{m_run.index.settings(), 0, true}, createFile, UINT64_MAX);
+    trace::Recorder(*m_recording).append(m_trace);
+    return *m_recording;
 }
 
 void SnapshotWindow::waitForStableLayout() {

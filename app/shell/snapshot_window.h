@@ -37,13 +37,16 @@ public:
     void waitForStableLayout();
 
 private:
-    SnapshotWindow(const backend::ScenarioPlaybackResult& played, const Settings& settings);
+    SnapshotWindow(backend::ScenarioPlaybackResult played, const Settings& settings);
+    const trace::Recording& recordedTrace();
 
     model::ReadOnlySink m_sink;
     ThemeManager m_theme;
     LanguageManager m_language;
     model::Run m_run;
     model::LiveStatus m_live;
+    trace::Batch m_trace;
+    std::optional<trace::Recording> m_recording;  ///< Has m_trace. It is created when a view asks for the history.
     std::unique_ptr<MainWindow> m_window;
 };
 

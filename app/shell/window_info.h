@@ -7,6 +7,7 @@
 
 #include "app/backend_factory/any_backend_options.h"
 #include "app/common/lesson_state.h"
+#include "app/recording/history_source.h"
 #include "app/shell/desktop_features.h"
 #include "app/workspaces/compare/shared_comparison.h"
 
@@ -23,6 +24,7 @@ struct WindowInfo {
     QString clientHost = QStringLiteral("127.0.0.1");  ///< The host to which external clients connect.
     QString exposureWarning = {};                      ///< Set if other computers can connect.
     QString recordingFile = {};                        ///< The recording or trace file that is shown, if any.
+    recording::HistorySource history = {};
     /// The state of the Compare tab, which outlives this ensemble.
     std::shared_ptr<workspaces::SharedComparison> comparison = std::make_shared<workspaces::SharedComparison>();
     std::shared_ptr<DesktopState> desktop = std::make_shared<DesktopState>();

@@ -66,7 +66,7 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Wind
 }
 
 void WindowMenus::updateFor(const ui::Workspace& workspace) {
-    m_runActions.setEnabled(workspace.hasTimeBar);
+    m_runActions.setEnabled(workspace.hasTimeBar || workspace.showsEnsemble);
     m_panelActions.setEnabled(workspace.hasRail);
     if (m_createZnode && workspace.showsEnsemble) {
         m_window.addAction(m_createZnode);

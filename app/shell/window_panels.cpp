@@ -15,7 +15,6 @@
 #include "app/views/messages/paxos_inbox_panel.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/explore/challenge_panel.h"
-#include "engine/base/platform/platform.h"
 
 namespace qs::shell {
 
@@ -77,7 +76,7 @@ QWidget* WindowPanels::makeZnodes() {
     connect(panel, &views::ZnodePanel::showRequested, this, [this] { reveal(u"znodes"_s); });
     connect(panel, &views::ZnodePanel::showSessionRequested, this, [this](SessionId session) {
         m_state.selectClient(m_context.run.clients.requests.clientNameOf(session));
-        if (platform::HasLocalClusters) m_frame.open(u"debug"_s);
+        emit sessionListRequested();
     });
     return panel;
 }

@@ -31,6 +31,8 @@ public:
 signals:
     /// Emitted when the ability to undo a challenge move changes.
     void canUndoMoveChanged(bool canUndo);
+    /// Requests the list of sessions, after a panel has selected a client.
+    void sessionListRequested();
 
 private:
     /// Returns the panels in sidebar order.

@@ -25,6 +25,7 @@
 #include "engine/simulation/scenario/scenario.h"
 #include "tests/support/allocations.h"
 #include "tests/support/cpu_clock.h"
+#include "tests/support/debug_pages.h"
 #include "tests/support/memory.h"
 #include "tests/support/temporary_settings.h"
 
@@ -150,6 +151,7 @@ ZnodePanel& showZnode(LiveSession& session, const std::string& path) {
     QFETCH(QString, panel);
     WindowFrame& frame = session.window().frame();
     frame.open(workspace);
+    if (workspace == u"debug") test::openDebugPage(session.window(), "showPrograms");
     if (!panel.isEmpty()) frame.panelColumn().setOpenPanels({u"znodes"_s, panel});
     auto& out = *session.window().findChild<ZnodePanel*>();
     out.findChild<QAbstractButton*>(u"znodeEdit"_s)->click();

@@ -28,6 +28,7 @@
 #include "app/workspaces/clusters/new_cluster_dialog.h"
 #include "app/workspaces/compare/compare_page.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
+#include "tests/support/debug_pages.h"
 #include "tests/support/temporary_settings.h"
 
 using namespace qs;
@@ -419,12 +420,25 @@ QList<Shot> shotsOfRecipes() {
 /// Shows the Debug tab with the client "billing" selected.
 QWidget* debugging(SnapshotWindow& scene) {
     scene.liveStatus().setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
-    scene.window().frame().open(u"debug"_s);
+    test::openDebugPage(scene.window(), "showPrograms");
     scene.waitForStableLayout();
     scene.run().viewState.selectClient("billing");
     scene.window().findChild<QTreeView*>(u"znodeTree"_s)->expandToDepth(2);
     scene.run().viewState.selectZnode(u"/config/billing"_s);
     return &scene.window();
+}
+
+/// Shows the newest incident with its waterfall.
+QWidget* newestIncident(SnapshotWindow& scene) {
+    MainWindow& window = scene.window();
+    test::openDebugPage(window, "showIncidents");
+    if (!test::waitForReport(window, "incidentDetails")) qFatal("the history was not read");
+    window.findChild<QListWidget*>(u"incidentList"_s)->setCurrentRow(1);
+
+    const auto* waterfall = window.findChild<QWidget*>(u"waterfall"_s);
+    if (!QTest::qWaitFor([waterfall] { return waterfall->isVisible(); })) qFatal("the incident has no waterfall");
+    scene.waitForStableLayout();
+    return &window;
 }
 
 /// The Debug tab with a service whose write is delayed and two workers, and the same tab without clients.
@@ -458,7 +472,9 @@ QList<Shot> shotsOfDebug() {
         out += allVariants({name, scenario, ResponseInFlightMs, debugging});
         out.append({name + u"-minimum"_s, scenario, ResponseInFlightMs, debugging, u"light"_s, u"en"_s, {1024, 640}});
     }
-    return out;
+
+    const QString slowDisks = services + u"disk all slow 500\nclient you: set /config x\nwait 5s\n"_s;
+    return out + allVariants({u"debug-incident"_s, slowDisks, 30'000, newestIncident});
 }
 
 QList<Shot> shots() {

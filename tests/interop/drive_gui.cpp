@@ -25,6 +25,7 @@
 #include "app/ui/frame/window_frame.h"
 #include "app/views/playback/playback_controller.h"
 #include "app/workspaces/recipes/recipe_canvas.h"
+#include "tests/support/debug_pages.h"
 #include "tests/support/temporary_settings.h"
 
 using namespace qs;
@@ -51,7 +52,7 @@ QAbstractButton* findEnabledButton(const QString& label) {
 }
 
 void press(const QString& label) {
-    mainWindow().frame().open(u"debug"_s);
+    test::openDebugPage(mainWindow(), "showPrograms");
     if (!QTest::qWaitFor([&] { return findEnabledButton(label) != nullptr; }, TimeoutMs))
         qFatal("no enabled button is labeled: %s", qPrintable(label));
     QTest::mouseClick(findEnabledButton(label), Qt::LeftButton);

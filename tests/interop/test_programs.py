@@ -69,7 +69,7 @@ class Locks(Case):
         self.window.has("recipeCards", ['python3-2|data "reader"|deadlocked', 'python3-3|data "second"|deadlocked'])
         self.assertEqual(self.window.shown["recipeHeading"], "/table: deadlock: python3-2 and python3-3 wait for each other")
         self.assertEqual(self.window.shown["recipeArrows"], 2)
-        self.window.send("@tab debug")
+        self.window.send("@tab debug", "@click showPrograms")
         self.window.shows("lockWords", "Lock /table is not held (deadlock")
         self.assertEqual([reader.is_acquired, second.is_acquired], [False, False])
         second.cancel()
@@ -115,7 +115,7 @@ class Locks(Case):
         self.window.has("recipeArrows", 1)
         self.assertRegex("\n".join(self.window.shown["recipeCards"]), r"^java\|.*\|holds the lock\njava-2\|.*\|waiting$")
         self.assertRegex(self.window.shown["recipeHeading"], "^/mutex: a semaphore")
-        self.window.send("@tab debug")
+        self.window.send("@tab debug", "@click showPrograms")
         self.window.shows("lockWords", "java holds lock /mutex.")
         self.assertEqual(select.select([second.stdout], [], [], 0)[0], [])
         print(file=first.stdin, flush=True)
@@ -132,7 +132,7 @@ class Locks(Case):
         self.window.has("recipeArrows", 1)
         self.assertEqual([card.split("|")[2] for card in self.window.shown["recipeCards"]],
                          ["holds the lock" if each.is_acquired else "waiting" for each in semaphores])
-        self.window.send("@tab debug")
+        self.window.send("@tab debug", "@click showPrograms")
         self.window.shows("lockWords", "python3 and python3-2 share lock /pool.")
 
     def test_client_that_watches_another_library_is_waiting(self):
@@ -143,7 +143,7 @@ class Locks(Case):
         self.open_recipe("lock")
         self.window.has("recipeCards", ["python3||holds the lock", "python3-2||waiting"])
         self.assertNotIn("not mutually exclusive", self.window.shown["recipeHeading"])
-        self.window.send("@tab debug")
+        self.window.send("@tab debug", "@click showPrograms")
         self.window.shows("lockWords", "python3 holds lock /shared")
         self.assertFalse(lock.is_acquired)
         zk.delete(held)
@@ -266,13 +266,13 @@ class Debug(Case):
         multi.create("/taken")
         multi.delete("/last")
         failed = [isinstance(result, NodeExistsError) for result in multi.commit()].index(True)
-        self.window.send("@tab debug", "@type requestSearch /part-15")
+        self.window.send("@tab debug", "@click showPrograms", "@type debugSearch /part-15")
         require(lambda: len(self.window.read().get("requestTable", [])) == 1, "the search finds the multi")
         self.window.shows("requestTable", "multi create /part-0; create /part-1; ")
         self.window.shows("requestTable", "create /taken: already exists (operation %d of 22)" % (failed + 1))
 
     def test_fault_buttons_leave_program_that_has_ended(self):
-        self.window.send("@tab debug")
+        self.window.send("@tab debug", "@click showPrograms")
         first = self.client()
         self.window.has("testedClient", "Test python3")
         self.client()

@@ -283,6 +283,10 @@ class TemporaryCluster(Case, Rules):
         window.shows("verdictMessage", "test1.scenario:5: /service does not exist")
         self.assertRegex(window.shown["verdictFaults"], r"^Faults: expire client program at \d\d:\d\d:\d\d")
         window.shows("requestTable", "exists /read")
+        for suffix, heading in ((".html", "<h1>The test failed at "), (".svg", "The test failed.")):
+            exported = recording.with_suffix(suffix)
+            subprocess.check_call([PROGRAM, "export", recording, exported])
+            self.assertIn(heading, exported.read_text())
 
     def test_fault_for_other_program(self):
         name = os.path.basename(sys.executable)

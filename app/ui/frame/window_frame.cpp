@@ -86,9 +86,10 @@ void WindowFrame::open(int workspace) {
     emit workspaceOpened(m_workspaces.at(workspace));
 }
 
-void WindowFrame::setEnsembleShown(bool shown) {
+void WindowFrame::setEnsembleShown(bool shown, bool hasTimeBar) {
     Workspace& current = m_workspaces[m_current];
-    current.showsEnsemble = current.hasTimeBar = shown;
+    current.showsEnsemble = shown;
+    current.hasTimeBar = hasTimeBar;
     updateBarVisibility();
     emit workspaceOpened(current);
 }

@@ -38,8 +38,8 @@ public:
     void open(int workspace);
     /// Opens the named workspace, which must exist.
     void open(const QString& name) { open(indexOf(name)); }
-    /// Reports whether the current workspace now shows the ensemble, and so needs the caption and the time bar.
-    void setEnsembleShown(bool shown);
+    /// Reports whether the current workspace now shows the ensemble, and whether it needs the caption and the time bar.
+    void setEnsembleShown(bool shown, bool hasTimeBar);
     /// Changes Workspace::allowsOverlays of the named workspace.
     void setOverlaysAllowed(const QString& name, bool allowed);
     int currentIndex() const { return m_current; }

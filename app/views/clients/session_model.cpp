@@ -1,17 +1,21 @@
 #include "app/views/clients/session_model.h"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 
+#include "app/diagnostics/history_text.h"
 #include "app/model/store/text.h"
 #include "engine/analysis/program_name.h"
 
 namespace qs::views {
 
 SessionModel::SessionModel(const model::TraceIndex& index, const model::ClientInfo& clientState, QObject* parent)
-    : ui::TableModel({tr("Client"), tr("State"), tr("Server", "a node"), tr("Ephemerals"), tr("Watches")}, parent),
+    : ui::TableModel(
+          {tr("Client"), tr("State"), tr("Server", "a node"), tr("Ephemerals"), tr("Watches"), tr("Process")}, parent),
       m_index(index),
-      m_clientState(clientState) {}
+      m_clientState(clientState),
+      m_owners(index) {}
 
 SessionModel::Session SessionModel::makeSession(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree,
                                                 const Connections& connections) const {
@@ -78,6 +82,52 @@ void SessionModel::sortSessions(std::vector<Session>& sessions) const {
     std::ranges::sort(sessions, {}, &Session::sortKey);
 }
 
+/// Moves the sessions of each process behind its first one. Requires: `sessions` is sorted.
+void SessionModel::groupByProcess(std::vector<Session>& sessions) const {
+    struct Group {
+        SessionId firstSessionId;
+        int size = 0;
+    };
+
+    std::map<std::string, Group> groups;
+    for (Session& each : sessions) {
+        each.owner = m_owners.ownerOf(each.id);
+        if (each.owner.processId == 0) continue;
+
+        Group& group = groups.try_emplace(each.owner.key(), Group{each.firstSessionId}).first->second;
+        each.firstSessionId = group.firstSessionId;
+        ++group.size;
+    }
+
+    constexpr int ManySessions = 4;
+    for (Session& each : sessions)
+        each.isOneOfMany = each.owner.processId != 0 && groups.at(each.owner.key()).size >= ManySessions;
+    std::ranges::sort(sessions, {}, &Session::sortKey);
+
+    for (Session& each : sessions)
+        if (const auto group = groups.extract(each.owner.key())) each.sessionCountOfProcess = group.mapped().size;
+}
+
+int SessionModel::connectedProgramCount() const {
+    std::set<std::string> programs;
+    for (const auto& [connection, client] : m_index.clients()) {
+        if (!client.isExternal || !client.session) continue;
+
+        const analysis::ClientProcess& owner = m_owners.ownerOf(client.session);
+        programs.insert(owner.processId != 0 ? owner.key() : toString(client.session));
+    }
+    return static_cast<int>(programs.size());
+}
+
+QString SessionModel::processText(const Session& session, int role) {
+    if (session.owner.processId == 0) return {};
+
+    const QString process = diagnostics::HistoryText::process(session.owner);
+    if (session.sessionCountOfProcess > 1)
+        return tr("%1 ×%2").arg(process, QString::number(session.sessionCountOfProcess));
+    return session.sessionCountOfProcess == 1 || role == Qt::ToolTipRole ? process : QString();
+}
+
 void SessionModel::refresh(NodeId replica) {
     std::vector<Session> fresh;
     const auto node = m_index.nodes().find(replica);
@@ -92,6 +142,8 @@ void SessionModel::refresh(NodeId replica) {
     }
     addIsolatedClients(fresh);
     sortSessions(fresh);
+    m_owners.update();
+    groupByProcess(fresh);
     if (!std::ranges::equal(m_sessions, fresh, {}, &Session::sortKey, &Session::sortKey)) {
         // Remove and insert rows one by one, so that the selection stays on its session.
         for (std::size_t i = m_sessions.size(); i-- > 0;) {
@@ -163,6 +215,7 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
     if (role == Qt::EditRole) return QString::fromStdString(m_clientState.requests.externalName(session.id));
     if (role == PathsRole) return pathsOf(session, column);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
+    if (column == ProcessColumn) return processText(session, role);
     if (column == ServerColumn)
         return session.node ? tr("node %1").arg(session.node.value) : tr("none", "a session without a connection");
     if (column == EphemeralsColumn || column == WatchesColumn) {

@@ -1,21 +1,23 @@
-// Item model of the sessions in one replica's tree. An isolated client keeps the row of its
-// expired session, because the client has not been notified of the expiry.
+// Item model of the sessions in one replica's tree. The sessions of a process are adjacent. An isolated client keeps
+// the row of its expired session, because the client has not been notified of the expiry.
 #pragma once
 
 #include <map>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "app/model/clients/client_info.h"
 #include "app/model/clients/placed_clients.h"
 #include "app/ui/widgets/table_model.h"
+#include "app/views/clients/session_owners.h"
 
 namespace qs::views {
 
 class SessionModel : public ui::TableModel {
     Q_OBJECT
 public:
-    enum Column { NameColumn, StateColumn, ServerColumn, EphemeralsColumn, WatchesColumn, ColumnCount };
+    enum Column { NameColumn, StateColumn, ServerColumn, EphemeralsColumn, WatchesColumn, ProcessColumn, ColumnCount };
     /// TimeoutFractionRole is the remaining fraction of the session timeout, a double from 0 to 1. The value is invalid
     /// unless the session is counting down to expiry. PathsRole is a QStringList of the znode paths in an Ephemerals or
     /// Watches cell.
@@ -26,6 +28,9 @@ public:
     /// Loads the sessions of `replica` at the displayed time.
     void refresh(NodeId replica);
 
+    /// Returns the number of external processes that have a connection. A session whose process is unknown counts as
+    /// one.
+    int connectedProgramCount() const;
     /// Returns true if the row belongs to an expired session.
     bool hasExpired(const QModelIndex& index) const;
     SessionId sessionAt(const QModelIndex& index) const;
@@ -61,8 +66,11 @@ private:
         /// The ID of the client's first session. Rows are sorted by this ID so that a reconnecting client keeps its
         /// position.
         SessionId firstSessionId = {};
+        analysis::ClientProcess owner = {};
+        int sessionCountOfProcess = 0;  ///< Set only in the first row of a known process.
+        bool isOneOfMany = false;       ///< Such sessions come last, so that a leak does not hide the other programs.
 
-        std::pair<SessionId, SessionId> sortKey() const { return {firstSessionId, id}; }
+        std::tuple<bool, SessionId, SessionId> sortKey() const { return {isOneOfMany, firstSessionId, id}; }
     };
     using Connections = std::multimap<SessionId, ConnectionId>;
 
@@ -70,6 +78,8 @@ private:
                         const Connections& connections) const;
     void addIsolatedClients(std::vector<Session>& sessions) const;
     void sortSessions(std::vector<Session>& sessions) const;
+    void groupByProcess(std::vector<Session>& sessions) const;
+    static QString processText(const Session& session, int role);
     /// Returns the session's row, or m_sessions.size() if the session is not listed.
     std::size_t rowOf(SessionId session) const;
     static QStringList pathsOf(const Session& session, int column);
@@ -77,6 +87,7 @@ private:
 
     const model::TraceIndex& m_index;
     const model::ClientInfo& m_clientState;
+    SessionOwners m_owners;
     std::vector<Session> m_sessions;  ///< Sorted by sortKey().
 };
 

@@ -133,6 +133,25 @@ void SessionView::fitColumns() {
     header.resizeSection(SessionModel::ServerColumn, 10 * metrics.averageCharWidth());
 }
 
+/// A narrow view hides some columns to make space for the Ephemerals column.
+void SessionView::showColumnsThatFit() {
+    constexpr int MinCharsForWatches = 72;
+    constexpr int MaxProcessChars = 34;
+    const int charWidth = fontMetrics().averageCharWidth();
+
+    int processWidth = 0;
+    for (int row = 0; row < m_model->rowCount(); ++row) {
+        const QString process = m_model->index(row, SessionModel::ProcessColumn).data().toString();
+        if (!process.isEmpty()) processWidth = std::max(processWidth, fontMetrics().horizontalAdvance(process) + 16);
+    }
+    processWidth = std::min(processWidth, MaxProcessChars * charWidth);
+
+    m_view->setColumnHidden(SessionModel::ProcessColumn, processWidth == 0);
+    if (processWidth > 0) m_view->setColumnWidth(SessionModel::ProcessColumn, processWidth);
+    m_view->setColumnHidden(SessionModel::WatchesColumn, width() - processWidth / 2 < MinCharsForWatches * charWidth);
+    m_view->setColumnHidden(SessionModel::ServerColumn, width() - processWidth < MinCharsForWatches * charWidth);
+}
+
 void SessionView::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::FontChange) fitColumns();
@@ -160,16 +179,11 @@ void SessionView::setUpColumns() {
     m_view->setAllColumnsShowFocus(true);
     QHeaderView& header = *m_view->header();
     header.moveSection(header.visualIndex(SessionModel::StateColumn), SessionModel::ColumnCount - 1);
+    header.moveSection(header.visualIndex(SessionModel::ProcessColumn), 0);
     fitColumns();
     for (const int column : {SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
-    connect(&header, &QHeaderView::geometriesChanged, this, [this] {
-        // If the view is narrower than this many characters, it hides some columns to make space for the Ephemerals
-        // column.
-        constexpr int MinCharsForAllColumns = 72;
-        for (const int column : {SessionModel::ServerColumn, SessionModel::WatchesColumn})
-            m_view->setColumnHidden(column, width() < MinCharsForAllColumns * fontMetrics().averageCharWidth());
-    });
+    connect(&header, &QHeaderView::geometriesChanged, this, &SessionView::showColumnsThatFit);
     connect(m_view, &QTreeView::clicked, this, [this](const QModelIndex& cell) {
         const QStringList paths = cell.data(SessionModel::PathsRole).toStringList();
         if (!paths.isEmpty()) emit znodeSelected(paths.first().toStdString());
@@ -180,6 +194,7 @@ void SessionView::refresh(NodeId replica) {
     m_refreshing = true;
     m_model->refresh(replica);
     m_refreshing = false;
+    showColumnsThatFit();
     syncWithViewState();
     const int sessions = m_model->rowCount();
     m_placeholder->setVisible(sessions == 0);

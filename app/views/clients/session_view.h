@@ -24,6 +24,7 @@ public:
     /// Sets the text that is shown while there are no sessions.
     void setPlaceholderText(const QString& text);
     void refresh(NodeId replica);
+    int connectedProgramCount() const { return m_model->connectedProgramCount(); }
     /// Disables the editing actions and shows `reason` as their tooltip. An empty reason enables them.
     void setReadOnly(const QString& reason);
 
@@ -36,6 +37,7 @@ protected:
 private:
     void setUpColumns();
     void fitColumns();
+    void showColumnsThatFit();
     void createActions();
     void activate(const QModelIndex& index);
     void addPathActions(QMenu& menu);

@@ -5,9 +5,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QToolButton>
-#include <set>
 
-#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/views/common/connect_string_field.h"
@@ -43,11 +41,10 @@ ConnectStringBar::ConnectStringBar(const model::ViewContext& context, const QStr
     : QWidget(parent),
       m_context(context),
       m_code(ui::makeToolButton(u"copyClientCode"_s, tr("Copy code"),
-                                tr("Copy a command or code that connects to this ensemble"), this)),
-      m_count(new ui::Label(this)) {
-    auto* text = ui::muted(new ui::Label(tr("Connect your program to"), this));
+                                tr("Copy a command or code that connects to this ensemble"), this)) {
+    auto* owner = ui::muted(ui::named(new ui::Label(tr("Simulator"), this), u"debugAddressOwner"_s));
+    owner->setVisible(context.live.capabilities().isInMemory);
     auto* address = new views::ConnectStringField(context.live, host, u"debugAddress"_s);
-    m_count->setObjectName(u"programCount"_s);
 
     m_code->setMenu(new QMenu(m_code));
     m_code->menu()->setToolTipsVisible(true);
@@ -56,9 +53,7 @@ ConnectStringBar::ConnectStringBar(const model::ViewContext& context, const QStr
             [this, address] { fillCodeMenu(address->text()); });
     fillCodeMenu(address->text());
 
-    auto* row = ui::hbox(this, {16, 0, 16, 0}, {text, {address, 1}, m_code, ui::Spacer{}, m_count});
-    row->setSpacing(12);
-    refresh();
+    ui::hbox(this, ui::NoMargins, {ui::Spacer{}, owner, {address, 1}, m_code})->setSpacing(8);
 }
 
 void ConnectStringBar::fillCodeMenu(const QString& address) {
@@ -73,14 +68,8 @@ void ConnectStringBar::fillCodeMenu(const QString& address) {
     }
 }
 
-void ConnectStringBar::refresh() {
-    setFixedHeight(ui::scaled(Height));
-    if (m_context.live.capabilities().isReadOnly) hide();  // Nothing can connect to a recording.
-    std::set<SessionId> sessions;  // an isolated client may briefly have two connections for one session
-    for (const auto& [connection, client] : m_context.run.index.clients())
-        if (client.isExternal && client.session) sessions.insert(client.session);
-    const auto programs = static_cast<int>(sessions.size());
-    m_count->setText(programs == 0 ? tr("No programs connected") : tr("%n program(s) connected", nullptr, programs));
+void ConnectStringBar::setOffersCode(bool offersCode) {
+    m_code->setVisible(offersCode);
 }
 
 }  // namespace qs::workspaces

@@ -1,13 +1,22 @@
 #include "app/workspaces/debug/debug.h"
 
-#include <QCoreApplication>
+#include <QComboBox>
+#include <QLineEdit>
 
+#include "app/model/store/text.h"
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/segmented_control.h"
 #include "app/ui/widgets/unavailable_page.h"
 #include "app/workspaces/debug/connect_string_bar.h"
+#include "app/workspaces/debug/read_tracing_bar.h"
+#include "app/workspaces/debug/verdict_bar.h"
 #include "app/workspaces/fault_test/fault_test_page.h"
+#include "app/workspaces/incidents/incidents_page.h"
+#include "app/workspaces/incidents/report_page.h"
+#include "app/workspaces/incidents/requests_page.h"
 
 namespace qs::workspaces {
 
@@ -16,96 +25,240 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int DebugTabNumber = 5;
+constexpr int SearchDelayMs = 250;
+constexpr int MaxSearchLength = 500;
+constexpr int MinSearchWidth = 130;
+constexpr int MaxSearchWidth = 330;
 
-struct Debug {
-    Q_DECLARE_TR_FUNCTIONS(Debug)
-};
-
-/// Switches between the window's ensemble and the fault test.
-class DebugTab : public QWidget, public ui::Searchable {
-public:
-    /// `createPage` receives the switch, and returns the page of the ensemble.
-    DebugTab(const std::function<QWidget*(QWidget*)>& createPage, bool isRecording, FaultTestHooks faultTest)
-        : m_hooks(std::move(faultTest)), m_isRecording(isRecording), m_ensemblePage(createPage(createSwitch(false))) {
-        ui::vbox(this, ui::NoMargins, {m_ensemblePage});
-        setFocusProxy(m_ensemblePage);
-    }
-
-    void focusSearchField() override {
-        if (auto* page = dynamic_cast<DebugPage*>(m_ensemblePage)) page->focusSearchField();
-    }
-    void showFaultTest() { showPage(true); }
-
-private:
-    /// Each page has its own switch, so that the switch needs no row of its own.
-    QWidget* createSwitch(bool isOnFaultTest) {
-        auto* out = new QWidget;
-        auto* pages = new ui::SegmentedControl;
-        pages->addSegment(u"showDebugEnsemble"_s, m_isRecording ? Debug::tr("Recording") : Debug::tr("Live"),
-                          Debug::tr("Show the sessions and requests of this ensemble"));
-        pages->addSegment(u"showFaultTest"_s, Debug::tr("Fault test"),
-                          Debug::tr("Try every fault at every request of a program"));
-        pages->setCurrentIndex(isOnFaultTest);
-        connect(pages, &ui::SegmentedControl::activated, this, [=, this](int page) {
-            pages->setCurrentIndex(isOnFaultTest);  // Each page has its own control.
-            showPage(page == 1);
-        });
-        ui::hbox(out, {16, 0, 0, 0}, {pages});
-        const auto setHeight = [out] { out->setFixedHeight(ui::scaled(ConnectStringBar::Height)); };
-        setHeight();
-        ui::onFontChange(out, setHeight);
-        return out;
-    }
-
-    void showPage(bool isFaultTest) {
-        if (!m_testPage) {
-            m_testPage = new FaultTestPage(m_hooks.session, createSwitch(true));
-            layout()->addWidget(m_testPage);
-            connect(m_testPage, &FaultTestPage::openRequested, this, m_hooks.openFile);
-        }
-        const auto [shown, hidden] = isFaultTest ? std::pair<QWidget*, QWidget*>(m_testPage, m_ensemblePage)
-                                                 : std::pair<QWidget*, QWidget*>(m_ensemblePage, m_testPage);
-        hidden->hide();
-        shown->show();
-        setFocusProxy(shown);
-        m_hooks.setEnsembleShown(!isFaultTest);
-        setFocus();
-    }
-
-    const FaultTestHooks m_hooks;
-    const bool m_isRecording;
-    QWidget* m_ensemblePage;
-    FaultTestPage* m_testPage = nullptr;  ///< Created on first use.
-};
+bool hasSessions(const model::ViewContext& context) {
+    return analysis::hasIncidents(context.run.index.settings().protocol);
+}
 
 }  // namespace
 
-ui::Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab, FaultTestHooks faultTest) {
-    const ui::UnavailablePageContent reason{
-        Debug::tr("This ensemble has no sessions or znodes"),
-        Debug::tr("The Debug tab shows how your program uses ZooKeeper and lets you "
-                  "inject faults into its connections. It requires a ZAB ensemble."),
-        Debug::tr("Start a 3-node ZAB ensemble"), u"debugBegin"_s};
-    const auto createNotice = [reason, startZab](QWidget* modeSwitch) {
-        QWidget* page = ui::makeUnavailablePage(reason, startZab);
-        page->layout()->setContentsMargins(ui::NoMargins);
-        static_cast<QBoxLayout*>(page->layout())->insertWidget(0, modeSwitch, 0, Qt::AlignLeft);
-        return page;
+DebugTab::DebugTab(const model::ViewContext& context, DebugTabHooks hooks)
+    : m_context(context),
+      m_hooks(std::move(hooks)),
+      m_hasSessions(hasSessions(context)),
+      m_feed(new IncidentFeed(context, m_hooks.history, this)),
+      m_switch(new ui::SegmentedControl),
+      m_search(ui::named(new QLineEdit, u"debugSearch"_s)),
+      m_range(ui::named(new QComboBox, u"debugRange"_s)),
+      m_address(new ConnectStringBar(context, m_hooks.host)),
+      m_notice(new SimulatorNotice(m_hooks.clusters)),
+      m_verdict(new VerdictBar(context.run)),
+      m_exportTask(m_hooks.history, [this](const Error& error) {
+          ui::showWarning(this, tr("Export failed"), model::translated(error));
+      }) {
+    setObjectName(u"debugTab"_s);
+    auto* rule = new QWidget;
+    rule->setFixedHeight(1);
+    rule->setBackgroundRole(QPalette::Mid);
+    rule->setAutoFillBackground(true);
+    ui::vbox(this, ui::NoMargins, {createToolbar(), rule, m_notice, m_verdict})->setSpacing(0);
+
+    connect(m_verdict, &VerdictBar::exportRequested, this, &DebugTab::exportFailure);
+    connect(m_verdict, &VerdictBar::failureShown, this, [this] { showPage(Page::Programs); });
+    connect(&context.run.index, &model::TraceIndex::updated, this, &DebugTab::followVerdict);
+    showPage(Page::Incidents);
+    followVerdict();
+}
+
+QWidget* DebugTab::createToolbar() {
+    m_switch->addSegment(u"showIncidents"_s, tr("Incidents"), tr("Show what went wrong, and why"));
+    m_switch->addSegment(u"showPrograms"_s, tr("Programs"), tr("Show the connected programs, and inject faults"));
+    m_switch->addSegment(u"showRequests"_s, tr("Requests"), tr("Show the requests of the whole history"));
+    m_switch->addSegment(u"showFaultTest"_s, tr("Fault test"), tr("Try every fault at every request of a program"));
+    connect(m_switch, &ui::SegmentedControl::activated, this, [this](int page) {
+        showPage(static_cast<Page>(page));
+        setFocus();
+    });
+
+    ui::setUpFilterField(*m_search, {}, tr("Search the history"));
+    ui::onEvent(m_search, QEvent::Resize, [this] { fitSearchHint(); });
+    m_search->setToolTip(tr("Search by time, session ID, zxid, path or program (Ctrl+F)"));
+    m_search->setMaxLength(MaxSearchLength);
+    m_search->addAction(ui::lineIcon(ui::Icon::Search), QLineEdit::LeadingPosition);
+    connect(m_search, &QLineEdit::textChanged, this, [this] { m_searchTimer.start(SearchDelayMs); });
+    connect(m_search, &QLineEdit::returnPressed, this, &DebugTab::search);
+
+    constexpr qint64 MinuteUs = 60'000'000;
+    m_range->setAccessibleName(tr("Time range"));
+    m_range->addItem(tr("Last 5 minutes"), 5 * MinuteUs);
+    m_range->addItem(tr("Last hour"), 60 * MinuteUs);
+    m_range->addItem(tr("Last 24 hours"), 24 * 60 * MinuteUs);
+    m_range->addItem(tr("Whole history"), qint64{VirtualTime::never().us});
+    m_range->setCurrentIndex(m_range->count() - 1);
+    connect(m_range, &QComboBox::currentIndexChanged, this, &DebugTab::applyFilter);
+
+    auto* toolbar = new QWidget;
+    ui::hbox(toolbar, {16, 0, 16, 0}, {m_switch, {m_search, 3}, m_range, ui::Spacer{}, {m_address, 5}})->setSpacing(8);
+    const auto fit = [this, toolbar] {
+        toolbar->setFixedHeight(ui::scaled(ConnectStringBar::Height));
+        fitSearchHint();
+        m_search->setMinimumWidth(ui::scaled(MinSearchWidth));
+        m_search->setMaximumWidth(ui::scaled(MaxSearchWidth));
     };
-    faultTest.setEnsembleShown = [](bool) {};  // Neither page shows the ensemble.
-    const auto createPage = [=] { return new DebugTab(createNotice, false, faultTest); };
-    return {u"debug"_s, Debug::tr("Debug"), DebugTabNumber, createPage, {}, false, false};
+    fit();
+    ui::onFontChange(toolbar, fit);
+    return toolbar;
 }
 
-ui::Workspace debugWorkspace(const model::ViewContext& context, const DebugHooks& hooks,
-                             const FaultTestHooks& faultTest) {
-    const auto createLive = [=](QWidget* modeSwitch) { return new DebugPage(context, hooks, modeSwitch); };
-    const auto createPage = [=] { return new DebugTab(createLive, context.live.capabilities().isReadOnly, faultTest); };
-    return {u"debug"_s, Debug::tr("Debug"), DebugTabNumber, createPage, {}, false, true, true};
+void DebugTab::fitSearchHint() {
+    constexpr int IconsWidth = 60;
+    const QString hint = tr("Time, session ID, zxid or path");
+    const bool fits = m_search->fontMetrics().horizontalAdvance(hint) + ui::scaled(IconsWidth) <= m_search->width();
+    m_search->setPlaceholderText(fits ? hint : tr("Search"));
 }
 
-void showFaultTestPage(QWidget& debugTab) {
-    dynamic_cast<DebugTab&>(debugTab).showFaultTest();
+QWidget* DebugTab::createUnavailablePage() {
+    const ui::UnavailablePageContent reason{tr("This ensemble has no sessions or znodes"),
+                                            tr("The Debug tab shows how your program uses ZooKeeper and lets you "
+                                               "inject faults into its connections. It requires a ZAB ensemble."),
+                                            tr("Start a 3-node ZAB ensemble"), u"debugBegin"_s};
+    return ui::makeUnavailablePage(reason, m_hooks.startZab);
+}
+
+QWidget* DebugTab::createPage(Page page) {
+    if (page == Page::FaultTest) {
+        auto* test = new FaultTestPage(m_hooks.faultTest);
+        connect(test, &FaultTestPage::openRequested, this, m_hooks.openFile);
+        return test;
+    }
+    if (!m_hasSessions) return createUnavailablePage();
+
+    if (page == Page::Programs) {
+        auto* programs = new DebugPage(m_context, m_hooks.programs);
+        connect(programs, &DebugPage::explanationRequested, this, &DebugTab::explain);
+        return programs;
+    }
+    if (page == Page::Requests) return new RequestsPage(m_context, *m_feed, new ReadTracingBar(m_context.live, this));
+
+    QString earlierRuns;
+    if (const QString cluster = m_hooks.clusterWithEarlierRuns(); !cluster.isEmpty())
+        earlierRuns = tr("This list covers only the time since the cluster was last started. For earlier runs, use: %1")
+                          .arg(u"quorumscope history incidents "_s + cluster);
+    auto* incidents = new IncidentsPage(m_context, *m_feed, earlierRuns);
+    connect(incidents, &IncidentsPage::replayRequested, this, m_hooks.replayFrom);
+    return incidents;
+}
+
+void DebugTab::showPage(Page page) {
+    if (!m_pages.contains(page)) {
+        m_pages[page] = createPage(page);
+        m_pages[page]->hide();
+        static_cast<QBoxLayout*>(layout())->addWidget(m_pages[page], 1);
+    }
+
+    const Page previous = std::exchange(m_page, page);
+    m_switch->setCurrentIndex(static_cast<int>(page));
+    applyFilter();
+
+    if (previous != page) m_pages[previous]->hide();
+    m_pages[page]->show();
+    setFocusProxy(m_pages[page]);
+    updateBars();
+}
+
+void DebugTab::updateBars() {
+    const bool showsEnsemble = m_hasSessions && m_page != Page::FaultTest;
+    const bool showsHistory = showsEnsemble && m_page != Page::Programs;
+    m_feed->setActive(showsHistory && isVisible());
+    m_search->setVisible(showsEnsemble);
+    m_range->setVisible(showsHistory);
+
+    // Next to a remote ensemble, the simulator's address would look like one of its servers.
+    const Capabilities& capabilities = m_context.live.capabilities();
+    const bool isBesideRemote = capabilities.isInMemory && !m_hooks.clusters.remoteAddress().isEmpty();
+    m_address->setVisible(showsEnsemble && !capabilities.isReadOnly && !isBesideRemote);
+    m_address->setOffersCode(m_page == Page::Programs);
+
+    const bool hasNotice = showsEnsemble && capabilities.isInMemory && (isBesideRemote || m_page == Page::Incidents);
+    if (hasNotice) m_notice->refresh();
+    m_notice->setVisible(hasNotice);
+    m_verdict->setVisible(showsEnsemble && m_hasSeenVerdict);
+
+    if (isVisible() && m_hasSessions && std::exchange(m_framedPage, m_page) != m_page)
+        m_hooks.setEnsembleShown(showsEnsemble, m_page == Page::Programs);
+}
+
+void DebugTab::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    updateBars();
+}
+
+void DebugTab::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    m_feed->setActive(false);
+}
+
+HistoryFilter DebugTab::filter() const {
+    return {m_search->text().trimmed(), VirtualTime{m_range->currentData().toLongLong()}};
+}
+
+void DebugTab::applyFilter() {
+    m_searchTimer.stop();
+    QWidget* page = m_pages.at(m_page);
+    if (auto* incidents = qobject_cast<IncidentsPage*>(page)) incidents->setFilter(filter());
+    if (auto* requests = qobject_cast<RequestsPage*>(page)) requests->setFilter(filter());
+    if (auto* programs = qobject_cast<DebugPage*>(page))
+        programs->setFilter(isTimeOrId(filter().text) ? QString() : filter().text);
+}
+
+void DebugTab::search() {
+    if (m_page == Page::Programs && isTimeOrId(filter().text)) return showPage(Page::Incidents);
+    applyFilter();
+}
+
+void DebugTab::focusSearchField() {
+    if (!m_search->isVisible()) return;
+
+    m_search->setFocus(Qt::ShortcutFocusReason);
+    m_search->selectAll();
+}
+
+void DebugTab::explain(const model::CaptionSubject& subject) {
+    m_search->setText(subject.session ? model::toQString(subject.session) : QString());
+    showPage(subject.callSeq != 0 ? Page::Requests : Page::Incidents);
+    setFocus();
+
+    if (auto* requests = qobject_cast<RequestsPage*>(m_pages.at(m_page))) {
+        requests->showRequest(subject.callSeq, subject.time);
+    } else if (auto* incidents = qobject_cast<IncidentsPage*>(m_pages.at(m_page)); incidents && !subject.session) {
+        incidents->showIncidentAt(subject.time);
+    }
+}
+
+/// A failed test opens on its requests and faults, because most failures are not incidents of the ensemble.
+void DebugTab::followVerdict() {
+    if (!m_context.run.index.extent().verdict || std::exchange(m_hasSeenVerdict, true)) return;
+
+    m_verdict->refresh();
+    showPage(Page::Programs);
+}
+
+void DebugTab::exportFailure() {
+    m_exportTask.start({}, [this](trace::Recording& recording, int) -> Result<Presenter> {
+        const Result<ReportPage> page = ReportPage::read(recording, {});
+        QS_TRY(page);
+        return Presenter([this, page = *page] {
+            const auto notify = [this](const QString& notice) { emit m_context.live.noticePosted(notice); };
+            page.saveWithDialog(this, u"failed-test"_s, notify);
+        });
+    });
+}
+
+ui::Workspace DebugTab::workspace(const model::ViewContext& context, const DebugTabHooks& hooks) {
+    return {.name = u"debug"_s,
+            .title = tr("Debug"),
+            .shortcutDigit = DebugTabNumber,
+            .createView = [=] { return new DebugTab(context, hooks); },
+            .createButtonRow = {},
+            .hasRail = false,
+            .hasTimeBar = false,
+            .showsEnsemble = hasSessions(context)};
 }
 
 }  // namespace qs::workspaces
+
+#include "moc_debug.cpp"

@@ -1,26 +1,95 @@
-// The Debug tab. Lets users connect their own program to the ensemble and inject faults into its connections.
+// The Debug tab. It explains what went wrong in the ensemble, shows the user's programs, and injects faults into them.
 #pragma once
 
+#include <QWidget>
+
+#include "app/model/history/caption_causes.h"
 #include "app/ui/frame/workspace.h"
 #include "app/workspaces/debug/debug_page.h"
+#include "app/workspaces/debug/simulator_notice.h"
+#include "app/workspaces/incidents/history_query.h"
+#include "app/workspaces/incidents/history_task.h"
+
+class QComboBox;
+class QLineEdit;
+
+namespace qs::ui {
+class SegmentedControl;
+}
 
 namespace qs::workspaces {
 
+class ConnectStringBar;
 class FaultTestSession;
+class IncidentFeed;
+class IncidentsPage;
+class RequestsPage;
+class VerdictBar;
 
-/// Services that the main window provides to the tab's second page.
-struct FaultTestHooks {
-    std::shared_ptr<FaultTestSession> session;
+/// Services that the main window provides to the tab.
+struct DebugTabHooks {
+    DebugHooks programs;
+    ClusterHooks clusters;
+    QString host;  ///< The ensemble's listen address for external clients.
+    /// Returns the name of the shown cluster if its history has earlier runs, or else an empty string.
+    std::function<QString()> clusterWithEarlierRuns;
+    recording::HistorySource history;
+    std::shared_ptr<FaultTestSession> faultTest;
     std::function<void(const QString&)> openFile;
-    std::function<void(bool)> setEnsembleShown;  ///< See WindowFrame::setEnsembleShown().
+    std::function<void(VirtualTime)> replayFrom;
+    std::function<void()> startZab;
+    /// See WindowFrame::setEnsembleShown().
+    std::function<void(bool shown, bool hasTimeBar)> setEnsembleShown;
 };
 
-ui::Workspace debugWorkspace(const model::ViewContext& context, const DebugHooks& hooks,
-                             const FaultTestHooks& faultTest);
-/// Creates a placeholder Debug tab for ensembles that do not use ZAB. It explains why the live page is unavailable and
-/// offers a button that calls `startZab` to start a ZAB ensemble.
-ui::Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab, FaultTestHooks faultTest);
-/// Requires: `debugTab` is the view of one of these workspaces, and is open.
-void showFaultTestPage(QWidget& debugTab);
+class DebugTab : public QWidget, public ui::Searchable {
+    Q_OBJECT
+public:
+    enum class Page { Incidents, Programs, Requests, FaultTest };
+
+    DebugTab(const model::ViewContext& context, DebugTabHooks hooks);
+
+    static ui::Workspace workspace(const model::ViewContext& context, const DebugTabHooks& hooks);
+
+    void showPage(Page page);
+    /// Opens the page that explains the subject of a caption.
+    void explain(const model::CaptionSubject& subject);
+    void focusSearchField() override;
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
+
+private:
+    QWidget* createToolbar();
+    void fitSearchHint();
+    QWidget* createPage(Page page);
+    QWidget* createUnavailablePage();
+    /// Adapts the toolbar, the notices and the window to the current page.
+    void updateBars();
+    HistoryFilter filter() const;
+    void applyFilter();
+    /// Applies the filter, and leaves the Programs page if that cannot search for it.
+    void search();
+    void followVerdict();
+    void exportFailure();
+
+    const model::ViewContext m_context;
+    const DebugTabHooks m_hooks;
+    const bool m_hasSessions;  ///< If not, only the fault test is available.
+    IncidentFeed* m_feed;
+    ui::SegmentedControl* m_switch;
+    QLineEdit* m_search;
+    QComboBox* m_range;
+    ConnectStringBar* m_address;
+    SimulatorNotice* m_notice;
+    VerdictBar* m_verdict;
+    std::map<Page, QWidget*> m_pages;  ///< Each is created on first use.
+    Page m_page = Page::Incidents;
+    Page m_framedPage = Page::Incidents;  ///< The page for which the window has arranged its bars.
+    bool m_hasSeenVerdict = false;
+    HistoryTask m_exportTask;
+    ui::SingleShotTimer m_searchTimer{this, &DebugTab::search};
+};
 
 }  // namespace qs::workspaces

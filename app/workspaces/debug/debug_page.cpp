@@ -1,7 +1,6 @@
 #include "app/workspaces/debug/debug_page.h"
 
 #include <QElapsedTimer>
-#include <QPainter>
 #include <QResizeEvent>
 #include <QSplitter>
 #include <algorithm>
@@ -14,10 +13,8 @@
 #include "app/views/clients/session_view.h"
 #include "app/views/topology/topology_canvas.h"
 #include "app/workspaces/debug/client_faults.h"
-#include "app/workspaces/debug/connect_string_bar.h"
 #include "app/workspaces/debug/lock_status_bar.h"
 #include "app/workspaces/debug/request_view.h"
-#include "app/workspaces/debug/verdict_bar.h"
 
 namespace qs::workspaces {
 
@@ -28,7 +25,7 @@ namespace {
 constexpr int DebugRefreshMs = 100;
 /// The idle time between refreshes, as a multiple of the duration of the last refresh.
 constexpr int DebugIdleFactor = 8;
-constexpr int CompactDebugHeight = 620;  ///< Below this height, the buttons and the topology view shrink.
+constexpr int CompactDebugHeight = 576;  ///< Below this height, the buttons and the topology view shrink.
 constexpr int OverviewHeight = 250;
 constexpr int CompactOverviewHeight = 180;
 constexpr int MinOverviewHeight = 100;
@@ -50,13 +47,12 @@ QWidget* makeSurface(std::initializer_list<ui::BoxItem> items) {
 
 }  // namespace
 
-DebugPage::DebugPage(const model::ViewContext& context, DebugHooks hooks, QWidget* modeSwitch)
+DebugPage::DebugPage(const model::ViewContext& context, DebugHooks hooks)
     : m_context(context),
       m_hooks(std::move(hooks)),
       m_client(context.sink, context.run.clients.requests),
-      m_address(new ConnectStringBar(context, m_hooks.host)),
-      m_verdict(new VerdictBar(context.run)),
       m_title(new ui::Label(tr("Sessions"))),
+      m_programCount(ui::muted(ui::named(new ui::Label, u"programCount"_s))),
       m_sessions(new views::SessionView(context.run.index, context.run.clients, context.run.viewState, m_client)),
       m_lock(new LockStatusBar(context, m_hooks.showLock)),
       m_requests(new RequestView(context)),
@@ -78,9 +74,8 @@ DebugPage::DebugPage(const model::ViewContext& context, DebugHooks hooks, QWidge
     middle->setSizes({ui::scaled(SessionsHeight), ui::scaled(2 * SessionsHeight)});
     m_columns->setHandleWidth(SplitterHandleWidth);
     ui::addPanes(*m_columns, {m_znodeContainer, {middle, 1}, makeSurface({m_overview, {m_faults, 1}})});
-    ui::vbox(this, ui::NoMargins,
-             {ui::hbox({{modeSwitch, 0, Qt::AlignTop}, {m_address, 1}, {m_verdict, 1}, ui::Spacer{}}), {m_columns, 1}})
-        ->setSpacing(0);
+    ui::vbox(this, ui::NoMargins, {m_columns});
+    connect(m_requests, &RequestView::explanationRequested, this, &DebugPage::explanationRequested);
     connect(m_sessions, &views::SessionView::znodeSelected, this, m_hooks.goToZnode);
     connect(&context.run.index, &model::TraceIndex::updated, this, &DebugPage::refreshLater);
     connect(&context.run.index, &model::TraceIndex::cursorChanged, this, &DebugPage::refresh);
@@ -91,8 +86,6 @@ DebugPage::DebugPage(const model::ViewContext& context, DebugHooks hooks, QWidge
     ui::onFontChange(this, [this, middle] {
         middle->setSizes({window()->height() / 4, window()->height() / 2});
         applyStyle();
-        m_address->refresh();
-        m_verdict->refresh();
         layoutFaultColumn();
         layoutColumns();
     });
@@ -102,21 +95,18 @@ QWidget* DebugPage::createSessionPane() {
     if (m_context.run.index.settings().coverage.state == trace::Evidence::Inferred)
         m_title->setText(tr("Sessions (ephemeral znodes and watches inferred)"));
     m_title->setContentsMargins(16, 0, 16, 0);
+    m_programCount->setContentsMargins(0, 0, 12, 0);
     applyStyle();
     m_sessions->setPlaceholderText(
         m_context.live.capabilities().isReadOnly
             ? tr("No session is open at this point in the recording.")
             : tr("No sessions yet. Connect your program to the address above. Each session appears "
                  "here with its ephemeral znodes and watches."));
-    return makeSurface({m_title, {m_sessions, 1}, m_lock});
+    return makeSurface({ui::hbox({{m_title, 1}, m_programCount}), {m_sessions, 1}, m_lock});
 }
 
-void DebugPage::focusSearchField() {
-    m_requests->focusSearch();
-}
-
-void DebugPage::paintEvent(QPaintEvent*) {
-    QPainter(this).fillRect(0, m_columns->y() - 1, width(), 1, palette().color(QPalette::Mid));
+void DebugPage::setFilter(const QString& text) {
+    m_requests->setFilter(text);
 }
 
 void DebugPage::showEvent(QShowEvent* event) {
@@ -145,7 +135,7 @@ void DebugPage::layoutFaultColumn() {
     m_faults->updateButtonStyle(isCompact);
     // A recording accepts no faults, so the overview gets the whole column.
     if (m_context.live.capabilities().isReadOnly) return m_faults->hide();
-    const int available = height() - m_address->height() - m_faults->minimumSizeHint().height();
+    const int available = height() - m_faults->minimumSizeHint().height();
     m_overview->setVisible(available >= ui::scaled(MinOverviewHeight));
     m_overview->setFixedHeight(
         std::clamp(available, 0, ui::scaled(isCompact ? CompactOverviewHeight : OverviewHeight)));
@@ -173,8 +163,9 @@ void DebugPage::refresh() {
     m_sessions->refresh(m_replica);
     m_lock->refresh();
     m_requests->refresh();
-    m_address->refresh();
-    m_verdict->refresh();
+    const int programs = m_sessions->connectedProgramCount();
+    m_programCount->setText(programs == 0 ? tr("No programs connected")
+                                          : tr("%n program(s) connected", nullptr, programs));
     followPrograms();
     m_faults->refresh();
     const auto idleMs = static_cast<int>(work.elapsed()) * DebugIdleFactor;

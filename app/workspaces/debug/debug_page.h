@@ -1,10 +1,11 @@
-// The page of the Debug tab. It shows znodes on the left, sessions and requests in the middle, and the ensemble and the
-// faults for the selected client on the right.
+// The Programs page of the Debug tab. It shows znodes on the left, sessions and their activity in the middle, and the
+// ensemble and the faults for the selected client on the right.
 #pragma once
 
 #include <QWidget>
 
 #include "app/model/clients/gui_client.h"
+#include "app/model/history/caption_causes.h"
 #include "app/model/run/view_context.h"
 #include "app/ui/widgets/searchable.h"
 #include "app/ui/widgets/single_shot_timer.h"
@@ -19,30 +20,29 @@ class SessionView;
 
 namespace qs::workspaces {
 
-class ConnectStringBar;
 class ClientFaultPanel;
 class LockStatusBar;
 class RequestView;
-class VerdictBar;
 
 /// Services that the main window provides to the page.
 struct DebugHooks {
-    QString host;                                       ///< The ensemble's listen address for external clients.
     std::function<QWidget*()> takeZnodePanel;           ///< Returns the Znodes panel, which the page then reparents.
     std::function<void(const std::string&)> goToZnode;  ///< Selects a znode in the Znodes panel.
     std::function<void(const std::string&)> showLock;   ///< Opens the view of the lock at the given path.
 };
 
-class DebugPage : public QWidget, public ui::Searchable {
+class DebugPage : public QWidget {
     Q_OBJECT
 public:
-    /// Takes ownership of `modeSwitch`, and shows it in the upper left corner.
-    DebugPage(const model::ViewContext& context, DebugHooks hooks, QWidget* modeSwitch = new QWidget);
+    DebugPage(const model::ViewContext& context, DebugHooks hooks);
 
-    void focusSearchField() override;
+    /// Lists only the activity whose client, request or result contains `text`.
+    void setFilter(const QString& text);
+
+signals:
+    void explanationRequested(const qs::model::CaptionSubject& subject);
 
 protected:
-    void paintEvent(QPaintEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
@@ -58,9 +58,8 @@ private:
     const model::ViewContext m_context;
     const DebugHooks m_hooks;
     model::GuiClient m_client;
-    ConnectStringBar* m_address;
-    VerdictBar* m_verdict;
     QLabel* m_title;  ///< Title of the session list.
+    QLabel* m_programCount;
     views::SessionView* m_sessions;
     LockStatusBar* m_lock;
     RequestView* m_requests;

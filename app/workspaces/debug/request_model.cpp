@@ -21,6 +21,15 @@ const model::ClientCallEntry& RequestModel::callAt(int row) const {
     return calls().at(m_filter.isEmpty() ? at : m_matches.at(at));
 }
 
+Cursor RequestModel::outcomeOf(int row) const {
+    const model::ClientCallEntry& call = callAt(row);
+    const model::RecordStore& records = m_run.index.records();
+    const trace::Record& last = records.at(std::max(call.beginSeq, call.endSeq));
+
+    if (call.responseDelayMs > 0) return {last.at + VirtualTime::ofMs(call.responseDelayMs)};
+    return {last.at, last.seq};
+}
+
 int RequestModel::startedCount() const {
     const std::uint64_t shown = m_run.index.shownState().seq();
     const auto hadStarted = [&](const model::ClientCallEntry& call) { return call.beginSeq <= shown; };

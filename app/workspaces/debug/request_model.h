@@ -32,6 +32,9 @@ public:
     /// Returns true until the filter has examined all calls.
     bool isFiltering() const { return !m_filter.isEmpty() && m_scannedCount < calls().size(); }
 
+    /// Returns the position at which the client has the response. Without one, returns the start of the call.
+    Cursor outcomeOf(int row) const;
+
     int rowCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : m_rows; }
     int columnCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : ColumnCount; }
     QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;

@@ -1,8 +1,6 @@
 #include "app/workspaces/debug/request_view.h"
 
-#include <QCheckBox>
 #include <QHeaderView>
-#include <QLineEdit>
 #include <QPainter>
 #include <QScrollBar>
 #include <QStyledItemDelegate>
@@ -16,7 +14,7 @@
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
-#include "app/ui/widgets/wrapped_label.h"
+#include "app/workspaces/debug/read_tracing_bar.h"
 #include "app/workspaces/debug/request_model.h"
 
 namespace qs::workspaces {
@@ -25,8 +23,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int SearchDelayMs = 150;
-constexpr int SearchWidth = 220;
 constexpr int RequestHeaderHeight = 44;
 constexpr int RowHeight = 27;
 constexpr int IconSize = 14;
@@ -114,25 +110,16 @@ RequestView::RequestView(const model::ViewContext& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_model(new RequestModel(context.run, this)),
-      m_search(ui::named(new QLineEdit(this), u"requestSearch"_s)),
       m_table(ui::named(new QTableView(this), u"requestTable"_s)),
       m_placeholder(ui::muted(ui::named(ui::wrappingLabel(m_table), u"noRequests"_s))),
       m_title(new ui::ElidedLabel),
-      m_omitted(ui::muted(ui::named(new ui::WrappedLabel(this), u"omittedRequests"_s))),
-      m_traceReads(ui::named(new QCheckBox(tr("Record all reads"), this), u"traceReads"_s)),
-      m_replay(ui::makeToolButton(u"replayRequest"_s, tr("Replay"),
-                                  tr("Replay the selected request in slow motion on the Explore tab"), this)) {
+      m_explain(ui::makeToolButton(u"explainRequest"_s, tr("Explain"),
+                                   tr("Show the steps of the selected request, or the cause of the expiry"), this)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     setUpTable();
-    m_omitted->setContentsMargins(16, 2, 8, 4);
-    m_omitted->hide();
-    m_traceReads->setToolTip(tr("Also record reads that set no watch. This slows down a busy cluster."));
-    m_traceReads->hide();
-    ui::vbox(this, ui::NoMargins, {createHeader(), {m_table, 1}, ui::hbox({{m_omitted, 1}, m_traceReads})})
+    ui::vbox(this, ui::NoMargins, {createHeader(), {m_table, 1}, new ReadTracingBar(context.live, this)})
         ->setSpacing(0);
-    connect(m_traceReads, &QCheckBox::clicked, &context.live, &model::LiveStatus::readTracingRequested);
-    connect(&context.live, &model::LiveStatus::readTracingChanged, this, &RequestView::showReadTracing);
     connectTable();
     applyStyle();
     updatePlaceholder();
@@ -142,9 +129,6 @@ RequestView::RequestView(const model::ViewContext& context, QWidget* parent)
 void RequestView::applyStyle() {
     m_title->setFont(ui::uiFont(ui::FontSize::Body, true));
     m_title->parentWidget()->setFixedHeight(ui::scaled(RequestHeaderHeight));
-    m_omitted->setFont(ui::uiFont(ui::FontSize::Small));
-    m_traceReads->setFont(ui::uiFont(ui::FontSize::Small));
-    m_search->setFixedWidth(ui::scaled(SearchWidth));
     m_table->verticalHeader()->setDefaultSectionSize(ui::scaled(RowHeight));
     const int letter = fontMetrics().averageCharWidth();
     const int timeLetters = m_context.live.capabilities().hasTimeControl ? 13 : 17;  // A wall-clock time is longer.
@@ -156,22 +140,26 @@ void RequestView::applyStyle() {
 
 QWidget* RequestView::createHeader() {
     auto* head = new QWidget(this);
-    ui::setUpFilterField(*m_search, tr("Client, path or result"), tr("Search requests"));
-    m_search->setToolTip(tr("Search requests (Ctrl+F)"));
-    m_search->addAction(ui::lineIcon(ui::Icon::Search), QLineEdit::LeadingPosition);
-    ui::hbox(head, {16, 0, 8, 0}, {{m_title, 1}, m_replay, m_search});
-    m_replay->setEnabled(false);
-    connect(m_replay, &QToolButton::clicked, this, [this] {
-        emit m_context.run.viewState.replayRequested(m_table->currentIndex().data(RequestModel::SeqRole).toULongLong());
+    ui::hbox(head, {16, 0, 8, 0}, {{m_title, 1}, m_explain});
+    m_explain->setEnabled(false);
+    connect(m_explain, &QToolButton::clicked, this, [this] {
+        if (const auto subject = currentSubject()) emit explanationRequested(*subject);
     });
-    connect(m_model, &RequestModel::modelReset, this, [this] { m_replay->setEnabled(false); });
-    connect(m_search, &QLineEdit::textChanged, this, [this] { m_searchTimer.start(SearchDelayMs); });
-    connect(m_search, &QLineEdit::returnPressed, this, &RequestView::search);
+    connect(m_model, &RequestModel::modelReset, this, [this] { m_explain->setEnabled(false); });
     return head;
 }
 
+std::optional<model::CaptionSubject> RequestView::currentSubject() const {
+    const quint64 seq = m_table->currentIndex().data(RequestModel::SeqRole).toULongLong();
+    const trace::Record& record = m_context.run.index.records().at(seq);
+    if (trace::as<trace::ClientCall>(record)) return model::CaptionSubject{.time = record.at, .callSeq = seq};
+    if (const auto* expired = trace::as<trace::SessionExpired>(record))
+        return model::CaptionSubject{.time = record.at, .session = expired->session};
+    return std::nullopt;
+}
+
 void RequestView::setUpTable() {
-    m_table->setAccessibleName(tr("Requests"));
+    m_table->setAccessibleName(tr("Activity"));
     m_table->setModel(m_model);
     m_table->setItemDelegate(new RequestDelegate(m_context.run.viewState, m_table));
     m_table->setFrameShape(QFrame::NoFrame);
@@ -195,17 +183,16 @@ void RequestView::connectTable() {
         if (m_autoScroll) bar.setValue(maximum);
     });
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
-        const quint64 seq = now.data(RequestModel::SeqRole).toULongLong();
-        m_replay->setEnabled(trace::as<trace::ClientCall>(m_context.run.index.records().at(seq)) != nullptr);
+        m_explain->setEnabled(currentSubject().has_value());
         if (!now.isValid() || m_refreshing) return;
         m_autoScroll = false;  // stop scrolling so that the second click of a double-click hits the same row
         const QString client = now.data(RequestModel::ClientNameRole).toString();
         if (!client.isEmpty()) m_context.run.viewState.selectClient(client.toStdString());
     });
     connect(m_table, &QTableView::activated, this, [this](const QModelIndex& row) {
-        const quint64 seq = row.data(RequestModel::SeqRole).toULongLong();
-        m_context.run.viewState.selectRecord(seq);
-        m_context.run.viewState.setCursor(Cursor{m_context.run.index.records().at(seq).at, seq});
+        const Cursor outcome = m_model->outcomeOf(row.row());
+        m_context.run.viewState.selectRecord(row.data(RequestModel::SeqRole).toULongLong());
+        m_context.run.viewState.setCursor(outcome);
     });
     connect(&m_context.run.viewState, &model::ViewState::selectionChanged, m_table->viewport(),
             qOverload<>(&QWidget::update));
@@ -232,33 +219,12 @@ void RequestView::refresh() {
     // After seeking backward, the selected row may no longer exist.
     if (m_model->rowCount() < rows) m_table->setCurrentIndex({});
     m_refreshing = false;
-    showReadTracing();
 }
 
-void RequestView::showReadTracing() {
-    const Capabilities& capabilities = m_context.live.capabilities();
-    const bool isOn = m_context.live.isTracingReads();
+void RequestView::setFilter(const QString& text) {
+    if (std::exchange(m_filter, text) == text) return;
 
-    if (capabilities.isReadOnly) {
-        m_omitted->setWrappedText(tr("Reads that set no watch may not have been recorded."));
-    } else if (isOn) {
-        m_omitted->setWrappedText(tr("All reads are being recorded."));
-    } else {
-        m_omitted->setWrappedText(tr("Reads that set no watch are not being recorded."));
-    }
-
-    m_omitted->setVisible(!capabilities.tracesAllReads);
-    m_traceReads->setVisible(!capabilities.tracesAllReads && !capabilities.isReadOnly);
-    if (std::exchange(m_wasTracingReads, isOn) != isOn) m_traceReads->setChecked(isOn);
-}
-
-void RequestView::focusSearch() {
-    m_search->setFocus(Qt::ShortcutFocusReason);
-    m_search->selectAll();
-}
-
-void RequestView::search() {
-    m_model->setFilter(m_search->text().trimmed());
+    m_model->setFilter(text);
     updatePlaceholder();
     m_autoScroll = true;
     m_table->scrollToBottom();  // the last row is always the newest request at the displayed time
@@ -267,12 +233,12 @@ void RequestView::search() {
 void RequestView::updatePlaceholder() {
     m_placeholder->setVisible(m_model->rowCount() == 0);
     const model::TraceIndex& index = m_context.run.index;
-    const bool isSearch = !m_search->text().trimmed().isEmpty();
+    const bool isSearch = !m_filter.isEmpty();
     const bool isPartial = index.records().firstSeq() > 1 && index.records().contains(index.records().firstSeq());
     const QString start =
         isPartial ? model::timeText(index.records().at(index.records().firstSeq()).at, index.extent().startUnixMs)
                   : QString();
-    m_title->setText(isPartial ? tr("Requests since %1").arg(start) : tr("Requests"));
+    m_title->setText(isPartial ? tr("Activity since %1").arg(start) : tr("Activity"));
     if (!isSearch) {
         m_placeholder->setText(tr("Requests and their results appear here when a program sends them."));
     } else if (m_model->isFiltering()) {
@@ -282,7 +248,7 @@ void RequestView::updatePlaceholder() {
                                               : tr("No matching requests up to this point."));
     } else if (index.hasEarlierHistory()) {
         m_placeholder->setText(tr("No matching requests from %1 to this point. Earlier history was not searched. To "
-                                  "search it, go back on the timeline.")
+                                  "search it, use the Requests page.")
                                    .arg(start));
     } else {
         m_placeholder->setText(

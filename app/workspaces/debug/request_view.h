@@ -1,22 +1,16 @@
-// A searchable list of all client requests and their results, oldest first. The list scrolls automatically until the
-// user selects a request or scrolls up. Selecting a request selects its client in all views. Pressing Enter or
-// double-clicking moves the timeline cursor to the request.
+// Lists what the clients have seen up to the cursor, oldest first: their requests with the results, watch events,
+// connections and faults. The list scrolls automatically until the user selects a row or scrolls up. Selecting a row
+// selects its client in all views. Pressing Enter or double-clicking moves the timeline cursor to its outcome.
 #pragma once
 
 #include <QWidget>
 
+#include "app/model/history/caption_causes.h"
 #include "app/model/run/view_context.h"
-#include "app/ui/widgets/single_shot_timer.h"
 
-class QCheckBox;
 class QLabel;
-class QLineEdit;
 class QTableView;
 class QToolButton;
-
-namespace qs::ui {
-class WrappedLabel;
-}
 
 namespace qs::workspaces {
 
@@ -28,7 +22,10 @@ public:
     explicit RequestView(const model::ViewContext& context, QWidget* parent = nullptr);
 
     void refresh();
-    void focusSearch();
+    void setFilter(const QString& text);
+
+signals:
+    void explanationRequested(const qs::model::CaptionSubject& subject);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -38,23 +35,19 @@ private:
     QWidget* createHeader();
     void setUpTable();
     void connectTable();
-    void search();
-    void showReadTracing();
+    /// Returns nullopt unless the current row is a request or an expiry.
+    std::optional<model::CaptionSubject> currentSubject() const;
     void updatePlaceholder();
 
     const model::ViewContext m_context;
     RequestModel* m_model;
-    QLineEdit* m_search;
     QTableView* m_table;
     QLabel* m_placeholder;
     QLabel* m_title;
-    ui::WrappedLabel* m_omitted;  ///< Explains which requests are not recorded.
-    QCheckBox* m_traceReads;
-    QToolButton* m_replay;
-    bool m_wasTracingReads = false;
+    QToolButton* m_explain;
+    QString m_filter;
     bool m_autoScroll = true;   ///< Keeps the newest request visible.
     bool m_refreshing = false;  ///< True during a refresh, when the current row can change without user input.
-    ui::SingleShotTimer m_searchTimer{this, &RequestView::search};
 };
 
 }  // namespace qs::workspaces

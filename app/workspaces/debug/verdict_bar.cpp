@@ -22,21 +22,23 @@ VerdictBar::VerdictBar(model::Run& run, QWidget* parent)
       m_faults(ui::named(new ui::WrappedLabel(this), u"verdictFaults"_s)) {
     m_message->setTextInteractionFlags(Qt::TextSelectableByMouse);
     QToolButton* goToFailure = ui::makeToolButton(u"goToFailure"_s, tr("Go to failure"), {}, this);
-    connect(goToFailure, &QToolButton::clicked, this,
-            [this] { m_run.viewState.setCursor(Cursor{m_run.index.extent().verdict->time}); });
+    connect(goToFailure, &QToolButton::clicked, this, [this] {
+        m_run.viewState.setCursor(Cursor{m_run.index.extent().verdict->time});
+        emit failureShown();
+    });
+    QToolButton* exportPage = ui::makeToolButton(u"exportFailure"_s, tr("Export"),
+                                                 tr("Save this failure as a web page for a bug report"), this);
+    connect(exportPage, &QToolButton::clicked, this, &VerdictBar::exportRequested);
     auto* texts = new QWidget(this);
     ui::vbox(texts, ui::NoMargins, {m_message, m_faults})->setSpacing(2);
-    ui::hbox(this, {26, 6, 8, 6}, {{texts, 1}, goToFailure});
-    hide();
+    ui::hbox(this, {26, 6, 8, 6}, {{texts, 1}, goToFailure, exportPage});
+    ui::onFontChange(this, [this] { m_message->setFont(ui::uiFont(ui::FontSize::Body, true)); });
 }
 
 void VerdictBar::refresh() {
     constexpr std::size_t MaxShownFaults = 3;
     constexpr qsizetype MaxMessageLength = 240;
     const HistoryExtent& extent = m_run.index.extent();
-    setVisible(extent.verdict.has_value());
-    setEnabled(extent.verdict.has_value());
-    if (!extent.verdict) return;
     const auto& faults = extent.verdict->faults;
     const QString text = QString::fromStdString(extent.verdict->message);
     m_message->setFont(ui::uiFont(ui::FontSize::Body, true));

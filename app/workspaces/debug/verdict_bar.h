@@ -1,4 +1,4 @@
-// Shows why a recorded test run failed, and which faults it had injected. It is hidden for any other run.
+// Shows why a recorded test run failed, and which faults it had injected.
 #pragma once
 
 #include <QWidget>
@@ -16,7 +16,13 @@ class VerdictBar : public QWidget {
 public:
     explicit VerdictBar(model::Run& run, QWidget* parent = nullptr);
 
+    /// Requires: the run has a verdict.
     void refresh();
+
+signals:
+    void exportRequested();
+    /// Emitted after the user has moved the cursor to the failure.
+    void failureShown();
 
 protected:
     void paintEvent(QPaintEvent* event) override;

@@ -56,7 +56,7 @@ QWidget* faultChoices() {
 
 }  // namespace
 
-FaultTestPage::FaultTestPage(std::shared_ptr<FaultTestSession> session, QWidget* modeSwitch)
+FaultTestPage::FaultTestPage(std::shared_ptr<FaultTestSession> session)
     : m_session(std::move(session)),
       m_command(settingField(u"command"_s, u"python3 worker.py"_s)),
       m_run(ui::named(new ui::PageButton({}), u"faultTestRun"_s)),
@@ -72,9 +72,8 @@ FaultTestPage::FaultTestPage(std::shared_ptr<FaultTestSession> session, QWidget*
     m_command->setAccessibleName(tr("Command"));
     m_equivalent->setAccessibleName(tr("Equivalent command"));
     m_run->setCompact(true);
-    QLayout* top =
-        ui::hbox({modeSwitch, ui::muted(new ui::Label(m_command->accessibleName())), {m_command, 1}, options, m_run});
-    top->setContentsMargins(0, 0, 16, 0);
+    QLayout* top = ui::hbox({ui::muted(new ui::Label(m_command->accessibleName())), {m_command, 1}, options, m_run});
+    top->setContentsMargins(16, 6, 16, 6);
     top->setSpacing(12);
     QLayout* bottom = ui::hbox({ui::muted(new ui::Label(m_equivalent->accessibleName())),
                                 {m_equivalent, 1},

@@ -22,8 +22,7 @@ class RunDetails;
 class FaultTestPage : public QWidget {
     Q_OBJECT
 public:
-    /// Takes ownership of `modeSwitch`, and shows it in the upper left corner.
-    FaultTestPage(std::shared_ptr<FaultTestSession> session, QWidget* modeSwitch);
+    explicit FaultTestPage(std::shared_ptr<FaultTestSession> session);
 
 signals:
     void openRequested(const QString& file);

@@ -24,6 +24,7 @@
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/recipes/recipe_canvas.h"
 #include "engine/zookeeper/codec/client_protocol.h"
+#include "tests/support/debug_pages.h"
 #include "tests/support/sliced_work.h"
 #include "tests/support/temporary_settings.h"
 
@@ -86,7 +87,7 @@ TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& liv
         test::finishLayout();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     };
-    window.frame().open(u"debug"_s);
+    test::openDebugPage(window, "showPrograms");
     settle();
     addDebug(window, out);
     window.findChild<QAbstractButton*>(u"showLock"_s)->click();
@@ -181,7 +182,7 @@ struct Fixture : CommandSink {
         programs.rename(before, name);
     }
     QAbstractItemView& sessions() {
-        window.frame().open(u"debug"_s);
+        test::openDebugPage(window, "showPrograms");
         emit live.refreshRequested();
         return *window.findChild<QWidget*>(u"debugPage"_s)->findChild<QAbstractItemView*>(u"sessionTree"_s);
     }

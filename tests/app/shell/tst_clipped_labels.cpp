@@ -23,6 +23,7 @@
 #include "engine/base/phrases.h"
 #include "tests/support/batches.h"
 #include "tests/support/clipped_text.h"
+#include "tests/support/debug_pages.h"
 #include "tests/support/misplaced.h"
 #include "tests/support/sliced_work.h"
 #include "tests/support/widget_text.h"
@@ -85,6 +86,11 @@ private slots:
         if (size.isValid()) {
             for (const QString& workspace : {u"start"_s, u"recipes"_s, u"compare"_s, u"debug"_s}) {
                 scene->window().openPage(workspace);
+                scene->waitForStableLayout();
+                inspect();
+            }
+            for (const char* page : {"showRequests", "showPrograms"}) {
+                test::openDebugPage(scene->window(), page);
                 scene->waitForStableLayout();
                 inspect();
             }

@@ -18,6 +18,7 @@
 #include "app/workspaces/remote/connect_dialog.h"
 #include "engine/trace/command/tokens.h"
 #include "tests/support/attach_driver.h"
+#include "tests/support/debug_pages.h"
 #include "tests/support/fake_zookeeper_server.h"
 #include "tests/support/temporary_settings.h"
 #include "tests/support/window_pages.h"
@@ -365,6 +366,12 @@ private:
         });
         for (const char* workspace : {"recipes", "debug", "learn"}) {
             window.openPage(QLatin1String(workspace));
+            scene.waitForStableLayout();
+            m_inspector->inspectPage(window);
+            m_inspector->inspectMenus(window);
+        }
+        for (const char* page : {"showRequests", "showPrograms"}) {
+            test::openDebugPage(window, page);
             scene.waitForStableLayout();
             m_inspector->inspectPage(window);
             m_inspector->inspectMenus(window);

@@ -16,6 +16,7 @@
 #include "app/shell/presenter_mode.h"
 #include "app/shell/theme_manager.h"
 #include "app/ui/frame/window_frame.h"
+#include "tests/support/debug_pages.h"
 #include "tests/support/sliced_work.h"
 #include "tests/support/temporary_settings.h"
 
@@ -131,7 +132,7 @@ private slots:
         window.frame().open(u"explore"_s);
         window.frame().panelColumn().open(u"znodes"_s);
         window.presenterMode().setPresenting(true);
-        window.frame().open(u"debug"_s);
+        test::openDebugPage(window, "showPrograms");
         window.presenterMode().setPresenting(false);
         const auto* page = window.findChild<QWidget*>(u"debugPage"_s);
         const QWidget* znodes = window.frame().panelColumn().panel(u"znodes"_s);

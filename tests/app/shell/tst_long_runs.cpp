@@ -2,7 +2,6 @@
 // same state as playing from the start, and every view must survive the replacement of the records in memory.
 #include <QDir>
 #include <QLabel>
-#include <QLineEdit>
 #include <QTest>
 
 #include "app/backend/simulator/scenario_file.h"
@@ -19,6 +18,7 @@
 #include "app/views/history/timeline/history_bar.h"
 #include "app/workspaces/debug/request_view.h"
 #include "engine/base/format.h"
+#include "tests/support/debug_pages.h"
 #include "tests/support/full_disk.h"
 #include "tests/support/random_run.h"
 #include "tests/support/recordings.h"
@@ -201,9 +201,7 @@ private slots:
         paged.execute("client c: create /early");
         paged.write(200);
         QVERIFY(paged.run.index.hasEarlierHistory());
-        auto* search = view.findChild<QLineEdit*>(u"requestSearch"_s);
-        search->setText(u"/early"_s);
-        QTest::keyClick(search, Qt::Key_Return);
+        view.setFilter(u"/early"_s);
         QTRY_VERIFY(view.findChild<QLabel*>(u"noRequests"_s)->text().contains(u"Earlier history was not searched"));
     }
 
@@ -328,6 +326,7 @@ private slots:
             for (int i = 0; i < 5; ++i)
                 if (const std::string text = pick(commands); command::parse(text)) paged.execute(text, 150);
             if (config.protocol == Protocol::Zab) window.openPage(pick(workspaces));
+            if (window.currentPage() == u"debug") test::openDebugPage(window, "showPrograms");
             if (const QString panel = pick(panels); window.frame().panelColumn().isAvailable(panel))
                 window.frame().panelColumn().open(panel);
             view.setSequenceDiagramShown(rng.withProbability(1, 3));
@@ -369,6 +368,7 @@ private slots:
         QVERIFY(!index.extent().isIncomplete);
         for (const QString& workspace : {u"recipes"_s, u"debug"_s, u"explore"_s}) {
             session->window().openPage(workspace);
+            if (workspace == u"debug") test::openDebugPage(session->window(), "showPrograms");
             session->window().grab();
         }
         session.reset();

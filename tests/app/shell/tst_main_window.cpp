@@ -41,6 +41,7 @@
 #include "app/views/playback/playback_controller.h"
 #include "app/workspaces/fault_test/fault_test_page.h"
 #include "engine/simulation/simulator/simulator.h"
+#include "tests/support/debug_pages.h"
 #include "tests/support/dialogs.h"
 #include "tests/support/painted_text.h"
 #include "tests/support/sliced_work.h"
@@ -568,6 +569,7 @@ private slots:
         openPanel(u"znodes"_s);
         for (const QString& other : {u"start"_s, u"debug"_s}) {
             frame.open(other);
+            if (other == u"debug") test::openDebugPage(*m_window, "showPrograms");
             QVERIFY(frame.panelColumn().openPanels().isEmpty());
             frame.open(u"learn"_s);
             frame.open(u"explore"_s);

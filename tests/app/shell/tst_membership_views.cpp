@@ -3,6 +3,7 @@
 
 #include "app/model/text/caption_text.h"
 #include "app/views/topology/topology_canvas.h"
+#include "tests/support/debug_pages.h"
 #include "tests/support/window_pages.h"
 
 namespace tst_membership_views {
@@ -61,6 +62,7 @@ private slots:
         test::eachPage(*m_scene, visit);
         for (const QString& workspace : {u"recipes"_s, u"debug"_s, u"learn"_s}) {
             m_scene->window().openPage(workspace);
+            if (workspace == u"debug") test::openDebugPage(m_scene->window(), "showPrograms");
             m_scene->waitForStableLayout();
             visit();
         }

@@ -13,6 +13,7 @@
 #include "app/views/history/txn_log/log_grid.h"
 #include "app/views/topology/topology_canvas.h"
 #include "tests/support/clipped_text.h"
+#include "tests/support/debug_pages.h"
 #include "tests/support/painted_text.h"
 #include "tests/support/temporary_settings.h"
 #include "tests/support/window_pages.h"
@@ -196,6 +197,7 @@ private slots:
             if (workspace.hasRail && !presents) test::eachPage(*scene, [&] { inspect(*scene); });
             window.frame().panelColumn().closeAll();
         }
+        test::eachDebugPage(window, [&] { inspect(*scene); });
         window.openPage(u"recipes"_s);
         inspect(*scene);
         if (!presents) test::eachPage(*scene, [&] { inspect(*scene); });

@@ -28,7 +28,6 @@ struct Fixture {
     Fixture() { bar.show(); }
     void listen(const QList<ReplicaEndpoint>& endpoints = {{NodeId{2}, 2182}, {NodeId{1}, 2181}, {NodeId{3}, 0}}) {
         ensemble.live.setEndpoints(endpoints);
-        bar.refresh();
     }
 };
 

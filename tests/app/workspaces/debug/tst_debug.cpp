@@ -1,11 +1,9 @@
-// Tests the Debug tab on a simulator: its lists, its buttons, and that all views share the selection.
+// Tests the Programs page of the Debug tab on a simulator: its lists, its buttons, and that all views share the
+// selection.
 #include <QAbstractButton>
 #include <QAbstractItemModelTester>
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QHeaderView>
 #include <QLabel>
-#include <QLineEdit>
 #include <QRegularExpression>
 #include <QTableView>
 #include <QTest>
@@ -19,6 +17,7 @@
 #include "app/views/topology/topology_canvas.h"
 #include "app/workspaces/debug/debug_page.h"
 #include "app/workspaces/debug/request_model.h"
+#include "engine/zookeeper/codec/client_protocol.h"
 #include "tests/support/run_fixture.h"
 #include "tests/support/sliced_work.h"
 
@@ -36,10 +35,9 @@ namespace {
 struct Fixture : RunFixture {
     QStringList chosen;  ///< znodes that the page navigated to
     QStringList locks;   ///< locks that the page asked to show
-    DebugPage page{
-        context,
-        {u"127.0.0.1"_s, [] { return new QWidget; }, [this](const std::string& p) { chosen << toQString(p); },
-         [this](const std::string& p) { locks << toQString(p); }}};
+    DebugPage page{context,
+                   {[] { return new QWidget; }, [this](const std::string& p) { chosen << toQString(p); },
+                    [this](const std::string& p) { locks << toQString(p); }}};
     QTableView* requests = page.findChild<QTableView*>(u"requestTable"_s);
     QTreeView* sessions = page.findChild<QTreeView*>(u"sessionTree"_s);
 
@@ -282,8 +280,8 @@ private slots:
     void buttonsFitWithLargeFont() {
         Fixture b;
         const ScopedFontScale large(1.25);
-        QCoreApplication::processEvents();
         b.advance(0);
+        test::finishLayout();
         for (const PageButton* button : b.page.findChildren<PageButton*>()) {
             QVERIFY2(!button->isElided(), qPrintable(button->plainText()));
             QCOMPARE(button->labelFont().pixelSize(), uiFont(FontSize::Body).pixelSize());
@@ -377,10 +375,8 @@ private slots:
         for (int i = 0; i < 60; ++i)
             b.executeCommand("client billing: create /a" + std::to_string(i));
         b.advance(3000);
-        auto* search = b.page.findChild<QLineEdit*>(u"requestSearch"_s);
-        const auto find = [search](const QString& text) {
-            search->setText(text);
-            QTest::keyClick(search, Qt::Key_Return);
+        const auto find = [&b](const QString& text) {
+            b.page.setFilter(text);
             test::finishSlicedWork();
         };
         find(u"/a50"_s);
@@ -428,13 +424,26 @@ private slots:
         QVERIFY(model->rowCount() > RequestCount);
     }
 
-    void copiesConnectString() {
+    void groupsAndCountsSessionsByProcess() {
         Fixture b;
-        b.live.setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}});
-        // A crashed node stays listed, because it may restart.
-        b.live.setEndpoints({{NodeId{1}, 0}, {NodeId{2}, 2182}});
-        b.page.findChild<QAbstractButton*>(u"debugAddressCopy"_s)->click();
-        QCOMPARE(QGuiApplication::clipboard()->text(), u"127.0.0.1:2181,127.0.0.1:2182"_s);
+        codec::ConnectRequest request;
+        request.timeoutMs = 10'000;
+        for (std::uint32_t number = 0; const std::int64_t processId : {71, 72, 71, 71}) {
+            const ConnectionId connection{++number};
+            const auto execute = [&b](const command::Command& command) {
+                QVERIFY(b.simulator.execute(command, trace::CommandSource::ExternalClient).ok());
+            };
+            execute(command::OpenClientConnection{connection, NodeId{1}});
+            execute(command::NameClient{connection, "w" + std::to_string(number), processId, "worker.py"});
+            execute(command::SendClientBytes{connection, codec::encodeConnectRequest(request)});
+            b.advance(200);
+        }
+
+        QCOMPARE(b.page.findChild<QLabel*>(u"programCount"_s)->text(), u"2 program(s) connected"_s);
+        QStringList processes;
+        for (int row = 0; row < b.sessions->model()->rowCount(); ++row)
+            processes << b.sessions->model()->index(row, SessionModel::ProcessColumn).data().toString();
+        QCOMPARE(processes.join(u'|'), u"worker.py (PID 71) ×3|||worker.py (PID 72)"_s);
     }
 };
 

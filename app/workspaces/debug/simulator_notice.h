@@ -1,0 +1,42 @@
+// Says that the Debug tab shows a simulation, and leads to a real cluster with one click.
+#pragma once
+
+#include <QCoreApplication>
+#include <QWidget>
+#include <functional>
+
+namespace qs::ui {
+class PageButton;
+class WrappedLabel;
+}  // namespace qs::ui
+
+namespace qs::workspaces {
+
+/// What the main window knows about real clusters.
+struct ClusterHooks {
+    std::function<QString()> runningCluster;  ///< Returns the name of a running local cluster, or an empty string.
+    std::function<void(const QString&)> openCluster;
+    std::function<void()> startCluster;
+    /// Returns the address of an ensemble that the Clusters tab is connected to, or an empty string.
+    std::function<QString()> remoteAddress;
+};
+
+class SimulatorNotice : public QWidget {
+    Q_DECLARE_TR_FUNCTIONS(SimulatorNotice)
+public:
+    explicit SimulatorNotice(ClusterHooks hooks, QWidget* parent = nullptr);
+
+    /// Looks for clusters again.
+    void refresh();
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    const ClusterHooks m_hooks;
+    ui::WrappedLabel* m_text;
+    ui::PageButton* m_open;
+    QString m_cluster;  ///< The cluster that the button opens, or empty if it starts one.
+};
+
+}  // namespace qs::workspaces

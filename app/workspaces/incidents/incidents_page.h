@@ -1,0 +1,65 @@
+// The Incidents page of the Debug tab: the list of incidents, and the explanation of the selected one. While the search
+// field has a session ID or a zxid, the list's first row explains that instead of showing the charts.
+#pragma once
+
+#include <QWidget>
+
+#include "app/workspaces/incidents/incident_feed.h"
+#include "app/workspaces/incidents/report.h"
+
+class QSplitter;
+
+namespace qs::ui {
+class WrappedLabel;
+}
+
+namespace qs::workspaces {
+
+class IncidentList;
+class ReportView;
+
+class IncidentsPage : public QWidget {
+    Q_OBJECT
+public:
+    /// `earlierRunsNote` says where to find the earlier runs of the cluster. It is empty if there are none.
+    IncidentsPage(const model::ViewContext& context, IncidentFeed& feed, QString earlierRunsNote);
+
+    void setFilter(const HistoryFilter& filter);
+    /// Selects the incident that explains an event at `time`, or says that there is none.
+    void showIncidentAt(VirtualTime time);
+
+signals:
+    void replayRequested(qs::VirtualTime time);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    void refresh();
+    void refreshList(const HistoryQuery& query);
+    QString overviewText(const HistoryQuery& query, std::size_t matchCount) const;
+    void refreshDetails();
+    void showIncident(const ListedIncident& listed);
+    void showId(const HistoryQuery& query);
+    void forgetDetails();
+
+    IncidentFeed& m_feed;
+    const QString m_earlierRunsNote;
+    IncidentList* m_list;
+    ui::WrappedLabel* m_limitations;
+    ReportView* m_details;
+    QSplitter* m_columns;
+    HistoryFilter m_filter;
+    bool m_selectsFirstMatch = false;        ///< Set until the list shows the result of a new search.
+    std::optional<VirtualTime> m_askedTime;  ///< The argument of showIncidentAt(), until its incident is known.
+
+    HistoryTask m_task;
+    /// The slowest request of the selected incident, as ClientCall record and latency, and its steps once they are
+    /// read.
+    std::pair<std::uint64_t, VirtualTime> m_slowest;
+    std::optional<analysis::RequestTimeline> m_timeline;
+    /// The number of incidents when the ID in the search field was last looked up. Unset before the first lookup.
+    std::optional<std::size_t> m_incidentCountAtLookup;
+};
+
+}  // namespace qs::workspaces

@@ -1,0 +1,46 @@
+// Draws the steps of a request as bars on a time axis, and emphasizes its critical path.
+#pragma once
+
+#include <QWidget>
+
+#include "app/diagnostics/request_text.h"
+
+namespace qs::workspaces {
+
+struct WaterfallGeometry {
+    struct Tick {
+        VirtualTime time;
+        qreal x = 0;
+    };
+
+    std::vector<QRectF> bars;  ///< One for each row. Even the bar of an instant is visible.
+    std::vector<Tick> ticks;
+};
+
+/// Divides `plot` evenly among the rows. The ticks are at round times, and at least `minTickDistance` apart.
+WaterfallGeometry layoutWaterfall(const std::vector<diagnostics::WaterfallRow>& rows, const QRectF& plot,
+                                  qreal minTickDistance);
+
+class WaterfallView : public QWidget {
+    Q_DECLARE_TR_FUNCTIONS(WaterfallView)
+public:
+    explicit WaterfallView(QWidget* parent = nullptr);
+
+    void setRows(const std::vector<diagnostics::WaterfallRow>& rows);
+    QSize sizeHint() const override;
+
+    /// Returns one line of text for each row.
+    static QStringList describe(const std::vector<diagnostics::WaterfallRow>& rows);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    static QString serverOf(const diagnostics::WaterfallRow& row) { return tr("Server %1").arg(row.server.value); }
+    void paintBar(QPainter& painter, const diagnostics::WaterfallRow& row, const QRectF& bar, const QRectF& plot) const;
+    void paintLegend(QPainter& painter, QRectF box) const;
+
+    std::vector<diagnostics::WaterfallRow> m_rows;
+};
+
+}  // namespace qs::workspaces

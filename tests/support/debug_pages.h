@@ -1,0 +1,58 @@
+// Helpers for tests of the Debug tab.
+#pragma once
+
+#include <QAbstractButton>
+#include <QLabel>
+#include <QListWidget>
+#include <QTableView>
+#include <QTest>
+
+#include "app/shell/main_window.h"
+#include "app/ui/frame/window_frame.h"
+#include "tests/support/sliced_work.h"
+
+namespace qs::test {
+
+/// `button` is "showIncidents", "showPrograms", "showRequests" or "showFaultTest".
+inline void openDebugPage(shell::MainWindow& window, const char* button) {
+    window.frame().open(QStringLiteral("debug"));
+    window.findChild<QAbstractButton*>(QLatin1String(button))->click();
+}
+
+/// Waits until the named view shows a report, and not a message.
+inline bool waitForReport(const QWidget& window, const char* view) {
+    constexpr int TimeoutMs = 60'000;
+    const auto* title =
+        window.findChild<QWidget*>(QLatin1String(view))->findChild<QLabel*>(QStringLiteral("reportTitle"));
+    return QTest::qWaitFor([title] { return title->isVisible(); }, TimeoutMs);
+}
+
+/// Calls `visit` for the overview, for each incident, for the Requests page with a selected request, and for the
+/// Programs page. Requires: the run has sessions and a request.
+template <class Look>
+void eachDebugPage(shell::MainWindow& window, Look visit) {
+    const auto settleAndVisit = [&] {
+        finishLayout();
+        visit();
+    };
+
+    openDebugPage(window, "showIncidents");
+    QVERIFY(waitForReport(window, "incidentDetails"));
+    auto* incidents = window.findChild<QListWidget*>(QStringLiteral("incidentList"));
+    for (int row = 0; row < incidents->count(); ++row) {
+        incidents->setCurrentRow(row);
+        settleAndVisit();
+    }
+
+    openDebugPage(window, "showRequests");
+    auto* requests = window.findChild<QTableView*>(QStringLiteral("foundRequests"));
+    QTRY_VERIFY_WITH_TIMEOUT(requests->model()->rowCount() > 0, 60'000);
+    requests->selectRow(requests->model()->rowCount() - 1);
+    QVERIFY(waitForReport(window, "requestDetails"));
+    settleAndVisit();
+
+    openDebugPage(window, "showPrograms");
+    settleAndVisit();
+}
+
+}  // namespace qs::test
