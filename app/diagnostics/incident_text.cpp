@@ -15,7 +15,8 @@ using model::toQString;
 namespace {
 
 /// An incident can have thousands of effects, such as the sessions that one outage has expired.
-constexpr std::size_t MaxDescribedEffects = 8;
+constexpr std::size_t MaxDescribedExpiries = 2;
+constexpr std::size_t MaxDescribedEffects = 6;
 constexpr std::size_t MaxMentionedFaults = 5;
 
 /// The argument of a plural form.
@@ -329,6 +330,7 @@ QString IncidentText::inBrief(const Cause& cause, const Effect& effect) const {
             return tr("The connection was open, but silent for %1. The process was paused or cut off.")
                 .arg(durationOf(cause.start, cause.end));
         case CauseKind::ClientLeft:
+            if (!effect.symptom.node) return tr("No client has connected with this session since the recording began.");
             return tr("The client disconnected without closing its session, and has not returned.");
         case CauseKind::ClientLate:
             return tr("The client disconnected, and returned too late.");
@@ -643,12 +645,22 @@ QStringList IncidentText::paragraphs(const Effect& effect) const {
 }
 
 QStringList IncidentText::paragraphs() const {
+    std::vector<const Effect*> others;
+    std::vector<const Effect*> expiries;
+    for (const Effect& effect : std::span(m_incident.effects).subspan(1))
+        if (!restatesCause(effect, m_incident.mainEffect()))
+            (effect.symptom.as<Expiry>() ? expiries : others).push_back(&effect);
+
     QStringList consequences;
-    const std::size_t count = std::min(m_incident.effects.size(), MaxDescribedEffects);
-    for (const Effect& effect : std::span(m_incident.effects).first(count).subspan(1))
-        if (!restatesCause(effect, m_incident.mainEffect())) consequences << describe(effect);
-    if (const std::size_t rest = m_incident.effects.size() - count)
-        consequences << tr("The incident had %n more effect(s).", nullptr, countOf(rest));
+    const auto describeFirst = [&](const std::vector<const Effect*>& effects, std::size_t limit) {
+        for (const Effect* effect : std::span(effects).first(std::min(effects.size(), limit)))
+            consequences << describe(*effect);
+        return countOf(effects.size() - std::min(effects.size(), limit));
+    };
+    if (const int rest = describeFirst(expiries, MaxDescribedExpiries))
+        consequences << tr("%n more session(s) expired.", nullptr, rest);
+    if (const int rest = describeFirst(others, MaxDescribedEffects))
+        consequences << tr("The incident had %n more effect(s).", nullptr, rest);
 
     // The consequences follow the main effect and its causes.
     QStringList out = paragraphs(m_incident.mainEffect());
