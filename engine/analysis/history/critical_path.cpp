@@ -225,8 +225,13 @@ private:
 
 }  // namespace
 
+trace::EventTypeSet fsyncEvents() {
+    return trace::EventTypeSet::of<trace::Persisted, trace::SlotAccepted, trace::VoteSaved, trace::BallotPromised>();
+}
+
 bool reportsFsync(const Record& record) {
-    return isOneOf<trace::Persisted, trace::SlotAccepted, trace::VoteSaved, trace::BallotPromised>(record.event);
+    static const trace::EventTypeSet events = fsyncEvents();
+    return events.contains(record.event.index());
 }
 
 std::vector<PathStep> criticalPathOf(const TracedRequest& request, const RecordLookup& records) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "engine/analysis/history/request_scanner.h"
+#include "engine/trace/record/event_type_set.h"
 
 namespace qs::analysis {
 
@@ -59,7 +60,8 @@ RequestTimeline timelineOf(const TracedRequest& request, const RecordLookup& rec
 /// Reads the request's records from the recording. Fails if they are damaged.
 Result<RequestTimeline> timelineOf(const TracedRequest& request, trace::Recording& recording);
 
-/// Whether the record reports that a disk write has become durable.
+/// Returns the events that report that a disk write has become durable.
+trace::EventTypeSet fsyncEvents();
 bool reportsFsync(const trace::Record& record);
 
 }  // namespace qs::analysis

@@ -28,6 +28,12 @@ const SessionConnection* TracedSession::openConnection() const {
     return open == connections.rend() ? nullptr : &*open;
 }
 
+trace::EventTypeSet SessionDirectory::eventTypes() {
+    using namespace trace;
+    return EventTypeSet::of<Applied, ClientCall, ClientConnected, ClientDisconnected, SessionOpened, SessionExpired,
+                            SessionNamed, NodeKilled, CommandIssued>();
+}
+
 void SessionDirectory::restore(const trace::Checkpoint& checkpoint, TableView tables) {
     for (const trace::Record& record : checkpoint.retained)
         apply(record, tables);

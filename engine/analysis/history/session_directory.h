@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "engine/analysis/history/recording_cursor.h"
+#include "engine/trace/record/event_type_set.h"
 
 namespace qs::analysis {
 
@@ -57,6 +58,8 @@ struct TracedSession {
 
 class SessionDirectory final : public RecordConsumer {
 public:
+    /// Returns the events that apply() needs.
+    static trace::EventTypeSet eventTypes();
     void restore(const trace::Checkpoint& checkpoint, TableView tables) override;
     void apply(const trace::Record& record, TableView tables) override;
 

@@ -49,8 +49,16 @@ ClientMonitor::ClientMonitor(const trace::EnsembleSettings& settings, const Sess
       m_sink(sink),
       m_refusals(sink, MaxRefusalPause) {}
 
+trace::EventTypeSet ClientMonitor::eventTypes() {
+    using namespace trace;
+    return EventTypeSet::of<Applied, ClientCall, TimerFired, SessionExpired, ClientDisconnected, Notice>();
+}
+
 void ClientMonitor::apply(const trace::Record& record, TableView tables) {
-    if (const TracedSession* ended = m_sessions.endedSession()) {
+    if (trace::as<trace::Applied>(record)) {
+        const TracedSession* ended = m_sessions.endedSession();
+        if (!ended) return;
+
         if (ended->end == SessionEnd::Expired) onExpired(*ended, record.node);
         m_decisions.erase(ended->id);
     } else if (const auto* call = trace::as<trace::ClientCall>(record)) {

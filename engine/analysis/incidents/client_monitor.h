@@ -13,6 +13,8 @@ public:
     ClientMonitor(const trace::EnsembleSettings& settings, const SessionDirectory& sessions,
                   const ProcessMonitor& processes, SymptomSink& sink);
 
+    /// Returns the events that apply() needs.
+    static trace::EventTypeSet eventTypes();
     void apply(const trace::Record& record, TableView tables);
     void check(VirtualTime now) { m_refusals.flush(now); }
 

@@ -17,6 +17,11 @@ bool isInstantFault(const command::Command& given) {
 
 }  // namespace
 
+trace::EventTypeSet CommandMonitor::eventTypes() {
+    using namespace trace;
+    return EventTypeSet::of<CommandIssued, FaultChanged, ClientChanged, NodeKilled>();
+}
+
 void CommandMonitor::apply(const trace::Record& record, TableView tables) {
     if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
         if (issued->source != trace::CommandSource::ExternalClient)

@@ -12,6 +12,8 @@ class CommandMonitor {
 public:
     explicit CommandMonitor(SymptomSink& sink) : m_sink(sink) {}
 
+    /// Returns the events that apply() needs.
+    static trace::EventTypeSet eventTypes();
     void apply(const trace::Record& record, TableView tables);
 
 private:

@@ -19,9 +19,18 @@ constexpr std::size_t MinUnansweredAccepts = 3;
 DiskMonitor::DiskMonitor(const trace::EnsembleSettings& settings, const ProcessMonitor& processes, SymptomSink& sink)
     : m_settings(settings), m_processes(processes), m_slowDisks(sink, MaxDiskPause) {}
 
+trace::EventTypeSet DiskMonitor::eventTypes() {
+    using namespace trace;
+    return EventTypeSet::of<MessageSent, MessageReceived, TxnLogged, SlotProposed, EntriesAppended, NodeKilled,
+                            TraceGap>() |
+           fsyncEvents();
+}
+
 void DiskMonitor::apply(const trace::Record& record) {
     const auto submit = [&](std::uint64_t position) { m_disks[record.node].writes.push_back({position, record.at}); };
     if (const auto* sent = trace::as<trace::MessageSent>(record)) {
+        if (!sent->slot()) return;
+
         const MessageType& type = typeOf(sent->kind);
         const bool answersAccept = type.subject == MessageSubject::OneSlot || type.isRefusal;
         if (answersAccept) m_disks[record.node].unansweredAccepts.clear();

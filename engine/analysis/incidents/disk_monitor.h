@@ -14,6 +14,8 @@ public:
     /// Requires: `processes` applies each record first.
     DiskMonitor(const trace::EnsembleSettings& settings, const ProcessMonitor& processes, SymptomSink& sink);
 
+    /// Returns the events that apply() needs.
+    static trace::EventTypeSet eventTypes();
     void apply(const trace::Record& record);
     void check(VirtualTime now);
     /// Returns the longest fsync of each server since the last call.

@@ -51,6 +51,13 @@ void EnsembleMonitor::begin(const trace::Checkpoint& checkpoint) {
     updateLeader(checkpoint.time);
 }
 
+trace::EventTypeSet EnsembleMonitor::eventTypes() {
+    using namespace trace;
+    return EventTypeSet::of<Applied, MessageReceived, SyncChosen, RoleChanged, ServingStarted, ServingStopped,
+                            NodeKilled, Notice>() |
+           MembershipTracker::eventTypes();
+}
+
 void EnsembleMonitor::apply(const trace::Record& record, TableView tables) {
     if (const auto* applied = trace::as<trace::Applied>(record)) {
         Member& member = m_members[record.node.toByte()];
@@ -59,8 +66,15 @@ void EnsembleMonitor::apply(const trace::Record& record, TableView tables) {
         return;
     }
 
+    if (const auto* received = trace::as<trace::MessageReceived>(record)) {
+        Member& member = m_members[record.node.toByte()];
+        if (member.lag && typeOf(received->kind).carriesSnapshot) member.rejoin = {.catchUp = CatchUp::Snapshot};
+        return;
+    }
+
+    if (const auto* sync = trace::as<trace::SyncChosen>(record))
+        m_members[sync->learner.toByte()].rejoin = {.catchUp = catchUpOf(sync->mode), .missedTxns = sync->replayed};
     if (trace::MembershipTracker::isRelevant(record)) updateMembership(record);
-    noteCatchUp(record);
     if (!updateMember(record, tables)) return;
 
     updateLeader(record.at);
@@ -102,17 +116,6 @@ void EnsembleMonitor::updateMembership(const trace::Record& record) {
     m_sink.report({.start = record.at, .end = record.at, .detail = Reconfiguration{removed}});
     for (const NodeId node : removed.nodes())
         updateLag(node, record.at);
-}
-
-void EnsembleMonitor::noteCatchUp(const trace::Record& record) {
-    if (const auto* sync = trace::as<trace::SyncChosen>(record)) {
-        m_members[sync->learner.toByte()].rejoin = {.catchUp = catchUpOf(sync->mode), .missedTxns = sync->replayed};
-        return;
-    }
-
-    Member& member = m_members[record.node.toByte()];
-    const auto* received = member.lag ? trace::as<trace::MessageReceived>(record) : nullptr;
-    if (received && typeOf(received->kind).carriesSnapshot) member.rejoin = {.catchUp = CatchUp::Snapshot};
 }
 
 // --- The leader ------------------------------------------------------------------------------------------------------

@@ -18,6 +18,8 @@ public:
     void restore(const trace::Record& record, TableView tables);
     /// Call it once, before the first apply().
     void begin(const trace::Checkpoint& checkpoint);
+    /// Returns the events that apply() needs.
+    static trace::EventTypeSet eventTypes();
     void apply(const trace::Record& record, TableView tables);
     void check(VirtualTime now);
 
@@ -43,7 +45,6 @@ private:
     /// Returns true if the record can change who leads or serves.
     bool updateMember(const trace::Record& record, TableView tables);
     void updateMembership(const trace::Record& record);
-    void noteCatchUp(const trace::Record& record);
     NodeId servingLeader(VirtualTime now) const;
     void updateLeader(VirtualTime now);
     void updateLag(NodeId node, VirtualTime now);

@@ -16,6 +16,12 @@ constexpr std::uint64_t BusyMessageRate = 2000;
 LinkMonitor::LinkMonitor(const trace::EnsembleSettings& settings, const ProcessMonitor& processes, SymptomSink& sink)
     : m_settings(settings), m_processes(processes), m_sink(sink), m_slowLinks(sink, MaxLinkPause) {}
 
+trace::EventTypeSet LinkMonitor::eventTypes() {
+    using namespace trace;
+    return EventTypeSet::of<MessageSent, MessageReceived, MessageDropped, TimerFired, ConnectionOpened,
+                            ConnectionClosed, NodeKilled, TraceGap>();
+}
+
 void LinkMonitor::apply(const trace::Record& record) {
     if (const auto* sent = trace::as<trace::MessageSent>(record)) {
         // Only the simulator shows the end of a connection as a message.
@@ -56,7 +62,11 @@ bool LinkMonitor::resolve(Direction direction, Lane& lane, std::uint64_t seq, Fa
 
     const VirtualTime sentAt = message->sentAt;
     const bool wasOldest = message == lane.inFlight.begin();
-    lane.inFlight.erase(message);
+    if (wasOldest) {
+        lane.inFlight.pop_front();  // This is much faster than erase().
+    } else {
+        lane.inFlight.erase(message);
+    }
 
     // A heartbeat or a vote replaces the previous one that is still waiting, and inherits its delay.
     if (fate == Fate::Dropped && lane.inFlight.empty()) {

@@ -15,6 +15,8 @@ public:
     /// Requires: `processes` applies each record first.
     LinkMonitor(const trace::EnsembleSettings& settings, const ProcessMonitor& processes, SymptomSink& sink);
 
+    /// Returns the events that apply() needs.
+    static trace::EventTypeSet eventTypes();
     void apply(const trace::Record& record);
     void check(VirtualTime now);
 

@@ -46,6 +46,13 @@ VirtualTime ProcessMonitor::maxSilenceOf(const trace::RoleChanged& role) const {
     return seesTicks || hasLearners ? heartbeatInterval : VirtualTime::never();
 }
 
+trace::EventTypeSet ProcessMonitor::eventTypes() {
+    using namespace trace;
+    return EventTypeSet::of<MessageSent, MessageReceived, ClientCall, ClientReturn, TimerSet, TimerFired, RoleChanged,
+                            NodeStarted, NodeKilled, DiskFailed, TraceGap, ServerRemoved>() |
+           fsyncEvents();
+}
+
 void ProcessMonitor::apply(const trace::Record& record, TableView tables) {
     if (!record.node) return;
     Process& process = m_processes[record.node.toByte()];
@@ -94,7 +101,10 @@ void ProcessMonitor::onActive(const trace::Record& record, Process& process) {
         process.silenceEnd = record.at;
 
         const bool isWokenByTimer = trace::as<trace::TimerFired>(record) != nullptr;
-        process.hasWokenOnTime = isWokenByTimer && silence - MinSilence <= process.maxSilence;
+        const auto isAbout = [silence](VirtualTime time) { return std::abs(silence.us - time.us) <= MinSilence.us; };
+        // The limits of a local cluster are one tick longer than those of its servers.
+        const bool isTimeout = isAbout(process.maxSilence) || isAbout(process.maxSilence - m_settings.timeLimits.tick);
+        process.hasWokenOnTime = isWokenByTimer && (isTimeout || silence <= m_settings.timeLimits.tick);
     }
 
     const auto* fired = trace::as<trace::TimerFired>(record);

@@ -15,6 +15,8 @@ class ProcessMonitor {
 public:
     ProcessMonitor(const trace::EnsembleSettings& settings, SymptomSink& sink);
 
+    /// Returns the events that apply() needs.
+    static trace::EventTypeSet eventTypes();
     void apply(const trace::Record& record, TableView tables);
     void check(VirtualTime now);
     /// Reports the members that have no process, although the trace has not shown their exit.

@@ -19,7 +19,7 @@ RequestMonitor::RequestMonitor(const SessionDirectory& sessions, const EnsembleM
     : m_sessions(sessions), m_ensemble(ensemble), m_slowRequests(sink, MaxRequestPause) {}
 
 void RequestMonitor::apply(const trace::Record& record, TableView tables) {
-    if (const tree::Txn* txn = m_sessions.newTxn()) {
+    if (const tree::Txn* txn = trace::as<trace::Applied>(record) ? m_sessions.newTxn() : nullptr) {
         ++m_committed.txnCount;
         m_committed.byteCount += trace::contentSize(*txn);
     }
@@ -27,7 +27,7 @@ void RequestMonitor::apply(const trace::Record& record, TableView tables) {
     const bool concernsRequests =
         isOneOf<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected, trace::NodeKilled>(record.event);
     if (!concernsRequests) {
-        if (!m_records.empty()) remember(record);
+        if (m_firstSeq != 0) remember(record);
         return;
     }
 
@@ -37,12 +37,28 @@ void RequestMonitor::apply(const trace::Record& record, TableView tables) {
     for (const ReceivedRequest& request : m_pending.aborted())
         onEnded(request, record, tables);
 
-    if (m_pending.all().empty()) m_records.clear();
+    if (m_pending.all().empty()) m_firstSeq = 0;
 }
 
 void RequestMonitor::remember(const trace::Record& record) {
-    if (m_records.size() == MaxRememberedRecords) m_records.pop_front();
-    m_records.push_back(record);
+    if (m_firstSeq == 0) m_firstSeq = record.seq;
+    if (record.seq - m_firstSeq == m_records.size()) {
+        if (m_records.size() < MaxRememberedRecords) {
+            growRing();
+        } else {
+            ++m_firstSeq;
+        }
+    }
+
+    m_records[record.seq & (m_records.size() - 1)] = record;
+    m_lastSeq = record.seq;
+}
+
+void RequestMonitor::growRing() {
+    std::vector<trace::Record> larger(2 * m_records.size());
+    for (const trace::Record& record : m_records)
+        larger[record.seq % larger.size()] = record;
+    m_records = std::move(larger);
 }
 
 void RequestMonitor::onEnded(const ReceivedRequest& request, const trace::Record& end, TableView tables) {
@@ -62,9 +78,8 @@ void RequestMonitor::setSlowest(SlowRequests& slow, TracedRequest request) {
     if (isExplained) return;
 
     const auto lookup = [this](std::uint64_t seq) -> std::optional<trace::Record> {
-        const bool isRemembered = !m_records.empty() && m_records.front().seq <= seq && seq <= m_records.back().seq;
-        if (!isRemembered) return std::nullopt;
-        return m_records[seq - m_records.front().seq];
+        if (m_firstSeq == 0 || seq < m_firstSeq || seq > m_lastSeq) return std::nullopt;
+        return m_records[seq % m_records.size()];
     };
     slow.bottleneck = longestStep(criticalPathOf(slow.slowest, lookup));
     slow.leader = m_ensemble.lastLeader();
@@ -91,8 +106,7 @@ void RequestMonitor::check(VirtualTime now, TableView tables) {
     const auto oldest = std::ranges::min_element(m_pending.all(), {}, callSeqOf);
     if (oldest != m_pending.all().end()) {
         const ReceivedRequest& request = oldest->second;
-        while (m_records.front().seq < request.callSeq)
-            m_records.pop_front();
+        m_firstSeq = std::max(m_firstSeq, request.callSeq);
 
         if (now - request.receivedAt >= SlowRequestTime) {
             SlowRequests& slow = m_slowRequests.add({}, {}, request.receivedAt, VirtualTime::never());

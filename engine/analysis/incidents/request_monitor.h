@@ -26,6 +26,7 @@ private:
     };
 
     void remember(const trace::Record& record);
+    void growRing();
     void onEnded(const ReceivedRequest& request, const trace::Record& end, TableView tables);
     /// Makes the request the slowest of its symptom.
     void setSlowest(SlowRequests& slow, TracedRequest request);
@@ -33,8 +34,11 @@ private:
     const SessionDirectory& m_sessions;
     const EnsembleMonitor& m_ensemble;
     PendingRequests m_pending;
-    /// The consecutive records since the oldest pending request, as far as they fit. They give its critical path.
-    std::deque<trace::Record> m_records;
+    /// The records since the oldest pending request, as far as they fit. They give its critical path. Record `seq` is
+    /// at `seq % size()`, and the size is a power of two.
+    std::vector<trace::Record> m_records = std::vector<trace::Record>(1);
+    std::uint64_t m_firstSeq = 0;  ///< The first record in m_records, or 0 if there is none.
+    std::uint64_t m_lastSeq = 0;
     Throughput m_committed;
     std::deque<Throughput> m_throughput;
     std::vector<VirtualTime> m_latencies;

@@ -7,6 +7,9 @@ namespace {
 constexpr VirtualTime CheckInterval = VirtualTime::ofMs(250);
 constexpr VirtualTime RepetitionInterval = VirtualTime::ofMs(60'000);
 
+template <class Monitor>
+const trace::EventTypeSet EventTypesOf = Monitor::eventTypes();
+
 VirtualTime roundDown(VirtualTime time, VirtualTime interval) {
     return VirtualTime{time.us - time.us % interval.us};
 }
@@ -33,17 +36,21 @@ void SymptomDetector::restore(const trace::Checkpoint& checkpoint, TableView tab
 }
 
 void SymptomDetector::apply(const trace::Record& record, TableView tables) {
-    advance(record.at, tables);
+    if (record.at >= m_nextCheck) advance(record.at, tables);
 
-    m_sessions.apply(record, tables);
-    m_processes.apply(record, tables);
-    m_links.apply(record);
-    m_disks.apply(record);
-    m_ensemble.apply(record, tables);
+    // A busy cluster has half a million records per second, so each monitor gets only those that it needs.
+    const auto needs = [kind = record.event.index()]<class Monitor>(const Monitor&) {
+        return EventTypesOf<Monitor>.contains(kind);
+    };
+    if (needs(m_sessions)) m_sessions.apply(record, tables);
+    if (needs(m_processes)) m_processes.apply(record, tables);
+    if (needs(m_links)) m_links.apply(record);
+    if (needs(m_disks)) m_disks.apply(record);
+    if (needs(m_ensemble)) m_ensemble.apply(record, tables);
+    if (needs(m_clients)) m_clients.apply(record, tables);
+    if (needs(m_usage)) m_usage.apply(record, tables);
+    if (needs(m_commands)) m_commands.apply(record, tables);
     m_requests.apply(record, tables);
-    m_clients.apply(record, tables);
-    m_usage.apply(record, tables);
-    m_commands.apply(record, tables);
     applyClockJump(record);
 }
 

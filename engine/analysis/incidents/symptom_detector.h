@@ -1,5 +1,5 @@
 // Finds the symptoms in a trace, in one pass and with bounded memory. Each monitor watches one thing. The monitors see
-// every record, and check four times per second for what has failed to happen.
+// the records, and check four times per second for what has failed to happen.
 #pragma once
 
 #include "engine/analysis/incidents/client_monitor.h"

@@ -47,6 +47,11 @@ std::int64_t znodeBalanceOf(const tree::TxnBody& body) {
 UsageMonitor::UsageMonitor(const SessionDirectory& sessions, SymptomSink& sink)
     : m_sessions(sessions), m_sink(sink), m_herds(sink, MaxHerdPause) {}
 
+trace::EventTypeSet UsageMonitor::eventTypes() {
+    using namespace trace;
+    return EventTypeSet::of<Applied, WatchSet, WatchFired, WatchRemoved, ClientDisconnected, NodeKilled>();
+}
+
 void UsageMonitor::apply(const trace::Record& record, TableView tables) {
     if (const auto* applied = trace::as<trace::Applied>(record)) {
         m_applied[record.node.toByte()] = applied->zxid;

@@ -13,6 +13,8 @@ public:
     /// Requires: `sessions` applies each record first.
     UsageMonitor(const SessionDirectory& sessions, SymptomSink& sink);
 
+    /// Returns the events that apply() needs.
+    static trace::EventTypeSet eventTypes();
     void apply(const trace::Record& record, TableView tables);
     void check(VirtualTime now);
     /// Makes what the clients have now the baseline of their growth.
