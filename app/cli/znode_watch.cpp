@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <cstring>
 
+#include "app/cli/history_output.h"
 #include "app/client/remote_client.h"
 #include "app/net/client_socket.h"
 #include "app/process/diagnostic.h"
@@ -51,7 +52,7 @@ QByteArray changeLine(const client::WatchEvent& event, bool asJson) {
     const QJsonObject json{{u"time"_s, QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs)},
                            {u"event"_s, changeKeyword(event.type)},
                            {u"path"_s, QString::fromStdString(event.path)}};
-    return QJsonDocument(json).toJson(QJsonDocument::Compact);
+    return printableJson(QJsonDocument(json), QJsonDocument::Compact);
 }
 
 client::ClientConfig watcherConfig(const client::ConnectString& ensemble) {
