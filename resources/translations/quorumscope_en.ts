@@ -357,16 +357,6 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>ConnectStringBar</name>
-    <message numerus="yes">
-        <source>%n program(s) connected</source>
-        <translation>
-            <numerusform>%n program connected</numerusform>
-            <numerusform>%n programs connected</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>DataDirectoryWindow</name>
     <message numerus="yes">
         <source>%n transaction(s)</source>
@@ -390,6 +380,16 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>… %n more byte</numerusform>
             <numerusform>… %n more bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>DebugPage</name>
+    <message numerus="yes">
+        <source>%n program(s) connected</source>
+        <translation>
+            <numerusform>%n program connected</numerusform>
+            <numerusform>%n programs connected</numerusform>
         </translation>
     </message>
 </context>
@@ -604,6 +604,82 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n timer</numerusform>
             <numerusform>%n timers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>IncidentText</name>
+    <message numerus="yes">
+        <source>%1, %n request(s) took at least %2.</source>
+        <translation>
+            <numerusform>%1, %n request took at least %2.</numerusform>
+            <numerusform>%1, %n requests took at least %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Too few of the %n voter(s) could reach each other to form a quorum.</source>
+        <translation>
+            <numerusform>Too few of the %n voter could reach each other to form a quorum.</numerusform>
+            <numerusform>Too few of the %n voters could reach each other to form a quorum.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It caught up with a DIFF of %n transaction(s).</source>
+        <translation>
+            <numerusform>It caught up with a DIFF of %n transaction.</numerusform>
+            <numerusform>It caught up with a DIFF of %n transactions.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It discarded uncommitted transactions (TRUNC), and received %n newer one(s).</source>
+        <translation>
+            <numerusform>It discarded uncommitted transactions (TRUNC), and received %n newer one.</numerusform>
+            <numerusform>It discarded uncommitted transactions (TRUNC), and received %n newer ones.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It injected %n more fault(s).</source>
+        <translation>
+            <numerusform>It injected %n more fault.</numerusform>
+            <numerusform>It injected %n more faults.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more session(s) expired.</source>
+        <translation>
+            <numerusform>%n more session expired.</numerusform>
+            <numerusform>%n more sessions expired.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The incident had %n more effect(s).</source>
+        <translation>
+            <numerusform>The incident had %n more effect.</numerusform>
+            <numerusform>The incident had %n more effects.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>IncidentsPage</name>
+    <message numerus="yes">
+        <source>%n incident(s) found.</source>
+        <translation>
+            <numerusform>%n incident found.</numerusform>
+            <numerusform>%n incidents found.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n incident(s) since %1.</source>
+        <translation>
+            <numerusform>%n incident since %1.</numerusform>
+            <numerusform>%n incidents since %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The history has %n earlier incident(s).</source>
+        <translation>
+            <numerusform>The history has %n earlier incident.</numerusform>
+            <numerusform>The history has %n earlier incidents.</numerusform>
         </translation>
     </message>
 </context>
@@ -857,6 +933,37 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n znode differs between the two nodes</numerusform>
             <numerusform>%n znodes differ between the two nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RequestsPage</name>
+    <message numerus="yes">
+        <source>%n request(s) at about %1.</source>
+        <translation>
+            <numerusform>%n request at about %1.</numerusform>
+            <numerusform>%n requests at about %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n request(s) since %1.</source>
+        <translation>
+            <numerusform>%n request since %1.</numerusform>
+            <numerusform>%n requests since %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n matching request(s) since %1.</source>
+        <translation>
+            <numerusform>%n matching request since %1.</numerusform>
+            <numerusform>%n matching requests since %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Saved %n request(s) to %1</source>
+        <translation>
+            <numerusform>Saved %n request to %1</numerusform>
+            <numerusform>Saved %n requests to %1</numerusform>
         </translation>
     </message>
 </context>

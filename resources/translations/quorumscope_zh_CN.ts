@@ -1336,6 +1336,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>This is a slow replay of a request. No response arrives during the replay.</source>
         <translation>这是一个请求的慢速回放，回放期间没有响应到达。</translation>
     </message>
+    <message>
+        <source>Show the explanation on the Debug tab (Ctrl+Left)</source>
+        <translation>在调试标签页中显示解释（Ctrl+Left）</translation>
+    </message>
 </context>
 <context>
     <name>CaptionFormatter</name>
@@ -3790,6 +3794,18 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>SERVER_JVMFLAGS applies only when a cluster is created. To change the Java options, run &apos;quorumscope cluster config %1 jvmFlags=OPTIONS&apos;.</source>
         <translation>SERVER_JVMFLAGS 仅在创建集群时生效。如需更改 Java 选项，请运行“quorumscope cluster config %1 jvmFlags=OPTIONS”。</translation>
     </message>
+    <message>
+        <source>All reads are being recorded.</source>
+        <translation>正在记录所有读请求。</translation>
+    </message>
+    <message>
+        <source>All reads are recorded until the running test ends.</source>
+        <translation>在正在运行的测试结束之前，仍会记录所有读请求。</translation>
+    </message>
+    <message>
+        <source>Reads that set no watch are not being recorded.</source>
+        <translation>当前不记录未设置 Watch 的读请求。</translation>
+    </message>
 </context>
 <context>
     <name>ClusterConfig</name>
@@ -5798,20 +5814,6 @@ is running</source>
 <context>
     <name>ConnectStringBar</name>
     <message>
-        <source>Connect your program to</source>
-        <translation>程序连接地址</translation>
-    </message>
-    <message>
-        <source>No programs connected</source>
-        <translation>没有已连接的程序</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n program(s) connected</source>
-        <translation>
-            <numerusform>已连接 %n 个程序</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Copy code</source>
         <translation>复制代码</translation>
     </message>
@@ -5822,6 +5824,10 @@ is running</source>
     <message>
         <source>Copied the code for %1.</source>
         <translation>已复制 %1 的代码。</translation>
+    </message>
+    <message>
+        <source>Simulator</source>
+        <translation>模拟器</translation>
     </message>
 </context>
 <context>
@@ -6340,45 +6346,6 @@ is running</source>
     </message>
 </context>
 <context>
-    <name>Debug</name>
-    <message>
-        <source>This ensemble has no sessions or znodes</source>
-        <translation>此集群没有会话和 znode</translation>
-    </message>
-    <message>
-        <source>The Debug tab shows how your program uses ZooKeeper and lets you inject faults into its connections. It requires a ZAB ensemble.</source>
-        <translation>在“调试”页中可以查看程序如何使用 ZooKeeper，并向程序的连接注入故障。此功能需要 ZAB 集群。</translation>
-    </message>
-    <message>
-        <source>Start a 3-node ZAB ensemble</source>
-        <translation>启动 3 节点 ZAB 集群</translation>
-    </message>
-    <message>
-        <source>Debug</source>
-        <translation>调试</translation>
-    </message>
-    <message>
-        <source>Recording</source>
-        <translation>录制</translation>
-    </message>
-    <message>
-        <source>Live</source>
-        <translation>实时</translation>
-    </message>
-    <message>
-        <source>Show the sessions and requests of this ensemble</source>
-        <translation>显示此集群的会话和请求</translation>
-    </message>
-    <message>
-        <source>Fault test</source>
-        <translation>故障测试</translation>
-    </message>
-    <message>
-        <source>Try every fault at every request of a program</source>
-        <translation>在程序的每个请求处尝试每种故障</translation>
-    </message>
-</context>
-<context>
     <name>DebugPage</name>
     <message>
         <source>Sessions</source>
@@ -6395,6 +6362,111 @@ is running</source>
     <message>
         <source>No session is open at this point in the recording.</source>
         <translation>录制文件的这一时刻没有打开的会话。</translation>
+    </message>
+    <message>
+        <source>No programs connected</source>
+        <translation>没有已连接的程序</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n program(s) connected</source>
+        <translation>
+            <numerusform>已连接 %n 个程序</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>DebugTab</name>
+    <message>
+        <source>Export failed</source>
+        <translation>导出失败</translation>
+    </message>
+    <message>
+        <source>Incidents</source>
+        <translation>异常事件</translation>
+    </message>
+    <message>
+        <source>Show what went wrong, and why</source>
+        <translation>显示出了什么问题及其原因</translation>
+    </message>
+    <message>
+        <source>Programs</source>
+        <translation>程序</translation>
+    </message>
+    <message>
+        <source>Show the connected programs, and inject faults</source>
+        <translation>显示已连接的程序并注入故障</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Show the requests of the whole history</source>
+        <translation>显示完整历史中的请求</translation>
+    </message>
+    <message>
+        <source>Fault test</source>
+        <translation>故障测试</translation>
+    </message>
+    <message>
+        <source>Try every fault at every request of a program</source>
+        <translation>在程序的每个请求处尝试每种故障</translation>
+    </message>
+    <message>
+        <source>Search the history</source>
+        <translation>搜索历史</translation>
+    </message>
+    <message>
+        <source>Search by time, session ID, zxid, path or program (Ctrl+F)</source>
+        <translation>按时间、会话 ID、zxid、路径或程序搜索（Ctrl+F）</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>时间范围</translation>
+    </message>
+    <message>
+        <source>Last 5 minutes</source>
+        <translation>最近 5 分钟</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>最近 1 小时</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>最近 24 小时</translation>
+    </message>
+    <message>
+        <source>Whole history</source>
+        <translation>完整历史</translation>
+    </message>
+    <message>
+        <source>Time, session ID, zxid or path</source>
+        <translation>时间、会话 ID、zxid 或路径</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>This ensemble has no sessions or znodes</source>
+        <translation>此集群没有会话和 znode</translation>
+    </message>
+    <message>
+        <source>The Debug tab shows how your program uses ZooKeeper and lets you inject faults into its connections. It requires a ZAB ensemble.</source>
+        <translation>在“调试”页中可以查看程序如何使用 ZooKeeper，并向程序的连接注入故障。此功能需要 ZAB 集群。</translation>
+    </message>
+    <message>
+        <source>Start a 3-node ZAB ensemble</source>
+        <translation>启动 3 节点 ZAB 集群</translation>
+    </message>
+    <message>
+        <source>This list covers only the time since the cluster was last started. For earlier runs, use: %1</source>
+        <translation>此列表只涵盖集群最近一次启动以来的时间。要查看更早的运行，请使用：%1</translation>
+    </message>
+    <message>
+        <source>Debug</source>
+        <translation>调试</translation>
     </message>
 </context>
 <context>
@@ -8258,6 +8330,33 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
+    <name>FoundRequestModel</name>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Program</source>
+        <translation>程序</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>延迟</translation>
+    </message>
+</context>
+<context>
     <name>FutureChoice</name>
     <message numerus="yes">
         <source>This scenario has %n branches with the same beginning. Which one do you want to play?</source>
@@ -8521,6 +8620,226 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
+    <name>HistoryCommand</name>
+    <message>
+        <source>--follow requires a cluster, but %1 is a recording</source>
+        <translation>--follow 需要集群，但 %1 是录制文件</translation>
+    </message>
+    <message>
+        <source>%1; reading only the stored history</source>
+        <translation>%1；只读取已存储的历史记录</translation>
+    </message>
+    <message>
+        <source>%1 is in virtual time; expected a time since its start, such as 4.5s, but got &apos;%2&apos;</source>
+        <translation>%1 使用虚拟时间；应为从开始算起的时间（例如 4.5s），实际为“%2”</translation>
+    </message>
+    <message>
+        <source>the time &apos;%1&apos; does not exist</source>
+        <translation>时间“%1”不存在</translation>
+    </message>
+    <message>
+        <source>--since %1 is later than --until %2</source>
+        <translation>--since %1 晚于 --until %2</translation>
+    </message>
+    <message>
+        <source>--follow requires the cluster&apos;s daemon</source>
+        <translation>--follow 需要集群的守护进程</translation>
+    </message>
+    <message>
+        <source>nothing was recorded in the requested period; %1</source>
+        <translation>所选时间段内没有任何记录；%1</translation>
+    </message>
+    <message>
+        <source>Reads that set no watch may not have been recorded.</source>
+        <translation>未设置 Watch 的读请求可能没有被记录。</translation>
+    </message>
+    <message>
+        <source>Reads that set no watch have been recorded only since that was turned on.</source>
+        <translation>未设置 Watch 的读请求从开启记录之后才有记录。</translation>
+    </message>
+    <message>
+        <source>Reads that set no watch are not recorded unless you run &apos;quorumscope cluster record-reads %1 on&apos;.</source>
+        <translation>未设置 Watch 的读请求不会被记录，除非运行“quorumscope cluster record-reads %1 on”。</translation>
+    </message>
+    <message>
+        <source>The daemon has not responded since %1.</source>
+        <translation>守护进程自 %1 起没有响应。</translation>
+    </message>
+    <message>
+        <source>The run ended at %1 (%2). Waiting for the cluster to start again.</source>
+        <translation>本次运行已于 %1 结束（%2）。正在等待集群再次启动。</translation>
+    </message>
+    <message>
+        <source>cluster &apos;%1&apos; has been removed</source>
+        <translation>集群“%1”已被删除</translation>
+    </message>
+    <message>
+        <source>the daemon has stopped sending the history</source>
+        <translation>守护进程已停止发送历史记录</translation>
+    </message>
+    <message>
+        <source>found no transaction %1; %2</source>
+        <translation>未找到事务 %1；%2</translation>
+    </message>
+    <message>
+        <source>found no incident %1; %2</source>
+        <translation>未找到异常事件 %1；%2</translation>
+    </message>
+    <message>
+        <source>found no session or transaction %1; %2</source>
+        <translation>未找到会话或事务 %1；%2</translation>
+    </message>
+    <message>
+        <source>found no transaction %1, and nothing was recorded at that time; %2</source>
+        <translation>未找到事务 %1，该时间也没有任何记录；%2</translation>
+    </message>
+    <message>
+        <source>nothing was recorded at %1; %2</source>
+        <translation>%1 没有任何记录；%2</translation>
+    </message>
+    <message>
+        <source>The history has no transaction %1, so it is taken as a time.</source>
+        <translation>历史记录中没有事务 %1，因此将其视为时间。</translation>
+    </message>
+</context>
+<context>
+    <name>HistoryCoverage</name>
+    <message>
+        <source>The recording has a gap from %1 on. Requests and incidents are missing.</source>
+        <translation>记录自 %1 起出现缺口，其中的请求和异常事件缺失。</translation>
+    </message>
+    <message>
+        <source>The recording has a gap from %1 to %2. Requests and incidents are missing.</source>
+        <translation>记录在 %1 至 %2 有缺口，其中的请求和异常事件缺失。</translation>
+    </message>
+    <message>
+        <source>The history is not being stored, because it is turned off or the disk has no room. The daemon has only the part from %1 on.</source>
+        <translation>历史记录已关闭或磁盘空间不足，因此没有存储。守护进程只保留了 %1 之后的部分。</translation>
+    </message>
+    <message>
+        <source>The history begins at %1. What precedes it was dropped or not stored.</source>
+        <translation>历史记录始于 %1。更早的部分已被丢弃或未曾存储。</translation>
+    </message>
+    <message>
+        <source>The history begins at %1.</source>
+        <translation>历史记录始于 %1。</translation>
+    </message>
+    <message>
+        <source>The history has nothing from %1 to %2, when the cluster was started again.</source>
+        <translation>从 %1 到 %2 集群再次启动之间没有历史记录。</translation>
+    </message>
+    <message>
+        <source>The history from %1 to %2 is damaged or was not stored.</source>
+        <translation>%1 至 %2 的历史记录已损坏或未曾存储。</translation>
+    </message>
+    <message>
+        <source>The history has nothing from %1, when the daemon exited unexpectedly, to %2.</source>
+        <translation>从 %1 守护进程意外退出到 %2 之间没有历史记录。</translation>
+    </message>
+    <message>
+        <source>The history ends at %1. The cluster is not running.</source>
+        <translation>历史记录止于 %1。集群没有在运行。</translation>
+    </message>
+    <message>
+        <source>The history ends at %1.</source>
+        <translation>历史记录止于 %1。</translation>
+    </message>
+    <message>
+        <source>the history is empty, because it is turned off, the disk was full, or the cluster has never run</source>
+        <translation>历史记录为空，原因是该功能已关闭、磁盘曾被写满，或集群从未运行</translation>
+    </message>
+    <message>
+        <source>the history covers %1 to %2</source>
+        <translation>历史记录涵盖 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>the history covers %1 to %2, with interruptions</source>
+        <translation>历史记录涵盖 %1 至 %2，其间有中断</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>%1 至 %2 期间</translation>
+    </message>
+    <message>
+        <source>in the recorded parts of %1 to %2</source>
+        <translation>%1 至 %2 有记录的时段内</translation>
+    </message>
+</context>
+<context>
+    <name>HistoryExplanation</name>
+    <message>
+        <source>The slowest request:</source>
+        <translation>最慢的请求：</translation>
+    </message>
+    <message>
+        <source>The transaction with %1 (%2) was first applied at %3: %4</source>
+        <translation>事务 %1（%2）于 %3 首次被应用：%4</translation>
+    </message>
+    <message>
+        <source>It belongs to session %1 of %2.</source>
+        <translation>它属于 %2 的会话 %1。</translation>
+    </message>
+    <message>
+        <source>No incidents %1.</source>
+        <translation>%1没有异常事件。</translation>
+    </message>
+    <message>
+        <source>No requests were recorded %1.</source>
+        <translation>%1没有记录到请求。</translation>
+    </message>
+    <message>
+        <source>The slowest request %1:</source>
+        <translation>%1最慢的请求：</translation>
+    </message>
+    <message>
+        <source>Incident %1 at %2 (%3): %4</source>
+        <translation>异常事件 %1，发生于 %2（%3）：%4</translation>
+    </message>
+    <message>
+        <source>The request is part of incident %1: %2</source>
+        <translation>该请求属于异常事件 %1：%2</translation>
+    </message>
+    <message>
+        <source>The steps marked with # are the critical path. They add up to the latency.</source>
+        <translation>标有 # 的步骤是关键路径，其时长之和等于延迟。</translation>
+    </message>
+</context>
+<context>
+    <name>HistoryList</name>
+    <message>
+        <source>Incidents before %1 may be missing.</source>
+        <translation>%1 之前的异常事件可能缺失。</translation>
+    </message>
+    <message>
+        <source>No incidents %1.</source>
+        <translation>%1没有异常事件。</translation>
+    </message>
+    <message>
+        <source>ongoing</source>
+        <translation>进行中</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1。%2</translation>
+    </message>
+    <message>
+        <source>No matching requests %1.</source>
+        <translation>%1没有匹配的请求。</translation>
+    </message>
+    <message>
+        <source>No matching sessions %1.</source>
+        <translation>%1没有匹配的会话。</translation>
+    </message>
+    <message>
+        <source>%1: %2 open, %3 in total</source>
+        <translation>%1：%2 个未结束，共 %3 个</translation>
+    </message>
+    <message>
+        <source>The history from %1 to %2 was dropped before this command had read it.</source>
+        <translation>%1 至 %2 的历史记录在本命令读取之前已被丢弃。</translation>
+    </message>
+</context>
+<context>
     <name>HistoryModel</name>
     <message>
         <source>Time</source>
@@ -8580,6 +8899,83 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>This recording is unfinished. Its run is still in progress, or was killed.</source>
         <translation>此录制文件尚未完成：对应的运行仍在进行，或已被强制终止。</translation>
+    </message>
+</context>
+<context>
+    <name>HistoryQuery</name>
+    <message>
+        <source>%1 is outside the history, which covers %2 to %3.</source>
+        <translation>%1 不在历史范围内。历史涵盖 %2 至 %3。</translation>
+    </message>
+</context>
+<context>
+    <name>HistorySource</name>
+    <message>
+        <source>%1: the protocol &apos;%2&apos; has no leader or sessions, and therefore no incidents; use &apos;quorumscope trace&apos; to print its events</source>
+        <translation>%1：协议“%2”没有 Leader 和会话，因此也没有异常事件；请用“quorumscope trace”输出其中的事件</translation>
+    </message>
+</context>
+<context>
+    <name>HistoryText</name>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>%1 min %2 s</source>
+        <translation>%1 分 %2 秒</translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <translation>%1 小时 %2 分</translation>
+    </message>
+    <message>
+        <source>%1 (PID %2)</source>
+        <translation>%1（PID %2）</translation>
+    </message>
+    <message>
+        <source>an unknown client</source>
+        <translation>未知客户端</translation>
+    </message>
+    <message>
+        <source>Session %1 belongs to %2.</source>
+        <translation>会话 %1 属于 %2。</translation>
+    </message>
+    <message>
+        <source>Its timeout is %1.</source>
+        <translation>其超时时间为 %1。</translation>
+    </message>
+    <message>
+        <source>It was opened at %1.</source>
+        <translation>它于 %1 建立。</translation>
+    </message>
+    <message>
+        <source>It connected to server %1 at %2.</source>
+        <translation>它于 %2 连接到服务器 %1。</translation>
+    </message>
+    <message>
+        <source>the server exited</source>
+        <translation>服务器已退出</translation>
+    </message>
+    <message>
+        <source>It was connected to server %1 from %2 to %3 (%4).</source>
+        <translation>它从 %2 到 %3 连接在服务器 %1 上（%4）。</translation>
+    </message>
+    <message>
+        <source>It is still open at %1.</source>
+        <translation>截至 %1，它仍未结束。</translation>
+    </message>
+    <message>
+        <source>Its client closed it at %1.</source>
+        <translation>客户端于 %1 将其关闭。</translation>
+    </message>
+    <message>
+        <source>It expired at %1.</source>
+        <translation>它于 %1 过期。</translation>
     </message>
 </context>
 <context>
@@ -8895,6 +9291,662 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>&amp;Manual delivery: hold every message</source>
         <translation>手动投递：暂扣每条消息(&amp;M)</translation>
+    </message>
+</context>
+<context>
+    <name>IncidentFeed</name>
+    <message>
+        <source>Reading the history... %1%</source>
+        <translation>正在读取历史… %1%</translation>
+    </message>
+    <message>
+        <source>The history cannot be read: %1</source>
+        <translation>无法读取历史：%1</translation>
+    </message>
+    <message>
+        <source>The history before %1 is no longer stored.</source>
+        <translation>%1 之前的历史已不再保存。</translation>
+    </message>
+    <message>
+        <source>The recording is damaged after %1 (%2). Later incidents are unknown.</source>
+        <translation>录制文件在 %1 之后已损坏（%2），无法得知此后的异常事件。</translation>
+    </message>
+    <message>
+        <source>The recording is damaged or incomplete, so incidents may be missing.</source>
+        <translation>录制文件已损坏或不完整，因此可能遗漏异常事件。</translation>
+    </message>
+</context>
+<context>
+    <name>IncidentList</name>
+    <message>
+        <source>Incidents</source>
+        <translation>异常事件</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>概览</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+</context>
+<context>
+    <name>IncidentText</name>
+    <message>
+        <source>No quorum</source>
+        <translation>无多数派</translation>
+    </message>
+    <message>
+        <source>Leader changed</source>
+        <translation>Leader 变更</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>无 Leader</translation>
+    </message>
+    <message>
+        <source>Session expired</source>
+        <translation>会话过期</translation>
+    </message>
+    <message>
+        <source>Slow requests</source>
+        <translation>慢请求</translation>
+    </message>
+    <message>
+        <source>Server behind</source>
+        <translation>服务器落后</translation>
+    </message>
+    <message>
+        <source>Herd</source>
+        <translation>惊群</translation>
+    </message>
+    <message>
+        <source>Growth</source>
+        <translation>持续增长</translation>
+    </message>
+    <message>
+        <source>Client refused</source>
+        <translation>客户端被拒绝</translation>
+    </message>
+    <message>
+        <source>Not recorded</source>
+        <translation>未记录</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>自 %1 起</translation>
+    </message>
+    <message>
+        <source>At %1</source>
+        <translation>%1</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>从 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>No writes since %1</source>
+        <translation>自 %1 起无法写入</translation>
+    </message>
+    <message>
+        <source>No writes for %1</source>
+        <translation>%1 内无法写入</translation>
+    </message>
+    <message>
+        <source>%1 outages of up to %2</source>
+        <translation>%1 次中断，最长 %2</translation>
+    </message>
+    <message>
+        <source>One change notified %1 sessions</source>
+        <translation>一次变更通知了 %1 个会话</translation>
+    </message>
+    <message>
+        <source>%1 changes each notified up to %2 sessions</source>
+        <translation>%1 次变更，每次最多通知 %2 个会话</translation>
+    </message>
+    <message>
+        <source>%1 was refused %2 times</source>
+        <translation>%1 被拒绝了 %2 次</translation>
+    </message>
+    <message>
+        <source>A client</source>
+        <translation>某个客户端</translation>
+    </message>
+    <message>
+        <source>The recording has a gap of %1</source>
+        <translation>录制中有 %1 的空缺</translation>
+    </message>
+    <message>
+        <source>%1 sessions expired</source>
+        <translation>%1 个会话过期</translation>
+    </message>
+    <message>
+        <source>%1 sessions of %2 expired</source>
+        <translation>%2 的 %1 个会话过期</translation>
+    </message>
+    <message>
+        <source>Session %1 expired</source>
+        <translation>会话 %1 已过期</translation>
+    </message>
+    <message>
+        <source>%1 lost %2</source>
+        <translation>%1 失去了 %2</translation>
+    </message>
+    <message>
+        <source>The session of %1 expired</source>
+        <translation>%1 的会话过期</translation>
+    </message>
+    <message>
+        <source>Requests have been waiting since %1</source>
+        <translation>请求自 %1 起一直在等待</translation>
+    </message>
+    <message>
+        <source>One write took %1</source>
+        <translation>一次写入耗时 %1</translation>
+    </message>
+    <message>
+        <source>One request took %1</source>
+        <translation>一个请求耗时 %1</translation>
+    </message>
+    <message>
+        <source>%1 writes took up to %2</source>
+        <translation>%1 次写入最长耗时 %2</translation>
+    </message>
+    <message>
+        <source>%1 requests took up to %2</source>
+        <translation>%1 个请求最长耗时 %2</translation>
+    </message>
+    <message>
+        <source>Servers %1 fell behind</source>
+        <translation>服务器 %1 落后</translation>
+    </message>
+    <message>
+        <source>Server %1 has been behind since %2</source>
+        <translation>服务器 %1 自 %2 起一直落后</translation>
+    </message>
+    <message>
+        <source>Server %1 was behind for %2</source>
+        <translation>服务器 %1 落后了 %2</translation>
+    </message>
+    <message>
+        <source>%1 kept opening sessions</source>
+        <translation>%1 不断建立会话</translation>
+    </message>
+    <message>
+        <source>%1 kept adding watches</source>
+        <translation>%1 不断添加 Watch</translation>
+    </message>
+    <message>
+        <source>%1 kept creating znodes</source>
+        <translation>%1 不断创建 znode</translation>
+    </message>
+    <message>
+        <source>The recorder had stalled. Incidents of this time may be missing.</source>
+        <translation>记录器当时停顿了，这段时间的异常事件可能有遗漏。</translation>
+    </message>
+    <message>
+        <source>The cause is unknown.</source>
+        <translation>原因不明。</translation>
+    </message>
+    <message>
+        <source>Server %1 leads again.</source>
+        <translation>服务器 %1 再次成为 Leader。</translation>
+    </message>
+    <message>
+        <source>Server %1 took over.</source>
+        <translation>服务器 %1 接任。</translation>
+    </message>
+    <message>
+        <source>Server %1 had a slow disk.</source>
+        <translation>服务器 %1 的磁盘很慢。</translation>
+    </message>
+    <message>
+        <source>Servers %1 had slow disks.</source>
+        <translation>服务器 %1 的磁盘很慢。</translation>
+    </message>
+    <message>
+        <source>The link between servers %1 and %2 failed in both directions.</source>
+        <translation>服务器 %1 与 %2 之间的链路双向中断。</translation>
+    </message>
+    <message>
+        <source>Server %1 was cut off from servers %2.</source>
+        <translation>服务器 %1 与服务器 %2 失去了联系。</translation>
+    </message>
+    <message>
+        <source>Messages from server %1 did not reach server %2 in time.</source>
+        <translation>服务器 %1 的消息未能及时到达服务器 %2。</translation>
+    </message>
+    <message>
+        <source>Messages from server %1 did not reach servers %2 in time.</source>
+        <translation>服务器 %1 的消息未能及时到达服务器 %2。</translation>
+    </message>
+    <message>
+        <source>Server %1, the leader,</source>
+        <translation>服务器 %1（Leader）</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>%1 exited unexpectedly.</source>
+        <translation>%1 意外退出。</translation>
+    </message>
+    <message>
+        <source>%1 was stopped.</source>
+        <translation>%1 被停止。</translation>
+    </message>
+    <message>
+        <source>%1 exited because its disk was full.</source>
+        <translation>%1 因磁盘已满而退出。</translation>
+    </message>
+    <message>
+        <source>%1 ran too slowly to keep up.</source>
+        <translation>%1 运行过慢，处理不过来。</translation>
+    </message>
+    <message>
+        <source>%1 has been stalled since %2.</source>
+        <translation>%1 自 %2 起一直停顿。</translation>
+    </message>
+    <message>
+        <source>%1 stalled for %2.</source>
+        <translation>%1 停顿了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 had a slow disk, or stalled.</source>
+        <translation>%1 的磁盘很慢，或者其进程停顿了。</translation>
+    </message>
+    <message>
+        <source>%1 used the last zxid of its epoch.</source>
+        <translation>%1 用完了本 epoch 的 zxid。</translation>
+    </message>
+    <message>
+        <source>%1 was not running.</source>
+        <translation>%1 没有运行。</translation>
+    </message>
+    <message>
+        <source>The link from server %1 to server %2 was slow, or server %3 stalled.</source>
+        <translation>从服务器 %1 到服务器 %2 的链路很慢，或者服务器 %3 停顿了。</translation>
+    </message>
+    <message>
+        <source>Server %2 was overloaded, or the link from server %1 was slow.</source>
+        <translation>服务器 %2 过载，或者来自服务器 %1 的链路很慢。</translation>
+    </message>
+    <message>
+        <source>The link from server %1 to server %2 was slow.</source>
+        <translation>从服务器 %1 到服务器 %2 的链路很慢。</translation>
+    </message>
+    <message>
+        <source>The connection between servers %1 and %2 broke.</source>
+        <translation>服务器 %1 与 %2 之间的连接断开了。</translation>
+    </message>
+    <message>
+        <source>Server %1 was removed from the ensemble.</source>
+        <translation>服务器 %1 被移出了集群。</translation>
+    </message>
+    <message>
+        <source>The members of the ensemble changed.</source>
+        <translation>集群成员发生了变更。</translation>
+    </message>
+    <message>
+        <source>There was no leader.</source>
+        <translation>当时没有 Leader。</translation>
+    </message>
+    <message>
+        <source>The servers were busy with earlier requests.</source>
+        <translation>服务器正忙于处理更早的请求。</translation>
+    </message>
+    <message>
+        <source>The servers were busy with large writes.</source>
+        <translation>服务器正忙于处理大量数据的写入。</translation>
+    </message>
+    <message>
+        <source>The connection was open, but silent for %1. The process was paused or cut off.</source>
+        <translation>连接未断开，但 %1 内没有任何消息。进程被暂停了，或者网络中断了。</translation>
+    </message>
+    <message>
+        <source>No client has connected with this session since the recording began.</source>
+        <translation>自录制开始以来，没有客户端使用该会话连接过。</translation>
+    </message>
+    <message>
+        <source>The client disconnected without closing its session, and has not returned.</source>
+        <translation>客户端未关闭会话就断开了连接，之后没有再连接。</translation>
+    </message>
+    <message>
+        <source>The client disconnected, and returned too late.</source>
+        <translation>客户端断开了连接，重新连接时已经太晚。</translation>
+    </message>
+    <message>
+        <source>A command expired the session.</source>
+        <translation>一条命令使该会话过期。</translation>
+    </message>
+    <message>
+        <source>It has not been restarted.</source>
+        <translation>它尚未重启。</translation>
+    </message>
+    <message>
+        <source>It was restarted at %1.</source>
+        <translation>它于 %1 重启。</translation>
+    </message>
+    <message>
+        <source>At %1, the process of server %2 ended without a shutdown, as it does after kill -9 or a crash.</source>
+        <translation>%1，服务器 %2 的进程未经正常关闭就结束了，kill -9 或崩溃时就是如此。</translation>
+    </message>
+    <message>
+        <source>At %1, server %2 exited with the error &quot;%3&quot;.</source>
+        <translation>%1，服务器 %2 因错误“%3”而退出。</translation>
+    </message>
+    <message>
+        <source>At %1, server %2 was shut down.</source>
+        <translation>%1，服务器 %2 被正常关闭。</translation>
+    </message>
+    <message>
+        <source>%1, server %2 had no process.</source>
+        <translation>%1，服务器 %2 没有进程在运行。</translation>
+    </message>
+    <message>
+        <source>%1, the timers of server %2 were late by up to %3. This happens when a process is overloaded, or gets too little CPU time.</source>
+        <translation>%1，服务器 %2 的定时器最多延迟了 %3。进程过载或分到的 CPU 时间太少时会出现这种情况。</translation>
+    </message>
+    <message>
+        <source>%1, server %2 was running but did nothing, although its timers were due. This happens when a process is stopped, is swapped out, or gets no CPU time.</source>
+        <translation>%1，服务器 %2 的进程仍在，但定时器到期后也没有任何动作。进程被暂停、被换出内存或分不到 CPU 时间时会出现这种情况。</translation>
+    </message>
+    <message>
+        <source>%1, server %2 took up to %3 to acknowledge a write.</source>
+        <translation>%1，服务器 %2 确认一次写入最长用了 %3。</translation>
+    </message>
+    <message>
+        <source>%1, an fsync on server %2 took up to %3.</source>
+        <translation>%1，服务器 %2 上的一次 fsync 最长耗时 %3。</translation>
+    </message>
+    <message>
+        <source>%1, an fsync on server %2 took up to %3, instead of the usual %4.</source>
+        <translation>%1，服务器 %2 上的一次 fsync 最长耗时 %3，而平时为 %4。</translation>
+    </message>
+    <message>
+        <source>%1, messages from server %2 to server %3 took up to %4.</source>
+        <translation>%1，从服务器 %2 发往服务器 %3 的消息最长耗时 %4。</translation>
+    </message>
+    <message>
+        <source>%1, messages from server %2 to server %3 were held up for as long as %4, or were lost.</source>
+        <translation>%1，从服务器 %2 发往服务器 %3 的消息被延误长达 %4，或者丢失了。</translation>
+    </message>
+    <message>
+        <source>At %1, the connection between servers %2 and %3 broke, although neither server had closed it.</source>
+        <translation>%1，服务器 %2 与 %3 之间的连接断开了，但双方都没有主动关闭它。</translation>
+    </message>
+    <message>
+        <source>The servers were committing %1 transactions per second, and requests arrived faster than that.</source>
+        <translation>服务器每秒提交 %1 个事务，而请求到达得更快。</translation>
+    </message>
+    <message>
+        <source>The servers were committing %1 MiB of data per second.</source>
+        <translation>服务器每秒提交 %1 MiB 数据。</translation>
+    </message>
+    <message>
+        <source>%1, an fsync took up to %2 on servers %3, instead of the usual %4.</source>
+        <translation>%1，服务器 %3 上的一次 fsync 最长耗时 %2，而平时为 %4。</translation>
+    </message>
+    <message>
+        <source>The leader did not wait for the timeout, which it does only on command.</source>
+        <translation>Leader 没有等到超时，只有收到命令时它才会这样做。</translation>
+    </message>
+    <message>
+        <source>The client&apos;s connection to server %1 was open, but nothing arrived on it for the whole timeout of %2, not even a ping. No fault of the servers explains that. The process was paused, for example by a signal, a debugger or garbage collection, or the network cut it off.</source>
+        <translation>客户端到服务器 %1 的连接没有断开，但在整个 %2 的超时时间内没有任何数据到达，连心跳也没有。服务器一侧没有能解释这一点的故障。进程被暂停了（例如因为信号、调试器或垃圾回收），或者网络将其隔断了。</translation>
+    </message>
+    <message>
+        <source>At %1, server %2 dropped the client&apos;s connection.</source>
+        <translation>%1，服务器 %2 断开了客户端的连接。</translation>
+    </message>
+    <message>
+        <source>At %1, the client&apos;s connection to server %2 closed.</source>
+        <translation>%1，客户端到服务器 %2 的连接关闭了。</translation>
+    </message>
+    <message>
+        <source>The client did not close its session, and did not resume it within the timeout of %1.</source>
+        <translation>客户端没有关闭会话，也没有在 %1 的超时时间内恢复会话。</translation>
+    </message>
+    <message>
+        <source>Server %1 did nothing else during that time, so its process may have stalled instead.</source>
+        <translation>服务器 %1 在这段时间内没有其他动作，因此也可能是其进程停顿了。</translation>
+    </message>
+    <message>
+        <source>Server %1 was very busy, so the messages may have waited in its queue instead.</source>
+        <translation>服务器 %1 当时非常繁忙，因此这些消息也可能是在它的队列中等待。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n request(s) took at least %2.</source>
+        <translation>
+            <numerusform>%1，有 %n 个请求耗时不少于 %2。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The slowest was %1 from %2.</source>
+        <translation>最慢的是来自 %2 的 %1。</translation>
+    </message>
+    <message>
+        <source>At %1, one change sent a watch event to %2 sessions.</source>
+        <translation>%1，一次变更向 %2 个会话发送了 Watch 事件。</translation>
+    </message>
+    <message>
+        <source>All of these clients wake up at once, and usually send new requests. In a lock or an election, each client should watch only the znode before its own.</source>
+        <translation>这些客户端会同时被唤醒，并且通常会发送新的请求。在锁或选举中，每个客户端应只监听排在自己前面的那个 znode。</translation>
+    </message>
+    <message>
+        <source>The growth began at %1.</source>
+        <translation>增长始于 %1。</translation>
+    </message>
+    <message>
+        <source>%1, the servers refused %2 at least %3 times.</source>
+        <translation>%1，服务器至少拒绝了 %2 %3 次。</translation>
+    </message>
+    <message>
+        <source>The last reason was &quot;%1&quot;.</source>
+        <translation>最后一次的原因是“%1”。</translation>
+    </message>
+    <message>
+        <source>%1, the messages, fsyncs and requests of server %2 were not recorded, because the recorder had stalled. Incidents of this time may be missing.</source>
+        <translation>%1，由于记录器停顿，服务器 %2 的消息、fsync 和请求没有被记录。这段时间的异常事件可能有遗漏。</translation>
+    </message>
+    <message>
+        <source>The cluster has not been able to commit a write since %1.</source>
+        <translation>自 %1 起，集群一直无法提交写入。</translation>
+    </message>
+    <message>
+        <source>%1, the cluster could not commit a write for about %2.</source>
+        <translation>%1，集群约有 %2 无法提交写入。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Too few of the %n voter(s) could reach each other to form a quorum.</source>
+        <translation>
+            <numerusform>%n 个投票节点中能互相通信的太少，无法形成多数派。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Server %1 became the first leader.</source>
+        <translation>服务器 %1 成为第一任 Leader。</translation>
+    </message>
+    <message>
+        <source>Server %1 replaced server %2 as the leader.</source>
+        <translation>服务器 %1 取代服务器 %2 成为 Leader。</translation>
+    </message>
+    <message>
+        <source>At %1, the leader expired session %2 of %3.</source>
+        <translation>%1，Leader 使 %3 的会话 %2 过期。</translation>
+    </message>
+    <message>
+        <source>Its server, %1, could not renew the session, and the client did not reach another server within %2.</source>
+        <translation>它所连的服务器 %1 无法为会话续期，客户端也没有在 %2 内连上其他服务器。</translation>
+    </message>
+    <message>
+        <source>Its ephemeral znode %1 was deleted.</source>
+        <translation>它的临时节点 %1 已被删除。</translation>
+    </message>
+    <message>
+        <source>Its %1 ephemeral znodes, such as %2, were deleted.</source>
+        <translation>它的 %1 个临时节点（例如 %2）已被删除。</translation>
+    </message>
+    <message>
+        <source>The client learned of the expiry when it reconnected at %1.</source>
+        <translation>客户端于 %1 重新连接时得知会话已过期。</translation>
+    </message>
+    <message>
+        <source>Server %1 has been behind since %2.</source>
+        <translation>服务器 %1 自 %2 起一直落后。</translation>
+    </message>
+    <message>
+        <source>%1, server %2 was behind.</source>
+        <translation>%1，服务器 %2 处于落后状态。</translation>
+    </message>
+    <message>
+        <source>It caught up without leaving the ensemble.</source>
+        <translation>它没有脱离集群就追上了进度。</translation>
+    </message>
+    <message numerus="yes">
+        <source>It caught up with a DIFF of %n transaction(s).</source>
+        <translation>
+            <numerusform>它通过包含 %n 个事务的 DIFF 追上了进度。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It discarded uncommitted transactions (TRUNC), and received %n newer one(s).</source>
+        <translation>
+            <numerusform>它丢弃了未提交的事务（TRUNC），并收到了 %n 个较新的事务。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It caught up with a snapshot of the whole tree.</source>
+        <translation>它通过整棵数据树的快照追上了进度。</translation>
+    </message>
+    <message>
+        <source>It rejoined, and caught up from the leader&apos;s log.</source>
+        <translation>它重新加入集群，并从 Leader 的日志追上了进度。</translation>
+    </message>
+    <message>
+        <source>All of them watched the children of %1.</source>
+        <translation>它们都在监听 %1 的子节点。</translation>
+    </message>
+    <message>
+        <source>All of them watched %1.</source>
+        <translation>它们都在监听 %1。</translation>
+    </message>
+    <message>
+        <source>%1 opened %2 sessions in %3 without closing them, and had %4.</source>
+        <translation>%1 在 %3 内建立了 %2 个会话且没有关闭，总数达到 %4 个。</translation>
+    </message>
+    <message>
+        <source>%1 added %2 watches in %3 that did not fire, and had %4.</source>
+        <translation>%1 在 %3 内添加了 %2 个未触发的 Watch，总数达到 %4 个。</translation>
+    </message>
+    <message>
+        <source>%1 created %2 znodes in %3 that nobody deleted.</source>
+        <translation>%1 在 %3 内创建了 %2 个无人删除的 znode。</translation>
+    </message>
+    <message>
+        <source>It asked for SASL, which Quorumscope&apos;s servers do not support.</source>
+        <translation>它要求使用 SASL，而 Quorumscope 的服务器不支持 SASL。</translation>
+    </message>
+    <message>
+        <source>It asked for TLS, which Quorumscope&apos;s servers do not support.</source>
+        <translation>它要求使用 TLS，而 Quorumscope 的服务器不支持 TLS。</translation>
+    </message>
+    <message>
+        <source>Its authentication failed.</source>
+        <translation>它的身份认证失败了。</translation>
+    </message>
+    <message>
+        <source>It exceeded the limit on connections.</source>
+        <translation>它超出了连接数上限。</translation>
+    </message>
+    <message>
+        <source>It exceeded the limit on watches.</source>
+        <translation>它超出了 Watch 数量上限。</translation>
+    </message>
+    <message>
+        <source>It has seen a zxid that this cluster has not reached, so it was connected to another cluster, or to this one before its data was reset. Restart the client.</source>
+        <translation>它见过的 zxid 本集群尚未达到，因此它之前连接的是另一个集群，或者是数据重置之前的本集群。请重启客户端。</translation>
+    </message>
+    <message>
+        <source>Its requests were too large or malformed.</source>
+        <translation>它的请求过大或格式有误。</translation>
+    </message>
+    <message>
+        <source>Quorumscope injected no fault at that time.</source>
+        <translation>Quorumscope 当时没有注入故障。</translation>
+    </message>
+    <message>
+        <source>Quorumscope ran the command &quot;%1&quot; at %2.</source>
+        <translation>Quorumscope 于 %2 执行了命令“%1”。</translation>
+    </message>
+    <message numerus="yes">
+        <source>It injected %n more fault(s).</source>
+        <translation>
+            <numerusform>它还注入了另外 %n 个故障。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The cause is unknown. No process, disk or link shows a fault that explains it.</source>
+        <translation>原因不明。进程、磁盘和链路都没有显示出能解释它的故障。</translation>
+    </message>
+    <message>
+        <source>These are Apache ZooKeeper&apos;s servers, of which Quorumscope sees only the processes and the network traffic. It cannot see their fsyncs, timers, garbage collection or error messages. Their logs may say more.</source>
+        <translation>这些是 Apache ZooKeeper 的服务器，Quorumscope 只能看到它们的进程和网络流量，看不到 fsync、定时器、垃圾回收和错误消息。它们的日志中可能有更多信息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more session(s) expired.</source>
+        <translation>
+            <numerusform>另有 %n 个会话过期。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The incident had %n more effect(s).</source>
+        <translation>
+            <numerusform>该异常事件还有另外 %n 项影响。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>IncidentsPage</name>
+    <message>
+        <source>No incident matches the search.</source>
+        <translation>没有匹配的异常事件。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n incident(s) found.</source>
+        <translation>
+            <numerusform>找到 %n 个异常事件。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No incidents since %1.</source>
+        <translation>自 %1 以来没有异常事件。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n incident(s) since %1.</source>
+        <translation>
+            <numerusform>自 %1 以来有 %n 个异常事件。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The newest %1 are listed.</source>
+        <translation>仅列出最新的 %1 个。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The history has %n earlier incident(s).</source>
+        <translation>
+            <numerusform>历史中还有 %n 个更早的异常事件。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The servers&apos; records show no incident at %1.</source>
+        <translation>服务器的记录未显示 %1 有异常事件。</translation>
+    </message>
+    <message>
+        <source>Searching...</source>
+        <translation>正在搜索...</translation>
     </message>
 </context>
 <context>
@@ -13564,6 +14616,26 @@ token (czxid) %4</source>
         <source>the file ends before the run does</source>
         <translation>文件在运行结束之前就已终止</translation>
     </message>
+    <message>
+        <source>refusing client %1: %2</source>
+        <translation>拒绝客户端 %1：%2</translation>
+    </message>
+    <message>
+        <source>this server does not support TLS</source>
+        <translation>此服务器不支持 TLS</translation>
+    </message>
+    <message>
+        <source>this server does not support SASL</source>
+        <translation>此服务器不支持 SASL</translation>
+    </message>
+    <message>
+        <source>its host has too many connections (maxClientCnxns is %1)</source>
+        <translation>其主机的连接过多（maxClientCnxns 为 %1）</translation>
+    </message>
+    <message>
+        <source>the server has too many connections (the limit is %1)</source>
+        <translation>服务器的连接过多（上限为 %1）</translation>
+    </message>
 </context>
 <context>
     <name>PlaybackController</name>
@@ -13700,6 +14772,10 @@ token (czxid) %4</source>
     <message>
         <source>Real processes keep running. You can pause a replay, or click the timeline.</source>
         <translation>真实进程会持续运行。可以暂停回放，或单击时间线。</translation>
+    </message>
+    <message>
+        <source>This part of the history is no longer stored.</source>
+        <translation>这部分历史已不再保存。</translation>
     </message>
 </context>
 <context>
@@ -14287,6 +15363,29 @@ token (czxid) %4</source>
     <message>
         <source>from %1</source>
         <translation>来自 %1</translation>
+    </message>
+</context>
+<context>
+    <name>ReadTracingBar</name>
+    <message>
+        <source>Record all reads</source>
+        <translation>记录所有读请求</translation>
+    </message>
+    <message>
+        <source>Also record reads that set no watch. This slows down a busy cluster.</source>
+        <translation>同时记录未设置 Watch 的读请求。这会使繁忙的集群变慢。</translation>
+    </message>
+    <message>
+        <source>Reads that set no watch may not have been recorded.</source>
+        <translation>未设置 Watch 的读请求可能没有被记录。</translation>
+    </message>
+    <message>
+        <source>All reads are being recorded.</source>
+        <translation>正在记录所有读请求。</translation>
+    </message>
+    <message>
+        <source>Reads that set no watch are not being recorded.</source>
+        <translation>当前不记录未设置 Watch 的读请求。</translation>
     </message>
 </context>
 <context>
@@ -15304,6 +16403,187 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>ReportPage</name>
+    <message>
+        <source>Quorumscope&apos;s own, in real time</source>
+        <translation>Quorumscope 自带的服务器，实时运行</translation>
+    </message>
+    <message>
+        <source>Simulated</source>
+        <translation>模拟</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper, observed through its network traffic</source>
+        <translation>Apache ZooKeeper，通过其网络流量观察</translation>
+    </message>
+    <message>
+        <source>Exported by</source>
+        <translation>导出工具</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 到 %2</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Protocol</source>
+        <translation>协议</translation>
+    </message>
+    <message>
+        <source>Initial voters</source>
+        <translation>初始投票节点</translation>
+    </message>
+    <message>
+        <source>Initial observers</source>
+        <translation>初始 Observer</translation>
+    </message>
+    <message>
+        <source>Variant</source>
+        <translation>变体</translation>
+    </message>
+    <message>
+        <source>The recording is incomplete</source>
+        <translation>录制文件不完整</translation>
+    </message>
+    <message>
+        <source>Versions and settings</source>
+        <translation>版本与设置</translation>
+    </message>
+    <message>
+        <source>Export as a web page</source>
+        <translation>导出为网页</translation>
+    </message>
+    <message>
+        <source>Web pages (*.html)</source>
+        <translation>网页 (*.html)</translation>
+    </message>
+    <message>
+        <source>Export failed</source>
+        <translation>导出失败</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>已保存：%1</translation>
+    </message>
+</context>
+<context>
+    <name>ReportView</name>
+    <message>
+        <source>Replay</source>
+        <translation>回放</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>Explanation</source>
+        <translation>解释</translation>
+    </message>
+    <message>
+        <source>Replay this in slow motion on the Explore tab</source>
+        <translation>在探索标签页中慢速回放</translation>
+    </message>
+    <message>
+        <source>Save this explanation as a web page for a bug report</source>
+        <translation>将此解释保存为网页，以便附在缺陷报告中</translation>
+    </message>
+</context>
+<context>
+    <name>Reports</name>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Program</source>
+        <translation>程序</translation>
+    </message>
+    <message>
+        <source>Last requests</source>
+        <translation>最后的请求</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Activity from %1 to %2</source>
+        <translation>%1 至 %2 的活动</translation>
+    </message>
+    <message>
+        <source>The slowest request: %1</source>
+        <translation>最慢的请求：%1</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>%1 took %2</source>
+        <translation>%1 耗时 %2</translation>
+    </message>
+    <message>
+        <source>%1 waited %2</source>
+        <translation>%1 等待了 %2</translation>
+    </message>
+    <message>
+        <source>Its session is %1.</source>
+        <translation>其会话为 %1。</translation>
+    </message>
+    <message>
+        <source>It coincided with an incident: %1. %2</source>
+        <translation>同一时间发生了异常事件：%1。%2</translation>
+    </message>
+    <message>
+        <source>Session %1</source>
+        <translation>会话 %1</translation>
+    </message>
+    <message>
+        <source>Session %1 expired</source>
+        <translation>会话 %1 已过期</translation>
+    </message>
+    <message>
+        <source>This transaction was applied at %1, and belongs to session %2 of %3. The history has no request for it. Search for the session to learn more.</source>
+        <translation>此事务于 %1 应用，属于 %3 的会话 %2。历史中没有对应的请求。搜索该会话可了解详情。</translation>
+    </message>
+    <message>
+        <source>Not found</source>
+        <translation>未找到</translation>
+    </message>
+    <message>
+        <source>The history from %1 to %2 has no session or transaction %3.</source>
+        <translation>%1 至 %2 的历史中没有会话或事务 %3。</translation>
+    </message>
+    <message>
+        <source>The test failed at %1</source>
+        <translation>测试于 %1 失败</translation>
+    </message>
+    <message>
+        <source>Fault at %1: %2</source>
+        <translation>%1 的故障：%2</translation>
+    </message>
+    <message>
+        <source>No fault was injected.</source>
+        <translation>未注入任何故障。</translation>
+    </message>
+    <message>
+        <source>This page has the last %1 of %2 incidents.</source>
+        <translation>本页包含 %2 个异常事件中的最后 %1 个。</translation>
+    </message>
+</context>
+<context>
     <name>RequestModel</name>
     <message>
         <source>Time</source>
@@ -15327,23 +16607,98 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>RequestText</name>
+    <message>
+        <source>pending</source>
+        <translation>等待响应</translation>
+    </message>
+    <message>
+        <source>outcome unknown</source>
+        <translation>结果未知</translation>
+    </message>
+    <message>
+        <source>ok</source>
+        <translation>成功</translation>
+    </message>
+    <message>
+        <source>Send %1 to server %2</source>
+        <translation>向服务器 %2 发送 %1</translation>
+    </message>
+    <message>
+        <source>fsync</source>
+        <translation>fsync</translation>
+    </message>
+    <message>
+        <source>Log and fsync (inferred)</source>
+        <translation>写日志并 fsync（推断）</translation>
+    </message>
+    <message>
+        <source>Wait for the %1 timer</source>
+        <translation>等待 %1 定时器</translation>
+    </message>
+    <message>
+        <source>Queue and process</source>
+        <translation>排队和处理</translation>
+    </message>
+    <message>
+        <source>The longest step was the %1 message from server %2 to server %3, which took %4.</source>
+        <translation>最长的一步是从服务器 %2 发往服务器 %3 的 %1 消息，耗时 %4。</translation>
+    </message>
+    <message>
+        <source>The longest step was the wait for an fsync on server %1, which took %2.</source>
+        <translation>最长的一步是在服务器 %1 上等待 fsync，耗时 %2。</translation>
+    </message>
+    <message>
+        <source>The longest step was on server %1, which took %2 to acknowledge the write.</source>
+        <translation>最长的一步在服务器 %1 上，它用了 %2 才确认写入。</translation>
+    </message>
+    <message>
+        <source>The longest step was the wait for the %1 timer of server %2, which took %3.</source>
+        <translation>最长的一步是等待服务器 %2 的 %1 定时器，耗时 %3。</translation>
+    </message>
+    <message>
+        <source>The longest step was inside server %1, and took %2.</source>
+        <translation>最长的一步在服务器 %1 内部，耗时 %2。</translation>
+    </message>
+    <message>
+        <source>Server %1 received %2 from %3 at %4.</source>
+        <translation>服务器 %1 于 %4 收到来自 %3 的 %2。</translation>
+    </message>
+    <message>
+        <source>It has had no response for %1.</source>
+        <translation>它已有 %1 没有得到响应。</translation>
+    </message>
+    <message>
+        <source>The connection closed after %1 without a response, so the client does not know the outcome.</source>
+        <translation>连接在 %1 后关闭，没有发出响应，因此客户端不知道结果。</translation>
+    </message>
+    <message>
+        <source>It responded after %1 with the result %2.</source>
+        <translation>它在 %1 后作出响应，结果为 %2。</translation>
+    </message>
+    <message>
+        <source>It responded after %1 with the result %2, as %3.</source>
+        <translation>它在 %1 后作出响应，结果为 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>Wait for the response</source>
+        <translation>等待响应</translation>
+    </message>
+    <message>
+        <source>%1, completes the quorum</source>
+        <translation>%1，凑足多数派</translation>
+    </message>
+    <message>
+        <source>%1, in the quorum</source>
+        <translation>%1，计入多数派</translation>
+    </message>
+    <message>
+        <source>%1, not needed</source>
+        <translation>%1，无需等待</translation>
+    </message>
+</context>
+<context>
     <name>RequestView</name>
-    <message>
-        <source>Requests</source>
-        <translation>请求</translation>
-    </message>
-    <message>
-        <source>Client, path or result</source>
-        <translation>客户端、路径或结果</translation>
-    </message>
-    <message>
-        <source>Search requests</source>
-        <translation>搜索请求</translation>
-    </message>
-    <message>
-        <source>Search requests (Ctrl+F)</source>
-        <translation>搜索请求（Ctrl+F）</translation>
-    </message>
     <message>
         <source>Requests and their results appear here when a program sends them.</source>
         <translation>程序向集群发送请求后，请求及其结果会显示在这里。</translation>
@@ -15357,48 +16712,111 @@ token (czxid) %4</source>
         <translation>截至此刻没有匹配的请求。</translation>
     </message>
     <message>
-        <source>Record all reads</source>
-        <translation>记录所有读请求</translation>
-    </message>
-    <message>
-        <source>Also record reads that set no watch. This slows down a busy cluster.</source>
-        <translation>同时记录未设置 Watch 的读请求。这会使繁忙的集群变慢。</translation>
-    </message>
-    <message>
-        <source>Reads that set no watch may not have been recorded.</source>
-        <translation>未设置 Watch 的读请求可能没有被记录。</translation>
-    </message>
-    <message>
-        <source>All reads are being recorded.</source>
-        <translation>正在记录所有读请求。</translation>
-    </message>
-    <message>
-        <source>Reads that set no watch are not being recorded.</source>
-        <translation>当前不记录未设置 Watch 的读请求。</translation>
-    </message>
-    <message>
-        <source>Requests since %1</source>
-        <translation>%1 以来的请求</translation>
-    </message>
-    <message>
         <source>Searching...</source>
         <translation>正在搜索...</translation>
-    </message>
-    <message>
-        <source>No matching requests from %1 to this point. Earlier history was not searched. To search it, go back on the timeline.</source>
-        <translation>从 %1 到此刻没有匹配的请求。更早的历史未被搜索，如需搜索，请在时间线上回退。</translation>
     </message>
     <message>
         <source>No matching requests from %1 to this point. Earlier history is no longer stored.</source>
         <translation>从 %1 到此刻没有匹配的请求。更早的历史已不再保留。</translation>
     </message>
     <message>
-        <source>Replay</source>
-        <translation>回放</translation>
+        <source>Explain</source>
+        <translation>解释</translation>
     </message>
     <message>
-        <source>Replay the selected request in slow motion on the Explore tab</source>
-        <translation>在“探索”标签页中以慢动作回放选中的请求</translation>
+        <source>Show the steps of the selected request, or the cause of the expiry</source>
+        <translation>显示所选请求的各个步骤，或会话过期的原因</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>活动</translation>
+    </message>
+    <message>
+        <source>Activity since %1</source>
+        <translation>自 %1 以来的活动</translation>
+    </message>
+    <message>
+        <source>No matching requests from %1 to this point. Earlier history was not searched. To search it, use the Requests page.</source>
+        <translation>从 %1 到此刻没有匹配的请求。未搜索更早的历史，如需搜索，请使用“请求”页面。</translation>
+    </message>
+</context>
+<context>
+    <name>RequestsPage</name>
+    <message>
+        <source>Export CSV</source>
+        <translation>导出 CSV</translation>
+    </message>
+    <message>
+        <source>Save the listed requests as a CSV file</source>
+        <translation>将列出的请求保存为 CSV 文件</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Sort by %1</source>
+        <translation>按%1排序</translation>
+    </message>
+    <message>
+        <source>Searching...</source>
+        <translation>正在搜索...</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n request(s) at about %1.</source>
+        <translation>
+            <numerusform>%1 前后有 %n 个请求。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No request since %1 has the session or transaction %2.</source>
+        <translation>自 %1 以来，没有请求属于会话或事务 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n request(s) since %1.</source>
+        <translation>
+            <numerusform>自 %1 以来有 %n 个请求。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n matching request(s) since %1.</source>
+        <translation>
+            <numerusform>自 %1 以来有 %n 个匹配的请求。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The first %1 in this order are listed.</source>
+        <translation>仅列出按此顺序的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>The history has gaps, so requests may be missing.</source>
+        <translation>历史中有缺失，因此可能遗漏请求。</translation>
+    </message>
+    <message>
+        <source>Select a request to see where it spent its time.</source>
+        <translation>选择请求即可查看其时间花在何处。</translation>
+    </message>
+    <message>
+        <source>This request is no longer stored.</source>
+        <translation>此请求已不再保存。</translation>
+    </message>
+    <message>
+        <source>Export requests</source>
+        <translation>导出请求</translation>
+    </message>
+    <message>
+        <source>CSV files (*.csv)</source>
+        <translation>CSV 文件 (*.csv)</translation>
+    </message>
+    <message>
+        <source>Export failed</source>
+        <translation>导出失败</translation>
+    </message>
+    <message numerus="yes">
+        <source>Saved %n request(s) to %1</source>
+        <translation>
+            <numerusform>已将 %n 个请求保存到 %1</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15943,6 +17361,72 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>SampleChart</name>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>The highest value is %1.</source>
+        <translation>最高值为 %1。</translation>
+    </message>
+    <message>
+        <source>Incident</source>
+        <translation>异常事件</translation>
+    </message>
+    <message>
+        <source>Records missing</source>
+        <translation>记录缺失</translation>
+    </message>
+</context>
+<context>
+    <name>SampleCurves</name>
+    <message>
+        <source>Median</source>
+        <translation>中位数</translation>
+    </message>
+    <message>
+        <source>99th percentile</source>
+        <translation>第 99 百分位</translation>
+    </message>
+    <message>
+        <source>Maximum</source>
+        <translation>最大值</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>Request latency</source>
+        <translation>请求延迟</translation>
+    </message>
+    <message>
+        <source>fsync time</source>
+        <translation>fsync 耗时</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Watches</source>
+        <translation>Watch</translation>
+    </message>
+    <message>
+        <source>No fsync was recorded in this period.</source>
+        <translation>此时段内未记录到 fsync。</translation>
+    </message>
+    <message>
+        <source>No request was recorded in this period.</source>
+        <translation>此时段内未记录到请求。</translation>
+    </message>
+</context>
+<context>
     <name>SequenceDiagram</name>
     <message>
         <source>Sequence diagram</source>
@@ -16350,6 +17834,14 @@ token (czxid) %4</source>
     <message>
         <source>%1: the session has expired. No server can notify the client while it is isolated.</source>
         <translation>%1：会话已过期。客户端处于隔离状态时，服务器无法通知它。</translation>
+    </message>
+    <message>
+        <source>Process</source>
+        <translation>进程</translation>
+    </message>
+    <message>
+        <source>%1 ×%2</source>
+        <translation>%1 ×%2</translation>
     </message>
 </context>
 <context>
@@ -16844,6 +18336,32 @@ token (czxid) %4</source>
     <message>
         <source>Duration of a durable write. Each fsync takes 80% to 120% of this value. Scenario option: fsync=</source>
         <translation>一次持久化写入的耗时。实际耗时为此值的 80% 到 120%。场景选项：fsync=</translation>
+    </message>
+</context>
+<context>
+    <name>SimulatorNotice</name>
+    <message>
+        <source>This tab shows a simulation, not the ensemble at %1. Quorumscope can record only the servers that it runs.</source>
+        <translation>此标签页显示的是模拟，而不是位于 %1 的集群。Quorumscope 只能记录由它运行的服务器。</translation>
+    </message>
+    <message>
+        <source>This is a simulation. To debug real server processes, use a local cluster.</source>
+        <translation>当前是模拟。要调试真实的服务器进程，请使用本地集群。</translation>
+    </message>
+    <message>
+        <source>Start a local cluster</source>
+        <translation>启动本地集群</translation>
+    </message>
+    <message>
+        <source>Open the cluster &quot;%1&quot;</source>
+        <translation>打开集群“%1”</translation>
+    </message>
+</context>
+<context>
+    <name>Slide</name>
+    <message>
+        <source>The test failed.</source>
+        <translation>测试失败。</translation>
     </message>
 </context>
 <context>
@@ -19897,6 +21415,10 @@ token (czxid) %4</source>
         <source>gives up on the current leader or candidate</source>
         <translation>放弃当前的 Leader 或候选者</translation>
     </message>
+    <message>
+        <source>the clock was set, or the computer was suspended</source>
+        <translation>时钟被调整，或计算机曾休眠</translation>
+    </message>
 </context>
 <context>
     <name>TraceZnodeSource</name>
@@ -20145,6 +21667,14 @@ token (czxid) %4</source>
         <source>Failed: %1</source>
         <translation>失败：%1</translation>
     </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>Save this failure as a web page for a bug report</source>
+        <translation>将此次失败保存为网页，以便附在缺陷报告中</translation>
+    </message>
 </context>
 <context>
     <name>VersionGrid</name>
@@ -20186,6 +21716,33 @@ token (czxid) %4</source>
     <message>
         <source>A watch fires when its znode changes.</source>
         <translation>znode 发生变更时会触发 Watch。</translation>
+    </message>
+</context>
+<context>
+    <name>WaterfallView</name>
+    <message>
+        <source>Steps of the request</source>
+        <translation>请求的各个步骤</translation>
+    </message>
+    <message>
+        <source>%1: %2 (%3), on the critical path</source>
+        <translation>%1：%2（%3），位于关键路径上</translation>
+    </message>
+    <message>
+        <source>%1: %2 (%3)</source>
+        <translation>%1：%2（%3）</translation>
+    </message>
+    <message>
+        <source>Critical path</source>
+        <translation>关键路径</translation>
+    </message>
+    <message>
+        <source>In parallel</source>
+        <translation>并行步骤</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
     </message>
 </context>
 <context>
@@ -21352,6 +22909,17 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>the session has expired</source>
         <translation>会话已过期</translation>
+    </message>
+</context>
+<context>
+    <name>qs::workspaces::IncidentList</name>
+    <message>
+        <source>Search result</source>
+        <translation>搜索结果</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>概览</translation>
     </message>
 </context>
 <context>
