@@ -101,7 +101,7 @@ void DiskMonitor::onDurable(const trace::Record& record) {
     }
 
     SlowDisk& slow = addSlowFsync(record.node, start, record.at, record.at);
-    if (disk.delays.addLongDelay(duration, record.at)) slow.mayBeStall = false;
+    if (disk.delays.addLongDelay(duration, record.at) && seesFsyncs()) slow.mayBeStall = false;
 }
 
 SlowDisk& DiskMonitor::addSlowFsync(NodeId node, VirtualTime start, VirtualTime end, VirtualTime now) {
@@ -110,7 +110,7 @@ SlowDisk& DiskMonitor::addSlowFsync(NodeId node, VirtualTime start, VirtualTime 
     slow.longest = std::max(slow.longest, now - start);
 
     const VirtualTime silence = m_processes.lastSilenceWithin(node, start, now);
-    if (!DelaySeries::explains(silence, now - start)) slow.mayBeStall = false;
+    if (seesFsyncs() && !DelaySeries::explains(silence, now - start)) slow.mayBeStall = false;
     return slow;
 }
 

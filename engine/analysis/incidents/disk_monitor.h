@@ -43,6 +43,8 @@ private:
         DelaySeries delays;
     };
 
+    /// A proxy sees only that an acknowledgment is late, which a stall explains just as well.
+    bool seesFsyncs() const { return m_settings.coverage.disk == trace::Evidence::Recorded; }
     void onReceived(const trace::Record& record, MessageKind kind);
     void onDurable(const trace::Record& record);
     /// Forgets the writes that the record has made durable. Returns when the first was submitted, or never().
