@@ -62,7 +62,13 @@ public:
     /// Reports the symptoms that have changed. Call it at the end of every check.
     void flush(VirtualTime now) {
         for (auto& [key, burst] : m_bursts) {
-            if (burst.isLasting) burst.lastEnd = now;
+            if (burst.isLasting) {
+                // Its delay keeps growing. Ever rarer reports bound the space that a long fault takes.
+                const std::int64_t ageUs = (now - burst.symptom.start).us;
+                burst.hasChanged = burst.hasChanged || (now - burst.publishedAt).us * MaxStalenessDivisor >= ageUs;
+                burst.lastEnd = now;
+            }
+            if (burst.hasChanged) burst.publishedAt = now;
             publish(burst);
             burst.isLasting = false;
         }
@@ -73,9 +79,12 @@ public:
     }
 
 private:
+    static constexpr std::int64_t MaxStalenessDivisor = 20;
+
     struct Burst {
         Symptom symptom;
         VirtualTime lastEnd = {};
+        VirtualTime publishedAt = {};
         bool isLasting = false;  ///< An occurrence has been added without an end since the last flush().
         bool hasChanged = true;
     };

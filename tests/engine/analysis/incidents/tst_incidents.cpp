@@ -167,6 +167,18 @@ private slots:
         QCOMPARE(e.onlyIncident().id, id);
     }
 
+    void fsyncThatHasNotEndedIsAlreadyTheCause() {
+        for (const char* disks : {"all", "leader"}) {
+            Ensemble e;
+            e.run(fmt::format("disk {} hold", disks));
+            e.write(1, 12'000);
+
+            const Cause cause = e.incidents().at(0).mainEffect().causes.at(0);
+            QVERIFY(cause.kind == CauseKind::SlowDisk && cause.end.isNever());
+            QVERIFY(cause.longest > VirtualTime::ofMs(11'000));
+        }
+    }
+
     void saysHowAFollowerCaughtUp() {
         for (const auto& [writes, expected] : {std::pair(7, CatchUp::Diff), std::pair(30, CatchUp::Snapshot)}) {
             simulator::SimulatorConfig config;
