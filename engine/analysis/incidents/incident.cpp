@@ -13,26 +13,30 @@ namespace {
 
 /// The same cause within this time is a repetition.
 constexpr VirtualTime MaxRepetitionPause = VirtualTime::ofMs(30'000);
-/// Stopping a cluster stops its servers one after the other, within this time.
-constexpr VirtualTime MaxShutdownTime = VirtualTime::ofMs(10'000);
+/// Stopping a cluster stops all of its servers within this time, and the recording then ends. Java takes longer.
+constexpr VirtualTime MaxShutdownTime = VirtualTime::ofMs(1000);
+constexpr VirtualTime MaxInferredShutdownTime = VirtualTime::ofMs(4000);
 
 /// Returns when the orderly shutdown of the whole cluster began, or never() if the run does not end with one.
-VirtualTime shutdownTimeOf(std::span<const Symptom> symptoms) {
+VirtualTime shutdownTimeOf(std::span<const Symptom> symptoms, const trace::EnsembleSettings& settings,
+                           VirtualTime now) {
+    const VirtualTime earliest = now - (settings.coverage.isComplete() ? MaxShutdownTime : MaxInferredShutdownTime);
     NodeSet down;
     NodeSet voters;
-    std::vector<VirtualTime> stops;
+    VirtualTime firstStop = VirtualTime::never();
     for (const Symptom& symptom : symptoms) {
         if (!symptom.isOngoing()) continue;
         if (const auto* outage = symptom.as<Outage>()) voters = outage->voters;
 
         const auto* downtime = symptom.as<Downtime>();
         if (downtime) down.insert(symptom.node);
-        if (downtime && downtime->exit == Downtime::Exit::Shutdown) stops.push_back(symptom.start);
+        const bool isPartOfShutdown =
+            downtime && downtime->exit == Downtime::Exit::Shutdown && symptom.start >= earliest;
+        if (isPartOfShutdown) firstStop = std::min(firstStop, symptom.start);
     }
-    if (stops.empty() || voters.empty() || !voters.without(down).empty()) return VirtualTime::never();
 
-    std::ranges::sort(stops);
-    return *std::ranges::lower_bound(stops, stops.back() - MaxShutdownTime);
+    const bool areAllDown = !voters.empty() && voters.without(down).empty();
+    return areAllDown ? firstStop : VirtualTime::never();
 }
 
 /// Returns the symptoms as they were just before `time`.
@@ -238,7 +242,7 @@ bool hasIncidents(Protocol protocol) {
 
 std::vector<Incident> findIncidents(std::span<const Symptom> symptoms, const trace::EnsembleSettings& settings,
                                     VirtualTime now, std::int64_t startUnixMs) {
-    const VirtualTime shutdown = shutdownTimeOf(symptoms);
+    const VirtualTime shutdown = shutdownTimeOf(symptoms, settings, now);
     if (shutdown.isNever()) return incidentsOf(symptoms, settings, now, startUnixMs);
 
     return incidentsOf(symptomsBefore(symptoms, shutdown), settings, shutdown, startUnixMs);

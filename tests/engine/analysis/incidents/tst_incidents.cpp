@@ -204,6 +204,17 @@ private slots:
         QCOMPARE(test::describe(e.incidents()), std::string());
     }
 
+    void stoppingServersOneByOneLosesTheQuorum() {
+        Ensemble e;
+        e.run("stop 1,2");
+        e.pass(3000);
+        e.run("stop 3");
+        QVERIFY(e.onlyIncident().kind() == IncidentKind::NoQuorum);
+
+        e.pass(60'000);
+        QVERIFY(e.onlyIncident().kind() == IncidentKind::NoQuorum && e.onlyIncident().isOngoing());
+    }
+
     void crashedServerIsNotRestartedByAShutdown() {
         Ensemble e;
         e.run("kill 1");
