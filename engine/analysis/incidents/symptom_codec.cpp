@@ -7,6 +7,9 @@ namespace qs::analysis {
 
 namespace {
 
+/// Sums and small multiples of times up to this one cannot overflow.
+constexpr std::int64_t MaxMicroseconds = std::int64_t{1} << 52U;
+
 template <class T>
 concept List = requires(T list) {
     list.emplace_back();
@@ -42,14 +45,15 @@ struct Writer {
 struct Reader {
     void operator()(std::string& text) { text = in.bytes(); }
     void operator()(bool& flag) { flag = in.boolean(); }
-    void operator()(NodeSet& nodes) { nodes = NodeSet(in.integer<std::uint64_t>()); }
+    void operator()(NodeSet& nodes) {
+        nodes = NodeSet(in.integer<std::uint64_t>());
+        if (nodes.contains(NodeId{0})) in.fail("invalid node");
+    }
     void operator()(NodeId& node) {
         node = NodeId::fromByte(in.integer<std::uint8_t>());
         if (node && !node.canBeTraced()) in.fail("invalid node");
     }
-    /// Sums and multiples of the other times cannot overflow.
     void operator()(VirtualTime& time) {
-        constexpr std::int64_t MaxMicroseconds = std::int64_t{1} << 52U;
         time.us = in.integer<std::int64_t>();
         if (time.us < 0 || (time.us > MaxMicroseconds && !time.isNever())) in.fail("invalid time");
     }
@@ -80,14 +84,46 @@ struct Reader {
     trace::Decoder& in;
 };
 
-/// Checks what the diagnosis relies on.
+bool areFinite(std::initializer_list<VirtualTime> times) {
+    return std::ranges::none_of(times, &VirtualTime::isNever);
+}
+
+/// Checks what the diagnosis and the texts rely on.
+struct Validator {
+    bool operator()(const Downtime& e) const { return node && e.exit <= Downtime::Exit::DiskFull; }
+    bool operator()(const Stall& e) const { return node && areFinite({e.lateness}); }
+    bool operator()(const SlowDisk& e) const { return node && areFinite({e.longest, e.usual}); }
+    bool operator()(const SlowLink& e) const { return node && e.receiver && areFinite({e.longest}); }
+    bool operator()(const ConnectionReset& e) const { return node && e.peer; }
+    bool operator()(const Expiry& e) const { return areFinite({end, e.timeout}); }
+    bool operator()(const SlowRequests& e) const {
+        const TracedRequest& request = e.slowest;
+        const PathStep& step = e.bottleneck;
+        const bool hasItsNodes =
+            request.server && step.node && (step.kind == StepKind::Message) == static_cast<bool>(step.receiver);
+        return hasItsNodes && request.end <= RequestEnd::Aborted && step.kind <= StepKind::Wait &&
+               step.start <= step.end && areFinite({request.receivedAt, request.latency, step.end});
+    }
+    bool operator()(const Lag& e) const { return node && e.catchUp <= CatchUp::Entries; }
+    bool operator()(const Growth& e) const { return e.resource <= Resource::Znodes; }
+    bool operator()(const Refusals& e) const { return e.reason <= RefusalReason::MalformedRequest; }
+    bool operator()(const Gap&) const { return static_cast<bool>(node); }
+    bool operator()(const ClockJump& e) const { return e.startUnixMs >= 0 && e.startUnixMs <= MaxMicroseconds / 1000; }
+    bool operator()(const OneOf<Reconfiguration, Outage, Herd, FaultCommand> auto&) const { return true; }
+
+    NodeId node;
+    VirtualTime end;
+};
+
 bool isValid(const Symptom& symptom) {
     if (symptom.start.isNever() || symptom.end < symptom.start) return false;
+    return std::visit(Validator{symptom.node, symptom.end}, symptom.detail);
+}
 
-    if (const auto* link = symptom.as<SlowLink>()) return symptom.node && link->receiver;
-    if (const auto* reset = symptom.as<ConnectionReset>()) return symptom.node && reset->peer;
-    if (symptom.as<Expiry>()) return !symptom.isOngoing();
-    return symptom.node || !isOneOf<Downtime, Stall, SlowDisk, Lag, Gap>(symptom.detail);
+bool isValidSample(const Sample& sample) {
+    const auto isValidFsync = [](const Sample::Fsync& fsync) { return fsync.node && areFinite({fsync.longest}); };
+    return areFinite({sample.at, sample.medianLatency, sample.p99Latency, sample.maxLatency}) &&
+           std::ranges::all_of(sample.fsyncs, isValidFsync);
 }
 
 }  // namespace
@@ -110,7 +146,8 @@ std::optional<Observations> decodeObservations(std::string_view bytes) {
         Reader{in}(out);  // Appends to the lists.
     }
 
-    if (!in.ok() || !std::ranges::all_of(out.symptoms, isValid)) return std::nullopt;
+    const bool areValid = std::ranges::all_of(out.symptoms, isValid) && std::ranges::all_of(out.samples, isValidSample);
+    if (!in.ok() || !areValid) return std::nullopt;
     return out;
 }
 

@@ -391,6 +391,19 @@ private slots:
         }
     }
 
+    void rejectsSymptomsThatTheTextsCannotDescribe() {
+        const auto decodes = [](Symptom::Detail detail) {
+            const Symptom symptom{.id = 1, .node = NodeId{1}, .end = {}, .detail = std::move(detail)};
+            return decodeObservations(encodeObservations({.symptoms = {symptom}})).has_value();
+        };
+        QVERIFY(decodes(Lag{}));
+        QVERIFY(!decodes(Lag{.catchUp = CatchUp{99}}));
+        QVERIFY(!decodes(Growth{.resource = Resource{99}}));
+        QVERIFY(!decodes(Refusals{.reason = RefusalReason{99}}));
+        QVERIFY(!decodes(SlowDisk{.longest = VirtualTime::never()}));
+        QVERIFY(!decodes(SlowRequests{.slowest = {.server = NodeId{1}}, .bottleneck = {.kind = StepKind::Fsync}}));
+    }
+
     void damagedSymptomsNeverCrash() {
         std::string bytes;
         recordFaults([&bytes](const std::string& part) {
