@@ -120,6 +120,7 @@ QString IncidentText::title() const {
     const QString duration = durationOf(symptom.start, symptom.end);
     if (symptom.as<Outage>()) {
         const std::size_t count = effectsLike(m_incident.mainEffect()).size();
+        if (m_incident.mainEffect().isInGap && !symptom.isOngoing()) return tr("There was an election");
         if (symptom.isOngoing()) return tr("No writes since %1").arg(time(symptom.start));
         return count == 1 ? tr("No writes for %1").arg(duration)
                           : tr("%1 outages of up to %2").arg(QString::number(count), duration);
@@ -217,7 +218,8 @@ QString IncidentText::summary() const {
     if (symptom.as<Gap>()) return tr("The recorder had stalled. Incidents of this time may be missing.");
 
     QStringList sentences = causesInBrief(effect);
-    if (effect.causes.empty()) sentences << tr("The cause is unknown.");
+    if (effect.causes.empty())
+        sentences << (effect.isInGap ? tr("The cause was not recorded.") : tr("The cause is unknown."));
 
     const auto* outage = symptom.as<Outage>();
     if (outage && outage->nextLeader) {
@@ -225,7 +227,7 @@ QString IncidentText::summary() const {
         sentences
             << (isSame ? tr("Server %1 leads again.") : tr("Server %1 took over.")).arg(toQString(outage->nextLeader));
     }
-    if (const auto* lag = symptom.as<Lag>()) sentences << catchUpOf(*lag);
+    if (symptom.as<Lag>() && effectsLike(effect).size() == 1) sentences << catchUpOf(*symptom.as<Lag>());
     return joinSentences(sentences);
 }
 
@@ -452,7 +454,7 @@ QString IncidentText::doubtOf(const Cause& cause) const {
 
 QString IncidentText::describe(const Effect& effect) const {
     const Symptom& symptom = effect.symptom;
-    if (symptom.as<Outage>()) return describeOutage(symptom);
+    if (symptom.as<Outage>()) return describeOutage(effect);
     if (symptom.as<Expiry>()) return describeExpiry(effect);
     if (symptom.as<Lag>()) return describeLag(effect);
 
@@ -486,11 +488,14 @@ QString IncidentText::describe(const Effect& effect) const {
         .arg(period, toQString(symptom.node));
 }
 
-QString IncidentText::describeOutage(const Symptom& symptom) const {
+QString IncidentText::describeOutage(const Effect& effect) const {
+    const Symptom& symptom = effect.symptom;
     const Outage& outage = *symptom.as<Outage>();
     QStringList out;
     if (symptom.isOngoing()) {
         out << tr("The cluster has not been able to commit a write since %1.").arg(time(symptom.start));
+    } else if (effect.isInGap) {
+        out << tr("An election ended at %1.").arg(time(symptom.end));
     } else {
         out << tr("%1, the cluster could not commit a write for about %2.")
                    .arg(periodOf(symptom.start, symptom.end), durationOf(symptom.start, symptom.end));
@@ -629,8 +634,12 @@ QStringList IncidentText::paragraphs(const Effect& effect) const {
         evidence << evidenceOf(cause, effect) << doubtOf(cause);
 
     const bool needsCause = isOneOf<Outage, Expiry, SlowRequests, Lag>(effect.symptom.detail);
-    if (needsCause && effect.causes.empty())
+    if (needsCause && effect.isInGap) {
+        evidence << tr(
+            "The recording has a gap at that time, so it shows neither the cause nor when the trouble began.");
+    } else if (needsCause && effect.causes.empty()) {
         evidence << tr("The cause is unknown. No process, disk or link shows a fault that explains it.");
+    }
 
     QStringList out{describe(effect), joinSentences(evidence)};
     if (needsCause) out << injectedFaults();

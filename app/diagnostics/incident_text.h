@@ -49,7 +49,7 @@ private:
     QString doubtOf(const analysis::Cause& cause) const;
 
     QString describe(const analysis::Effect& effect) const;
-    QString describeOutage(const analysis::Symptom& symptom) const;
+    QString describeOutage(const analysis::Effect& effect) const;
     QString describeExpiry(const analysis::Effect& effect) const;
     QString describeLag(const analysis::Effect& effect) const;
     QString describeGrowth(const analysis::Symptom& symptom) const;

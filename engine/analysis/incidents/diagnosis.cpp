@@ -46,8 +46,10 @@ Diagnosis::Diagnosis(std::span<const Symptom> symptoms, const trace::EnsembleSet
       m_now(now),
       m_reactionTime(reactionTimeOf(settings)),
       m_faults(symptoms, settings, now) {
-    for (const Symptom& symptom : symptoms)
+    for (const Symptom& symptom : symptoms) {
+        if (symptom.as<Gap>()) m_gaps.push_back({symptom.start, symptom.end});
         if (symptom.as<Outage>()) m_outages.push_back(explainOutage(symptom));
+    }
 
     for (const Symptom& symptom : symptoms) {
         std::optional<Effect> lag = symptom.as<Lag>() ? explainLag(symptom) : std::nullopt;
@@ -78,7 +80,15 @@ std::vector<Effect> Diagnosis::effects() const {
         const Symptom lag{.node = fault.node, .start = fault.start, .end = fault.end, .detail = Lag{}};
         if (!lagDuring(fault.node, periodOf(lag))) out.push_back({lag, {fault}});
     }
+
+    for (Effect& effect : out)
+        effect.isInGap = effect.causes.empty() && isNearGap(effect.symptom);
     return out;
+}
+
+bool Diagnosis::isNearGap(const Symptom& symptom) const {
+    const Period period{symptom.start - m_reactionTime, symptom.start};
+    return std::ranges::any_of(m_gaps, [&period](const Period& gap) { return period.overlaps(gap); });
 }
 
 const Effect* Diagnosis::outageDuring(Period period) const {
@@ -189,6 +199,10 @@ std::optional<Effect> Diagnosis::explainLag(const Symptom& symptom) const {
     Effect out{symptom, causesOfLag(symptom, outage)};
     const bool isRoleChange = !out.causes.empty() && isReconfiguration(out.causes.front());
     if (isRoleChange && period.length() < m_reactionTime) return std::nullopt;
+
+    // A server whose transactions were not recorded only seems to be behind.
+    if (out.causes.empty() && isNearGap(symptom) && period.length() < m_reactionTime + m_reactionTime)
+        return std::nullopt;
     return out;
 }
 

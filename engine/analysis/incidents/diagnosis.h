@@ -20,6 +20,8 @@ public:
 
 private:
     Period periodOf(const Symptom& symptom) const { return {symptom.start, std::min(symptom.end, m_now)}; }
+    /// Whether the trace has a gap in which the cause of the symptom could lie.
+    bool isNearGap(const Symptom& symptom) const;
     /// Returns the outage that covers the largest part of the period, or null if none overlaps it.
     const Effect* outageDuring(Period period) const;
     /// Returns the lag of the server that covers at least half of the period, or null.
@@ -46,6 +48,7 @@ private:
     const VirtualTime m_now;
     const VirtualTime m_reactionTime;
     const FaultHistory m_faults;
+    std::vector<Period> m_gaps;
     std::vector<Effect> m_outages;
     std::vector<Effect> m_lags;
 };

@@ -57,6 +57,8 @@ struct Effect {
     /// All of these have contributed, the latest first. Empty if the cause is unknown, and for the last four types,
     /// which need no further explanation.
     std::vector<Cause> causes = {};
+    /// The cause is unknown, and the trace has a gap that may hide it, as well as the real start.
+    bool isInGap = false;
     /// Identifies the effect across the runs of a cluster, such as "i3f9a1c".
     std::string id = {};
 };

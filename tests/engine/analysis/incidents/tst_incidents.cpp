@@ -345,6 +345,19 @@ private slots:
         QVERIFY(incidents.front().kind() == IncidentKind::Gap);
     }
 
+    void electionInAGapHasNoRecordedCause() {
+        Script script;
+        script.record(Script::Leader, trace::TraceGap{true});
+        script.pass(5000);
+        script.record(
+            Script::Follower,
+            trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, Script::Follower, Epoch{2}, {}});
+        script.record(Script::Leader, trace::TraceGap{false});
+
+        const std::vector<Incident> incidents = script.incidents();
+        QVERIFY(incidents.at(1).kind() == IncidentKind::LeaderChanged && incidents.at(1).mainEffect().isInGap);
+    }
+
     void clockTimesFollowAJump() {
         Script script;
         script.recording.header().startUnixMs = 1'000'000;
