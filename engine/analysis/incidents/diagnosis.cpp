@@ -314,9 +314,17 @@ std::vector<Cause> Diagnosis::causesOfSlowRequests(const Symptom& symptom) const
     const bool hasLargeWrites = slow.byteRate >= BusyByteRate && slow.byteRate >= slow.commitRate * MinLargeWriteBytes;
     if (hasLargeWrites) return {causeDuring(CauseKind::LargeWrites, period)};
 
+    const bool isBusy = slow.commitRate >= BusyCommitRate;
     causes = causesOfStep(step, slow);
+    const auto isLinkInDoubt = [](const Cause& each) { return isOnLink(each) && each.alternative; };
+    if (isBusy && !causes.empty() && std::ranges::all_of(causes, isLinkInDoubt)) {
+        // A busy server that pauses for a moment has a backlog, not a stall.
+        causes.resize(1);
+        causes.front().alternative = CauseKind::Queue;
+        causes.front().alternativeNode = {};
+    }
     if (!causes.empty()) return causes;
-    if (slow.commitRate >= BusyCommitRate) return {causeDuring(CauseKind::Queue, period)};
+    if (isBusy) return {causeDuring(CauseKind::Queue, period)};
     if (const Effect* lag = lagDuring(slow.slowest.server, period)) return lag->causes;
 
     // Several short delays can add up to a slow request, without any of them being a symptom.

@@ -86,8 +86,10 @@ void RequestMonitor::setSlowest(SlowRequests& slow, TracedRequest request) {
     m_explainedLatency = slow.slowest.latency;
 
     // The rates leave out the last moments, in which a cluster that was blocked commits everything at once.
-    const auto first = std::ranges::lower_bound(m_throughput, slow.slowest.receivedAt, {}, &Throughput::at);
-    const bool isMeasured = first != m_throughput.end() && first->at < m_throughput.back().at;
+    // A short request gets the rates between the last two checks.
+    const bool isMeasured = m_throughput.size() >= 2;
+    auto first = std::ranges::lower_bound(m_throughput, slow.slowest.receivedAt, {}, &Throughput::at);
+    if (isMeasured) first = std::min(first, m_throughput.end() - 2);
     const auto perSecond = [&](std::uint64_t Throughput::*count) -> std::uint64_t {
         if (!isMeasured) return 0;
         const auto elapsedMs = static_cast<std::uint64_t>((m_throughput.back().at - first->at).ms());
