@@ -332,9 +332,13 @@ QString IncidentText::inBrief(const Cause& cause, const Effect& effect) const {
             return tr("The connection was open, but silent for %1. The process was paused or cut off.")
                 .arg(durationOf(cause.start, cause.end));
         case CauseKind::ClientLeft:
+            if (effect.symptom.as<Expiry>()->wasDisconnectedByServer)
+                return tr("The client did not reconnect. It may have been paused or cut off.");
             if (!effect.symptom.node) return tr("No client has connected with this session since the recording began.");
             return tr("The client disconnected without closing its session, and has not returned.");
         case CauseKind::ClientLate:
+            if (effect.symptom.as<Expiry>()->wasDisconnectedByServer)
+                return tr("The client reconnected too late. It may have been paused or cut off.");
             return tr("The client disconnected, and returned too late.");
         case CauseKind::ForcedExpiry:
             return tr("A command expired the session.");
