@@ -63,6 +63,7 @@ FaultHistory::FaultHistory(std::span<const Symptom> symptoms, const trace::Ensem
         addFault(symptom);
     std::ranges::stable_sort(m_faults, {}, &Cause::start);
 
+    backdateExits();
     joinStalls();
     markSlowProcesses();
     removePlannedStops();
@@ -109,6 +110,28 @@ void FaultHistory::addFault(const Symptom& symptom) {
         return;
     }
     m_faults.push_back(std::move(fault));
+}
+
+/// A supervisor that is itself stalled reports an exit late, and until then the process seems to be stalled. However,
+/// the connections of a stalled process stay open.
+void FaultHistory::backdateExits() {
+    for (Cause& stall : m_faults) {
+        if (stall.kind != CauseKind::Stalled || stall.end.isNever()) continue;
+
+        const auto exit = std::ranges::lower_bound(m_faults, stall.end, {}, &Cause::start);
+        const bool endsWithExit =
+            exit != m_faults.end() && exit->start == stall.end && exit->node == stall.node && isExit(*exit);
+        if (!endsWithExit) continue;
+
+        const auto hasClosed = [&stall](const Cause& each) {
+            return each.kind == CauseKind::ConnectionReset && (each.node == stall.node || each.peer == stall.node);
+        };
+        if (during({stall.start, stall.start + m_settings.timeLimits.tick}, hasClosed).empty()) continue;
+
+        const VirtualTime start = stall.start;
+        stall = *exit;
+        stall.start = start;
+    }
 }
 
 /// A process that gets too little CPU time runs for a moment between its stalls.

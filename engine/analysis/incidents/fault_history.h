@@ -62,6 +62,7 @@ public:
 
 private:
     void addFault(const Symptom& symptom);
+    void backdateExits();
     void joinStalls();
     void markSlowProcesses();
     void removePlannedStops();
