@@ -85,19 +85,21 @@ public:
         }
     }
 
-    StagedFault stageFault() {
+    StagedFault inject() {
         // For example, two ZAB followers have no connection that could be reset.
         StagedFault fault = chooseFault();
         while (!ensemble.tryToRun(fault.command))
             fault = chooseFault();
 
         work(m_rng.withProbability(1, 4) ? m_rng.uniformBetween(300, 3000) : m_rng.uniformBetween(3000, 14'000));
+        return fault;
+    }
 
+    void repair(const StagedFault& fault) {
         if (!fault.repair.empty()) ensemble.tryToRun(fault.repair);
         for (const NodeId node : fault.nodes.nodes())
             ensemble.tryToRun(fmt::format("restart {}", node));
         work(12'000);
-        return fault;
     }
 
 private:
@@ -288,9 +290,14 @@ private slots:
         int mistaken = 0;
         for (const std::uint64_t seed : seeds()) {
             Trial trial(protocol, seed);
-            const StagedFault fault = trial.stageFault();
+            const StagedFault fault = trial.inject();
+            // Operators also look while the fault lasts. The cause may still be unknown then, but must not be wrong.
+            const std::string earlyMistakes = gradeOf(trial, fault, trial.ensemble.incidents()).mistakes;
+
+            trial.repair(fault);
             const std::vector<Incident> incidents = trial.ensemble.incidents();
-            const Grade grade = gradeOf(trial, fault, incidents);
+            Grade grade = gradeOf(trial, fault, incidents);
+            if (!earlyMistakes.empty()) grade.mistakes += "before the repair: " + earlyMistakes;
 
             withIncident += grade.hasIncident;
             named += grade.hasIncident && grade.isNamed;
