@@ -23,6 +23,18 @@ class Incidents(HistoryQueries, ApacheCase):
         effect = self.await_effect("leader-changed", lambda each: each["node"] == leader["id"])
         self.assertEqual([(each["kind"], each["node"]) for each in effect["causes"]], [("crashed", leader["id"])])
 
+    def test_suspended_follower_may_have_stalled(self):
+        self.create()
+        leader = self.cluster.leader()
+        follower = next(each for each in self.cluster.servers() if each["id"] != leader["id"])
+        zk = self.client(leader["id"])
+        self.suspend(follower["pid"])
+        zk.set("/", b"x")
+
+        effect = self.await_effect("server-behind", lambda each: each["node"] == follower["id"])
+        for cause in effect["causes"]:
+            self.assertIn("stalled", (cause["kind"], (cause["alternative"] or {}).get("kind")), cause)
+
     def test_suspended_leader_is_right_or_unknown(self):
         self.create()
         leader = self.cluster.leader()
