@@ -616,7 +616,7 @@ QString IncidentText::describeRefusals(const Refusals& refusals) {
 // --- The whole explanation -------------------------------------------------------------------------------------------
 
 QString IncidentText::injectedFaults() const {
-    if (m_incident.injectedFaults.empty()) return tr("Quorumscope injected no fault at that time.");
+    if (m_incident.injectedFaults.empty()) return tr("Quorumscope injected no related fault.");
 
     QStringList out;
     const std::size_t count = std::min(m_incident.injectedFaults.size(), MaxMentionedFaults);

@@ -45,8 +45,11 @@ void CommandMonitor::onCommand(const trace::Record& record, const std::string& t
     m_commandSeq = record.seq;
     m_command = text;
     const auto parsed = command::parse(text);
-    if (parsed && isInstantFault(*parsed))
-        m_sink.report({.start = record.at, .end = record.at, .detail = FaultCommand{text}});
+    if (!parsed || !isInstantFault(*parsed)) return;
+
+    using namespace command;
+    const bool targetsClient = isOneOf<ClientAction, ResetClient, ExpireSession, DropResponse, Inject>(*parsed);
+    m_sink.report({.start = record.at, .end = record.at, .detail = FaultCommand{text, targetsClient}});
 }
 
 void CommandMonitor::onFault(const trace::Record& record, const Target& target, bool isOn) {
@@ -62,7 +65,8 @@ void CommandMonitor::onFault(const trace::Record& record, const Target& target, 
     const bool isInjected = record.cause != 0 && record.cause == m_commandSeq;
     if (!isOn || !isInjected) return;
 
-    m_sink.begin(m_active[target], {}, record.at, FaultCommand{m_command});
+    const bool targetsClient = !std::get<1>(target);  // The fault has no node.
+    m_sink.begin(m_active[target], {}, record.at, FaultCommand{m_command, targetsClient});
     const auto* fault = trace::as<trace::FaultChanged>(record);
     const VirtualTime end =
         fault ? Fault{.kind = fault->kind, .amount = fault->amount}.endTime() : VirtualTime::never();

@@ -29,6 +29,28 @@ bool isReconfiguration(const Cause& fault) {
     return fault.kind == CauseKind::MembersChanged && !isRemoval(fault);
 }
 
+/// A server that resumes after a stall seems to be up to date for a moment, until it finds out that it must rejoin.
+std::vector<Symptom> joinLags(std::span<const Symptom> symptoms) {
+    constexpr VirtualTime MaxPause = VirtualTime::ofMs(1000);
+    std::vector<Symptom> out;
+    std::map<NodeId, std::size_t> lastLag;
+    for (const Symptom& symptom : symptoms) {
+        if (!symptom.as<Lag>()) continue;
+
+        const auto last = lastLag.find(symptom.node);
+        Symptom* previous = last == lastLag.end() ? nullptr : &out[last->second];
+        if (previous && previous->as<Lag>()->catchUp == CatchUp::Backlog && symptom.start - MaxPause <= previous->end) {
+            const NodeId leader = previous->as<Lag>()->leader;
+            previous->end = std::max(previous->start, symptom.end);
+            previous->detail = Lag{leader, symptom.as<Lag>()->catchUp, symptom.as<Lag>()->missedTxns};
+        } else {
+            lastLag[symptom.node] = out.size();
+            out.push_back(symptom);
+        }
+    }
+    return out;
+}
+
 /// Returns a cause that is not at any server.
 Cause causeDuring(CauseKind kind, Period period) {
     return {.kind = kind, .start = period.start, .end = period.end};
@@ -51,10 +73,8 @@ Diagnosis::Diagnosis(std::span<const Symptom> symptoms, const trace::EnsembleSet
         if (symptom.as<Outage>()) m_outages.push_back(explainOutage(symptom));
     }
 
-    for (const Symptom& symptom : symptoms) {
-        std::optional<Effect> lag = symptom.as<Lag>() ? explainLag(symptom) : std::nullopt;
-        if (lag) m_lags.push_back(std::move(*lag));
-    }
+    for (const Symptom& symptom : joinLags(symptoms))
+        if (std::optional<Effect> lag = explainLag(symptom)) m_lags.push_back(std::move(*lag));
 }
 
 std::vector<Effect> Diagnosis::effects() const {
@@ -351,14 +371,28 @@ std::vector<Cause> Diagnosis::faultsInStep(const PathStep& step, const FaultHist
 }
 
 std::vector<Cause> Diagnosis::causesOfStep(const PathStep& step, const SlowRequests& slow) const {
-    if (step.kind == StepKind::Message)
-        return faultsInStep(step, [&](const Cause& fault) { return joins(fault, step.node, step.receiver); });
+    if (step.kind == StepKind::Message) return causesOfMessage(step, slow);
     if (step.kind != StepKind::Fsync) return causesOfWait(step, slow);
 
     // A write needs only a quorum of the disks, so it waits for one only if others are slow as well, or are missing.
     std::vector<Cause> disks = faultsInStep(step, isSlowDisk);
     if (std::ranges::count(disks, step.node, &Cause::node) == 0) return {};
     return disks;
+}
+
+std::vector<Cause> Diagnosis::causesOfMessage(const PathStep& step, const SlowRequests& slow) const {
+    std::vector<Cause> causes =
+        faultsInStep(step, [&](const Cause& fault) { return joins(fault, step.node, step.receiver); });
+    if (causes.empty()) return causes;
+
+    // The longest message is only one of several. The leader's other links matter if a quorum needs one of them.
+    const std::vector<Cause> links =
+        m_faults.during({slow.slowest.receivedAt, slow.slowest.endTime()}, [&](const Cause& fault) {
+            const bool isOfLeader = isOnLink(fault) && (fault.node == slow.leader || fault.peer == slow.leader);
+            return isOfLeader && !fault.alternative && 2 * fault.longest.us >= step.duration().us;
+        });
+    if (!m_faults.leavesQuorum(links, m_settings.membership.voters, slow.leader)) addNew(causes, links);
+    return causes;
 }
 
 /// The path does not show what the request waited for. It needs its own server, the leader and a quorum.

@@ -41,6 +41,7 @@ private:
     std::vector<Cause> causesOfSlowRequests(const Symptom& symptom) const;
     std::vector<Cause> faultsInStep(const PathStep& step, const FaultHistory::Filter& isRelevant) const;
     std::vector<Cause> causesOfStep(const PathStep& step, const SlowRequests& slow) const;
+    std::vector<Cause> causesOfMessage(const PathStep& step, const SlowRequests& slow) const;
     std::vector<Cause> causesOfWait(const PathStep& step, const SlowRequests& slow) const;
 
     const std::span<const Symptom> m_symptoms;

@@ -152,8 +152,15 @@ void addInjectedFaults(Incident& incident, const std::vector<const Symptom*>& in
     // A cause shows within a tick of its command. Without one, there is no telling which command it was.
     period.start = period.start - (causes.empty() ? reactionTimeOf(settings) : settings.timeLimits.tick);
 
-    // A command has one symptom for each node or link.
+    const bool hasExpiry =
+        std::ranges::any_of(incident.effects, [](const Effect& each) { return each.symptom.as<Expiry>(); });
+    const bool blamesOnlyClient =
+        incident.mainEffect().symptom.as<Expiry>() && causes.size() == 1 && !causes.front().node;
     for (const Symptom* fault : injected) {
+        const bool targetsClient = fault->as<FaultCommand>()->targetsClient;
+        if (targetsClient ? !hasExpiry : blamesOnlyClient) continue;
+
+        // A command has one symptom for each node or link.
         const auto isSame = [fault](const Symptom& each) {
             return each.as<FaultCommand>()->command == fault->as<FaultCommand>()->command &&
                    fault->start - each.start < VirtualTime::ofMs(100);

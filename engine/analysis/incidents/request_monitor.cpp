@@ -63,7 +63,7 @@ void RequestMonitor::growRing() {
 
 void RequestMonitor::onEnded(const ReceivedRequest& request, const trace::Record& end, TableView tables) {
     const VirtualTime latency = end.at - request.receivedAt;
-    if (trace::as<trace::ClientReturn>(end)) m_latencies.push_back(latency);
+    m_latencies.push_back(latency);
     if (latency < SlowRequestTime) return;
 
     SlowRequests& slow = m_slowRequests.add({}, {}, request.receivedAt, end.at);

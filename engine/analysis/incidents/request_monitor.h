@@ -14,7 +14,7 @@ public:
 
     void apply(const trace::Record& record, TableView tables);
     void check(VirtualTime now, TableView tables);
-    /// Fills in the requests that have been answered since the last call.
+    /// Fills in the requests that have ended since the last call.
     void addLatenciesTo(Sample& sample);
 
 private:

@@ -115,6 +115,8 @@ struct Herd {
     tree::WatchEventType event = tree::WatchEventType::NodeDataChanged;
     std::uint64_t sessionCount = 0;  ///< For the change that notified the most.
     std::uint64_t changeCount = 0;
+    ClientProcess writer = {};   ///< Who made that change.
+    ClientProcess watcher = {};  ///< Unknown unless all of its sessions belong to one process.
 };
 enum class Resource : std::uint8_t { Sessions, Watches, Znodes };
 /// A process kept adding to a resource. The symptom has no node.
@@ -148,6 +150,7 @@ struct Gap {};
 /// A command injected a fault. It is mentioned with an incident, but never used to find the cause.
 struct FaultCommand {
     std::string command = {};
+    bool targetsClient = false;
 };
 /// See trace::WallClockChanged.
 struct ClockJump {
@@ -183,7 +186,7 @@ struct Sample {
 
     VirtualTime at = {};  ///< The end of the interval.
     std::uint64_t requestCount = 0;
-    /// The latencies of the requests that were answered. They are 0 if `requestCount` is.
+    /// The latencies of the requests that have ended, with or without a response. They are 0 if `requestCount` is.
     VirtualTime medianLatency = {};
     VirtualTime p99Latency = {};
     VirtualTime maxLatency = {};

@@ -54,14 +54,14 @@ trace::EventTypeSet UsageMonitor::eventTypes() {
 
 void UsageMonitor::apply(const trace::Record& record, TableView tables) {
     if (const auto* applied = trace::as<trace::Applied>(record)) {
-        m_applied[record.node.toByte()] = applied->zxid;
+        m_applied[record.node.toByte()] = *applied;
         if (const tree::Txn* txn = m_sessions.newTxn()) countZnodes(*txn);
     } else if (const auto* set = trace::as<trace::WatchSet>(record)) {
         Connection& connection =
             m_connections.try_emplace(set->connection, Connection{record.node, set->session}).first->second;
         connection.watches.emplace(tables.text(set->path).english, set->kind);
     } else if (const auto* fired = trace::as<trace::WatchFired>(record)) {
-        onFired(record, *fired, tables.text(fired->path).english);
+        onFired(record, *fired, tables);
     } else if (const auto* removed = trace::as<trace::WatchRemoved>(record)) {
         removeWatches(removed->connection, tables.text(removed->path).english,
                       std::bind_front(tree::selects, removed->type));
@@ -84,11 +84,16 @@ void UsageMonitor::removeWatches(ConnectionId id, const std::string& path,
         watch = isRemoved(watch->second) ? watches.erase(watch) : std::next(watch);
 }
 
-void UsageMonitor::onFired(const trace::Record& record, const trace::WatchFired& fired, const std::string& path) {
+void UsageMonitor::onFired(const trace::Record& record, const trace::WatchFired& fired, TableView tables) {
+    const std::string& path = tables.text(fired.path).english;
     removeWatches(fired.connection, path, std::bind_front(tree::consumes, fired.type));
 
-    const EventKey key{m_applied[record.node.toByte()], fired.path, fired.type};
-    Notified& notified = m_notified.try_emplace(key, Notified{record.at}).first->second;
+    const trace::Applied& change = m_applied[record.node.toByte()];
+    const ClientProcess& watcher = m_sessions.ownerOf(fired.session);
+    Notified& notified =
+        m_notified.try_emplace(EventKey{change.zxid, fired.path, fired.type}, Notified{record.at, watcher})
+            .first->second;
+    if (notified.watcher.key() != watcher.key()) notified.watcher = {};
     if (++notified.sessionCount < MinHerdSize) return;
 
     // The znodes of a lock have a new name each time, so their herds are merged by the parent.
@@ -97,7 +102,15 @@ void UsageMonitor::onFired(const trace::Record& record, const trace::WatchFired&
     Herd& herd =
         m_herds.add(changesName ? std::string(tree::parentPath(path)) + '/' : path, {}, notified.firstAt, record.at);
     if (notified.sessionCount == MinHerdSize) ++herd.changeCount;
-    if (notified.sessionCount > herd.sessionCount) herd = {path, fired.type, notified.sessionCount, herd.changeCount};
+    if (notified.sessionCount <= herd.sessionCount) return;
+
+    const tree::Txn* txn = tables.txn(change.txn);
+    herd = {.path = path,
+            .event = fired.type,
+            .sessionCount = notified.sessionCount,
+            .changeCount = herd.changeCount,
+            .writer = txn ? m_sessions.ownerOf(txn->session) : ClientProcess(),
+            .watcher = notified.watcher};
 }
 
 void UsageMonitor::check(VirtualTime now) {

@@ -32,6 +32,7 @@ private:
     using EventKey = std::tuple<Zxid, trace::TextRef, tree::WatchEventType>;
     struct Notified {
         VirtualTime firstAt;
+        ClientProcess watcher;  ///< See Herd::watcher.
         std::uint64_t sessionCount = 0;
     };
     /// A period in which one resource of a process has risen, and has not fallen back.
@@ -50,7 +51,7 @@ private:
         std::map<Resource, Rise> rises;
     };
 
-    void onFired(const trace::Record& record, const trace::WatchFired& fired, const std::string& path);
+    void onFired(const trace::Record& record, const trace::WatchFired& fired, TableView tables);
     void removeWatches(ConnectionId id, const std::string& path, const std::function<bool(tree::WatchKind)>& isRemoved);
     void countZnodes(const tree::Txn& txn);
     Usage* usageOf(SessionId session);
@@ -61,7 +62,7 @@ private:
     const SessionDirectory& m_sessions;
     SymptomSink& m_sink;
     std::map<ConnectionId, Connection> m_connections;  ///< The open connections that have set a watch.
-    std::array<Zxid, NodeId::MaxTraceableId + 1> m_applied;
+    std::array<trace::Applied, NodeId::MaxTraceableId + 1> m_applied{};  ///< The last of each server.
     std::map<EventKey, Notified> m_notified;
     Bursts<std::string, Herd> m_herds;
     std::map<std::string, Usage> m_usages;  ///< By ClientProcess::key().

@@ -195,6 +195,38 @@ private slots:
         }
     }
 
+    void resumedLeaderHasOneLagThatEndsWithItsRejoin() {
+        for (int pauseMs = 9000; pauseMs < 9250; pauseMs += 10) {
+            Ensemble e;
+            e.run("freeze 3");
+            e.pass(pauseMs);
+            e.run("thaw 3");
+            e.pass(5000);
+
+            const Incident incident = e.onlyIncident();
+            for (const Effect& effect : incident.effects)
+                QVERIFY(!effect.symptom.as<Lag>() || effect.symptom.as<Lag>()->catchUp != CatchUp::Backlog);
+        }
+    }
+
+    void namesEverySlowLinkThatAWriteNeeds() {
+        Ensemble e;
+        e.run("delay leader<->followers 300ms");
+        e.write(4, 1500);
+        QCOMPARE(e.onlyIncident().mainEffect().causes.size(), std::size_t{4});
+    }
+
+    void mentionsOnlyFaultsThatFitTheCause() {
+        Ensemble e;
+        e.run("disk 2 slow 10");
+        e.run("freeze client ann");
+        e.pass(9000);
+
+        const std::vector<Symptom> mentioned = e.onlyIncident().injectedFaults;
+        QCOMPARE(mentioned.size(), std::size_t{1});
+        QCOMPARE(mentioned.front().as<FaultCommand>()->command, std::string("freeze client ann"));
+    }
+
     void stoppingTheWholeClusterIsNoIncident() {
         Ensemble e;
         for (const char* command : {"stop 3", "stop 1", "stop 2"}) {
@@ -281,6 +313,7 @@ private slots:
             const Herd herd = *e.onlyIncident().mainEffect().symptom.as<Herd>();
             QCOMPARE(herd.path, std::string("/a"));
             QCOMPARE(herd.sessionCount, count);
+            QCOMPARE(herd.writer.name, std::string("ann"));
         }
     }
 
