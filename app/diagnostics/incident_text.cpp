@@ -224,8 +224,8 @@ QString IncidentText::summary() const {
     const auto* outage = symptom.as<Outage>();
     if (outage && outage->nextLeader) {
         const bool isSame = outage->nextLeader == symptom.node;
-        sentences
-            << (isSame ? tr("Server %1 leads again.") : tr("Server %1 took over.")).arg(toQString(outage->nextLeader));
+        sentences << (isSame ? tr("Server %1 was elected again.") : tr("Server %1 took over."))
+                         .arg(toQString(outage->nextLeader));
     }
     if (symptom.as<Lag>() && effectsLike(effect).size() == 1) sentences << catchUpOf(*symptom.as<Lag>());
     return joinSentences(sentences);
@@ -234,10 +234,13 @@ QString IncidentText::summary() const {
 QStringList IncidentText::causesInBrief(const Effect& effect) const {
     QStringList out;
     std::vector<Cause> links;
+    std::vector<Cause> slowLinks;
     NodeSet slowDisks;
     for (const Cause& cause : effect.causes) {
         if (cause.kind == CauseKind::FailedLink && !cause.alternative) {
             links.push_back(cause);
+        } else if (cause.kind == CauseKind::SlowLink && !cause.alternative) {
+            slowLinks.push_back(cause);
         } else if (cause.kind == CauseKind::SlowDisk && !cause.alternative) {
             slowDisks.insert(cause.node);
         } else {
@@ -246,10 +249,25 @@ QStringList IncidentText::causesInBrief(const Effect& effect) const {
     }
 
     if (!links.empty()) out << linksInBrief(links);
+    if (slowLinks.size() == 1) out << inBrief(slowLinks.front(), effect);
+    if (slowLinks.size() > 1) out << slowLinksInBrief(slowLinks);
     if (slowDisks.size() == 1) out << tr("Server %1 had a slow disk.").arg(model::nodeListPhrase(slowDisks));
     if (slowDisks.size() > 1) out << tr("Servers %1 had slow disks.").arg(model::nodeListPhrase(slowDisks));
     out.removeDuplicates();
     return out;
+}
+
+QString IncidentText::slowLinksInBrief(const std::vector<Cause>& links) {
+    QStringList names;
+    for (const Cause& link : links) {
+        const auto isReverse = [&link](const Cause& each) { return each.node == link.peer && each.peer == link.node; };
+        const bool isTwoWay = std::ranges::any_of(links, isReverse);
+        if (!isTwoWay || link.node < link.peer)
+            names << toQString(link.node) + (isTwoWay ? u'↔' : u'→') + toQString(link.peer);
+    }
+
+    names.sort();
+    return (names.size() == 1 ? tr("The link %1 was slow.") : tr("The links %1 were slow.")).arg(names.join(u", "_s));
 }
 
 QString IncidentText::linksInBrief(const std::vector<Cause>& links) const {
@@ -373,6 +391,9 @@ QString IncidentText::evidenceOf(const Cause& cause, const Effect& effect) const
         case CauseKind::NotRunning:
             return tr("%1, server %2 had no process.").arg(period, server);
         case CauseKind::Stalled:
+            if (m_run.settings.coverage.timers != trace::Evidence::Recorded)
+                return tr("%1, the process of server %2 was running but sent nothing, not even its heartbeats.")
+                    .arg(period, server);
             if (cause.isIntermittent) {
                 return tr("%1, the timers of server %2 were late by up to %3. This happens when a process is "
                           "overloaded, or gets too little CPU time.")
@@ -439,9 +460,10 @@ QString IncidentText::evidenceOfClient(const Cause& cause, const Effect& effect)
     if (!effect.symptom.node) return tr("No client has connected with this session since the recording began.");
     const QString pattern = expiry.wasDisconnectedByServer ? tr("At %1, server %2 dropped the client's connection.")
                                                            : tr("At %1, the client's connection to server %2 closed.");
-    return joinSentences({pattern.arg(time(expiry.disconnectedAt), server),
-                          tr("The client did not close its session, and did not resume it within the timeout of %1.")
-                              .arg(HistoryText::duration(expiry.timeout))});
+    return joinSentences(
+        {pattern.arg(time(expiry.disconnectedAt), server), tr("The client neither closed nor resumed its session. The "
+                                                              "timeout of %1 counts from its last request or ping.")
+                                                               .arg(HistoryText::duration(expiry.timeout))});
 }
 
 QString IncidentText::doubtOf(const Cause& cause) const {
@@ -464,17 +486,11 @@ QString IncidentText::describe(const Effect& effect) const {
 
     const QString start = time(symptom.start);
     const QString period = periodOf(symptom.start, symptom.end);
-    if (const auto* slow = symptom.as<SlowRequests>()) {
-        const int count = countOf(std::max<std::uint64_t>(slow->writeCount + slow->otherCount, 1));
-        return joinSentences(
-            {tr("%1, %n request(s) took at least %2.", nullptr, count)
-                 .arg(period, HistoryText::duration(SlowRequestTime)),
-             tr("The slowest was %1 from %2.")
-                 .arg(RequestText::operation(slow->slowest), HistoryText::process(slow->slowest.client))});
-    }
+    if (const auto* slow = symptom.as<SlowRequests>()) return describeSlowRequests(*slow, period);
     if (const auto* herd = symptom.as<Herd>()) {
         return joinSentences(
-            {tr("At %1, one change sent a watch event to %2 sessions.").arg(start, QString::number(herd->sessionCount)),
+            {tr("At %1, one change by %2 sent a watch event to %3 sessions.")
+                 .arg(start, HistoryText::process(herd->writer), QString::number(herd->sessionCount)),
              describeHerd(*herd),
              tr("All of these clients wake up at once, and usually send new requests. In a lock or an election, "
                 "each client should watch only the znode before its own.")});
@@ -511,7 +527,7 @@ QString IncidentText::describeOutage(const Effect& effect) const {
 
     const QString next = toQString(outage.nextLeader);
     if (!symptom.node) return joinSentences(out << tr("Server %1 became the first leader.").arg(next));
-    if (outage.nextLeader == symptom.node) return joinSentences(out << tr("Server %1 leads again.").arg(next));
+    if (outage.nextLeader == symptom.node) return joinSentences(out << tr("Server %1 was elected again.").arg(next));
     return joinSentences(out << tr("Server %1 replaced server %2 as the leader.").arg(next, toQString(symptom.node)));
 }
 
@@ -565,11 +581,34 @@ QString IncidentText::catchUpOf(const Lag& lag) {
     return {};
 }
 
+QString IncidentText::describeSlowRequests(const SlowRequests& slow, const QString& period) {
+    const QString operation = RequestText::operation(slow.slowest);
+    const QString client = HistoryText::process(slow.slowest.client);
+    if (slow.slowest.end == RequestEnd::Pending)
+        return tr("%1, %2 from %3 has had no response.").arg(period, operation, client);
+
+    QStringList out;
+    const std::uint64_t count = slow.writeCount + slow.otherCount;
+    if (count == 1) {
+        out << tr("%1, %2 from %3 took %4.")
+                   .arg(period, operation, client, HistoryText::duration(slow.slowest.latency));
+    } else {
+        out << tr("%1, %2 requests took at least %3.")
+                   .arg(period, QString::number(count), HistoryText::duration(SlowRequestTime))
+            << tr("The slowest was %1 from %2.").arg(operation, client);
+    }
+
+    if (slow.slowest.end == RequestEnd::Aborted) out << tr("It lost its connection without a response.");
+    return joinSentences(out);
+}
+
 QString IncidentText::describeHerd(const Herd& herd) {
-    const QString path = HistoryText::quoted(herd.path);
-    if (herd.event == tree::WatchEventType::NodeChildrenChanged)
-        return tr("All of them watched the children of %1.").arg(path);
-    return tr("All of them watched %1.").arg(path);
+    const bool isAboutChildren = herd.event == tree::WatchEventType::NodeChildrenChanged;
+    const QString pattern =
+        isAboutChildren ? tr("All of them watched the children of %1.") : tr("All of them watched %1.");
+    const QString watched = pattern.arg(HistoryText::quoted(herd.path));
+    if (herd.watcher.key().empty()) return watched;
+    return joinSentences({watched, tr("They belong to %1.").arg(HistoryText::process(herd.watcher))});
 }
 
 QString IncidentText::describeGrowth(const Symptom& symptom) const {
@@ -580,10 +619,11 @@ QString IncidentText::describeGrowth(const Symptom& symptom) const {
     const QString total = QString::number(growth.total);
     switch (growth.resource) {
         case Resource::Sessions:
-            return tr("%1 opened %2 sessions in %3 without closing them, and had %4.")
+            return tr("%1 opened %2 sessions in %3 without closing them, for a total of %4.")
                 .arg(process, added, duration, total);
         case Resource::Watches:
-            return tr("%1 added %2 watches in %3 that did not fire, and had %4.").arg(process, added, duration, total);
+            return tr("%1 added %2 watches in %3 that did not fire, for a total of %4.")
+                .arg(process, added, duration, total);
         case Resource::Znodes:
             break;
     }

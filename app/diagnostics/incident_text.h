@@ -42,6 +42,7 @@ private:
     QStringList causesInBrief(const analysis::Effect& effect) const;
     QString inBrief(const analysis::Cause& cause, const analysis::Effect& effect) const;
     QString ofServerInBrief(const analysis::Cause& cause, const analysis::Effect& effect) const;
+    static QString slowLinksInBrief(const std::vector<analysis::Cause>& links);
     QString linksInBrief(const std::vector<analysis::Cause>& links) const;
     QString evidenceOf(const analysis::Cause& cause, const analysis::Effect& effect) const;
     QString evidenceOfDisks(const std::vector<analysis::Cause>& disks) const;
@@ -53,6 +54,7 @@ private:
     QString describeExpiry(const analysis::Effect& effect) const;
     QString describeLag(const analysis::Effect& effect) const;
     QString describeGrowth(const analysis::Symptom& symptom) const;
+    static QString describeSlowRequests(const analysis::SlowRequests& slow, const QString& period);
     static QString describeHerd(const analysis::Herd& herd);
     static QString describeRefusals(const analysis::Refusals& refusals);
     static QString catchUpOf(const analysis::Lag& lag);
