@@ -107,7 +107,7 @@ bool HistoryQuery::matches(const ListedIncident& listed) const {
 QString HistoryQuery::timeProblem(const HistorySummary& history) const {
     if (!time || time->overlaps(history.startTime, history.run.now)) return {};
 
-    return tr("%1 is outside the history, which covers %2 to %3.")
+    return tr("%1 is outside the history of this run, which covers %2 to %3.")
         .arg(text, history.timeText(history.startTime), history.timeText(history.run.now));
 }
 

@@ -258,16 +258,20 @@ void SampleChart::labelTimeAxis() {
         return diagnostics::HistoryText::time(views::fromSeconds(seconds), m_clock);
     };
 
-    const int labelWidth = QFontMetrics(m_timeAxis->labelsFont()).horizontalAdvance(labelOf(from)) + ui::scaled(56);
+    const int textWidth = QFontMetrics(m_timeAxis->labelsFont()).horizontalAdvance(labelOf(from));
+    const int labelWidth = textWidth + ui::scaled(56);
     const double step = std::max(1.0, views::timeTickInterval(to - from, std::max(2, width() / labelWidth)));
     // The labels are at round clock times.
     const double clockFrom = static_cast<double>(m_clock.toUnixMs(period.from)) / 1000;
     const double first = from + std::ceil(clockFrom / step) * step - clockFrom + 0.001;
 
+    // A label is centered on its time, and would be clipped at the right edge.
+    const double last = to - (to - from) * textWidth / std::max(width(), textWidth) * 2 / 3;
+
     clearLabels(*m_timeAxis);
     m_timeAxis->setRange(from, to);
     m_timeAxis->setStartValue(from - step);
-    for (int i = 0; first + i * step <= to; ++i)
+    for (int i = 0; first + i * step <= last; ++i)
         m_timeAxis->append(labelOf(first + i * step), first + i * step);
 
     m_chart->layout()->activate();  // Otherwise, the next frame would have no labels.
