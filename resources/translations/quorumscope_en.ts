@@ -610,13 +610,6 @@ The current branch is kept, with everything that the clients have done.</numerus
 <context>
     <name>IncidentText</name>
     <message numerus="yes">
-        <source>%1, %n request(s) took at least %2.</source>
-        <translation>
-            <numerusform>%1, %n request took at least %2.</numerusform>
-            <numerusform>%1, %n requests took at least %2.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Too few of the %n voter(s) could reach each other to form a quorum.</source>
         <translation>
             <numerusform>Too few of the %n voter could reach each other to form a quorum.</numerusform>

@@ -6437,10 +6437,6 @@ is running</source>
         <translation>最近 24 小时</translation>
     </message>
     <message>
-        <source>Whole history</source>
-        <translation>完整历史</translation>
-    </message>
-    <message>
         <source>Time, session ID, zxid or path</source>
         <translation>时间、会话 ID、zxid 或路径</translation>
     </message>
@@ -6467,6 +6463,10 @@ is running</source>
     <message>
         <source>Debug</source>
         <translation>调试</translation>
+    </message>
+    <message>
+        <source>Since the start</source>
+        <translation>自启动以来</translation>
     </message>
 </context>
 <context>
@@ -8904,8 +8904,8 @@ Select one of the last two items in the Partition menu.</source>
 <context>
     <name>HistoryQuery</name>
     <message>
-        <source>%1 is outside the history, which covers %2 to %3.</source>
-        <translation>%1 不在历史范围内。历史涵盖 %2 至 %3。</translation>
+        <source>%1 is outside the history of this run, which covers %2 to %3.</source>
+        <translation>%1 不在本次运行的历史记录范围内，该范围是 %2 到 %3。</translation>
     </message>
 </context>
 <context>
@@ -8919,11 +8919,11 @@ Select one of the last two items in the Partition menu.</source>
     <name>HistoryText</name>
     <message>
         <source>%1 ms</source>
-        <translation>%1 ms</translation>
+        <translation>%1 毫秒</translation>
     </message>
     <message>
         <source>%1 s</source>
-        <translation>%1 s</translation>
+        <translation>%1 秒</translation>
     </message>
     <message>
         <source>%1 min %2 s</source>
@@ -8935,7 +8935,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>%1 (PID %2)</source>
-        <translation>%1（PID %2）</translation>
+        <translation>%1 (PID %2)</translation>
     </message>
     <message>
         <source>an unknown client</source>
@@ -9490,10 +9490,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>原因不明。</translation>
     </message>
     <message>
-        <source>Server %1 leads again.</source>
-        <translation>服务器 %1 再次成为 Leader。</translation>
-    </message>
-    <message>
         <source>Server %1 took over.</source>
         <translation>服务器 %1 接任。</translation>
     </message>
@@ -9523,7 +9519,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Server %1, the leader,</source>
-        <translation>服务器 %1（Leader）</translation>
+        <translation>Leader 服务器 %1</translation>
     </message>
     <message>
         <source>Server %1</source>
@@ -9706,10 +9702,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>%1，客户端到服务器 %2 的连接关闭了。</translation>
     </message>
     <message>
-        <source>The client did not close its session, and did not resume it within the timeout of %1.</source>
-        <translation>客户端没有关闭会话，也没有在 %1 的超时时间内恢复会话。</translation>
-    </message>
-    <message>
         <source>Server %1 did nothing else during that time, so its process may have stalled instead.</source>
         <translation>服务器 %1 在这段时间内没有其他动作，因此也可能是其进程停顿了。</translation>
     </message>
@@ -9717,19 +9709,9 @@ Select one of the last two items in the Partition menu.</source>
         <source>Server %1 was very busy, so the messages may have waited in its queue instead.</source>
         <translation>服务器 %1 当时非常繁忙，因此这些消息也可能是在它的队列中等待。</translation>
     </message>
-    <message numerus="yes">
-        <source>%1, %n request(s) took at least %2.</source>
-        <translation>
-            <numerusform>%1，有 %n 个请求耗时不少于 %2。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The slowest was %1 from %2.</source>
         <translation>最慢的是来自 %2 的 %1。</translation>
-    </message>
-    <message>
-        <source>At %1, one change sent a watch event to %2 sessions.</source>
-        <translation>%1，一次变更向 %2 个会话发送了 Watch 事件。</translation>
     </message>
     <message>
         <source>All of these clients wake up at once, and usually send new requests. In a lock or an election, each client should watch only the znode before its own.</source>
@@ -9834,14 +9816,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>它们都在监听 %1。</translation>
     </message>
     <message>
-        <source>%1 opened %2 sessions in %3 without closing them, and had %4.</source>
-        <translation>%1 在 %3 内建立了 %2 个会话且没有关闭，总数达到 %4 个。</translation>
-    </message>
-    <message>
-        <source>%1 added %2 watches in %3 that did not fire, and had %4.</source>
-        <translation>%1 在 %3 内添加了 %2 个未触发的 Watch，总数达到 %4 个。</translation>
-    </message>
-    <message>
         <source>%1 created %2 znodes in %3 that nobody deleted.</source>
         <translation>%1 在 %3 内创建了 %2 个无人删除的 znode。</translation>
     </message>
@@ -9874,10 +9848,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>它的请求过大或格式有误。</translation>
     </message>
     <message>
-        <source>Quorumscope injected no fault at that time.</source>
-        <translation>Quorumscope 当时没有注入故障。</translation>
-    </message>
-    <message>
         <source>Quorumscope ran the command &quot;%1&quot; at %2.</source>
         <translation>Quorumscope 于 %2 执行了命令“%1”。</translation>
     </message>
@@ -9906,6 +9876,86 @@ Select one of the last two items in the Partition menu.</source>
         <translation>
             <numerusform>该异常事件还有另外 %n 项影响。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>There was an election</source>
+        <translation>发生了一次选举</translation>
+    </message>
+    <message>
+        <source>The cause was not recorded.</source>
+        <translation>原因没有被记录。</translation>
+    </message>
+    <message>
+        <source>Server %1 was elected again.</source>
+        <translation>服务器 %1 再次当选。</translation>
+    </message>
+    <message>
+        <source>The link %1 was slow.</source>
+        <translation>链路 %1 很慢。</translation>
+    </message>
+    <message>
+        <source>The links %1 were slow.</source>
+        <translation>链路 %1 很慢。</translation>
+    </message>
+    <message>
+        <source>The client did not reconnect. It may have been paused or cut off.</source>
+        <translation>客户端没有重新连接。它可能被暂停了，或者网络中断了。</translation>
+    </message>
+    <message>
+        <source>The client reconnected too late. It may have been paused or cut off.</source>
+        <translation>客户端重新连接得太晚。它可能被暂停了，或者网络中断了。</translation>
+    </message>
+    <message>
+        <source>%1, the process of server %2 was running but sent nothing, not even its heartbeats.</source>
+        <translation>%1，服务器 %2 的进程仍在，但没有发送任何消息，连心跳也没有。</translation>
+    </message>
+    <message>
+        <source>The client neither closed nor resumed its session. The timeout of %1 counts from its last request or ping.</source>
+        <translation>客户端既没有关闭会话，也没有恢复会话。%1 的超时时间从它最后一次请求或心跳算起。</translation>
+    </message>
+    <message>
+        <source>At %1, one change by %2 sent a watch event to %3 sessions.</source>
+        <translation>%1，%2 的一次变更向 %3 个会话发送了 Watch 事件。</translation>
+    </message>
+    <message>
+        <source>An election ended at %1.</source>
+        <translation>一次选举于 %1 结束。</translation>
+    </message>
+    <message>
+        <source>%1, %2 from %3 has had no response.</source>
+        <translation>%1，来自 %3 的 %2 一直没有得到响应。</translation>
+    </message>
+    <message>
+        <source>%1, %2 from %3 took %4.</source>
+        <translation>%1，来自 %3 的 %2 耗时 %4。</translation>
+    </message>
+    <message>
+        <source>%1, %2 requests took at least %3.</source>
+        <translation>%1，有 %2 个请求耗时不少于 %3。</translation>
+    </message>
+    <message>
+        <source>It lost its connection without a response.</source>
+        <translation>它没有得到响应，连接就断开了。</translation>
+    </message>
+    <message>
+        <source>They belong to %1.</source>
+        <translation>它们都属于 %1。</translation>
+    </message>
+    <message>
+        <source>%1 opened %2 sessions in %3 without closing them, for a total of %4.</source>
+        <translation>%1 在 %3 内建立了 %2 个会话且没有关闭，总数达到 %4 个。</translation>
+    </message>
+    <message>
+        <source>%1 added %2 watches in %3 that did not fire, for a total of %4.</source>
+        <translation>%1 在 %3 内添加了 %2 个未触发的 Watch，总数达到 %4 个。</translation>
+    </message>
+    <message>
+        <source>Quorumscope injected no related fault.</source>
+        <translation>Quorumscope 没有注入相关的故障。</translation>
+    </message>
+    <message>
+        <source>The recording has a gap at that time, so it shows neither the cause nor when the trouble began.</source>
+        <translation>录制在那段时间有空缺，因此看不出原因，也看不出问题何时开始。</translation>
     </message>
 </context>
 <context>
@@ -17364,11 +17414,11 @@ token (czxid) %4</source>
     <name>SampleChart</name>
     <message>
         <source>%1 ms</source>
-        <translation>%1 ms</translation>
+        <translation>%1 毫秒</translation>
     </message>
     <message>
         <source>%1 s</source>
-        <translation>%1 s</translation>
+        <translation>%1 秒</translation>
     </message>
     <message>
         <source>The highest value is %1.</source>
