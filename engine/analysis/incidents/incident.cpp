@@ -55,11 +55,18 @@ std::vector<Symptom> symptomsBefore(std::span<const Symptom> symptoms, VirtualTi
     return out;
 }
 
-std::string idOf(const Effect& effect, std::int64_t startUnixMs) {
-    const auto* expiry = effect.symptom.as<Expiry>();
-    const std::string identity =
-        fmt::format("{} {} {} {} {}", startUnixMs, effect.symptom.start.us, effect.symptom.detail.index(),
-                    effect.symptom.node, expiry ? expiry->session.value : 0);
+/// Tells apart the symptoms of one type that begin at the same time on the same node.
+std::string distinctionOf(const Symptom& symptom) {
+    if (const auto* expiry = symptom.as<Expiry>()) return toString(expiry->session);
+    if (const auto* herd = symptom.as<Herd>()) return std::string(tree::toString(herd->event));
+    if (const auto* growth = symptom.as<Growth>())
+        return fmt::format("{} {}", growth->client.key(), static_cast<int>(growth->resource));
+    return {};
+}
+
+std::string idOf(const Symptom& symptom, std::int64_t startUnixMs) {
+    const std::string identity = fmt::format("{} {} {} {} {}", startUnixMs, symptom.start.us, symptom.detail.index(),
+                                             symptom.node, distinctionOf(symptom));
     constexpr std::uint32_t SixDigits = 0xFFFFFF;
     return fmt::format("i{:06x}", trace::sectionChecksum(identity) & SixDigits);
 }
@@ -179,7 +186,7 @@ std::vector<Incident> incidentsOf(std::span<const Symptom> symptoms, const trace
     std::map<std::size_t, Incident> byGroup;
     for (std::size_t i = 0; i < effects.size(); ++i) {
         Effect& effect = effects[i];
-        effect.id = idOf(effect, startUnixMs);
+        effect.id = idOf(effect.symptom, startUnixMs);
 
         const Symptom& symptom = effect.symptom;
         Incident& incident =

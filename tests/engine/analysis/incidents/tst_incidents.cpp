@@ -333,6 +333,19 @@ private slots:
         QCOMPARE(growth.total, 20U);
     }
 
+    void incidentsThatBeginTogetherHaveTheirOwnIds() {
+        Script script;
+        for (int i = 0; i < 20; ++i) {
+            script.openSession(11);
+            script.openSession(22);
+            script.pass(1000);
+        }
+
+        const std::vector<Incident> incidents = script.incidents();
+        QCOMPARE(incidents.size(), std::size_t{2});
+        QVERIFY(incidents.front().id != incidents.back().id);
+    }
+
     void znodesGrowOnlyWithoutAConsumer() {
         for (const bool hasConsumer : {true, false}) {
             Script script;
