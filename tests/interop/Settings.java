@@ -68,6 +68,8 @@ public class Settings {
             case "forceSync":
                 return field(SERVER + "persistence.FileTxnLog", key,
                         make(SERVER + "persistence.FileTxnLog", new Class<?>[] {File.class}, data));
+            case "fsync.warningthresholdms":
+                return field(SERVER + "persistence.FileTxnLog", "fsyncWarningThresholdMS", null);
             case "snapshot.trust.empty":
                 String logs = SERVER + "persistence.FileTxnSnapLog";
                 return field(logs, "trustEmptySnapshot",
