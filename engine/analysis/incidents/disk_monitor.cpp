@@ -11,8 +11,6 @@ constexpr VirtualTime MaxDiskPause = VirtualTime::ofMs(5000);
 constexpr std::size_t MaxTriggers = 65'536;
 /// The weight of an fsync in the moving average is one in this number.
 constexpr std::int64_t AverageDivisor = 8;
-/// An acceptor answers an outdated proposal without a write, but a leader repeats a proposal that gets no answer.
-constexpr std::size_t MinUnansweredAccepts = 3;
 
 }  // namespace
 
@@ -33,7 +31,7 @@ void DiskMonitor::apply(const trace::Record& record) {
 
         const MessageType& type = typeOf(sent->kind);
         const bool answersAccept = type.subject == MessageSubject::OneSlot || type.isRefusal;
-        if (answersAccept) m_disks[record.node].unansweredAccepts.clear();
+        if (answersAccept) m_disks[record.node].unansweredSince = VirtualTime::never();
     } else if (const auto* received = trace::as<trace::MessageReceived>(record)) {
         onReceived(record, received->kind);
     } else if (reportsFsync(record)) {
@@ -47,7 +45,7 @@ void DiskMonitor::apply(const trace::Record& record) {
     } else if (isOneOf<trace::NodeKilled, trace::TraceGap>(record.event)) {
         Disk& disk = m_disks[record.node];
         disk.writes.clear();
-        disk.unansweredAccepts.clear();
+        disk.unansweredSince = VirtualTime::never();
     }
 }
 
@@ -61,7 +59,7 @@ void DiskMonitor::onReceived(const trace::Record& record, MessageKind kind) {
     Disk& disk = m_disks[record.node];
     if (disk.triggers.size() == MaxTriggers) disk.triggers.pop_front();
     disk.triggers.push_back({record.seq, record.at});
-    if (isAccept && disk.unansweredAccepts.size() < MinUnansweredAccepts) disk.unansweredAccepts.push_back(record.at);
+    if (isAccept) disk.unansweredSince = std::min(disk.unansweredSince, record.at);
 }
 
 VirtualTime DiskMonitor::takeSubmission(Disk& disk, const trace::Record& record) {
@@ -86,7 +84,7 @@ void DiskMonitor::onDurable(const trace::Record& record) {
     Disk& disk = m_disks[record.node];
     const VirtualTime submitted = takeSubmission(disk, record);
     const VirtualTime previousEnd = std::exchange(disk.lastFsyncEnd, record.at);
-    disk.unansweredAccepts.clear();
+    disk.unansweredSince = VirtualTime::never();
     if (record.at == previousEnd) return;  // One fsync makes many writes durable.
 
     const VirtualTime start = std::max({submitted, previousEnd, m_processes.workingSince(record.node)});
@@ -116,9 +114,8 @@ SlowDisk& DiskMonitor::addSlowFsync(NodeId node, VirtualTime start, VirtualTime 
 
 void DiskMonitor::check(VirtualTime now) {
     for (const auto& [node, disk] : m_disks) {
-        VirtualTime submitted = disk.writes.empty() ? VirtualTime::never() : disk.writes.front().at;
-        if (disk.unansweredAccepts.size() == MinUnansweredAccepts)
-            submitted = std::min(submitted, disk.unansweredAccepts.front());
+        VirtualTime submitted = disk.unansweredSince;
+        if (!disk.writes.empty()) submitted = std::min(submitted, disk.writes.front().at);
 
         const VirtualTime start = std::max({submitted, disk.lastFsyncEnd, m_processes.workingSince(node)});
         if (!start.isNever() && now - start >= SlowStepTime) addSlowFsync(node, start, VirtualTime::never(), now);

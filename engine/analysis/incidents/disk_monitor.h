@@ -36,8 +36,8 @@ private:
         VirtualTime lastFsyncEnd;
         std::deque<Write> writes;      ///< Oldest first.
         std::deque<Trigger> triggers;  ///< Oldest first.
-        /// When a Multi-Paxos acceptor received each of the first proposals since its last answer.
-        std::vector<VirtualTime> unansweredAccepts;
+        /// When a Multi-Paxos acceptor received the first proposal since its last answer or fsync, or never().
+        VirtualTime unansweredSince = VirtualTime::never();
         VirtualTime usual;
         std::optional<VirtualTime> longestInSample;
         DelaySeries delays;
