@@ -100,7 +100,7 @@ QWidget* DebugPage::createSessionPane() {
     m_sessions->setPlaceholderText(
         m_context.live.capabilities().isReadOnly
             ? tr("No session is open at this point in the recording.")
-            : tr("No sessions yet. Connect your program to the address above. Each session appears "
+            : tr("No session is open. Connect your program to the address above. Each session appears "
                  "here with its ephemeral znodes and watches."));
     return makeSurface({ui::hbox({{m_title, 1}, m_programCount}), {m_sessions, 1}, m_lock});
 }
