@@ -266,7 +266,15 @@ std::vector<Cause> Diagnosis::causesOfExpiry(const Symptom& symptom) const {
 
     std::vector<Cause> causes = faultsThatExpired(symptom);
     if (!causes.empty()) return causes;
-    if (expiry.disconnectedAt.isNever()) return {causeDuring(CauseKind::ClientSilent, timeout)};
+
+    if (expiry.disconnectedAt.isNever()) {
+        // A stall shows only after a while, so it may have kept the server from reading the client's pings.
+        const auto mayHaveBegunEarlier = [&](const Cause& fault) {
+            return isStallOf(fault, symptom.node) && 4 * timeout.overlapWith(fault).us >= timeout.length().us;
+        };
+        if (!m_faults.during({symptom.end, symptom.end}, mayHaveBegunEarlier).empty()) return {};
+        return {causeDuring(CauseKind::ClientSilent, timeout)};
+    }
 
     // A client that its server has dropped had enough time to come back, but would not have had to without that fault.
     if (expiry.wasDisconnectedByServer) {
@@ -303,7 +311,8 @@ std::vector<Cause> Diagnosis::faultsThatExpired(const Symptom& symptom) const {
 
     // After its fault, the server may have needed time to rejoin.
     const Effect* lag = lagDuring(symptom.node, timeout);
-    if (lag && !hasClientLeft) return lag->causes;
+    const bool hasLeftWorkingServer = lag && hasClientLeft && lag->symptom.start > expiry.disconnectedAt;
+    if (lag && !hasLeftWorkingServer) return lag->causes;
 
     // Resuming a session can need a commit.
     causes = m_faults.during(timeout, blocksPings);

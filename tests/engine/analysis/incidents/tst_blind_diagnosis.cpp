@@ -267,6 +267,7 @@ std::vector<std::uint64_t> seeds() {
 
     std::vector<std::uint64_t> out(qEnvironmentVariable("QS_BLIND_RUNS", QStringLiteral("500")).toULongLong());
     std::iota(out.begin(), out.end(), 1);
+    out.insert(out.end(), {2097, 2298});  // With ZAB, these runs once blamed a client for its stalled server.
     return out;
 }
 
