@@ -40,9 +40,8 @@ struct ExternalClient {
 struct ProgramUnderTest {
     qint64 root = 0;  ///< This process and its descendants belong to the program. 0 if there is no program.
     qint64 run = 0;   ///< So do the processes that have this value in RunEnvVar, and their descendants.
-    /// Only the program knows the ports. It therefore also owns the connections whose process cannot be found, such as
-    /// those from a container.
-    bool hasPrivatePorts = false;
+    /// The cluster exists only for this test. Every session then belongs to the program, whoever started its process.
+    bool hasPrivateCluster = false;
     /// The clients of one process stand for different machines, so isolating one does not isolate the next.
     bool isTestRunner = false;
 

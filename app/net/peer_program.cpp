@@ -174,6 +174,22 @@ qint64 findOwner(const std::vector<qint64>& pids, const std::string& socket) {
     return 0;
 }
 
+/// `assignment` has the form NAME=VALUE.
+bool hasVariable(qint64 process, const QByteArray& assignment) {
+    return readProcFile(pidOf(process), "environ").split('\0').contains(assignment);
+}
+
+/// Returns the process and its ancestors, except those that are too old to descend from the program or its run.
+std::vector<qint64> ancestryOf(qint64 process, const ProgramUnderTest& program) {
+    const qint64 earliestStart = (program.root == 0 ? program.run : std::min(program.root, program.run)) >> IdBits;
+    std::vector<qint64> out;
+    while (process != 0 && process >> IdBits >= earliestStart) {
+        out.push_back(process);
+        process = processKeyOf(statFieldsOf(pidOf(process)).value(ParentField).toLongLong());
+    }
+    return out;
+}
+
 }  // namespace
 
 QByteArray programRunBy(const QByteArray& processName, const QByteArrayList& arguments, const QString& directory) {
@@ -214,21 +230,18 @@ bool isProcessRunning(qint64 process) {
     return processKeyOf(pidOf(process)) == process;
 }
 
-bool isCheckCommand(qint64 process) {
-    return readProcFile(pidOf(process), "environ").split('\0').contains(QByteArray(CheckEnvVar) + "=1");
+bool belongsTo(qint64 process, const ProgramUnderTest& program) {
+    const QByteArray marker = QByteArray(RunEnvVar) + '=' + QByteArray::number(program.run);
+    return std::ranges::any_of(ancestryOf(process, program),
+                               [&](qint64 each) { return each == program.root || hasVariable(each, marker); });
 }
 
-bool belongsTo(qint64 process, const ProgramUnderTest& program) {
-    if (process == 0) return program.hasPrivatePorts;
-    const QByteArray marker = QByteArray(RunEnvVar) + '=' + QByteArray::number(program.run);
-    // A process that is older than both the root and the run cannot descend from either.
-    const qint64 earliestStart = (program.root == 0 ? program.run : std::min(program.root, program.run)) >> IdBits;
-    while (process != 0 && process >> IdBits >= earliestStart) {
-        if (process == program.root || readProcFile(pidOf(process), "environ").split('\0').contains(marker))
-            return true;
-        process = processKeyOf(statFieldsOf(pidOf(process)).value(ParentField).toLongLong());
-    }
-    return false;
+bool isUnderTest(qint64 process, const ProgramUnderTest& program) {
+    if (program.root == 0) return false;
+
+    const auto isProbe = [](qint64 each) { return hasVariable(each, QByteArray(ProbeEnvVar) + "=1"); };
+    if (std::ranges::any_of(ancestryOf(process, program), isProbe)) return false;
+    return program.hasPrivateCluster || belongsTo(process, program);
 }
 
 std::vector<qint64> processesOf(const ProgramUnderTest& program) {

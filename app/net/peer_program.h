@@ -14,13 +14,14 @@ namespace qs::net {
 /// that have lost their parent.
 inline constexpr const char* RunEnvVar = "QUORUMSCOPE_RUN";
 
-/// The commands of --ready and --check have this environment variable. Their sessions are not under test.
-inline constexpr const char* CheckEnvVar = "QUORUMSCOPE_CHECK";
-/// `process` is a process key.
-bool isCheckCommand(qint64 process);
+/// A probe, such as the command of --check, has the value 1 in this environment variable.
+inline constexpr const char* ProbeEnvVar = "QUORUMSCOPE_PROBE";
 
-/// `process` is a process key, or 0 if the process is unknown.
+/// Returns true if the program or its run has started the process. `process` is a process key.
 bool belongsTo(qint64 process, const ProgramUnderTest& program);
+/// Returns true if the faults of the test apply to the sessions of the process. They never apply to a probe or its
+/// descendants. `process` is a process key, or 0 if the process is unknown.
+bool isUnderTest(qint64 process, const ProgramUnderTest& program);
 /// Returns the keys of the program's running processes.
 std::vector<qint64> processesOf(const ProgramUnderTest& program);
 

@@ -5,7 +5,7 @@
 namespace qs::net {
 
 std::string ProgramNames::chooseName(const PeerProgram& program, const NameStatusLookup& statusOf) {
-    if (m_tested.root != 0 && belongsTo(program.processKey, m_tested) && !isCheckCommand(program.processKey))
+    if (isUnderTest(program.processKey, m_tested))
         return m_testedProcesses.insert_or_assign(testedName(program.processKey, statusOf), program.processKey)
             .first->first;
     const std::string wanted = program.name.empty() ? "client" : program.name;

@@ -14,7 +14,7 @@ Result<bool> CheckCommand::poll(const QString& hosts, bool isFinal) {
         m_isFinalAttempt = isFinal;
         m_attempt.emplace();
         QS_TRY(m_attempt->start({.arguments = {u"/bin/sh"_s, u"-c"_s, m_command},
-                                 .variables = {{"ZOOKEEPER_HOSTS", hosts}, {net::CheckEnvVar, u"1"_s}}}));
+                                 .variables = {{"ZOOKEEPER_HOSTS", hosts}, {net::ProbeEnvVar, u"1"_s}}}));
     }
     if (!m_attempt || m_attempt->isRunning()) return false;
 

@@ -384,6 +384,17 @@ void LocalScenarioRunner::ignoreEarlierHistory(VirtualTime start, bool hasProgra
     m_seesOnlyProgram = hasProgram;
 }
 
+std::set<std::string> LocalScenarioRunner::otherPrograms() const {
+    if (!m_model) return {};
+
+    std::set<std::string> out;
+    for (const auto& [connection, client] : m_model->state.clients()) {
+        const std::string& name = m_model->requests.externalName(client.session);
+        if (!name.empty() && !command::isProgramName(name)) out.insert(name);
+    }
+    return out;
+}
+
 void LocalScenarioRunner::forgetHistory() {
     m_forgetsHistory = false;
     m_evaluator.forgetPastWrites();

@@ -41,6 +41,8 @@ public:
     /// Sets the start of the run, for a cluster that was already running. The steps do not see the earlier writes and
     /// external clients. If the run has a program, they see no other external client.
     void ignoreEarlierHistory(VirtualTime start, bool hasProgram);
+    /// Returns the names of the connected external clients that are not under test.
+    std::set<std::string> otherPrograms() const;
     /// Lets `expect log` steps see what these servers log from now on.
     void watchLogs(const backend::ServerSet& servers) { m_logs.emplace(servers); }
     /// Plays steps that validate() accepts. Calls `onStarted` just before the first step, once the runner has caught up

@@ -11,14 +11,6 @@ namespace qs::testing {
 
 namespace {
 
-/// Returns true if no other program can know the ports of the ensemble.
-bool hasPrivatePorts(const RunOptions& options) {
-    if (const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&options.ensemble))
-        return simulator->prefersFreePorts;
-    const auto* plan = std::get_if<cluster::ClusterPlan>(&options.ensemble);
-    return plan && plan->clientPort == 0;
-}
-
 // --- Checks
 
 using Branches = std::vector<scenario::Scenario>;
@@ -178,7 +170,7 @@ ProgramUnderTest programUnderTest(const RunOptions& options) {
     const bool hasOwner = options.ownerPid != 0;
     return {.root = hasOwner ? net::processKeyOf(options.ownerPid) : self,
             .run = self,
-            .hasPrivatePorts = hasPrivatePorts(options),
+            .hasPrivateCluster = !isOneOf<NamedCluster>(options.ensemble),
             .isTestRunner = hasOwner};
 }
 

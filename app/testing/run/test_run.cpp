@@ -1,5 +1,7 @@
 #include "app/testing/run/test_run.h"
 
+#include <fmt/ranges.h>
+
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QJsonArray>
@@ -251,9 +253,22 @@ void TestRun::onTraceGrown() {
             // The user may have meant to test a recovery, but such a fault tests only the program's start.
             const bool isEarly = m_options.hasProgram() && fault.time < m_audit->firstRequestTime();
             m_output.printFault(fault.time - m_startTime, fault.command, isEarly);
+            if (m_ensemble.isShared()) warnOfOtherPrograms(fault.command);
         }
     }
     if (m_localRunner) m_localRunner->follow(*m_trace.recording(), m_trace.checks());
+}
+
+/// On a shared cluster, a service that a daemon has started for the test looks like somebody else's.
+void TestRun::warnOfOtherPrograms(const std::string& fault) const {
+    const auto command = command::parse(fault);
+    if (!command || !command::isProgramName(command::faultedClientOf(*command))) return;
+
+    const std::set<std::string> others = m_localRunner->otherPrograms();
+    if (others.empty()) return;
+    process::printDiagnostic(QString::fromStdString(
+        fmt::format("warning: \"{}\" left out these sessions, which the test has not started: {}", fault,
+                    fmt::join(others, ", "))));
 }
 
 void TestRun::playSteps(const scenario::Scenario& steps) {

@@ -55,6 +55,7 @@ private:
     void announce();
 
     void onTraceGrown();
+    void warnOfOtherPrograms(const std::string& fault) const;
     void playSteps(const scenario::Scenario& steps);
     void trackUnawaitedFault(const scenario::StepAction& action);
     Result<bool> probeProgram(const scenario::ExpectProgram& step, VirtualTime time);
