@@ -397,7 +397,7 @@ std::set<std::string> LocalScenarioRunner::otherPrograms() const {
 
 void LocalScenarioRunner::forgetHistory() {
     m_forgetsHistory = false;
-    m_evaluator.forgetPastWrites();
+    m_evaluator.forgetPastEvents();
     for (const auto& [connection, client] : m_model->state.clients())
         m_earlierSessions.insert(client.session);
 }

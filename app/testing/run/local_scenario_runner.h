@@ -38,7 +38,7 @@ public:
     /// Fails if a local cluster cannot play the scenario.
     static Result<void> validate(const scenario::Scenario& scenario, const trace::Coverage& coverage);
     const trace::Coverage& coverage() const { return m_settings.coverage; }
-    /// Sets the start of the run, for a cluster that was already running. The steps do not see the earlier writes and
+    /// Sets the start of the run, for a cluster that was already running. The steps do not see the earlier events and
     /// external clients. If the run has a program, they see no other external client.
     void ignoreEarlierHistory(VirtualTime start, bool hasProgram);
     /// Returns the names of the connected external clients that are not under test.
@@ -131,7 +131,7 @@ private:
     int m_pendingBarriers = 0;              ///< a canceled play() can leave one behind
     VirtualTime m_effectsUpTo;              ///< when the last barrier was complete
     VirtualTime m_runStart;                 ///< the time from which `at` steps are measured
-    bool m_forgetsHistory = false;          ///< writes before m_runStart have yet to be forgotten
+    bool m_forgetsHistory = false;          ///< events before m_runStart have yet to be forgotten
     std::set<SessionId> m_earlierSessions;  ///< the sessions that were open at m_runStart
     bool m_seesOnlyProgram = false;
     bool m_isPlaying = false;

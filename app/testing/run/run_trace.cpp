@@ -90,15 +90,33 @@ void RunTrace::onBlock(const QByteArray& block) {
     onProgress(*progress);
 }
 
-void RunTrace::onProgress(const trace::Batch& batch) {
-    m_endTime = std::max(m_endTime, batch.endTime);
-    if (!batch.checkerStatuses.empty()) m_checks = batch.checkerStatuses;
+void RunTrace::readViolations(const trace::Batch& batch) {
+    const bool precedesRun = m_endTime < m_violationsSince;
+    if (!batch.checkerStatuses.empty()) {
+        m_checks = batch.checkerStatuses;
+        for (trace::CheckerStatus& check : m_checks) {
+            std::uint64_t& earlier = m_earlierViolationCounts[std::string(check.id)];
+            if (precedesRun && earlier == 0 && check.violationCount > 0) {
+                process::printDiagnostic(QString::fromStdString(
+                    fmt::format("warning: invariant {} was violated before this run", check.id)));
+            }
+            if (precedesRun) earlier = check.violationCount;
+            check.violationCount -= std::min(check.violationCount, earlier);
+        }
+    }
+    if (precedesRun) return;
+
     for (const trace::Violation& each : batch.violations) {
         const std::string message =
             fmt::format("invariant {} violated at record {}: {}", each.checkerId, each.recordSeq, each.text.english);
         process::printDiagnostic(QString::fromStdString(message));
-        if (!m_firstViolation) m_firstViolation = {m_endTime, message};
+        if (!m_firstViolation) m_firstViolation = {std::max(m_endTime, batch.endTime), message};
     }
+}
+
+void RunTrace::onProgress(const trace::Batch& batch) {
+    readViolations(batch);
+    m_endTime = std::max(m_endTime, batch.endTime);
     emit grown();
 
     if (m_file && !m_file->write(*m_recording)) return emit fileFailed(std::exchange(m_file, nullptr)->error());

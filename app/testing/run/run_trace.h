@@ -38,6 +38,8 @@ public:
     /// Returns false if the checkers have stopped, as they do at a gap in the trace.
     bool areInvariantsChecked() const;
 
+    /// Leaves the violations before `time` out of checks() and firstViolation(). A warning names them instead.
+    void ignoreViolationsBefore(VirtualTime time) { m_violationsSince = time; }
     /// Ignores the rest of the trace, so that the teardown is not recorded.
     void stop() { m_isStopped = true; }
     bool hasFile() const { return m_file != nullptr; }
@@ -59,6 +61,7 @@ private:
     void onBlock(const QByteArray& block);
     /// Uses only the end time, violations and checker statuses of `batch`.
     void onProgress(const trace::Batch& batch);
+    void readViolations(const trace::Batch& batch);
 
     const bool m_keepsRecentTrace;
     backend::BackendHandle& m_backend;
@@ -69,7 +72,9 @@ private:
     VirtualTime m_endTime;
     std::vector<trace::CheckerStatus> m_checks;
     std::optional<trace::Verdict> m_firstViolation;
-    std::multimap<VirtualTime, std::function<void()>> m_waiters;  ///< By the time that the trace must reach.
+    VirtualTime m_violationsSince;
+    std::map<std::string, std::uint64_t> m_earlierViolationCounts;  ///< By invariant.
+    std::multimap<VirtualTime, std::function<void()>> m_waiters;    ///< By the time that the trace must reach.
     bool m_isStopped = false;
 };
 

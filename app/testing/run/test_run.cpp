@@ -87,6 +87,7 @@ TestRun::TestRun(const RunOptions& options, const backend_factory::AnyBackendOpt
       m_trace(traceOptionsOf(options, kind, m_ensemble.backend().backend()), m_ensemble.backend(),
               m_ensemble.dispatcher(), std::move(traceFile)),
       m_program(options, m_trace) {
+    if (m_ensemble.isShared()) m_trace.ignoreViolationsBefore(VirtualTime::never());
     connectEnsemble();
     if (!m_ensemble.capabilities().canPlayScenarios) connectLocalRunner(kind);
     if (!m_scenario) {
@@ -221,6 +222,7 @@ void TestRun::begin() {
     if (m_ensemble.isShared()) {
         m_startTime = m_trace.now();
         audit.sharedSince = m_startTime;
+        m_trace.ignoreViolationsBefore(m_startTime);
         m_localRunner->ignoreEarlierHistory(m_startTime, hasProgram);
     }
     m_audit.emplace(audit);
@@ -244,7 +246,6 @@ void TestRun::announce() {
 // --- Steps
 
 void TestRun::onTraceGrown() {
-    // The counts include the violations before the checkpoint at which the trace of a named cluster begins.
     for (const trace::CheckerStatus& check : m_trace.checks())
         if (m_statements && check.violationCount > 0) m_statements->onViolation(std::string(check.id));
 

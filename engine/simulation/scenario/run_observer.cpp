@@ -117,10 +117,14 @@ std::optional<trace::SyncMode> RunObserver::lastSyncMode(NodeId node) const {
     return it == m_sync.end() ? std::nullopt : std::optional(it->second);
 }
 
-void RunObserver::forgetPastWrites() {
+void RunObserver::forgetPastEvents() {
     m_program = {};
     m_committed.clear();
     m_fired.clear();
+    m_sync.clear();
+    m_chosen.clear();
+    m_learned.clear();
+    m_ballots.clear();
 }
 
 std::deque<client::ResponseWithClientName>& RunObserver::responses(const std::string& client) {

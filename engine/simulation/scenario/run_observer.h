@@ -36,8 +36,8 @@ public:
     /// Hides the response to the client's last request from the scenario's `expect` steps.
     void ignoreLastRequest(const std::string& client) { m_ignored.emplace(client, m_requestCounts[client]); }
 
-    /// Makes hasCommittedPath() and firedWatchCount() ignore everything that has happened so far.
-    void forgetPastWrites();
+    /// Forgets the events so far, such as writes, syncs and ballots. What describes the present state remains.
+    void forgetPastEvents();
 
     /// Returns true if a committed transaction affects a znode that matches the pattern (see tree::matchesPattern()).
     /// This includes transactions that a new leader committed by establishing its epoch.

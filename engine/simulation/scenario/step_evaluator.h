@@ -19,7 +19,7 @@ public:
     void observe(const std::vector<trace::Record>& records, const trace::Tables& tables);
     /// Records what later steps need to know about an executed command.
     void onCommand(const command::Command& done);
-    void forgetPastWrites() { m_observer.forgetPastWrites(); }
+    void forgetPastEvents() { m_observer.forgetPastEvents(); }
     /// See RunObserver::restore().
     void restore(const trace::Checkpoint& checkpoint, const trace::Tables& tables) {
         m_latestRecords.clear();
