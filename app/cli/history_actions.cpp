@@ -10,6 +10,7 @@
 #include "app/cli/history_explanation.h"
 #include "app/cli/history_json.h"
 #include "app/cli/history_lists.h"
+#include "app/cli/option_values.h"
 #include "app/common/plain_error.h"
 #include "app/model/store/text.h"
 #include "app/process/quit_signals.h"
@@ -70,7 +71,7 @@ private:
 
     /// Requires: isHistoryTime(text).
     Result<Period> resolve(const QString& text, const QDateTime& latest) const {
-        if (const std::optional<VirtualTime> duration = parseLongDuration(text)) {
+        if (const std::optional<VirtualTime> duration = parseDuration(text)) {
             const qint64 ms = m_source.hasClockTimes() ? m_now.toMSecsSinceEpoch() - duration->ms() : duration->ms();
             return Period{ms, ms};
         }
@@ -93,8 +94,7 @@ private:
             out.firstMs = since->firstMs;
 
             // In "--since 14:00 --until 15:00", both times are on the same day, even if it is only 14:30.
-            if (!parseLongDuration(m_options.since))
-                latest = QDateTime::fromMSecsSinceEpoch(out.firstMs - 1).addDays(1);
+            if (!parseDuration(m_options.since)) latest = QDateTime::fromMSecsSinceEpoch(out.firstMs - 1).addDays(1);
         }
 
         if (!m_options.until.isEmpty()) {

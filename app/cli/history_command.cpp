@@ -57,17 +57,6 @@ cli::OptionValue historyTime(QString& out) {
 
 }  // namespace
 
-std::optional<VirtualTime> parseLongDuration(const QString& text) {
-    static const QRegularExpression pattern(uR"(^(\d{1,5})(m|min|h|d)$)"_s);
-    const QRegularExpressionMatch match = pattern.match(text);
-    if (!match.hasMatch()) return parseDuration(text);
-
-    qint64 minutes = match.captured(1).toLongLong();
-    if (match.captured(2) == u"h") minutes *= 60;
-    if (match.captured(2) == u"d") minutes *= qint64{24} * 60;
-    return VirtualTime::ofMs(minutes * 60'000);
-}
-
 bool isIncidentId(const QString& text) {
     static const QRegularExpression pattern(u"^i[0-9a-f]+$"_s);
     return pattern.match(text).hasMatch();
@@ -83,7 +72,7 @@ std::optional<Zxid> parseTransactionId(const QString& text) {
 }
 
 bool isHistoryTime(const QString& text) {
-    return parseLongDuration(text) || diagnostics::parseClockTime(text, QDateTime::currentDateTime());
+    return parseDuration(text) || diagnostics::parseClockTime(text, QDateTime::currentDateTime());
 }
 
 HistoryParser::HistoryParser(cli::Command program, DisplayOptions& display)
@@ -96,7 +85,7 @@ HistoryParser::HistoryParser(cli::Command program, DisplayOptions& display)
     const cli::Command requests = addAction(Requests, "requests", "List the requests of clients", RequestsHelp);
     addListOptions(requests);
     const auto latency = [this](const QString& text) {
-        return (m_options.slowerThan = parseLongDuration(text)).has_value();
+        return (m_options.slowerThan = parseDuration(text)).has_value();
     };
     requests.addOption("--slower-than", "DURATION", "Only requests that took longer",
                        storedBy(latency, u"a duration such as 100ms or 1.5s"_s));

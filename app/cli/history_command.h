@@ -35,8 +35,6 @@ struct HistoryOptions {
     QString subject;  ///< For `explain`.
 };
 
-/// Like parseDuration(), but also accepts whole minutes, hours and days, such as "5m", "1h" and "2d".
-std::optional<VirtualTime> parseLongDuration(const QString& text);
 /// Returns true if the text has the form of an incident's ID.
 bool isIncidentId(const QString& text);
 /// Parses "0x200000011", "2:17" or a slot number. "14:09" is no transaction, because of its leading zero.

@@ -277,7 +277,9 @@ private slots:
         QTest::newRow("milliseconds") << u"2500ms"_s << qint64(2'500'000);
         QTest::newRow("microseconds") << u"0.25ms"_s << qint64(250);
         QTest::newRow("no unit") << u"3"_s << qint64(-1);
-        QTest::newRow("minutes") << u"3m"_s << qint64(-1);
+        QTest::newRow("minutes") << u"1.5m"_s << qint64(90'000'000);
+        QTest::newRow("hours") << u"2h"_s << qint64(7'200'000'000);
+        QTest::newRow("too long") << u"999999999d"_s << qint64(-1);
         QTest::newRow("empty") << QString() << qint64(-1);
     }
     void parsesDuration() {

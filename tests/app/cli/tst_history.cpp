@@ -147,9 +147,7 @@ private slots:
         VERIFY_CONTAINS(std::get<BadArguments>(parsed(QLatin1String(QTest::currentDataTag()))).message, message);
     }
 
-    void parsesDurationsAndTransactions() {
-        QVERIFY(parseLongDuration(u"2h"_s) == VirtualTime::ofMs(7'200'000));
-        QVERIFY(parseLongDuration(u"1.5s"_s) == VirtualTime::ofMs(1500));
+    void parsesTransactions() {
         QVERIFY(parseTransactionId(u"2:17"_s) == Zxid{0x200000011});
         QVERIFY(parseTransactionId(u"17"_s) == Zxid{17});
         QVERIFY(!parseTransactionId(u"14:09"_s));
