@@ -39,17 +39,11 @@ void addEnsembleOptions(cli::Command command, EnsembleArguments& out, EnsembleKi
     if (includesSimulator) protocolHelp += "; eventual is an AP store, in the simulator only";
     add("--protocol", "PROTOCOL", protocolHelp.c_str(), protocolWith(capability, out.protocol));
 
-    const auto address = [&out](const QString& text) {
-        return out.listenAddress.setAddress(text) && out.listenAddress.protocol() == QAbstractSocket::IPv4Protocol;
-    };
     add("--port,--client-port", "P",
         "Client port of server 1; the others use consecutive ports (default: 2181, or any free ports for run). The "
         "servers of a named cluster talk to each other on free ports from about P+100",
         integer(out.clientPort, simulator::Bounds<quint16>{1, MaxPort}));
-    add("--listen", "ADDRESS",
-        "Listen address for clients, or 0.0.0.0 for all interfaces (default: 127.0.0.1).\n"
-        "A non-loopback address gives other computers unauthenticated access",
-        storedBy(address, u"an IPv4 address such as 192.168.1.7 or 0.0.0.0"_s));
+    addListenOption(command, out.listenAddress);
     if (!includesSimulator) return;
 
     const auto speed = [&out](const QString& text) {
@@ -60,6 +54,18 @@ void addEnsembleOptions(cli::Command command, EnsembleArguments& out, EnsembleKi
         integer(out.seed, simulator::Bounds<quint64>{0, std::numeric_limits<quint64>::max()}));
     add("--speed", "X", "Virtual seconds per real second (default: 1, or automatic in the window)",
         storedBy(speed, u"a number from 0.001 to 1000"_s));
+}
+
+void addListenOption(cli::Command command, QHostAddress& address) {
+    const auto store = [&address](const QString& text) {
+        return address.setAddress(text) && address.protocol() == QAbstractSocket::IPv4Protocol;
+    };
+    command
+        .addOption("--listen", "ADDRESS",
+                   "Listen address for clients, or 0.0.0.0 for all interfaces (default: 127.0.0.1).\n"
+                   "A non-loopback address gives other computers unauthenticated access",
+                   storedBy(store, u"an IPv4 address such as 192.168.1.7 or 0.0.0.0"_s))
+        .group(EnsembleGroup);
 }
 
 void addServerOptions(cli::Command command, QString& apacheHome, QStringList& settings) {
@@ -94,16 +100,18 @@ void checkEnsembleOptions(cli::Command command, const EnsembleArguments& options
         forbid(command, {"--observers"},
                u"--protocol %1, which has no observers"_s.arg(QString::fromUtf8(toString(options.protocol))));
     }
-    if (isGiven(command, "--apache")) {
-        requireThat(traits.hasZooKeeperFormats, u"--apache requires --protocol zab"_s);
-        requireThat(options.listenAddress == QHostAddress::LocalHost,
-                    u"--listen cannot be used with --apache, whose proxies accept only local connections"_s);
-    }
+    if (isGiven(command, "--apache")) requireThat(traits.hasZooKeeperFormats, u"--apache requires --protocol zab"_s);
+    checkListenAddress(command, options.listenAddress);
 
     const int port = options.clientPort.value_or(1);
     const int nodes = options.voterCount + options.observerCount;
     requireThat(port + nodes - 1 <= MaxPort,
                 u"--port %1 is too high for %2 servers; the highest port is 65535"_s.arg(port).arg(nodes));
+}
+
+void checkListenAddress(cli::Command command, const QHostAddress& address) {
+    requireThat(!isGiven(command, "--apache") || address == QHostAddress::LocalHost,
+                u"--listen cannot be used with --apache, whose proxies accept only local connections"_s);
 }
 
 QString scenarioDefinesEnsemble() {

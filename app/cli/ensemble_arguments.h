@@ -32,6 +32,7 @@ enum class EnsembleKinds { ProcessesOnly, IncludingSimulator };
 
 /// Adds the protocol, the size and the client address. For the simulator, also adds --seed and --speed.
 void addEnsembleOptions(cli::Command command, EnsembleArguments& out, EnsembleKinds kinds);
+void addListenOption(cli::Command command, QHostAddress& address);
 /// Adds --apache and --set.
 void addServerOptions(cli::Command command, QString& apacheHome, QStringList& settings);
 /// Also adds --production-times.
@@ -39,6 +40,8 @@ void addServerOptions(cli::Command command, EnsembleArguments& out);
 
 /// Throws a UsageError if the options contradict each other.
 void checkEnsembleOptions(cli::Command command, const EnsembleArguments& options);
+/// Throws a UsageError if --listen and --apache contradict each other.
+void checkListenAddress(cli::Command command, const QHostAddress& address);
 /// Completes "--servers cannot be used with ..." if a scenario file defines the ensemble.
 QString scenarioDefinesEnsemble();
 

@@ -18,18 +18,31 @@ constexpr const char* FaultTestHelp =
     "  quorumscope fault-test --faults response-lost --junit result.xml -- ./my-program\n\n"
     "The program after \"--\" must connect to the servers in ZOOKEEPER_HOSTS. It runs once\n"
     "for each pair of a request and a fault, each time on a new cluster. A run fails if\n"
-    "the program leaves different data, hangs, or exits with an error.\n"
-    "For a service that never exits, use --ready or --znode.\n\n"
+    "the program leaves different data, prints a different result, hangs, or exits with\n"
+    "an error. For a service that never exits, use --ready or --znode.\n\n"
+    "Each run gives the program and its commands a private directory in QUORUMSCOPE_RUN_DIR\n"
+    "and a private loopback address in QUORUMSCOPE_RUN_ADDRESS.\n\n"
     "In a PATTERN, * matches any text, and # matches a number.\n\n"
     "Exit codes:\n"
     "  0  There are no findings\n"
     "  1  There are findings\n"
-    "  2  The test could not run\n"
+    "  2  The test could not run, or reached too few of its faults\n"
     "  3  An invariant was violated";
 
 cli::OptionValue znodePatterns(std::vector<std::string>& out) {
     return {[&out](const std::string& text) { return tree::validatePath(out.emplace_back(text)) == nullptr; },
             "a path such as /services/*"};
+}
+
+/// Accepts a positive time of at most a day.
+template <class Out>
+cli::OptionValue timeLimit(Out& out) {
+    const auto store = [&out](const QString& text) {
+        const VirtualTime time = parseDuration(text).value_or(VirtualTime());
+        out = time;
+        return time.ms() > 0 && time.ms() <= 86'400'000;
+    };
+    return storedBy(store, u"a time such as 90s or 10m"_s);
 }
 
 }  // namespace
@@ -39,6 +52,7 @@ FaultTestParser::FaultTestParser(cli::Command program, DisplayOptions& display, 
           "fault-test", "Try every fault at every request of a program, and report what breaks it", FaultTestHelp)) {
     testing::FaultTestOptions& out = m_options;
     addFailureOptions();
+    addServiceOptions();
     addLimits();
     m_command.addOption(
         "--output", "DIR",
@@ -48,13 +62,15 @@ FaultTestParser::FaultTestParser(cli::Command program, DisplayOptions& display, 
     m_command.addFlag("--json", "Print one JSON object per line", out.printsJson);
 
     const auto sessionTimeout = [&out](const QString& text) {
-        out.sessionTimeout = parseDuration(text).value_or(VirtualTime());
-        return out.sessionTimeout.ms() >= 1000 && out.sessionTimeout.ms() <= 120'000;
+        out.sessionTimeout = parseDuration(text);
+        return out.sessionTimeout && out.sessionTimeout->ms() >= 1000 && out.sessionTimeout->ms() <= 120'000;
     };
     m_command
-        .addOption("--session-timeout", "TIME", "The longest session timeout that the servers grant (default: 4s)",
+        .addOption("--session-timeout", "TIME",
+                   "The longest session timeout that the servers grant (default: 4s, or any for a service)",
                    storedBy(sessionTimeout, u"a time from 1s to 120s"_s))
         .group("Ensemble");
+    addListenOption(m_command, out.listenAddress);
     addServerOptions(m_command, out.apacheHome, out.settings);
 
     // The window and the pytest plugin use these options.
@@ -68,23 +84,39 @@ void FaultTestParser::addFailureOptions() {
     testing::FaultTestOptions& out = m_options;
     const auto judging = [this](const auto&... arguments) { return m_command.addOption(arguments...).group(Group); };
     judging("--check", "COMMAND",
-            "A shell command that must succeed after the program has exited, or after a service has had the fault",
-            shellText(out.checkCommand));
-    judging("--ready", "COMMAND", "Test a service, which is ready when this shell command succeeds",
-            shellText(out.readyCommand));
-    judging("--znode", "PATTERN", "Test a service, which is ready when this znode exists; may be repeated",
-            znodePatterns(out.requiredZnodes))
-        .repeatable();
+            "A shell command that must succeed after the program has exited, even with an error, or while a service is "
+            "working",
+            probeCommand(out.probes, testing::Probe::Check));
     judging("--ignore", "PATTERN", "Do not compare these znodes and their descendants; may be repeated",
             znodePatterns(out.ignoredZnodes))
+        .repeatable();
+    judging("--ignore-output", "PATTERN", "Do not compare these lines of the standard output; may be repeated",
+            cli::appendedTo(out.ignoredLines))
         .repeatable();
     const cli::Option accepted =
         judging("--accepted", "FILE", "The findings in FILE do not fail the test", fileName(out.acceptedFile));
     m_command.addFlag("--accept", "Add all findings to the --accepted file", out.acceptsFindings)
         .needs(accepted)
         .group(Group);
-    m_command.addFlag("--allow-errors", "A program that exits with an error does not fail the test", out.allowsErrors)
+    m_command
+        .addFlag("--allow-errors",
+                 "A program or a workload that exits with an error does not fail the test, unless --check fails",
+                 out.allowsErrors)
         .group(Group);
+}
+
+void FaultTestParser::addServiceOptions() {
+    testing::FaultTestOptions& out = m_options;
+    const auto add = [this](const auto&... arguments) { return m_command.addOption(arguments...).group("Services"); };
+    add("--ready", "COMMAND", "Test a service, which is ready when this shell command succeeds",
+        probeCommand(out.probes, testing::Probe::Ready));
+    add("--znode", "PATTERN", "Test a service, which is ready when this znode exists; may be repeated",
+        znodePatterns(out.requiredZnodes))
+        .repeatable();
+    add("--workload", "COMMAND", "A shell command that uses the service, once in each run",
+        probeCommand(out.probes, testing::Probe::Workload));
+    add("--observe", "TIME", "How long to watch the service without faults, and after it has recovered (default: 12s)",
+        timeLimit(out.observationTime));
 }
 
 void FaultTestParser::addLimits() {
@@ -101,10 +133,6 @@ void FaultTestParser::addLimits() {
         out.shardCount = text.section(u'/', 1).toUInt();
         return out.shard >= 1 && out.shard <= out.shardCount;
     };
-    const auto timeout = [&out](const QString& text) {
-        out.timeout = parseDuration(text);
-        return out.timeout && out.timeout->ms() > 0 && out.timeout->ms() <= 86'400'000;
-    };
 
     const auto add = [this](const auto&... arguments) { return m_command.addOption(arguments...).group("Limits"); };
     add("--only", "PATTERN",
@@ -116,15 +144,22 @@ void FaultTestParser::addLimits() {
         storedBy(faults, u"a list of faults, such as request-lost,response-lost"_s));
     add("--max-runs", "N", "Try at most N pairs of a request and a fault (default: 1000)",
         cli::integer(out.maxRuns, 1, 100'000));
+    add("--max-time", "TIME", "End the test after this time. The most valuable runs are made first",
+        timeLimit(out.maxTime));
     add("--shard", "I/N", "Split the runs into N parts, and make only those of part I",
         storedBy(shard, u"a part such as 1/4"_s));
     add("--jobs", "N", "Make at most N runs at a time (default: four per core, because most runs wait)",
         cli::integer(out.jobs, 1, 64));
     add("--timeout", "TIME",
         "How long the program may take (default: 60s without faults; after a fault, derived from those runs)",
-        storedBy(timeout, u"a time such as 90s"_s));
+        timeLimit(out.timeout));
     m_command
         .addFlag("--housekeeping", "Also test closeSession and the requests for /zookeeper", out.includesHousekeeping)
+        .group("Limits");
+    m_command
+        .addFlag("--dry-run",
+                 "Run the program only without faults, and list the planned runs with an estimate of their time",
+                 out.isDryRun)
         .group("Limits");
 }
 
@@ -138,6 +173,11 @@ testing::FaultTestOptions FaultTestParser::finish(const QStringList& program) co
                 u"expected a program after --, as in 'quorumscope fault-test -- python3 worker.py'"_s);
     testing::FaultTestOptions out = m_options;
     out.program = program;
+
+    if (!out.isService())
+        forbid(m_command, {"--workload", "--observe"}, u"a program that exits; add --ready or --znode"_s);
+    if (out.isDryRun) forbid(m_command, {"--accept", "--junit"}, u"--dry-run"_s);
+    checkListenAddress(m_command, out.listenAddress);
     return out;
 }
 

@@ -20,6 +20,7 @@ public:
 
 private:
     void addFailureOptions();
+    void addServiceOptions();
     void addLimits();
 
     const cli::Command m_command;

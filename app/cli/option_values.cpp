@@ -22,8 +22,12 @@ cli::OptionValue fileName(QString& out) {
     return storedBy([&out](const QString& text) { return !(out = text).isEmpty(); }, u"a file name"_s);
 }
 
-cli::OptionValue shellText(QString& out) {
-    return storedBy([&out](const QString& text) { return !(out = text.trimmed()).isEmpty(); }, u"a shell command"_s);
+cli::OptionValue probeCommand(testing::ProbeCommands& out, testing::Probe probe) {
+    const auto store = [&out, probe](const QString& text) {
+        out[probe] = text.trimmed();
+        return !out[probe].isEmpty();
+    };
+    return storedBy(store, u"a shell command"_s);
 }
 
 cli::OptionValue appendedTo(QStringList& out) {

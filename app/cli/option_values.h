@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 
+#include "app/testing/run/probe_command.h"
 #include "engine/base/cli/command_line.h"
 #include "engine/base/virtual_time.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
@@ -15,7 +16,7 @@ namespace qs::cli {
 cli::OptionValue storedBy(std::function<bool(const QString&)> store, const QString& expected = {});
 cli::OptionValue anyText(QString& out);
 cli::OptionValue fileName(QString& out);
-cli::OptionValue shellText(QString& out);
+cli::OptionValue probeCommand(testing::ProbeCommands& out, testing::Probe probe);
 cli::OptionValue appendedTo(QStringList& out);
 cli::OptionValue oneOf(QString& out, const QStringList& choices);
 cli::OptionValue processId(qint64& out);

@@ -18,7 +18,9 @@ constexpr const char* RunHelp =
     "  printf 'kill leader\\nexpect leader\\n' | quorumscope run -\n\n"
     "The program after \"--\" gets the connect string in ZOOKEEPER_HOSTS. A scenario calls\n"
     "its sessions program, program#2 and so on. The run fails if the program fails or\n"
-    "never connects, or if a fault reaches nobody. It then keeps a recording.\n\n"
+    "never connects, or if a fault reaches nobody. It then keeps a recording.\n"
+    "QUORUMSCOPE_RUN_DIR is a private directory, and QUORUMSCOPE_RUN_ADDRESS is a private\n"
+    "loopback address.\n\n"
     "A run takes real time, so that clients can connect. With --fast, the simulator runs\n"
     "the scenario alone at full speed, and the same file always gives the same trace.\n\n"
     "A scenario has one step per line. The steps below \"on\" run at an exact moment. This\n"
@@ -63,9 +65,16 @@ RunParser::RunParser(cli::Command program, QString& junitReportPath)
                       "Stop the program with SIGTERM once the scenario has ended and the program has had time to react",
                       m_options.terminatesProgram);
     m_command.addOption("--ready", "COMMAND", "The shell command of the step \"expect ready\"",
-                        shellText(m_options.readyCommand));
-    m_command.addOption("--check", "COMMAND", "The shell command of the step \"expect check\"",
-                        shellText(m_options.checkCommand));
+                        probeCommand(m_options.probes, testing::Probe::Ready));
+    m_command.addOption("--workload", "COMMAND", "The shell command of the step \"expect workload\"",
+                        probeCommand(m_options.probes, testing::Probe::Workload));
+    m_command.addOption("--check", "COMMAND",
+                        "The shell command of the step \"expect check\", which also runs after a failure",
+                        probeCommand(m_options.probes, testing::Probe::Check));
+    m_command.addFlag("--allow-errors", "An error of the program or its workload does not fail the run",
+                      m_options.allowsErrors);
+    m_command.addOption("--program-output", "FILE", "Write the last 256 KiB of the program's standard output to FILE",
+                        fileName(m_options.programOutputFile));
     m_command.addOption("--owner", "PID",
                         "Test the running process PID instead of starting a program, and end when it exits",
                         processId(m_options.ownerPid));
@@ -128,7 +137,7 @@ testing::RunOptions RunParser::finish(const QStringList& program) const {
         forbid(m_command, {"--servers", "--observers", "--protocol"}, scenarioDefinesEnsemble());
         forbid(m_command, {"--seed"}, u"a scenario, except with --fast; use seed= in its first line"_s);
     }
-    forbidOverwriting(m_command, {"--trace", "--failure-trace", "--junit"}, out.scenarioPath);
+    forbidOverwriting(m_command, {"--trace", "--failure-trace", "--junit", "--program-output"}, out.scenarioPath);
     return out;
 }
 
@@ -140,8 +149,9 @@ cli::FastRunOptions RunParser::finishFast(const QStringList& program) const {
     requireThat(!m_options.readsStatements(), fast + u" cannot be used with standard input; use a scenario file"_s);
     forbid(m_command, {"--set"}, fast + u"; use --param for a parameter of the scenario"_s);
     forbid(m_command,
-           {"--cluster", "--junit", "--failure-trace", "--terminate", "--ready", "--check", "--owner", "--verbose",
-            "--json", "--port", "--listen", "--speed", "--apache", "--production-times"},
+           {"--cluster", "--junit", "--failure-trace", "--terminate", "--ready", "--workload", "--check",
+            "--allow-errors", "--program-output", "--owner", "--verbose", "--json", "--port", "--listen", "--speed",
+            "--apache", "--production-times"},
            context);
     forbid(m_command, {"--servers", "--observers", "--protocol"}, scenarioDefinesEnsemble());
 

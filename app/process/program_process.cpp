@@ -42,6 +42,7 @@ OutputDescriptors beginRelays(ProgramProcess::Output mode) {
     if (mode == ProgramProcess::Output::Captured) return {};
 
     const int errors = standardError().beginRelay();
+    if (mode == ProgramProcess::Output::CapturedOutput) return {.errors = errors};
     if (mode == ProgramProcess::Output::StandardError) return {.output = errors, .errors = errors};
 
     standardOutput().shareCursor();
@@ -58,7 +59,6 @@ void killProcesses(const ProgramUnderTest& program) {
 
 ProgramProcess::ProgramProcess() {
     connect(&m_reaper, &QProcess::channelReadyRead, this, [this](int channel) {
-        constexpr qsizetype MaxCapturedBytes = 65'536;
         m_reaper.setCurrentReadChannel(channel);
         QByteArray& captured = m_captured.at(static_cast<std::size_t>(channel));
         captured = captured.append(m_reaper.readAll()).right(MaxCapturedBytes);
@@ -93,6 +93,7 @@ Result<void> ProgramProcess::start(const Options& options) {
     m_reaper.setProcessEnvironment(environment);
     m_isRelayed = options.output != Output::Captured;
     if (m_isRelayed) m_reaper.setProcessChannelMode(QProcess::ForwardedChannels);
+    if (options.output == Output::CapturedOutput) m_reaper.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     m_reaper.setInputChannelMode(options.readsInput ? QProcess::ForwardedInputChannel : QProcess::ManagedInputChannel);
     m_reaper.setChildProcessModifier([options, descriptors = beginRelays(options.output), reports = ends[1]] {
         ::fcntl(reports, F_SETFD, 0);

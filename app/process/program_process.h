@@ -18,8 +18,9 @@ void killProcesses(const ProgramUnderTest& program);
 class ProgramProcess : public QObject {
     Q_OBJECT
 public:
-    /// Where the program's standard output goes. Its standard error goes to ours, unless both are captured.
-    enum class Output { StandardOutput, StandardError, Captured };
+    /// Where the program's standard output goes. Its standard error goes to ours, except with Captured.
+    enum class Output { StandardOutput, StandardError, CapturedOutput, Captured };
+    static constexpr qsizetype MaxCapturedBytes = qsizetype{256} << 10U;
     struct Options {
         QStringList arguments;                          ///< The program and its arguments.
         std::map<std::string, QString> variables = {};  ///< Additions to the environment.
@@ -45,7 +46,7 @@ public:
     void requestExit() const;
     /// Kills all processes and waits for them. Does not emit exited().
     void kill();
-    /// With Output::Captured, returns the last 64 KiB of the channel.
+    /// Returns the last MaxCapturedBytes of a captured channel.
     const QByteArray& captured(QProcess::ProcessChannel channel) const { return m_captured.at(channel); }
     /// Returns how the first process has failed, or nullopt. The usual reactions to
     /// terminate() are not failures.

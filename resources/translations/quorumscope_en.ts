@@ -473,6 +473,13 @@ The current branch is kept, with everything that the clients have done.</numerus
             <numerusform>%n znodes</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n time(s)</source>
+        <translation>
+            <numerusform>%n time</numerusform>
+            <numerusform>%n times</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>FaultReport</name>
@@ -502,6 +509,37 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%1 covers %n failed run.</numerusform>
             <numerusform>%1 covers %n failed runs.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n run(s) would take about %1, or longer if there are findings</source>
+        <translation>
+            <numerusform>%n run would take about %1, or longer if there are findings</numerusform>
+            <numerusform>%n runs would take about %1, or longer if there are findings</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n fault(s) could not be injected: %1</source>
+        <translation>
+            <numerusform>%n fault could not be injected: %1</numerusform>
+            <numerusform>%n faults could not be injected: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>and %n more</numerusform>
+            <numerusform>and %n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>FaultTrial</name>
+    <message numerus="yes">
+        <source>the program had %n connected session(s) at the time limit, and %1 without faults</source>
+        <translation>
+            <numerusform>the program had %n connected session at the time limit, and %1 without faults</numerusform>
+            <numerusform>the program had %n connected sessions at the time limit, and %1 without faults</numerusform>
         </translation>
     </message>
 </context>

@@ -1009,16 +1009,8 @@ The current branch is kept, with everything that the clients have done.</source>
 <context>
     <name>Campaign</name>
     <message>
-        <source>Injecting faults</source>
-        <translation>正在注入故障</translation>
-    </message>
-    <message>
         <source>Repeating inconclusive runs</source>
         <translation>正在重复没有结论的运行</translation>
-    </message>
-    <message>
-        <source>nothing was tested: no run reached its fault; the program may behave differently every time</source>
-        <translation>未进行任何测试：没有一次运行触发了故障；程序每次的行为可能都不同</translation>
     </message>
     <message>
         <source>Running without faults</source>
@@ -1027,10 +1019,6 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Checking that runs do not collide</source>
         <translation>正在检查并行运行是否冲突</translation>
-    </message>
-    <message>
-        <source>Parallel runs disturb each other, perhaps through a file or a port, so they run one at a time.</source>
-        <translation>并行运行会相互干扰（可能共用了文件或端口），因此改为逐个运行。</translation>
     </message>
     <message>
         <source>nothing was tested: the program sends no requests</source>
@@ -1049,32 +1037,8 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>程序在无故障时也会失败，因此这些问题可能是误报。</translation>
     </message>
     <message>
-        <source>Repeating failures one at a time</source>
-        <translation>正在逐个重复失败的运行</translation>
-    </message>
-    <message>
-        <source>These runs failed once and then passed alone. To tell a race from a shared file, use %1: %2</source>
-        <translation>以下运行曾失败一次，单独运行时则通过。如需区分竞态和共用文件，请使用 %1：%2</translation>
-    </message>
-    <message>
-        <source>Giving hangs more time</source>
-        <translation>正在延长挂起运行的时限</translation>
-    </message>
-    <message>
-        <source>These runs timed out once, but not with more time: %1</source>
-        <translation>以下运行曾超时一次，但延长时限后没有超时：%1</translation>
-    </message>
-    <message>
-        <source>Confirming failures</source>
-        <translation>正在确认失败</translation>
-    </message>
-    <message>
         <source>Added to %1: %2</source>
         <translation>已添加到 %1：%2</translation>
-    </message>
-    <message>
-        <source>These znodes differ even without faults, so they were not fully compared: %1</source>
-        <translation>以下 znode 在无故障时也会变化，因此未完整比较：%1</translation>
     </message>
     <message>
         <source>These accepted findings did not occur: %1</source>
@@ -1115,6 +1079,66 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>the program passed at first, but then failed without faults: %1</source>
         <translation>程序起初通过，但随后在无故障时失败：%1</translation>
+    </message>
+    <message>
+        <source>Parallel runs disturb each other, so they run one at a time. To avoid that, keep files in QUORUMSCOPE_RUN_DIR and listen on QUORUMSCOPE_RUN_ADDRESS.</source>
+        <translation>并行运行会相互干扰，因此改为逐个运行。如需避免，请将文件保存在 QUORUMSCOPE_RUN_DIR 中，并监听 QUORUMSCOPE_RUN_ADDRESS。</translation>
+    </message>
+    <message>
+        <source>Injecting faults (about %1)</source>
+        <translation>正在注入故障（约 %1）</translation>
+    </message>
+    <message>
+        <source>%1 left no time to check that the findings need their faults.</source>
+        <translation>受 %1 限制，未能确认这些问题是否只在有故障时出现。</translation>
+    </message>
+    <message>
+        <source>Confirming findings</source>
+        <translation>正在确认问题</translation>
+    </message>
+    <message>
+        <source>A flaky finding is a race, unless parallel runs share a file or a port. To find out, use %1.</source>
+        <translation>偶发的问题来自竞态，除非并行运行共用了文件或端口。可使用 %1 加以区分。</translation>
+    </message>
+    <message>
+        <source>nothing was tested: %1 left no time for a run with a fault</source>
+        <translation>未测试任何内容：受 %1 限制，没有时间进行带故障的运行</translation>
+    </message>
+    <message>
+        <source>too little was tested: %1 of %2 runs did not reach their fault; the program may behave differently every time, so select its reliable requests with %3</source>
+        <translation>测试不充分：%2 次运行中有 %1 次未触发故障；程序的行为可能每次都不同，请用 %3 选择稳定出现的请求</translation>
+    </message>
+    <message>
+        <source>Session timeouts were limited to %1.</source>
+        <translation>会话超时被限制为 %1。</translation>
+    </message>
+    <message>
+        <source>Session timeouts were limited to %1 (--session-timeout).</source>
+        <translation>会话超时被限制为 %1（--session-timeout）。</translation>
+    </message>
+    <message>
+        <source>The data and the output of a service are not compared. Use --check to examine them.</source>
+        <translation>服务的数据和输出不参与比较。可使用 --check 检查它们。</translation>
+    </message>
+    <message>
+        <source>These znodes vary even without faults, so at most their shape was compared: %1</source>
+        <translation>以下 znode 在无故障时也会变化，因此最多只比较了其格式：%1</translation>
+    </message>
+    <message>
+        <source>These lines vary even without faults, so at most their shape was compared: %1</source>
+        <translation>以下输出行在无故障时也会变化，因此最多只比较了其格式：%1</translation>
+    </message>
+    <message>
+        <source>These lines look like a log, so they were not compared: %1</source>
+        <translation>以下输出行看起来是日志，因此未参与比较：%1</translation>
+    </message>
+    <message>
+        <source>The output is too long to be compared.</source>
+        <translation>输出过长，无法比较。</translation>
+    </message>
+    <message>
+        <source>These runs had not finished at the end of %1, so they may hang: %2</source>
+        <translation>以下运行在 %1 到期时尚未结束，可能已挂起：%2</translation>
     </message>
 </context>
 <context>
@@ -7285,20 +7309,12 @@ Select one of the last two items in the Partition menu.</source>
         <translation>结果：%1。</translation>
     </message>
     <message>
-        <source>It printed: %1</source>
-        <translation>错误输出：%1</translation>
-    </message>
-    <message>
         <source>The program was still running %1 s later.</source>
         <translation>%1 秒后程序仍在运行。</translation>
     </message>
     <message>
         <source>The service recovered.</source>
         <translation>服务已恢复。</translation>
-    </message>
-    <message>
-        <source>The program exited with code 0 and left the same data.</source>
-        <translation>程序的退出码为 0，且留下的数据相同。</translation>
     </message>
     <message>
         <source>The program exited with code 0, but its data differs.</source>
@@ -7408,36 +7424,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>程序挂起</translation>
     </message>
     <message>
-        <source>The program left different data</source>
-        <translation>程序留下的数据不同</translation>
-    </message>
-    <message>
-        <source>The service did not recover</source>
-        <translation>服务没有恢复</translation>
-    </message>
-    <message>
-        <source>The check failed</source>
-        <translation>检查失败</translation>
-    </message>
-    <message>
-        <source>A retry got NodeExists for the program&apos;s own znode</source>
-        <translation>重试返回 NodeExists，但该 znode 正是程序自己创建的</translation>
-    </message>
-    <message>
-        <source>A retry got BadVersion after the program&apos;s own write</source>
-        <translation>程序的写入已生效，重试返回 BadVersion</translation>
-    </message>
-    <message>
-        <source>A retry got NoNode after the program&apos;s own delete</source>
-        <translation>程序的删除已生效，重试返回 NoNode</translation>
-    </message>
-    <message>
         <source>An ephemeral znode was orphaned</source>
         <translation>遗留了临时 znode</translation>
-    </message>
-    <message>
-        <source>An ephemeral znode is missing</source>
-        <translation>缺少临时 znode</translation>
     </message>
     <message>
         <source>A retry applied the write twice</source>
@@ -7479,6 +7467,113 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>The request or its event did not occur in this run, so the fault was not injected.</source>
         <translation>本次运行中没有出现该请求或其事件，因此未注入故障。</translation>
+    </message>
+    <message>
+        <source>present</source>
+        <comment>a znode</comment>
+        <translation>存在</translation>
+    </message>
+    <message>
+        <source>The program failed without a fault</source>
+        <translation>程序在没有故障时失败</translation>
+    </message>
+    <message>
+        <source>The program gives up when it loses its connection</source>
+        <translation>程序在连接断开后放弃</translation>
+    </message>
+    <message>
+        <source>The program failed: %1</source>
+        <translation>程序失败：%1</translation>
+    </message>
+    <message>
+        <source>The workload failed: %1</source>
+        <translation>工作负载失败：%1</translation>
+    </message>
+    <message>
+        <source>The program left different data in %1</source>
+        <translation>程序在 %1 中留下了不同的数据</translation>
+    </message>
+    <message>
+        <source>The program printed a different result</source>
+        <translation>程序输出了不同的结果</translation>
+    </message>
+    <message>
+        <source>The service did not recover: %1</source>
+        <translation>服务未能恢复：%1</translation>
+    </message>
+    <message>
+        <source>The check failed: %1</source>
+        <translation>检查失败：%1</translation>
+    </message>
+    <message>
+        <source>A retry got NodeExists for the program&apos;s own znode %1</source>
+        <translation>重试因程序自己创建的 znode %1 而收到 NodeExists</translation>
+    </message>
+    <message>
+        <source>A retry got BadVersion after the program&apos;s own write to %1</source>
+        <translation>程序自己写入 %1 之后，重试收到 BadVersion</translation>
+    </message>
+    <message>
+        <source>A retry got NoNode after the program&apos;s own delete of %1</source>
+        <translation>程序自己删除 %1 之后，重试收到 NoNode</translation>
+    </message>
+    <message>
+        <source>The ephemeral znode %1 is missing</source>
+        <translation>缺少临时 znode %1</translation>
+    </message>
+    <message>
+        <source>%1 is missing</source>
+        <translation>缺少 %1</translation>
+    </message>
+    <message>
+        <source>it has not reconnected, or it has crashed</source>
+        <translation>它没有重新连接，或者已经崩溃</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; does not succeed</source>
+        <translation>“%1”未能成功</translation>
+    </message>
+    <message>
+        <source>The fault had not been injected yet.</source>
+        <translation>此时尚未注入故障。</translation>
+    </message>
+    <message>
+        <source>The program exited with code 0. Its result differs only in sequence numbers, which may have gaps.</source>
+        <translation>程序以退出码 0 结束。其结果只有序号不同，而序号允许不连续。</translation>
+    </message>
+    <message>
+        <source>The program exited with code 0 and had the same result.</source>
+        <translation>程序以退出码 0 结束，结果相同。</translation>
+    </message>
+    <message>
+        <source>The program exited with code 0, but its output differs.</source>
+        <translation>程序以退出码 0 结束，但输出不同。</translation>
+    </message>
+    <message>
+        <source>The check failed afterward.</source>
+        <translation>随后的检查也失败了。</translation>
+    </message>
+    <message>
+        <source>The program printed: %1</source>
+        <translation>程序输出：%1</translation>
+    </message>
+    <message>
+        <source>Output</source>
+        <translation>输出</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>未出现</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n time(s)</source>
+        <translation>
+            <numerusform>%n 次</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Line %1</source>
+        <translation>输出行 %1</translation>
     </message>
 </context>
 <context>
@@ -7998,32 +8093,58 @@ Select one of the last two items in the Partition menu.</source>
         <translation>未完成：%2，%1</translation>
     </message>
     <message>
-        <source>Not reached: %1</source>
-        <translation>未触发：%1</translation>
-    </message>
-    <message>
         <source>%1, failed %2 of %3 times</source>
         <translation>%1，%3 次中失败 %2 次</translation>
-    </message>
-    <message>
-        <source>If a finding is harmless, use --accepted, --ignore, --allow-errors or --timeout.</source>
-        <translation>如果某个问题无害，可使用 --accepted、--ignore、--allow-errors 或 --timeout。</translation>
-    </message>
-    <message>
-        <source>%1 (the session expired too; raise --session-timeout)</source>
-        <translation>%1（会话也已过期，请增大 --session-timeout）</translation>
     </message>
     <message>
         <source>Lesson:    %1</source>
         <translation>课程：%1</translation>
     </message>
     <message>
-        <source>%1 (the session expired too)</source>
-        <translation>%1（会话也已过期）</translation>
-    </message>
-    <message>
         <source>If a finding is harmless, use accepted=, ignore= or timeout=.</source>
         <translation>如果某个问题无害，可使用 accepted=、ignore= 或 timeout=。</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n run(s) would take about %1, or longer if there are findings</source>
+        <translation>
+            <numerusform>%n 次运行预计需要约 %1，发现问题时会更久</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n fault(s) could not be injected: %1</source>
+        <translation>
+            <numerusform>%n 个故障未能注入：%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These runs skipped a sequence number, which is not a finding: %1</source>
+        <translation>以下运行跳过了一个序号，这不算问题：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>以及另外 %n 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, about %2</source>
+        <translation>%1，约 %2</translation>
+    </message>
+    <message>
+        <source>%1 (flaky)</source>
+        <translation>%1（偶发）</translation>
+    </message>
+    <message>
+        <source>If a finding is harmless, use --accepted, --ignore, --ignore-output, --allow-errors or --timeout.</source>
+        <translation>如果某个问题无害，可使用 --accepted、--ignore、--ignore-output、--allow-errors 或 --timeout。</translation>
     </message>
 </context>
 <context>
@@ -8154,16 +8275,52 @@ Select one of the last two items in the Partition menu.</source>
         <translation>选项...</translation>
     </message>
     <message>
-        <source>Each cell is one run of the program on a new cluster, with one fault. Different means that the program reported no error, but left different data or failed a check.</source>
-        <translation>每个单元格表示程序在新集群上的一次运行，其中注入一个故障。“结果不同”表示程序没有报错，但留下的数据不同或未通过检查。</translation>
-    </message>
-    <message>
         <source>Browse...</source>
         <translation>浏览...</translation>
     </message>
     <message>
         <source>Session timeout</source>
         <translation>会话超时</translation>
+    </message>
+    <message>
+        <source>Each cell is one run of the program on a new cluster, with one fault. Different means that the program left different data, printed a different result or failed a check.</source>
+        <translation>每个单元格表示程序在新集群上的一次运行，其中注入了一个故障。“结果不同”表示程序留下的数据不同、输出的结果不同或未通过检查。</translation>
+    </message>
+    <message>
+        <source>Workload command</source>
+        <translation>工作负载命令</translation>
+    </message>
+    <message>
+        <source>For a service: a command that uses it</source>
+        <translation>用于服务：使用该服务的命令</translation>
+    </message>
+    <message>
+        <source>Observation time</source>
+        <translation>观察时间</translation>
+    </message>
+    <message>
+        <source>For a service: 12s, or the length of its slowest loop</source>
+        <translation>用于服务：12s，或其最慢循环的周期</translation>
+    </message>
+    <message>
+        <source>Ignored output</source>
+        <translation>忽略的输出</translation>
+    </message>
+    <message>
+        <source>Lines that are not compared, such as worker *</source>
+        <translation>不参与比较的输出行，例如 worker *</translation>
+    </message>
+    <message>
+        <source>Total time</source>
+        <translation>总时长</translation>
+    </message>
+    <message>
+        <source>Unlimited, or a time such as 10m</source>
+        <translation>不限，或指定时间，例如 10m</translation>
+    </message>
+    <message>
+        <source>4s, or unlimited for a service</source>
+        <translation>4s；对服务不限</translation>
     </message>
 </context>
 <context>
@@ -8190,6 +8347,20 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>the %1 command failed</source>
         <translation>%1 命令失败</translation>
+    </message>
+    <message>
+        <source>the program exited</source>
+        <translation>程序已退出</translation>
+    </message>
+    <message>
+        <source>the %1 command did not finish</source>
+        <translation>%1 命令未能结束</translation>
+    </message>
+    <message numerus="yes">
+        <source>the program had %n connected session(s) at the time limit, and %1 without faults</source>
+        <translation>
+            <numerusform>到达时限时程序有 %n 个已连接的会话，而无故障时有 %1 个</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -17003,20 +17174,12 @@ token (czxid) %4</source>
         <translation>选项 %1 排除了此次运行。</translation>
     </message>
     <message>
-        <source>Znode</source>
-        <translation>znode</translation>
-    </message>
-    <message>
         <source>Without faults</source>
         <translation>无故障时</translation>
     </message>
     <message>
         <source>With this fault</source>
         <translation>有此故障时</translation>
-    </message>
-    <message>
-        <source>Final data</source>
-        <translation>最终数据</translation>
     </message>
     <message>
         <source>Requests around the fault</source>
@@ -17053,6 +17216,14 @@ token (czxid) %4</source>
     <message>
         <source>Open the lesson about this bug and its fix</source>
         <translation>打开讲解此缺陷及其修复方法的课程</translation>
+    </message>
+    <message>
+        <source>Znode or output</source>
+        <translation>znode 或输出</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>差异</translation>
     </message>
 </context>
 <context>

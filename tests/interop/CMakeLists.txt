@@ -82,7 +82,7 @@ qs_interop_tests("interop;pytest" quorumscope pytest_plugin fault_test)
 qs_interop_tests("interop;zookeeper" quorumscope junit_extension)
 qs_interop_tests("interop;full" quorumscope pytest_parallel)
 qs_interop_tests(interop quorumscope inject)
-qs_interop_tests("interop;full" quorumscope inject_multipaxos apache_inject fault_answers)
+qs_interop_tests("interop;full" quorumscope inject_multipaxos apache_inject fault_answers fault_services fault_software)
 
 qs_interop_tests(interop quorumscope kazoo_raft kills_raft)
 qs_interop_tests("interop;zookeeper" quorumscope c_client_raft java_client_raft)
@@ -110,7 +110,7 @@ set(headless commands diagnostics harness headless kazoo lock recipes faults ora
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
              cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes
              apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers
-             recorder apache_recorder znode_copy apache_znode_copy changed_files apache_changed_files apache_settings
+             fault_services fault_software recorder apache_recorder znode_copy apache_znode_copy changed_files apache_changed_files apache_settings
              history_incidents history_gaps apache_history)
 list(JOIN headless "|" headless)
 get_property(tests DIRECTORY PROPERTY TESTS)

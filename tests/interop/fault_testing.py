@@ -28,14 +28,19 @@ class FaultTestCase(ProjectCase):
     def tearDown(self):
         self.assertEqual(self.leftovers(), [])
 
-    def report(self, status, *arguments):
+    def objects(self, status, types, *arguments):
+        """Returns the last JSON object of each of these types."""
         lines = self.expect(status, "quorumscope", "fault-test", "--json", *arguments).splitlines()
-        return json.loads([line for line in lines if line.startswith("{")][-1])
+        by_type = {each["type"]: each for each in map(json.loads, filter(lambda line: line.startswith("{"), lines))}
+        return [by_type[each] for each in types]
+
+    def report(self, status, *arguments):
+        return self.objects(status, ["report"], *arguments)[0]
 
     def failed_run(self, report, title, fault, request):
-        """Returns the first run of a finding with this title, fault and start of a request."""
+        """Returns the first run of a finding with this start of a title, fault and start of a request."""
         runs = [run for finding in report["findings"] for run in finding["runs"]
-                if (run["title"], run["fault"]) == (title, fault) and run["request"].startswith(request)]
+                if run["title"].startswith(title) and run["fault"] == fault and run["request"].startswith(request)]
         self.assertTrue(runs, report)
         return runs[0]
 

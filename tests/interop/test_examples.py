@@ -177,6 +177,7 @@ class Examples(unittest.TestCase):
         zk = client("127.0.0.1:2181") if "client python3" in example else None
         if "fault-test" in example:
             pathlib.Path(self.home, "service.py").write_text(ci_examples()["service.py"], encoding="utf-8")
+            example = example.replace("--znode", "--observe 1s --max-runs 2 --znode")  # The whole test takes minutes.
             example = example.replace("python3", sys.executable) + " || [ $? = 1 ]"  # It may have findings.
         if "--follow" in example or words.startswith(("connect ", "znode watch ")):  # These run until they are stopped.
             example = "QT_QPA_PLATFORM=offscreen timeout 1 %s || [ $? = 124 ]" % example

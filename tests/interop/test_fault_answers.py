@@ -18,8 +18,10 @@ class KnownAnswers(FaultTestCase):
         return ["--", *java(str(self.folder), "Recipes", name)]
 
     def finds(self, arguments, title, fault, request, symptom):
-        run = self.failed_run(self.report(1, *arguments), title, fault, request)
-        self.assertEqual((run["failures"], run["attempts"]), (3, 3), run)
+        report = self.report(1, *arguments)
+        run = self.failed_run(report, title, fault, request)
+        [confirmed] = [finding["runs"][0] for finding in report["findings"] if run in finding["runs"]]
+        self.assertEqual((confirmed["failures"], confirmed["attempts"]), (3, 3), confirmed)
         self.reproduce(run, symptom)
         self.reproduce(run, symptom, "--apache")
         return run
@@ -59,7 +61,7 @@ class KnownAnswers(FaultTestCase):
 
     def test_service_that_registers_once(self):
         self.finds(["--znode=/service", "--faults=session-expired", *recipe("register_once")],
-                   "The service did not recover", "session-expired", "ready", "/service does not exist")
+                   "The service did not recover: /service is missing", "session-expired", "ready", "/service does not exist")
 
     def test_blocking_lock(self):
         self.finds_nothing(recipe("lock"))

@@ -33,14 +33,42 @@ class Findings(FaultTestCase):
         self.write("accepted.txt", "# Keep this comment.")
         self.report(0, "--accepted=accepted.txt", "--accept", *ONE_FINDING)
         self.assertEqual((self.folder / "accepted.txt").read_text(),
-                         "# Keep this comment.\ndifferent response-lost setData /counter\n")
+                         '# Keep this comment.\napplied-twice response-lost setData /counter "/counter = 2"\n')
         report = self.report(1, "--accepted=accepted.txt", LOST + ",session-expired", *ONE_FINDING[1:])
         self.assertEqual([run["fault"] for run in report["findings"][0]["runs"]], ["session-expired"])
+        self.write("accepted.txt", 'applied-twice response-lost setData /counter "/counter = 3"')
+        self.report(1, "--accepted=accepted.txt", *ONE_FINDING)
         self.write("accepted.txt", "\nnonsense")
         self.assertIn("accepted.txt:2: expected", self.report(2, "--accepted=accepted.txt", *ONE_FINDING)["error"])
 
     def test_errors_can_be_allowed(self):
         self.assertEqual(self.report(0, LOST, "--allow-errors", *python("connect().exists('/')"))["counts"]["error"], 1)
+
+    def test_check_decides_after_allowed_error(self):
+        transfer = python("""
+zk = connect()
+zk.create("/debited")
+open(os.environ["QUORUMSCOPE_RUN_DIR"] + "/debited", "w")
+zk.create("/credited")
+os.remove(os.environ["QUORUMSCOPE_RUN_DIR"] + "/debited")
+""")
+        check = '--check=test ! -e "$QUORUMSCOPE_RUN_DIR/debited" || { echo money is missing; false; }'
+        report = self.report(1, "--allow-errors", "--faults=request-lost,outage", check, *transfer)
+        [finding] = report["findings"]
+        self.assertEqual((finding["title"], len(finding["runs"])), ("The check failed: money is missing", 2))
+        self.reproduce(finding["runs"][0], "money is missing")
+        self.expect(0, *shlex.split(finding["runs"][0]["reproduce"])[:-1], transfer[-1].split("open(")[0] + 'zk.create("/credited")')
+
+    def test_check_cleans_up_after_hang(self):
+        program = python("os.mkdir('busy'); zk = connect()\ntry: zk.exists('/a')\nexcept Exception: signal.pause()")
+        [finding] = self.report(1, LOST, "--jobs=1", "--timeout=4s", "--check=rmdir busy", *program)["findings"]
+        self.assertEqual((finding["outcome"], finding["flaky"]), ("hang", False))
+
+    def test_output_is_compared(self):
+        consumer = "zk = connect()\ntry: zk.exists('/a'); print('got', 'a')\nexcept Exception: %s"
+        run = self.failed_run(self.report(1, LOST, *python(consumer % "pass")), "The program printed", "response-lost", "exists")
+        self.reproduce(run, 'lines that match "got a" is 0 instead of 1')
+        self.assertIn("oops\ngot a", self.expect(0, "quorumscope", "run", run["scenario"], *python(consumer % "print('oops\\ngot a')")))
 
     def test_check_is_not_under_test(self):
         check = '--check=test "$(quorumscope znode get $ZOOKEEPER_HOSTS /counter)" = 1'
@@ -54,31 +82,36 @@ class Findings(FaultTestCase):
     def test_background_process(self):
         self.report(1, *ONE_FINDING[:3], "sh", "-c", '"$@" &', "sh", *ONE_FINDING[3:])
 
-    def test_service_that_crashes_behind_wrapper(self):
-        crashes = python("connect().add_listener(lambda _: os._exit(3)); signal.pause()")[1:]
-        report = self.report(1, "--ready=true", "--faults=session-expired", "--", "sh", "-c", '"$@"; sleep 1000', "sh", *crashes)
-        self.failed_run(report, "The service did not recover", "session-expired", "ready")
-
     def test_colliding_runs(self):
         program = "port = socket.socket(socket.AF_UNIX); port.bind('\\0' + os.getcwd()); time.sleep(2); " + CORRECT % "b''"
         self.assertIn("one at a time", self.report(0, LOST, "--max-runs=1", *python(program))["notes"][0])
 
-    def test_runs_that_collide_only_after_a_fault(self):
-        program = """
-zk = connect()
-try: zk.exists('/a'), zk.exists('/b')
-except Exception: os.mkdir('busy'), time.sleep(2), os.rmdir('busy')
-"""
-        self.assertEqual(self.report(0, LOST, *python(program))["counts"]["passed"], 2)
-
-    def test_proven_failure_need_not_recur(self):
+    def test_failure_that_does_not_recur(self):
         report = self.report(1, LOST, *python("""
 zk = connect()
-try: zk.create('/item-', sequence=True)
+try: zk.create('/item')
 except Exception:
-    if not os.path.exists('once'): os.mkdir('once'), zk.retry(zk.create, '/item-', sequence=True)
+    if not os.path.exists('once'): os.mkdir('once'), zk.retry(zk.delete, '/item')
 """))
-        self.assertEqual(self.failed_run(report, TWICE, "response-lost", "create")["failures"], 1)
+        run = self.failed_run(report, "The program left different data in /item", "response-lost", "create")
+        self.assertEqual((run["failures"], run["attempts"], run["flaky"]), (1, 3, True))
+        self.assertTrue((self.folder / run["recording"]).exists())
+
+    def test_skipped_sequence_number(self):
+        report = self.report(0, LOST, *python("zk = connect(); print(int(zk.retry(zk.create, '/id-', sequence=True)[4:]))"))
+        self.assertIn("skipped a sequence number", " ".join(report["notes"]))
+
+    def test_abandoned_session(self):
+        self.report(0, LOST, "--only=create", *python("""
+zk = connect()
+try: zk.create('/lock-', ephemeral=True, sequence=True)
+except Exception:
+    zk.stop()
+    zk = connect()
+    while len(zk.get_children('/')) > 1: time.sleep(0.1)
+    zk.create('/lock-', ephemeral=True, sequence=True)
+zk.stop()
+"""))
 
     def test_starting_over_in_a_new_session(self):
         self.report(0, "--faults=request-lost", *python("""
@@ -91,12 +124,40 @@ for done in False, False:
 """))
 
 
+class Limits(FaultTestCase):
+    def test_dry_run(self):
+        output = self.expect(0, "quorumscope", "fault-test", "--dry-run", "--max-runs=2", *recipe("counter"))
+        self.assertRegex(output, r"\nresponse-lost at create /counter, about \d+ s\nsession-expired at create /counter, ")
+        self.assertRegex(output, r"2 runs would take about \d+ s")
+
+    def test_time_limit_names_unfinished_run(self):
+        program = python("zk = connect(); zk.retry(zk.exists, '/a')\ntry: zk.exists('/b')\nexcept Exception: signal.pause()")
+        report = self.report(0, LOST, "--max-time=25s", "--timeout=1000s", "--jobs=2", *program)
+        self.assertEqual(report["counts"]["passed"], 1)
+        self.assertIn("so they may hang: response-lost at exists /b", " ".join(report["notes"]))
+
+    def test_too_few_faults_reached(self):
+        program = """
+zk = connect()
+zk.retry(zk.exists, '/always')
+open('runs', 'a').write('.')
+if os.path.getsize('runs') <= 2: zk.exists('/early')
+"""
+        self.assertIn("too little was tested: 1 of 2", self.report(2, LOST, "--jobs=1", *python(program))["error"])
+
+    def test_listen_address(self):
+        program = "assert os.environ['ZOOKEEPER_HOSTS'].startswith('127.0.0.7:'); " + CORRECT % "b''"
+        self.report(0, "--listen=127.0.0.7", "--max-runs=1", "--jobs=1", *python(program))
+
+
 class UnsuitablePrograms(FaultTestCase):
     def refuses(self, text, *arguments):
         self.assertIn(text, self.expect(2, "quorumscope", "fault-test", *arguments))
 
     def test_messages(self):
         self.refuses("expected a program")
+        self.refuses("add --ready or --znode", "--workload=true", "--", "true")
+        self.refuses("left no time", "--max-time=1s", "--", "sleep", "1000")
         self.refuses("cannot start ./missing: No such file", "--", "./missing")
         self.refuses("never connected", "--", "true")
         self.refuses("never connected", "--timeout=1s", "--", "yes")
@@ -181,7 +242,7 @@ class Frontends(FaultTestCase):
         window.shows("sentencePresent", "Go to end")
         window.send("@click showFaultTest")
         window.shows("faultTestGrid", "setData /counter|Passed|Accepted|")
-        self.assertIn("different response-lost setData", (self.folder / "accepted-findings.txt").read_text())
+        self.assertIn("applied-twice response-lost setData", (self.folder / "accepted-findings.txt").read_text())
         window.send("")
         window.process.wait(DEADLINE)
 

@@ -16,13 +16,14 @@ namespace {
 
 Result<std::string> readOrCreateText(const QString& file) {
     if (QFileInfo::exists(file)) return io::readFile(nativePath(file), io::MaxConfigBytes);
-    return std::string("# Accepted findings of quorumscope fault-test: OUTCOME FAULT OPERATION PATH\n");
+    return std::string("# Accepted findings of quorumscope fault-test: SYMPTOM FAULT OPERATION PATH [DAMAGE]\n");
 }
 
 bool isValidLine(const std::vector<command::Token>& words) {
-    const std::size_t expectedCount = words.back().text == "ready" ? 3 : 4;
-    return words.size() == expectedCount && parseEnum<FaultOutcome>(words[0].text) &&
-           parseEnum<RequestFault>(words[1].text);
+    if (words.size() < 3 || !parseEnum<Symptom>(words[0].text) || !parseEnum<RequestFault>(words[1].text)) return false;
+
+    const std::size_t countWithoutDamage = words[2].text == "ready" ? 3 : 4;
+    return words.size() == countWithoutDamage || words.size() == countWithoutDamage + 1;
 }
 
 }  // namespace
@@ -38,7 +39,7 @@ Result<QStringList> readAcceptedFindings(const QString& file) {
         if (words && words->empty()) continue;
         if (!words || !isValidLine(*words))
             return Error{fmt::format("{}:{}", file.toStdString(), number),
-                         "expected a line such as \"different response-lost setData /counter\""};
+                         "expected a line such as: applied-twice response-lost setData /counter \"/counter = 2\""};
 
         QStringList canonical;
         for (const command::Token& word : *words)

@@ -1,5 +1,5 @@
-// The file of the failures that a project has decided to live with. Each line is "OUTCOME FAULT OPERATION PATH", or
-// "OUTCOME FAULT ready". A word that begins with # starts a comment.
+// The file of the failures that a project has decided to live with. Each line is "SYMPTOM FAULT OPERATION PATH
+// [DAMAGE]", with "ready" instead of a request for an idle service. A word that begins with # starts a comment.
 #pragma once
 
 #include <QStringList>

@@ -1,156 +1,152 @@
 #include "app/testing/campaign/baseline.h"
 
-#include <QRegularExpression>
 #include <algorithm>
 
+#include "app/testing/run/value_pattern.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::testing {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
-/// A version, an address or a date is one word, so that none of its parts can agree by chance.
-const QRegularExpression& wordExpression() {
-    static const QRegularExpression word(uR"([A-Za-z\d]+(?:(?<=\d)[-.:](?=\d)[A-Za-z\d]+)*)"_s);
-    return word;
-}
-
-/// Replaces what is always variable. Latin-1 preserves arbitrary bytes.
-QString masked(const std::string& bytes) {
-    static const QRegularExpression opaque(
-        uR"((?i)[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|(?<=_c_)[\da-f]{32}|[\da-f]{32}(?=__)|0x[\da-f]{9,}|\d\d:\d\d:\d\d)"_s);
-    static const QRegularExpression longNumber(uR"(\d{10,})"_s);
-    return QString::fromLatin1(bytes).replace(opaque, u"*"_s).replace(longNumber, u"#"_s);
-}
-
-/// Returns the words that occur in every run. `textsOf` returns the texts of one run.
-template <class Texts>
-QSet<QString> commonWords(const std::vector<ProgramHistory>& runs, Texts textsOf) {
-    QSet<QString> out;
-    for (const ProgramHistory& run : runs) {
-        QSet<QString> words;
-        for (const std::string& text : textsOf(run))
-            for (const QRegularExpressionMatch& word : wordExpression().globalMatch(masked(text)))
-                words.insert(word.captured());
-        const bool isFirst = &run == &runs.front();
-        out = isFirst ? words : out & words;
-    }
-    return out;
-}
-
-std::string generalized(const std::string& bytes, const QSet<QString>& constantWords) {
-    static const QRegularExpression adjacentWildcards(uR"(#*\*(?:[-_+#]*\*)*#*)"_s);
-    const QString text = masked(bytes);
-    QString out;
-    qsizetype copied = 0;
-    for (const QRegularExpressionMatch& word : wordExpression().globalMatch(text)) {
-        if (constantWords.contains(word.captured())) continue;
-        out += text.mid(copied, word.capturedStart() - copied) + u'*';
-        copied = word.capturedEnd();
-    }
-    return out.append(text.mid(copied)).replace(adjacentWildcards, u"*"_s).toLatin1().toStdString();
-}
-
-std::set<std::string> pathsIn(const ProgramHistory& run) {
+std::vector<std::string> pathsIn(const ProgramHistory& run) {
     std::set<std::string> out;
     for (const ProgramEvent& event : run.events)
         out.insert(event.request.path);
     for (const auto& [path, znode] : run.data)
         out.insert(path);
-    return out;
+    return {out.begin(), out.end()};
 }
 
 }  // namespace
 
-Baseline::Baseline(const std::vector<ProgramHistory>& runs, std::vector<std::string> ignoredPaths)
-    : m_ignoredPaths(std::move(ignoredPaths)), m_pathWords(commonWords(runs, pathsIn)) {
-    for (const ProgramHistory& run : runs)
+Baseline::Baseline(std::vector<ProgramHistory> runs, Options options)
+    : m_runs(std::move(runs)),
+      m_options(std::move(options)),
+      m_pathWords(m_runs, pathsIn, {.hostNameVaries = true, .sequenceNumbersVary = m_options.sequenceNumbersVary}),
+      m_output(m_runs, m_options.ignoredLines, m_options.sequenceNumbersVary) {
+    for (const ProgramHistory& run : m_runs)
         for (const auto& [path, znode] : run.data)
-            if (!isIgnored(path)) m_examples.emplace(patternOf(path), znode);
-    for (const auto& [pattern, znode] : m_examples)
-        learn(pattern, runs);
+            if (!isIgnored(path)) m_examples.emplace(roleOf(path), znode);
+    for (const auto& [role, znode] : m_examples)
+        learn(role);
 }
 
-void Baseline::learn(const std::string& pattern, const std::vector<ProgramHistory>& runs) {
-    constexpr std::size_t MaxValuesPerPattern = 1000;  // Each value takes a pass over the matching znodes.
-    const auto expect = [&](const std::optional<std::string>& data) {
-        const std::size_t count = findZnodes(runs.front().data, pattern, data).size();
-        const bool isConstant = std::ranges::all_of(
-            runs, [&](const ProgramHistory& run) { return findZnodes(run.data, pattern, data).size() == count; });
-        if (isConstant) {
-            m_expectations.push_back({.path = pattern, .data = data, .count = count});
-        } else {
-            m_variablePaths.insert(pattern);
-        }
-        return isConstant;
-    };
+Baseline Baseline::withVariableSequenceNumbers() const {
+    Options options = m_options;
+    options.sequenceNumbersVary = true;
+    return {m_runs, options};
+}
 
-    if (!expect(std::nullopt)) {
+// --- Learning
+
+void Baseline::learn(const std::string& role) {
+    const bool hasRandomName = tree::baseName(role).find('*') != std::string_view::npos;
+    if (!learnCount(role, role, std::nullopt)) {
+        m_variablePaths.insert(role);
         // The next random name can have a shape that no run has shown yet.
-        const bool hasRandomName = tree::baseName(pattern).find('*') != std::string_view::npos;
-        if (hasRandomName) m_ignoredPaths.push_back(pattern.substr(0, pattern.rfind('/')) + "/*");
+        const std::string siblings = role.substr(0, role.rfind('/')) + "/*";
+        if (hasRandomName)
+            m_options.ignoredZnodes.push_back(ValuePattern(siblings, ValuePattern::Subject::Path).toGlob());
         return;
     }
 
-    const auto valuesIn = [&pattern](const ProgramHistory& run) {
-        std::set<std::string> out;
-        for (const auto& znode : findZnodes(run.data, pattern))
-            out.insert(znode->second.data);
+    if (hasRandomName) {
+        const std::string& path = findZnodes(m_runs.front().data, role).front()->first;
+        learnCount(role, m_pathWords.patternOf(path, Precision::Types), std::nullopt);
+    }
+    learnValues(role);
+}
+
+void Baseline::learnValues(const std::string& role) {
+    constexpr std::size_t MaxPatternsPerRole = 1000;  // Each takes a pass over the znodes.
+    const auto valuesIn = [&role](const ProgramHistory& run) {
+        std::vector<std::string> out;
+        for (const auto& znode : findZnodes(run.data, role))
+            out.push_back(znode->second.data);
         return out;
     };
-    const QSet<QString> constantWords = commonWords(runs, valuesIn);
-    std::set<std::string> values;
-    for (const std::string& value : valuesIn(runs.front()))
-        values.insert(generalized(value, constantWords));
+    const Vocabulary words(m_runs, valuesIn, {.sequenceNumbersVary = m_options.sequenceNumbersVary});
 
-    if (values.size() > MaxValuesPerPattern) {
-        m_variablePaths.insert(pattern);
-    } else {
-        std::ranges::for_each(values, expect);
+    std::set<std::string> patterns;
+    for (const auto& entry : findZnodes(m_runs.front().data, role)) {
+        const FinalZnode& znode = entry->second;
+        if (!patterns.insert(words.patternOf(znode.data, Precision::Types)).second) continue;
+        if (patterns.size() > MaxPatternsPerRole) {
+            m_variablePaths.insert(role);
+            return;
+        }
+        if (words.patternOf(znode.data, Precision::Types) == escapePattern(znode.data) &&
+            learnCount(role, role, escapePattern(znode.data)))
+            continue;
+
+        m_variablePaths.insert(role);
+        for (const Precision precision : AllPrecisions)
+            if (learnCount(role, role, words.patternOf(znode.data, precision))) break;
+
+        // A lost write leaves the previous data, which may have the same shape.
+        const auto hasSamePreviousData = [&](const ProgramHistory& run) {
+            return std::ranges::any_of(findZnodes(run.data, role), [&znode](const auto& each) {
+                return each->second.previousData == znode.previousData;
+            });
+        };
+        if (znode.previousData && std::ranges::all_of(m_runs, hasSamePreviousData))
+            learnCount(role, role, escapePattern(*znode.previousData));
     }
 }
 
-std::string Baseline::patternOf(const std::string& path) const {
-    return generalized(path, m_pathWords);
+bool Baseline::learnCount(const std::string& role, const std::string& path, const std::optional<std::string>& data) {
+    const ZnodeCount expected{.path = path, .data = data, .count = findZnodes(m_runs.front().data, path, data).size()};
+    if (!expects(expected)) return false;
+
+    m_expectations[role].push_back(expected);
+    return true;
+}
+
+bool Baseline::expects(const ZnodeCount& expected) const {
+    const auto agrees = [&expected](const ProgramHistory& run) {
+        return findZnodes(run.data, expected.path, expected.data).size() == expected.count;
+    };
+    return std::ranges::all_of(m_runs, agrees);
 }
 
 bool Baseline::isIgnored(std::string_view path) const {
-    return std::ranges::any_of(m_ignoredPaths, [path](const std::string& pattern) {
+    return std::ranges::any_of(m_options.ignoredZnodes, [path](const std::string& pattern) {
         const std::size_t depth = tree::pathDepth(pattern);
         if (depth == 0) return true;
         return depth <= tree::pathDepth(path) && matchesPathGlob(tree::ancestorAtDepth(path, depth), pattern);
     });
 }
 
-std::vector<DataDifference> Baseline::compare(const FinalData& znodes) const {
-    std::vector<DataDifference> out = findUnmetExpectations(znodes);
-    std::ranges::move(findUnknownZnodes(znodes), std::back_inserter(out));
+// --- Comparing
+
+Differences Baseline::compare(const ProgramHistory& run) const {
+    Differences out{.output = m_output.compare(run)};
+    for (const auto& [role, expectations] : m_expectations)
+        if (const auto difference = findUnmetExpectation(role, run.data)) out.data.push_back(*difference);
+    std::ranges::move(findUnknownZnodes(run.data), std::back_inserter(out.data));
     return out;
 }
 
-std::vector<DataDifference> Baseline::findUnmetExpectations(const FinalData& znodes) const {
-    std::vector<DataDifference> out;
+std::optional<DataDifference> Baseline::findUnmetExpectation(const std::string& role, const FinalData& znodes) const {
+    std::optional<DataDifference> out;
     std::set<std::string_view> hasKnownData;
-    for (const ZnodeCount& expected : m_expectations) {
-        if (expected.data) {
+    for (const ZnodeCount& expected : m_expectations.at(role)) {
+        if (expected.data && expected.count > 0) {
             for (const auto& znode : findZnodes(znodes, expected.path, expected.data))
                 hasKnownData.insert(znode->first);
         }
 
         const std::size_t count = countZnodes(znodes, expected);
-        const bool isListed = !out.empty() && out.back().expected.path == expected.path;
-        if (count != expected.count && !isListed)
-            out.push_back({.expected = expected, .count = count, .example = m_examples.at(expected.path)});
+        if (!out && count != expected.count)
+            out = {.expected = expected, .count = count, .example = m_examples.at(role)};
     }
+    if (!out) return std::nullopt;
 
-    for (DataDifference& difference : out) {
-        for (const auto& znode : findZnodes(znodes, difference.expected.path)) {
-            if (hasKnownData.contains(znode->first)) continue;
-            difference.example = znode->second;
-            difference.hasUnexpectedData = true;
-        }
+    for (const auto& znode : findZnodes(znodes, role)) {
+        if (hasKnownData.contains(znode->first)) continue;
+        out->example = znode->second;
+        out->hasUnexpectedData = true;
     }
     return out;
 }
@@ -163,19 +159,35 @@ std::vector<DataDifference> Baseline::findUnknownZnodes(const FinalData& znodes)
             knownPaths.insert(znode->first);
         return found.size();
     };
-    for (const auto& [pattern, example] : m_examples)
-        markKnown(pattern);
+    for (const auto& [role, example] : m_examples)
+        markKnown(role);
 
     std::vector<DataDifference> out;
     for (const auto& [path, znode] : znodes) {
         if (znode.isOptional || knownPaths.contains(path) || isIgnored(path)) continue;
 
-        // The general pattern also matches the next run's name, but it must not match an expected znode.
-        std::string pattern = patternOf(path);
-        if (!findZnodes(m_examples, pattern).empty()) pattern = masked(path).toLatin1().toStdString();
-        const ZnodeCount none{.path = pattern, .data = std::nullopt, .count = 0};
-        out.push_back({.expected = none, .count = markKnown(pattern), .example = znode});
+        // A general pattern also matches the next run's name, but it must not match an expected znode.
+        ZnodeCount none{.path = roleOf(path), .data = std::nullopt, .count = 0};
+        if (!expects(none)) none.path = guessPattern(path);
+        if (!expects(none)) none.path = escapePattern(path);
+        out.push_back({.expected = none, .count = markKnown(none.path), .example = znode});
     }
+    return out;
+}
+
+std::size_t Baseline::countValid(const Differences& differences) const {
+    std::size_t out = 0;
+    for (const DataDifference& each : differences.data)
+        if (expects(each.expected) && !isIgnored(each.expected.path)) ++out;
+    for (const OutputDifference& each : differences.output)
+        if (m_output.expects(each.expected)) ++out;
+    return out;
+}
+
+std::vector<std::string> Baseline::findMissingZnodes(const FinalData& znodes) const {
+    std::vector<std::string> out;
+    for (const auto& [role, expectations] : m_expectations)
+        if (findZnodes(znodes, role).empty()) out.push_back(role);
     return out;
 }
 

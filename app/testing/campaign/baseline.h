@@ -1,13 +1,11 @@
-// What a program does without faults. Whatever differs between its fault-free runs is variable, and is not compared.
-// UUIDs, times of day, and numbers of ten or more digits are always variable. The last include sequence numbers, zxids
-// and session IDs, which a fault changes in a correct program too.
+// What a program leaves behind without faults. Of whatever varies between its fault-free runs, only the shape is
+// compared. vocabulary.h decides what varies.
 #pragma once
 
-#include <QSet>
-#include <QString>
 #include <set>
 
-#include "app/testing/run/program_history.h"
+#include "app/testing/campaign/output_baseline.h"
+#include "app/testing/campaign/vocabulary.h"
 
 namespace qs::testing {
 
@@ -18,32 +16,57 @@ struct DataDifference {
     bool hasUnexpectedData = false;
 };
 
+struct Differences {
+    std::vector<DataDifference> data = {};
+    std::vector<OutputDifference> output = {};
+
+    bool isEmpty() const { return data.empty() && output.empty(); }
+};
+
 class Baseline {
 public:
-    /// `ignoredPaths` are patterns for znodes that are not compared, together with their descendants.
-    /// Requires: there is at least one run.
-    explicit Baseline(const std::vector<ProgramHistory>& runs, std::vector<std::string> ignoredPaths = {});
+    struct Options {
+        std::vector<std::string> ignoredZnodes = {};  ///< These are not compared, and neither are their descendants.
+        std::vector<std::string> ignoredLines = {};
+        bool sequenceNumbersVary = false;  ///< See Vocabulary::Rules.
+    };
 
-    /// Replaces the variable parts of a path from a fault-free run with wildcards.
-    std::string patternOf(const std::string& path) const;
-    /// Returns at most one difference for each path pattern.
-    std::vector<DataDifference> compare(const FinalData& znodes) const;
-    /// Returns what holds after every fault-free run.
-    const std::vector<ZnodeCount>& expectations() const { return m_expectations; }
-    /// Returns the patterns of the znodes whose number or data varies too much to be compared.
+    /// Requires: there is at least one run.
+    Baseline(std::vector<ProgramHistory> runs, Options options);
+
+    const std::vector<ProgramHistory>& runs() const { return m_runs; }
+    const OutputBaseline& output() const { return m_output; }
+    Baseline withVariableSequenceNumbers() const;
+
+    /// See Vocabulary::roleOf().
+    std::string roleOf(const std::string& path) const { return m_pathWords.roleOf(path); }
+    /// Returns at most one difference for each role of a path, and for each line.
+    Differences compare(const ProgramHistory& run) const;
+    /// Returns the roles of the znodes that every fault-free run has left, but that are not in `znodes`.
+    std::vector<std::string> findMissingZnodes(const FinalData& znodes) const;
+    /// Returns how many of the differences from an earlier baseline are also differences from this one.
+    std::size_t countValid(const Differences& differences) const;
+    /// Returns the roles of the znodes whose number or data is compared only in part, or not at all.
     const std::set<std::string>& variablePaths() const { return m_variablePaths; }
 
 private:
-    void learn(const std::string& pattern, const std::vector<ProgramHistory>& runs);
+    void learn(const std::string& role);
+    void learnValues(const std::string& role);
+    /// Adds an expectation for the role, unless the runs disagree about it. Returns false in that case.
+    bool learnCount(const std::string& role, const std::string& path, const std::optional<std::string>& data);
+    /// Returns true if this holds after every fault-free run.
+    bool expects(const ZnodeCount& expected) const;
     bool isIgnored(std::string_view path) const;
-    std::vector<DataDifference> findUnmetExpectations(const FinalData& znodes) const;
+    std::optional<DataDifference> findUnmetExpectation(const std::string& role, const FinalData& znodes) const;
     /// Returns the znodes whose paths no run without faults has had.
     std::vector<DataDifference> findUnknownZnodes(const FinalData& znodes) const;
 
-    std::vector<std::string> m_ignoredPaths;
-    QSet<QString> m_pathWords;                     ///< The words that occur in the paths of every run.
-    std::map<std::string, FinalZnode> m_examples;  ///< A znode for each path pattern of any run.
-    std::vector<ZnodeCount> m_expectations;
+    std::vector<ProgramHistory> m_runs;
+    Options m_options;
+    Vocabulary m_pathWords;
+    OutputBaseline m_output;
+    std::map<std::string, FinalZnode> m_examples;                   ///< A znode for each role of any run.
+    std::map<std::string, std::vector<ZnodeCount>> m_expectations;  ///< By role, from the general to the specific.
     std::set<std::string> m_variablePaths;
 };
 

@@ -14,6 +14,7 @@
 #include "app/testing/campaign/campaign_output.h"
 #include "app/testing/campaign/finding_files.h"
 #include "app/testing/campaign/trial_pool.h"
+#include "app/testing/campaign/trial_steps.h"
 #include "app/testing/run/headless.h"
 
 namespace qs::testing {
@@ -22,11 +23,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr std::size_t SequentialLearningRuns = 2;
 constexpr std::size_t ParallelLearningRuns = 3;
 constexpr std::size_t ControlRuns = 3;
-constexpr int AttemptsPerFailure = 3;
-constexpr VirtualTime DefaultLearningLimit = VirtualTime::ofMs(60'000);
+constexpr int AttemptsPerFinding = 3;
 
 /// Returns the CPU time of all child processes that have exited, and of their children.
 qint64 childrenCpuMs() {
@@ -70,34 +69,33 @@ private:
     Result<void> learn();
     Result<void> checkParallelRuns();
     Result<void> plan();
+    Result<void> injectFaults();
     Result<void> runControls();
-    Result<void> ruleOutCollisions();
-    Result<void> ruleOutSlowness();
-    Result<void> confirmFailures();
+    Result<void> repeatStaleDifferences();
+    Result<void> confirmFindings();
+    Result<void> checkCoverage() const;
     Result<void> accept();
-    void noteVariableZnodes();
+    void noteWhatWasNotCompared();
     void noteObsoleteAcceptances();
     int exitCode() const;
 
-    Result<void> runWithoutFaults(const QString& stage, std::size_t count, int jobs);
+    /// Returns how many of the runs were made before the end of --max-time.
+    Result<std::size_t> runWithoutFaults(const QString& stage, const std::vector<TrialPool::Task>& tasks, int jobs);
+    Result<void> runToLearn(const QString& stage, std::size_t count, int jobs);
     Result<void> addFaultFreeRun(const RunResult& result);
     QString explainFailureWithoutFaults(const RunResult& result) const;
-    void updateBaseline() { m_baseline.emplace(m_faultFreeRuns, m_options.ignoredZnodes); }
 
     Result<void> runWithFaults(const QString& stage, const Runs& runs, int jobs);
     Result<void> onAttempt(FaultRun& run, const RunResult& result, const FaultTrial& trial);
-    /// Returns the planned runs that have not reached their fault yet.
+    void reserveTimeToConfirm(const FaultRun& run);
+    std::vector<TrialPool::Task> tasksFor(const Runs& runs) const;
+    /// Returns the selected runs that have not reached their fault yet, the most valuable one first.
     Runs openRuns();
-    /// Returns the findings that are hangs, or all others.
-    std::vector<Runs> findings(bool areHangs);
-    void reset(FaultRun& run);
-    /// Adds `note` with the titles of the runs that no longer fail, if there are any.
-    void noteClearedRuns(const Runs& runs, const QString& note);
 
-    Result<void> runTasks(const QString& stage, const std::vector<TrialPool::Task>& tasks, int jobs,
-                          const Handler& handle);
-    VirtualTime learningLimit() const { return m_options.timeout.value_or(DefaultLearningLimit); }
-    VirtualTime limitFor(const FaultRun& run) const;
+    /// Returns the indices of the tasks that the end of --max-time has stopped.
+    Result<std::vector<std::size_t>> runTasks(const QString& stage, const std::vector<TrialPool::Task>& tasks, int jobs,
+                                              const Handler& handle);
+    TrialSteps steps() const { return {m_options, m_profile}; }
     bool isInterrupted() const;
     QString spell(const QString& option) const { return spellOption(option, m_options.usesFixture); }
 
@@ -111,7 +109,7 @@ private:
     QStringList m_accepted;
     std::vector<ProgramHistory> m_faultFreeRuns;
     std::optional<Baseline> m_baseline;
-    VirtualTime m_slowest;  ///< The longest duration without faults.
+    ProgramProfile m_profile;
     int m_jobs = 1;
     bool m_hasViolation = false;
 };
@@ -121,7 +119,7 @@ int Campaign::exec(JunitFile& junit) {
     m_report.usesFixture = m_options.usesFixture;
     if (const auto error = runStages().failure()) m_report.error = QString::fromStdString(error->message());
     if (m_baseline) {
-        noteVariableZnodes();
+        noteWhatWasNotCompared();
         noteObsoleteAcceptances();
     }
 
@@ -150,65 +148,63 @@ Result<void> Campaign::runStages() {
 
     QS_TRY(learn());
     QS_TRY(plan());
-    QS_TRY(runWithFaults(tr("Injecting faults"), openRuns(), m_jobs));
-    // A race can keep a run from reaching its request.
-    QS_TRY(runWithFaults(tr("Repeating inconclusive runs"), openRuns(), m_jobs));
+    if (m_options.isDryRun) return {};
 
-    if (!m_report.findings().empty()) QS_TRY(runControls());
-    QS_TRY(ruleOutCollisions());
-    QS_TRY(ruleOutSlowness());
-    QS_TRY(confirmFailures());
-
-    const int missed = m_report.countOf(FaultOutcome::NotReached);
-    const bool hasMissedAll =
-        missed > 0 && missed + m_report.countOf(FaultOutcome::NotRun) == std::ssize(m_report.runs);
-    if (hasMissedAll)
-        return plainError(
-            tr("nothing was tested: no run reached its fault; the program may behave differently every time"));
+    QS_TRY(injectFaults());
+    if (!m_report.findings().empty()) {
+        QS_TRY(runControls());
+        QS_TRY(repeatStaleDifferences());
+        QS_TRY(confirmFindings());
+    }
+    QS_TRY(checkCoverage());
     return m_options.acceptsFindings ? accept() : Result<void>();
 }
 
 Result<void> Campaign::learn() {
-    const qint64 cpuBefore = childrenCpuMs();
-    QS_TRY(runWithoutFaults(tr("Running without faults"), SequentialLearningRuns, 1));
-    const qint64 busyMs = std::min<qint64>(m_slowest.ms(), childrenCpuMs() - cpuBefore);
-    updateBaseline();
-
     m_jobs = m_options.jobs > 0 ? m_options.jobs : defaultJobCount();
+    // Two runs show which data varies. A service is slow to observe, and its data is not compared.
+    const std::size_t count = m_options.isService() && m_jobs > 1 ? 1 : 2;
+
+    const qint64 cpuBefore = childrenCpuMs();
+    QS_TRY(runToLearn(tr("Running without faults"), count, 1));
+    const qint64 cpuPerRun = (childrenCpuMs() - cpuBefore) / static_cast<qint64>(count);
+    const qint64 busyMs =
+        std::min<qint64>(m_profile.duration.ms(), 2 * cpuPerRun);  // A core may be shared with others.
     if (m_jobs == 1) return {};
+
     QS_TRY(checkParallelRuns());
-    updateBaseline();
     m_pool.setBusyTime(busyMs);
     return {};
 }
 
-/// Falls back to one run at a time if parallel runs fail, or leave other data than sequential ones.
+/// Falls back to one run at a time if parallel runs fail, or have other results than sequential ones.
 Result<void> Campaign::checkParallelRuns() {
-    const VirtualTime slowestAlone = m_slowest;
-    const auto differs = [this](const ProgramHistory& run) {
-        return !m_options.isService() && !m_baseline->compare(run.data).empty();
+    const ProgramProfile profileAlone = m_profile;
+    const Baseline baselineAlone = *m_baseline;
+    const auto agreesWith = [this](const Baseline& baseline, const std::vector<ProgramHistory>& runs) {
+        const auto agrees = [&baseline](const ProgramHistory& run) { return baseline.compare(run).isEmpty(); };
+        return m_options.isService() || std::ranges::all_of(runs, agrees);
     };
-    Result<void> parallel = runWithoutFaults(tr("Checking that runs do not collide"), ParallelLearningRuns, m_jobs);
+    Result<void> parallel = runToLearn(tr("Checking that runs do not collide"), ParallelLearningRuns, m_jobs);
     if (m_hasViolation) return parallel;
-    if (parallel.ok() && std::ranges::none_of(m_faultFreeRuns, differs)) return {};
+    if (parallel.ok() && agreesWith(baselineAlone, m_faultFreeRuns)) return {};
 
     // The difference may also be a variation that the first runs have not shown.
-    const std::vector<ProgramHistory> runsSoFar = m_faultFreeRuns;
-    m_faultFreeRuns.resize(SequentialLearningRuns);
-    m_slowest = slowestAlone;
-    QS_TRY(runWithoutFaults(tr("Running without faults"), ControlRuns, 1));
-    updateBaseline();
-    if (parallel.ok() && std::ranges::none_of(runsSoFar, differs)) return {};
+    const std::vector<ProgramHistory> runsSoFar = std::exchange(m_faultFreeRuns, baselineAlone.runs());
+    m_profile = profileAlone;
+    QS_TRY(runToLearn(tr("Running without faults"), m_options.isService() ? 1 : ControlRuns, 1));
+    if (parallel.ok() && agreesWith(*m_baseline, runsSoFar)) return {};
 
     m_jobs = 1;
     m_report.notes << tr(
-        "Parallel runs disturb each other, perhaps through a file or a port, so they run one at a time.");
+        "Parallel runs disturb each other, so they run one at a time. To avoid that, keep files in QUORUMSCOPE_RUN_DIR "
+        "and listen on QUORUMSCOPE_RUN_ADDRESS.");
     m_output.printNote(m_report.notes.last());
     return {};
 }
 
 Result<void> Campaign::plan() {
-    const std::vector<InjectionPoint> points = findInjectionPoints(m_faultFreeRuns, *m_baseline, m_options);
+    const std::vector<InjectionPoint> points = findInjectionPoints(*m_baseline, m_options);
     const std::vector<PlannedRun> plans = planRuns(points, m_options);
     if (plans.empty()) return plainError(tr("nothing was tested: the program sends no requests"));
 
@@ -227,95 +223,112 @@ Result<void> Campaign::plan() {
     }
 
     for (const PlannedRun& each : plans)
-        m_report.runs.push_back({each});
+        m_report.runs.push_back({.plan = each, .duration = steps().estimateFor(each.inject.fault)});
+    if (m_options.isDryRun) m_report.dryRunEstimate = m_pool.estimate(tasksFor(openRuns()), m_jobs);
     m_output.printPlan();
     return {};
 }
 
-/// A failure is a finding only if it needs the fault. These runs also show what changes with time, such as a date.
-Result<void> Campaign::runControls() {
-    const Result<void> passed = runWithoutFaults(tr("Running without faults again"), ControlRuns, m_jobs);
-    if (!passed.ok() && !isInterrupted() && !m_hasViolation)
-        m_report.notes << tr("The program also fails without faults, so these findings may be false.");
-    QS_TRY(passed);
+Result<void> Campaign::injectFaults() {
+    const VirtualTime estimate = m_pool.estimate(tasksFor(openRuns()), m_jobs);
+    const QString duration = roughDuration(std::min(estimate, m_options.maxTime.value_or(estimate)));
+    QS_TRY(runWithFaults(tr("Injecting faults (about %1)").arg(duration), openRuns(), m_jobs));
 
-    const Baseline before = *m_baseline;
-    updateBaseline();
-    const bool isUnchanged =
-        before.expectations() == m_baseline->expectations() && before.variablePaths() == m_baseline->variablePaths();
-    if (isUnchanged) return {};
+    for (FaultRun& run : m_report.runs) {
+        if (!run.plan.isSelected() || run.judgment.outcome != FaultOutcome::NotRun) continue;
+        run.plan.exclusion = Exclusion::MaxTime;
+        m_output.printRun(run);
+    }
 
-    for (FaultRun& run : m_report.runs)
-        if (!run.judgment.differences.empty()) reset(run);
+    // A race can keep a run from reaching its request.
     return runWithFaults(tr("Repeating inconclusive runs"), openRuns(), m_jobs);
 }
 
-/// Repeats one run of each finding alone, because a fault can make runs overlap that never collide without it. If that
-/// run passes, all runs of its finding are made again in that way.
-Result<void> Campaign::ruleOutCollisions() {
-    const QString stage = tr("Repeating failures one at a time");
-    const std::vector<Runs> suspects = findings(false);
-    Runs samples;
-    for (const Runs& finding : suspects)
-        samples.push_back(finding.front());
-    QS_TRY(runWithFaults(stage, samples, 1));
+/// A failure is a finding only if it needs the fault. These runs also show what changes with time, such as a date.
+Result<void> Campaign::runControls() {
+    m_pool.setReserve({});
+    const TrialPool::Task task{steps().forControl(), steps().limitFor(std::nullopt), steps().estimateFor(std::nullopt)};
+    const auto count = runWithoutFaults(tr("Running without faults again"), std::vector(ControlRuns, task), m_jobs);
+    if (!count && !isInterrupted() && !m_hasViolation)
+        m_report.notes << tr("The program also fails without faults, so these findings may be false.");
+    QS_TRY(count);
 
-    Runs repeated;
-    for (const Runs& finding : suspects) {
-        // Without another explanation, a failure that does not recur is a race, and remains a finding.
-        const FaultRun& sample = *finding.front();
-        const bool mayHaveCollided = m_jobs > 1 && !sample.judgment.hasKnownCause();
-        if (mayHaveCollided && sample.failureCount < sample.attemptCount)
-            repeated.insert(repeated.end(), finding.begin(), finding.end());
-    }
-    for (FaultRun* run : repeated)
-        reset(*run);
-    QS_TRY(runWithFaults(stage, repeated, 1));
-
-    const QString oneJob = m_options.usesFixture ? u"jobs=1"_s : u"--jobs 1"_s;
-    noteClearedRuns(
-        repeated,
-        tr("These runs failed once and then passed alone. To tell a race from a shared file, use %1: %2").arg(oneJob));
+    if (*count == 0)
+        m_report.notes << tr("%1 left no time to check that the findings need their faults.").arg(spell(u"max-time"_s));
     return {};
 }
 
-/// Repeats one run of each hang with more time. If that run is slow but passes, all runs of its finding are made again
-/// in that way.
-Result<void> Campaign::ruleOutSlowness() {
-    const QString stage = tr("Giving hangs more time");
-    const std::vector<Runs> suspects = findings(true);
-    Runs samples;
-    for (const Runs& finding : suspects) {
-        finding.front()->hasDoubleLimit = true;
-        samples.push_back(finding.front());
-    }
-    QS_TRY(runWithFaults(stage, samples, m_jobs));
-
+/// Repeats the runs with a difference that the control runs have shown too. A run that also has other differences
+/// remains a failure, even if those do not recur.
+Result<void> Campaign::repeatStaleDifferences() {
     Runs repeated;
-    for (const Runs& finding : suspects) {
-        FaultRun& sample = *finding.front();
-        sample.hasDoubleLimit = false;
-        if (sample.wasSlow && sample.failureCount < sample.attemptCount)
-            repeated.insert(repeated.end(), finding.begin(), finding.end());
-    }
-    for (FaultRun* run : repeated) {
-        reset(*run);
-        run->hasDoubleLimit = true;
-    }
-    QS_TRY(runWithFaults(stage, repeated, m_jobs));
-
-    noteClearedRuns(repeated, tr("These runs timed out once, but not with more time: %1"));
-    return {};
-}
-
-Result<void> Campaign::confirmFailures() {
-    Runs attempts;
+    std::vector<FaultRun> stillFailing;
     for (FaultRun& run : m_report.runs) {
-        if (!m_report.counts(run)) continue;
-        for (int attempt = run.attemptCount; attempt < AttemptsPerFailure; ++attempt)
-            attempts.push_back(&run);
+        const Differences& differences = run.judgment.differences;
+        const std::size_t validCount = m_baseline->countValid(differences);
+        if (validCount == differences.data.size() + differences.output.size()) continue;
+
+        if (validCount > 0) {
+            stillFailing.push_back(run);
+        } else {
+            FindingFiles::discard(run);
+        }
+        run = {.plan = run.plan, .duration = run.duration};
+        m_output.printRun(run);
+        repeated.push_back(&run);
     }
-    return runWithFaults(tr("Confirming failures"), attempts, m_jobs);
+    const Result<void> result = runWithFaults(tr("Repeating inconclusive runs"), repeated, m_jobs);
+
+    for (FaultRun& before : stillFailing) {
+        FaultRun& run =
+            **std::ranges::find(repeated, before.plan.priority, [](FaultRun* each) { return each->plan.priority; });
+        if (isFailure(run.judgment.outcome)) continue;
+        before.attemptCount += run.attemptCount;
+        run = before;
+        m_output.printRun(run);
+    }
+    return result;
+}
+
+/// Repeats one run of each finding. A fault can make runs overlap that never collide without it, so short runs are
+/// repeated one at a time.
+Result<void> Campaign::confirmFindings() {
+    constexpr VirtualTime MaxShortDuration = VirtualTime::ofMs(10'000);
+    m_pool.setReserve({});
+    Runs shortRuns;
+    Runs longRuns;
+    for (const FaultReport::Finding& finding : m_report.findings()) {
+        FaultRun& run = m_report.runs[m_report.indexOf(*finding.front())];
+        Runs& runs = run.duration < MaxShortDuration ? shortRuns : longRuns;
+        for (int attempt = run.attemptCount; attempt < AttemptsPerFinding; ++attempt)
+            runs.push_back(&run);
+    }
+    QS_TRY(runWithFaults(tr("Confirming findings"), shortRuns, 1));
+    QS_TRY(runWithFaults(tr("Confirming findings"), longRuns, m_jobs));
+
+    if (m_jobs > 1 && std::ranges::any_of(m_report.runs, &FaultRun::isFlaky)) {
+        const QString oneJob = m_options.usesFixture ? u"jobs=1"_s : u"--jobs 1"_s;
+        m_report.notes
+            << tr("A flaky finding is a race, unless parallel runs share a file or a port. To find out, use %1.")
+                   .arg(oneJob);
+    }
+    return {};
+}
+
+Result<void> Campaign::checkCoverage() const {
+    if (!m_report.findings().empty()) return {};
+
+    const int attempted = static_cast<int>(m_report.runs.size()) - m_report.countOf(FaultOutcome::NotRun);
+    const auto lacksTime = [](const FaultRun& run) { return run.plan.exclusion == Exclusion::MaxTime; };
+    if (attempted == 0 && std::ranges::any_of(m_report.runs, lacksTime))
+        return plainError(tr("nothing was tested: %1 left no time for a run with a fault").arg(spell(u"max-time"_s)));
+    if (m_report.hasReachedEnough()) return {};
+
+    return plainError(tr("too little was tested: %1 of %2 runs did not reach their fault; the program may behave "
+                         "differently every time, so select its reliable requests with %3")
+                          .arg(m_report.countOf(FaultOutcome::NotReached))
+                          .arg(attempted)
+                          .arg(spell(u"only"_s)));
 }
 
 Result<void> Campaign::accept() {
@@ -330,45 +343,86 @@ Result<void> Campaign::accept() {
     return {};
 }
 
-void Campaign::noteVariableZnodes() {
-    if (m_options.isService() || m_baseline->variablePaths().empty()) return;
-    QStringList paths;
-    for (const std::string& path : m_baseline->variablePaths())
-        paths << QString::fromStdString(path);
-    m_report.notes
-        << tr("These znodes differ even without faults, so they were not fully compared: %1").arg(joinedForNote(paths));
+void Campaign::noteWhatWasNotCompared() {
+    QStringList& notes = m_report.notes;
+    if (m_profile.sessionTimeout >= m_options.maxSessionTimeout()) {
+        const QString limit = QString::fromStdString(formatDuration(m_options.maxSessionTimeout()));
+        notes << (m_options.usesFixture ? tr("Session timeouts were limited to %1.")
+                                        : tr("Session timeouts were limited to %1 (--session-timeout)."))
+                     .arg(limit);
+    }
+    if (m_options.isService()) {
+        notes << tr("The data and the output of a service are not compared. Use --check to examine them.");
+        return;
+    }
+
+    const auto addNote = [&notes](const QString& text, const auto& patterns) {
+        QStringList items;
+        std::ranges::transform(patterns, std::back_inserter(items), shownPattern);
+        if (!items.isEmpty()) notes << text.arg(joinedForNote(items));
+    };
+    const OutputBaseline& output = m_baseline->output();
+    addNote(tr("These znodes vary even without faults, so at most their shape was compared: %1"),
+            m_baseline->variablePaths());
+    addNote(tr("These lines vary even without faults, so at most their shape was compared: %1"),
+            output.variableLines());
+    addNote(tr("These lines look like a log, so they were not compared: %1"), output.logLines());
+    if (output.isTooLong()) notes << tr("The output is too long to be compared.");
 }
 
 void Campaign::noteObsoleteAcceptances() {
-    const auto withoutOutcome = [](const QString& line) { return line.section(u' ', 1); };
-    QHash<QString, bool> hasPassed;  // By fault and request.
-    for (const FaultRun& run : m_report.runs) {
-        const QString key = withoutOutcome(run.acceptanceLine());
-        hasPassed.insert(key, hasPassed.value(key, true) && run.judgment.outcome == FaultOutcome::Passed);
+    QStringList obsolete;
+    for (const QString& line : std::as_const(m_accepted)) {
+        std::set<FaultOutcome> outcomes;
+        const QString afterSymptom = line.section(u' ', 1) + u' ';
+        for (const FaultRun& run : m_report.runs)
+            if (afterSymptom.startsWith(run.place() + u' ')) outcomes.insert(run.judgment.outcome);
+        if (outcomes == std::set{FaultOutcome::Passed}) obsolete << line;
     }
-
-    QStringList obsolete = m_accepted;
-    obsolete.removeIf([&](const QString& line) { return !hasPassed.value(withoutOutcome(line)); });
     if (!obsolete.isEmpty())
         m_report.notes << tr("These accepted findings did not occur: %1").arg(joinedForNote(obsolete));
 }
 
 // --- Runs without faults
 
-Result<void> Campaign::runWithoutFaults(const QString& stage, std::size_t count, int jobs) {
-    const TrialPool::Task task{scenarioSteps(nullptr, learningLimit(), m_options), learningLimit()};
-    return runTasks(
-        stage, std::vector(count, task), jobs,
-        [this](std::size_t, const RunResult& result, const FaultTrial&) { return addFaultFreeRun(result); });
+Result<std::size_t> Campaign::runWithoutFaults(const QString& stage, const std::vector<TrialPool::Task>& tasks,
+                                               int jobs) {
+    const std::size_t countBefore = m_faultFreeRuns.size();
+    QS_TRY(runTasks(stage, tasks, jobs, [this](std::size_t, const RunResult& result, const FaultTrial&) {
+        return addFaultFreeRun(result);
+    }));
+
+    if (!m_faultFreeRuns.empty())
+        m_baseline.emplace(m_faultFreeRuns, Baseline::Options{m_options.ignoredZnodes, m_options.ignoredLines});
+    return m_faultFreeRuns.size() - countBefore;
+}
+
+Result<void> Campaign::runToLearn(const QString& stage, std::size_t count, int jobs) {
+    const TrialPool::Task task{steps().forLearning(), steps().limitFor(std::nullopt)};
+    const auto made = runWithoutFaults(stage, std::vector(count, task), jobs);
+    QS_TRY(made);
+    if (*made == count) return {};
+    return plainError(tr("nothing was tested: %1 left no time for a run with a fault").arg(spell(u"max-time"_s)));
 }
 
 Result<void> Campaign::addFaultFreeRun(const RunResult& result) {
-    const bool hasConnected = !result.history.events.empty();
-    if (!result.hasProgramSucceeded() || !hasConnected)
-        return plainError(explainFailureWithoutFaults(result) + u'\n' + lastLinesOf(result.output));
+    const ProgramHistory& history = result.history;
+    const bool hasSucceeded = result.ending == RunResult::Ending::Succeeded && result.failedProbes.empty();
+    if (!hasSucceeded || history.events.empty()) {
+        QStringList lines{explainFailureWithoutFaults(result), lastLinesOf(result.output())};
+        for (const auto& [probe, output] : result.failedProbes)
+            if (!output.isEmpty()) lines << optionOf(probe) + u':' << lastLinesOf(output);
+        return plainError(lines.join(u'\n'));
+    }
 
-    m_faultFreeRuns.push_back(result.history);
-    m_slowest = std::max(m_slowest, result.duration);
+    // The runs with faults keep the limits and the steps with which they have started.
+    if (m_report.runs.empty()) {
+        const std::size_t fewestSessions = m_faultFreeRuns.empty() ? SIZE_MAX : m_profile.sessionCount;
+        m_profile = {.duration = std::max(m_profile.duration, result.duration),
+                     .sessionTimeout = std::max(m_profile.sessionTimeout, history.sessionTimeout),
+                     .sessionCount = std::min(fewestSessions, history.connectedSessionCount)};
+    }
+    m_faultFreeRuns.push_back(history);
     return {};
 }
 
@@ -393,7 +447,7 @@ QString Campaign::explainFailureWithoutFaults(const RunResult& result) const {
                                    ? tr("raise timeout=")
                                    : tr("raise --timeout, or test it as a service with --ready or --znode");
         return tr("without faults, the program was still running after %1 s and %n request(s); %2", nullptr, requests)
-            .arg(QString::number(learningLimit().ms() / 1000), advice);
+            .arg(QString::number(steps().limitFor(std::nullopt).ms() / 1000), advice);
     }
 
     if (isFirst) return tr("the program fails without faults: %1").arg(result.message);
@@ -402,72 +456,73 @@ QString Campaign::explainFailureWithoutFaults(const RunResult& result) const {
 
 // --- Runs with faults
 
-Result<void> Campaign::runWithFaults(const QString& stage, const Runs& runs, int jobs) {
-    std::vector<TrialPool::Task> tasks;
+std::vector<TrialPool::Task> Campaign::tasksFor(const Runs& runs) const {
+    std::vector<TrialPool::Task> out;
     for (const FaultRun* run : runs)
-        tasks.push_back({scenarioSteps(&run->plan.inject, limitFor(*run), m_options), limitFor(*run)});
-    return runTasks(stage, tasks, jobs, [&](std::size_t index, const RunResult& result, const FaultTrial& trial) {
-        return onAttempt(*runs[index], result, trial);
-    });
+        out.push_back({steps().forFault(run->plan.inject), steps().limitFor(run->plan.inject.fault), run->duration});
+    return out;
+}
+
+Result<void> Campaign::runWithFaults(const QString& stage, const Runs& runs, int jobs) {
+    const auto stopped =
+        runTasks(stage, tasksFor(runs), jobs, [&](std::size_t index, const RunResult& result, const FaultTrial& trial) {
+            return onAttempt(*runs[index], result, trial);
+        });
+    QS_TRY(stopped);
+
+    QStringList unfinished;
+    for (const std::size_t index : *stopped)
+        if (runs[index]->attemptCount == 0) unfinished << runs[index]->title();
+    if (!unfinished.isEmpty()) {
+        m_report.notes << tr("These runs had not finished at the end of %1, so they may hang: %2")
+                              .arg(spell(u"max-time"_s), joinedForNote(unfinished));
+    }
+    return {};
 }
 
 Result<void> Campaign::onAttempt(FaultRun& run, const RunResult& result, const FaultTrial& trial) {
-    const Judgment judgment = judge(run.plan.inject, result, m_faultFreeRuns, *m_baseline, m_options.isService());
+    const Judgment judgment = judge(run.plan.inject, result, *m_baseline, m_options);
     const bool isFirst = run.attemptCount == 0;
     if (isFirst) {
         run.judgment = judgment;
         run.explanation = explain(judgment, run.plan.inject, result, m_options);
-        run.output = lastLinesOf(result.output);
+        run.output = lastLinesOf(result.output());
+        run.duration = result.duration;
         run.isAccepted = m_accepted.contains(run.acceptanceLine());
     }
 
-    run.wasSlow = result.duration.us > limitFor(run).us / 4;
     if (judgment.outcome != FaultOutcome::NotReached) ++run.attemptCount;
     if (isFailure(judgment.outcome) && judgment.outcome == run.judgment.outcome) ++run.failureCount;
 
-    if (isFirst && isFailure(judgment.outcome)) QS_TRY(m_files.keep(run, result, trial.recordingPath(), limitFor(run)));
+    if (isFirst && isFailure(judgment.outcome))
+        QS_TRY(
+            m_files.keep(run, result, trial.recordingPath(), steps().forFault(run.plan.inject, judgment.differences)));
+    if (isFirst && m_report.counts(run)) reserveTimeToConfirm(run);
     m_output.printRun(run);
     return {};
 }
 
+/// A finding needs control runs and repetitions, but most of --max-time remains for the search.
+void Campaign::reserveTimeToConfirm(const FaultRun& run) {
+    constexpr std::int64_t MaxShare = 4;
+    if (!m_options.maxTime) return;
+
+    const VirtualTime needed = steps().estimateFor(std::nullopt) + run.duration + run.duration;
+    m_pool.setReserve(std::max(m_pool.reserve(), std::min(needed, VirtualTime{m_options.maxTime->us / MaxShare})));
+}
+
 Campaign::Runs Campaign::openRuns() {
     Runs out;
-    for (FaultRun& run : m_report.runs)
-        if (run.plan.isSelected() && run.attemptCount == 0) out.push_back(&run);
+    for (const std::size_t index : m_report.selectedRuns())
+        if (m_report.runs[index].attemptCount == 0) out.push_back(&m_report.runs[index]);
     return out;
-}
-
-std::vector<Campaign::Runs> Campaign::findings(bool areHangs) {
-    std::vector<Runs> out;
-    for (const FaultReport::Finding& finding : m_report.findings()) {
-        const bool isHang = finding.front()->judgment.outcome == FaultOutcome::Hang;
-        if (isHang != areHangs) continue;
-
-        Runs& runs = out.emplace_back();
-        for (const FaultRun* run : finding)
-            runs.push_back(&m_report.runs[m_report.indexOf(*run)]);
-    }
-    return out;
-}
-
-void Campaign::reset(FaultRun& run) {
-    FindingFiles::discard(run);
-    run = {run.plan};
-    m_output.printRun(run);
-}
-
-void Campaign::noteClearedRuns(const Runs& runs, const QString& note) {
-    QStringList cleared;
-    for (const FaultRun* run : runs)
-        if (!isFailure(run->judgment.outcome)) cleared << run->title();
-    if (!cleared.isEmpty()) m_report.notes << note.arg(joinedForNote(cleared));
 }
 
 // --- All runs
 
-Result<void> Campaign::runTasks(const QString& stage, const std::vector<TrialPool::Task>& tasks, int jobs,
-                                const Handler& handle) {
-    if (tasks.empty()) return {};
+Result<std::vector<std::size_t>> Campaign::runTasks(const QString& stage, const std::vector<TrialPool::Task>& tasks,
+                                                    int jobs, const Handler& handle) {
+    if (tasks.empty()) return std::vector<std::size_t>();
     std::size_t done = 0;
     m_output.printProgress(stage, done, tasks.size());
 
@@ -484,11 +539,6 @@ Result<void> Campaign::runTasks(const QString& stage, const std::vector<TrialPoo
         m_output.printProgress(stage, ++done, tasks.size());
         return {};
     });
-}
-
-VirtualTime Campaign::limitFor(const FaultRun& run) const {
-    const VirtualTime limit = timeLimitFor(run.plan.inject.fault, m_slowest, m_options);
-    return run.hasDoubleLimit && !m_options.timeout ? limit + limit : limit;
 }
 
 bool Campaign::isInterrupted() const {

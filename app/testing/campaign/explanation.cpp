@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "app/common/plain_text.h"
+#include "app/testing/campaign/foreign_output.h"
 #include "engine/base/printable.h"
 #include "engine/trace/command/keywords.h"
 
@@ -14,6 +15,8 @@ namespace qs::testing {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+constexpr qsizetype MaxQuoteLength = 100;
 
 QString shown(std::string_view bytes) {
     constexpr qsizetype MaxLength = 120;
@@ -28,18 +31,13 @@ QString shownData(std::string_view bytes) {
     return u'"' + abbreviated(shown(bytes)) + u'"';
 }
 
-/// Returns the line of a stack trace or a log that most likely names the error, or an empty string.
-QString errorLineOf(const QString& output) {
-    constexpr qsizetype MaxLength = 240;
-    static const QRegularExpression error(uR"(^(?=\S).*(?:[Ee]xception|[Ee]rror|panic|ConnectionLoss))"_s);
-    const QStringList errors = output.split(u'\n').filter(error);
-    return abbreviated(errors.value(errors.size() - 1).simplified(), MaxLength);
+QString shownAsData(const std::string& pattern) {
+    return u'"' + abbreviated(shownPattern(pattern)) + u'"';
 }
 
 class Explainer {
     Q_DECLARE_TR_FUNCTIONS(Explainer)
 public:
-    /// Requires: the run has reached its fault.
     Explainer(const Judgment& judgment, const command::Inject& inject, const RunResult& run,
               const FaultTestOptions& options)
         : m_judgment(judgment), m_inject(inject), m_run(run), m_history(run.history), m_options(options) {}
@@ -47,20 +45,20 @@ public:
     Explanation explain() const;
 
 private:
+    QString title() const;
+    QString describeFailedProbe(Probe probe) const;
+    QString describeFailedCondition() const;
     QString describeFault() const;
     QStringList describeEffect() const;
+    QString describeError() const;
     QString describeWait() const;
     QString lesson() const;
-    /// Returns the last request whose watch has not fired, if the program is waiting for that watch. Otherwise, null.
-    const ProgramEvent* awaitedWatch() const;
     /// Returns the ephemeral znode at the path of the watch, or null if there is none.
     const FinalZnode* watchedEphemeral(const ProgramEvent& watch) const;
-    const ProgramEvent* lastRequest() const;
-    bool isStillSending() const;
-    bool hasReconnected() const;
     std::pair<QString, QString> describe(const ProgramEvent& event) const;
     void listEvents(Explanation& out) const;
     static QStringList rowOf(const DataDifference& difference);
+    static QStringList rowOf(const OutputDifference& difference);
 
     const Judgment& m_judgment;
     const command::Inject& m_inject;
@@ -70,6 +68,10 @@ private:
 };
 
 Explanation Explainer::explain() const {
+    if (m_judgment.outcome == FaultOutcome::NotReached)
+        return {.description =
+                    tr("The request or its event did not occur in this run, so the fault was not injected.")};
+
     QStringList sentences = QStringList{describeFault()} + describeEffect();
     if (m_judgment.hasReturnedTooLate) {
         sentences << tr("The client reconnected so late that its session expired too.");
@@ -77,13 +79,85 @@ Explanation Explainer::explain() const {
     }
     sentences.removeAll(QString());
 
-    Explanation out{.description = joinSentences(sentences), .lesson = lesson()};
-    std::ranges::transform(m_judgment.differences, std::back_inserter(out.data), rowOf);
-    listEvents(out);
+    Explanation out{.title = title(), .description = joinSentences(sentences), .lesson = lesson()};
+    for (const DataDifference& difference : m_judgment.differences.data)
+        out.data << rowOf(difference);
+    for (const OutputDifference& difference : m_judgment.differences.output)
+        out.data << rowOf(difference);
+    for (const std::string& path : m_judgment.missingZnodes)
+        out.data << QStringList{shownPattern(path), tr("present", "a znode"), tr("no znode")};
+    if (m_history.fault) listEvents(out);
     return out;
 }
 
+// --- Titles
+
+QString Explainer::title() const {
+    const ProgramEvent* request = m_history.committedFaultedRequest();
+    const QString path = request ? shown(request->request.path) : QString();
+    switch (m_judgment.symptom) {
+        case Symptom::FailedBeforeFault:
+            return tr("The program failed without a fault");
+        case Symptom::LostConnection:
+            return tr("The program gives up when it loses its connection");
+        case Symptom::ProgramFailed:
+            if (m_run.errorLine().isEmpty()) return tr("The program failed");
+            return tr("The program failed: %1").arg(abbreviated(m_run.errorLine(), MaxQuoteLength));
+        case Symptom::WorkloadFailed:
+            return tr("The workload failed: %1").arg(describeFailedProbe(Probe::Workload));
+        case Symptom::Hang:
+            return tr("The program hangs");
+        case Symptom::DifferentData:
+            return tr("The program left different data in %1")
+                .arg(shownPattern(m_judgment.differences.data.front().expected.path));
+        case Symptom::DifferentOutput:
+            return tr("The program printed a different result");
+        case Symptom::NotRecovered:
+            return tr("The service did not recover: %1").arg(describeFailedCondition());
+        case Symptom::CheckFailed:
+            return tr("The check failed: %1").arg(describeFailedProbe(Probe::Check));
+        case Symptom::RetryGotNodeExists:
+            return tr("A retry got NodeExists for the program's own znode %1").arg(path);
+        case Symptom::RetryGotBadVersion:
+            return tr("A retry got BadVersion after the program's own write to %1").arg(path);
+        case Symptom::RetryGotNoNode:
+            return tr("A retry got NoNode after the program's own delete of %1").arg(path);
+        case Symptom::OrphanedEphemeral:
+            return tr("An ephemeral znode was orphaned");
+        case Symptom::MissingEphemeral:
+            return tr("The ephemeral znode %1 is missing")
+                .arg(shownPattern(m_judgment.differences.data.front().expected.path));
+        case Symptom::WriteAppliedTwice:
+            return tr("A retry applied the write twice");
+        case Symptom::None:
+            break;
+    }
+    return {};
+}
+
+/// Returns the probe's last message, or else its command.
+QString Explainer::describeFailedProbe(Probe probe) const {
+    const QString message = m_run.messageOf(probe);
+    return abbreviated(message.isEmpty() ? m_options.probes.at(probe).simplified() : message, MaxQuoteLength);
+}
+
+QString Explainer::describeFailedCondition() const {
+    const scenario::StepAction& step = *m_run.failedStep;
+    if (const auto* znode = std::get_if<scenario::ExpectZnode>(&step))
+        return tr("%1 is missing").arg(shown(znode->path));
+
+    const std::optional<Probe> probe = probeOf(step);
+    if (!probe) return tr("it has not reconnected, or it has crashed");
+    if (!m_judgment.missingZnodes.empty())
+        return tr("%1 is missing").arg(shownPattern(m_judgment.missingZnodes.front()));
+    return tr("\"%1\" does not succeed").arg(abbreviated(m_options.probes.at(*probe).simplified(), MaxQuoteLength));
+}
+
+// --- Descriptions
+
 QString Explainer::describeFault() const {
+    if (!m_history.fault) return tr("The fault had not been injected yet.");
+
     const bool hasRequest = m_history.faultedRequest.has_value();
     const QString request = hasRequest ? shown(m_inject.request) : QString();
     const QString committed =
@@ -110,62 +184,39 @@ QString Explainer::describeFault() const {
 }
 
 QStringList Explainer::describeEffect() const {
-    const QString verdict = tr("Result: %1.").arg(m_run.message);
-    switch (m_run.ending) {
-        case RunResult::Ending::Failed: {
-            const QString line = errorLineOf(m_run.output);
-            if (line.isEmpty()) return {verdict};
-            return {verdict, tr("It printed: %1").arg(line)};
-        }
-        case RunResult::Ending::TimedOut:
-        case RunResult::Ending::TooLarge: {
-            const VirtualTime waited = m_history.endTime - m_history.events[*m_history.fault].time;
-            return {tr("The program was still running %1 s later.").arg(waited.ms() / 1000), describeWait()};
-        }
-        case RunResult::Ending::CheckFailed:
-            return {verdict};
-        case RunResult::Ending::AuditFailed:
-        case RunResult::Ending::Succeeded:
-            break;
+    using enum RunResult::Ending;
+    if (m_judgment.symptom == Symptom::Hang) {
+        const VirtualTime waited = m_history.endTime - m_history.events[*m_history.fault].time;
+        return {tr("The program was still running %1 s later.").arg(waited.ms() / 1000), describeWait()};
     }
 
+    if (m_judgment.hasSkippedSequenceNumber)
+        return {
+            tr("The program exited with code 0. Its result differs only in sequence numbers, which may have gaps.")};
     if (m_judgment.outcome == FaultOutcome::Passed) {
         if (m_options.isService()) return {tr("The service recovered.")};
-        return {tr("The program exited with code 0 and left the same data.")};
+        return {tr("The program exited with code 0 and had the same result.")};
     }
-    if (m_options.isService()) return {verdict};
-    return {tr("The program exited with code 0, but its data differs.")};
+
+    QStringList out;
+    if (!m_judgment.differences.data.empty()) {
+        out << tr("The program exited with code 0, but its data differs.");
+    } else if (!m_judgment.differences.output.empty()) {
+        out << tr("The program exited with code 0, but its output differs.");
+    }
+    if (m_run.ending != Succeeded || m_options.isService()) out << tr("Result: %1.").arg(m_run.message);
+    if (m_run.ending == Failed && m_history.fault && m_run.failedProbes.contains(Probe::Check))
+        out << tr("The check failed afterward.");
+    return out << describeError();
 }
 
-// --- Hangs
-
-template <class Predicate>
-const ProgramEvent* findLast(const ProgramHistory& history, Predicate accepts) {
-    const auto found = std::find_if(history.events.rbegin(), history.events.rend(), accepts);
-    return found == history.events.rend() ? nullptr : &*found;
-}
-
-const ProgramEvent* Explainer::lastRequest() const {
-    return findLast(m_history, [](const ProgramEvent& each) { return each.kind == ProgramEvent::Kind::Request; });
-}
-
-bool Explainer::isStillSending() const {
-    constexpr VirtualTime Recent = VirtualTime::ofMs(2000);
-    const ProgramEvent* last = lastRequest();
-    return last && last->time + Recent > m_history.endTime;
-}
-
-bool Explainer::hasReconnected() const {
-    return std::ranges::any_of(m_history.eventsAfterFault(), [](const ProgramEvent& each) {
-        return each.kind == ProgramEvent::Kind::NewSession || each.kind == ProgramEvent::Kind::Reconnected;
-    });
-}
-
-const ProgramEvent* Explainer::awaitedWatch() const {
-    if (isStillSending() || !hasReconnected()) return nullptr;
-    return findLast(m_history, [](const ProgramEvent& each) {
-        return each.watch == ProgramEvent::Watch::Waiting && !isSystemPath(each.request.path);
-    });
+/// Quotes what the title has left out.
+QString Explainer::describeError() const {
+    const bool mayHaveFailed = m_run.ending == RunResult::Ending::Failed || m_options.isService();
+    QString line = m_run.errorLine();
+    if (line.isEmpty() && m_run.ending == RunResult::Ending::Failed) line = lastMessageOf(m_run.standardError);
+    if (!mayHaveFailed || line.isEmpty() || title().contains(line)) return {};
+    return tr("The program printed: %1").arg(line);
 }
 
 const FinalZnode* Explainer::watchedEphemeral(const ProgramEvent& watch) const {
@@ -175,18 +226,19 @@ const FinalZnode* Explainer::watchedEphemeral(const ProgramEvent& watch) const {
 }
 
 QString Explainer::describeWait() const {
-    const ProgramEvent* last = lastRequest();
-    if (isStillSending()) return tr("It was still sending requests. The last one was %1.").arg(shown(last->request));
-    if (!hasReconnected()) return tr("It neither resumed its session nor opened a new one.");
-
-    const ProgramEvent* watch = awaitedWatch();
-    if (!watch) return last ? tr("It had no watch. Its last request was %1.").arg(shown(last->request)) : QString();
+    const auto [kind, request] = waitOf(m_history);
+    if (kind == Wait::Kind::NotReconnected) return tr("It neither resumed its session nor opened a new one.");
+    if (!request) return {};
+    if (kind == Wait::Kind::StillSending)
+        return tr("It was still sending requests. The last one was %1.").arg(shown(request->request));
+    if (kind == Wait::Kind::Unknown)
+        return tr("It had no watch. Its last request was %1.").arg(shown(request->request));
 
     const QString out = tr("Session \"%1\" had set a watch with %2, and never received an event for it.")
-                            .arg(shown(watch->client), shown(watch->request));
-    const FinalZnode* znode = watchedEphemeral(*watch);
+                            .arg(shown(request->client), shown(request->request));
+    const FinalZnode* znode = watchedEphemeral(*request);
     if (!znode) return out;
-    if (znode->owner == watch->client) return out + u' ' + tr("That znode is its own.");
+    if (znode->owner == request->client) return out + u' ' + tr("That znode is its own.");
     return out + u' ' + tr("That znode belongs to session \"%1\".").arg(shown(znode->owner));
 }
 
@@ -195,26 +247,38 @@ QString Explainer::lesson() const {
 
     const ProgramEvent* request = m_history.committedFaultedRequest();
     if (!request || request->request.operation != "create") return {};
-    const ProgramEvent* watch = m_judgment.symptom == Symptom::Hang ? awaitedWatch() : nullptr;
-    const bool awaitsOrphan =
-        watch && watchedEphemeral(*watch) && tree::affectsPath(request->write->body, watch->request.path);
-    return awaitsOrphan || m_judgment.symptom == Symptom::OrphanedEphemeral ? u"orphaned_lock"_s : QString();
+    if (m_judgment.symptom == Symptom::OrphanedEphemeral) return u"orphaned_lock"_s;
+
+    const auto [kind, watch] = waitOf(m_history);
+    if (m_judgment.symptom != Symptom::Hang || kind != Wait::Kind::ForWatch) return {};
+    const bool awaitsOrphan = watchedEphemeral(*watch) && tree::affectsPath(request->write->body, watch->request.path);
+    return awaitsOrphan ? u"orphaned_lock"_s : QString();
 }
 
 // --- Tables
 
 QStringList Explainer::rowOf(const DataDifference& difference) {
     const ZnodeCount& expected = difference.expected;
-    const QString path = shown(expected.path);
-    if (expected.data && difference.hasUnexpectedData)
-        return {path, shownData(*expected.data), shownData(difference.example.data)};
+    const QString path = shownPattern(expected.path);
+    if (expected.data && expected.count > 0 && difference.hasUnexpectedData)
+        return {path, shownAsData(*expected.data), shownData(difference.example.data)};
 
     const auto amount = [&](std::size_t count) {
         const QString znodes = count == 0 ? tr("no znode") : tr("%n znode(s)", nullptr, static_cast<int>(count));
-        return expected.data ? tr("%1 with %2", "znodes and their data").arg(znodes, shownData(*expected.data))
+        return expected.data ? tr("%1 with %2", "znodes and their data").arg(znodes, shownAsData(*expected.data))
                              : znodes;
     };
     return {path, amount(expected.count), amount(difference.count)};
+}
+
+QStringList Explainer::rowOf(const OutputDifference& difference) {
+    const QString line = shownAsData(difference.expected.pattern);
+    if (!difference.replacement.empty()) return {tr("Output"), line, shownData(difference.replacement)};
+
+    const auto amount = [](std::size_t count) {
+        return count == 0 ? tr("never") : tr("%n time(s)", nullptr, static_cast<int>(count));
+    };
+    return {tr("Line %1").arg(line), amount(difference.expected.count), amount(difference.count)};
 }
 
 std::pair<QString, QString> Explainer::describe(const ProgramEvent& event) const {
@@ -271,34 +335,9 @@ QString outcomeTitle(FaultOutcome outcome) {
         .at(static_cast<std::size_t>(outcome));
 }
 
-QString symptomTitle(Symptom symptom) {
-    switch (symptom) {
-        case Symptom::ProgramFailed:
-            return Explainer::tr("The program failed");
-        case Symptom::Hang:
-            return Explainer::tr("The program hangs");
-        case Symptom::DifferentData:
-            return Explainer::tr("The program left different data");
-        case Symptom::NotRecovered:
-            return Explainer::tr("The service did not recover");
-        case Symptom::CheckFailed:
-            return Explainer::tr("The check failed");
-        case Symptom::RetryGotNodeExists:
-            return Explainer::tr("A retry got NodeExists for the program's own znode");
-        case Symptom::RetryGotBadVersion:
-            return Explainer::tr("A retry got BadVersion after the program's own write");
-        case Symptom::RetryGotNoNode:
-            return Explainer::tr("A retry got NoNode after the program's own delete");
-        case Symptom::OrphanedEphemeral:
-            return Explainer::tr("An ephemeral znode was orphaned");
-        case Symptom::MissingEphemeral:
-            return Explainer::tr("An ephemeral znode is missing");
-        case Symptom::WriteAppliedTwice:
-            return Explainer::tr("A retry applied the write twice");
-        case Symptom::None:
-            break;
-    }
-    return {};
+QString shownPattern(const std::string& pattern) {
+    static const QRegularExpression escape(uR"(\\(.))"_s, QRegularExpression::DotMatchesEverythingOption);
+    return shown(QString::fromLatin1(pattern).replace(escape, u"\\1"_s).toLatin1().toStdString());
 }
 
 QString faultTitle(RequestFault fault) {
@@ -320,8 +359,7 @@ QString requestTitle(const command::Inject& inject) {
 
 Explanation explain(const Judgment& judgment, const command::Inject& inject, const RunResult& run,
                     const FaultTestOptions& options) {
-    if (run.history.fault) return Explainer(judgment, inject, run, options).explain();
-    return {Explainer::tr("The request or its event did not occur in this run, so the fault was not injected.")};
+    return Explainer(judgment, inject, run, options).explain();
 }
 
 }  // namespace qs::testing

@@ -9,15 +9,18 @@
 namespace qs::testing {
 
 QString outcomeTitle(FaultOutcome outcome);
-/// Returns an empty string for Symptom::None.
-QString symptomTitle(Symptom symptom);
 QString faultTitle(RequestFault fault);
 /// Describes the request that triggers the fault, such as "setData /counter (occurrence 2)".
 QString requestTitle(const command::Inject& inject);
 
+/// Shortens a ValuePattern for display, and removes its escapes.
+QString shownPattern(const std::string& pattern);
+
 struct Explanation {
-    QString description = {};        ///< Full sentences.
-    QList<QStringList> data = {};    ///< The differences as rows: the znode, without faults, and with this fault.
+    QString title = {};        ///< Empty unless the run has failed.
+    QString description = {};  ///< Full sentences.
+    QList<QStringList> data =
+        {};  ///< The differences as rows: the znode or the output, without faults, and with this fault.
     QList<QStringList> events = {};  ///< The events around the fault as rows: the time, the client, what, the result.
     qsizetype faultRow = -1;         ///< The row of `events` that is the fault.
     QString lesson = {};             ///< The name of the built-in lesson that explains the cause, if there is one.

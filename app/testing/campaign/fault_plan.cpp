@@ -1,12 +1,10 @@
 #include "app/testing/campaign/fault_plan.h"
 
-#include <QCryptographicHash>
 #include <QRegularExpression>
-#include <QtEndian>
 #include <algorithm>
 
+#include "app/testing/run/value_pattern.h"
 #include "engine/base/enum_names.h"
-#include "engine/simulation/scenario/scenario.h"
 #include "engine/trace/command/keywords.h"
 
 namespace qs::testing {
@@ -41,16 +39,18 @@ void mergeLoops(RequestClasses& classes, std::size_t limit, Widen widen) {
     }
 }
 
-RequestClasses classifyRequests(const std::vector<ProgramHistory>& runs, const Baseline& baseline,
-                                const FaultTestOptions& options) {
+RequestClasses classifyRequests(const Baseline& baseline, const FaultTestOptions& options) {
     constexpr std::size_t MaxNumberedPaths = 3;
     constexpr std::size_t MaxSiblings = 20;
     static const QRegularExpression number(uR"([\d#]+)"_s);
     RequestClasses out;
-    for (const ProgramHistory& run : runs)
-        for (const ProgramEvent& event : run.events)
-            if (isTested(event, options) && !out.contains(event.request))
-                out[event.request] = {event.request.operation, baseline.patternOf(event.request.path)};
+    for (const ProgramHistory& run : baseline.runs()) {
+        for (const ProgramEvent& event : run.events) {
+            if (!isTested(event, options) || out.contains(event.request)) continue;
+            const ValuePattern role(baseline.roleOf(event.request.path), ValuePattern::Subject::Path);
+            out[event.request] = {event.request.operation, role.toGlob()};
+        }
+    }
 
     mergeLoops(out, MaxNumberedPaths, [](const std::string& path) {
         return QString::fromStdString(path).replace(number, u"#"_s).toStdString();
@@ -163,11 +163,16 @@ bool appliesTo(RequestFault fault, const InjectionPoint& point) {
     return fault != RequestFault::Disconnect || point.awaitsEvent;
 }
 
-/// Each shard makes its own plan, so a run's shard must not depend on its position, its thread or a loop's length.
+/// Each shard makes its own plan, perhaps on another machine. A run's shard therefore depends neither on its position
+/// nor on the words of its path, which can be the name of a user or a host.
 unsigned shardOf(RequestFault fault, const RequestPattern& request, unsigned shardCount) {
-    const std::string identity = command::format(command::Inject{.fault = fault, .client = {}, .request = request});
-    const QByteArray hash = QCryptographicHash::hash(QByteArray::fromStdString(identity), QCryptographicHash::Sha256);
-    return qFromBigEndian<quint32>(hash.constData()) % shardCount + 1;
+    // These factors are primes above the numbers of faults and operations, which spreads the runs over any count.
+    constexpr std::size_t PerOperation = 7;
+    constexpr std::size_t PerLevel = 19 * PerOperation;
+    const auto operation = std::ranges::find(SelectableOperations, request.operation) - SelectableOperations.begin();
+    const std::size_t key = static_cast<std::size_t>(fault) + PerOperation * static_cast<std::size_t>(operation) +
+                            PerLevel * tree::pathDepth(request.path.empty() ? "/" : request.path);
+    return static_cast<unsigned>(key % shardCount) + 1;
 }
 
 Exclusion exclusionOf(const command::Inject& inject, const FaultTestOptions& options) {
@@ -183,21 +188,58 @@ Exclusion exclusionOf(const command::Inject& inject, const FaultTestOptions& opt
     return Exclusion::None;
 }
 
-/// Returns a lower number for the points that --max-runs keeps longer. Repetitions are left out first, and then reads.
-int rankOf(const InjectionPoint& point) {
-    const bool isPlainRead = !point.isWrite && !point.awaitsEvent && !point.request.operation.empty();
-    return (point.occurrence > 1 ? 2 : 0) + (isPlainRead ? 1 : 0);
+/// From the most valuable to the least.
+enum class Value { FirstOfFault, LostResponseToWrite, IdleService, Write, Read, RepeatedWrite, RepeatedRead };
+
+Value valueOf(RequestFault fault, const InjectionPoint& point) {
+    if (point.request.operation.empty()) return Value::IdleService;
+
+    const bool isPlainRead = !point.isWrite && !point.awaitsEvent;
+    if (point.isWrite && point.occurrence == 1 && fault == RequestFault::ResponseLost)
+        return Value::LostResponseToWrite;
+    if (point.occurrence > 1) return isPlainRead ? Value::RepeatedRead : Value::RepeatedWrite;
+    return isPlainRead ? Value::Read : Value::Write;
+}
+
+/// Returns the selected runs, the most valuable one first.
+std::vector<PlannedRun*> sortByValue(std::vector<PlannedRun>& runs, const std::vector<InjectionPoint>& points) {
+    // These find the most bugs, and an outage costs the most time.
+    using enum RequestFault;
+    constexpr std::array FaultOrder{ResponseLost, SessionExpired, RequestLost, Disconnect, LeaderCrash, Outage};
+    struct Entry {
+        Value value;
+        std::ptrdiff_t faultRank;
+        PlannedRun* run;
+    };
+    const auto keyOf = [](const Entry& each) { return std::pair(each.value, each.faultRank); };
+
+    std::vector<Entry> entries;
+    for (PlannedRun& run : runs) {
+        const RequestFault fault = run.inject.fault;
+        const std::ptrdiff_t faultRank = std::ranges::find(FaultOrder, fault) - FaultOrder.begin();
+        if (run.isSelected()) entries.push_back({valueOf(fault, points[run.point]), faultRank, &run});
+    }
+    std::ranges::stable_sort(entries, {}, keyOf);
+
+    std::set<std::ptrdiff_t> faults;
+    for (Entry& entry : entries)
+        if (faults.insert(entry.faultRank).second) entry.value = Value::FirstOfFault;
+    std::ranges::stable_sort(entries, {}, keyOf);
+
+    std::vector<PlannedRun*> out;
+    std::ranges::transform(entries, std::back_inserter(out), &Entry::run);
+    return out;
 }
 
 }  // namespace
 
 std::string_view toString(Exclusion exclusion) {
-    return enumName(exclusion, {"none", "faults", "max-runs", "only", "shard"});
+    return enumName(exclusion, {"none", "faults", "max-runs", "max-time", "only", "shard"});
 }
 
-std::vector<InjectionPoint> findInjectionPoints(const std::vector<ProgramHistory>& runs, const Baseline& baseline,
-                                                const FaultTestOptions& options) {
-    const RequestClasses classes = classifyRequests(runs, baseline, options);
+std::vector<InjectionPoint> findInjectionPoints(const Baseline& baseline, const FaultTestOptions& options) {
+    const std::vector<ProgramHistory>& runs = baseline.runs();
+    const RequestClasses classes = classifyRequests(baseline, options);
     const std::set<RequestPattern> unbound = patternsOfAnySession(runs, classes);
     Series longest;
     Series shortest;
@@ -218,69 +260,19 @@ std::vector<InjectionPoint> findInjectionPoints(const std::vector<ProgramHistory
 
 std::vector<PlannedRun> planRuns(const std::vector<InjectionPoint>& points, const FaultTestOptions& options) {
     std::vector<PlannedRun> out;
-    std::multimap<int, std::size_t> selectedByRank;
     for (std::size_t i = 0; i < points.size(); ++i) {
         const InjectionPoint& point = points[i];
         for (const RequestFault fault : AllRequestFaults) {
             if (!appliesTo(fault, point)) continue;
             const command::Inject inject{fault, point.client, point.request, point.occurrence};
             out.push_back({.point = i, .inject = inject, .exclusion = exclusionOf(inject, options)});
-            if (out.back().isSelected()) selectedByRank.emplace(rankOf(point), out.size() - 1);
         }
     }
 
-    std::size_t count = 0;
-    for (const auto& [rank, index] : selectedByRank)
-        if (++count > options.maxRuns) out[index].exclusion = Exclusion::MaxRuns;
-    return out;
-}
-
-VirtualTime timeLimitFor(RequestFault fault, VirtualTime slowest, const FaultTestOptions& options) {
-    constexpr std::int64_t Slowdown = 3;
-    constexpr std::int64_t RetryMs = 6000;
-    // A program may have to wait for its old session to expire. During an outage, its backoff also grows.
-    const std::int64_t timeouts = fault == RequestFault::Outage ? 6 : 1;
-    const std::int64_t ms = Slowdown * slowest.ms() + RetryMs + timeouts * options.sessionTimeout.ms();
-    const VirtualTime wholeSeconds = VirtualTime::ofMs((ms / 1000 + 1) * 1000);
-    return options.timeout.value_or(wholeSeconds);
-}
-
-std::string scenarioSteps(const command::Inject* inject, VirtualTime limit, const FaultTestOptions& options,
-                          const std::vector<DataDifference>& differences) {
-    using scenario::ExpectProgram;
-    using enum ExpectProgram::Condition;
-    constexpr VirtualTime SettleTime = VirtualTime::ofMs(1000);
-    std::string out;
-    const auto add = [&out](const scenario::StepAction& step) { out += scenario::format(step) + '\n'; };
-    const auto wait = [&out](VirtualTime time) { out += "wait " + formatDuration(time) + '\n'; };
-    const auto expectSuccess = [&] {
-        if (!options.isService()) add(ExpectProgram{Exit, limit});
-        if (!options.readyCommand.isEmpty()) add(ExpectProgram{Ready, limit});
-        for (const std::string& path : options.requiredZnodes)
-            add(scenario::ExpectZnode{
-                .mustExist = true, .path = path, .data = {}, .nodeSelector = "leader", .timeout = limit});
-        if (!options.checkCommand.isEmpty()) add(ExpectProgram{Check, limit});
-    };
-
-    // Without a request to trigger it, a fault hits the service once that is working.
-    if (!inject || inject->request.operation.empty()) {
-        if (options.isService()) add(scenario::WaitForClient{command::programName(1), limit});
-        expectSuccess();
-        if (options.isService()) wait(SettleTime);
+    for (std::size_t priority = 0; PlannedRun * run : sortByValue(out, points)) {
+        if (priority >= options.maxRuns) run->exclusion = Exclusion::MaxRuns;
+        run->priority = priority++;
     }
-    if (!inject) return out;
-
-    out += command::format(*inject) + '\n';
-    add(ExpectProgram{Injected, limit});
-    const bool isOutage = inject->fault == RequestFault::Outage;
-    if (isOutage || inject->fault == RequestFault::LeaderCrash) out += "expect leader within 300s\n";
-
-    // A service looks healthy until it has noticed the fault, and while the znodes of its old session still exist.
-    if (options.isService()) wait(isOutage ? options.sessionTimeout + SettleTime : SettleTime);
-    expectSuccess();
-    for (const DataDifference& each : differences)
-        add(ExpectProgram{
-            .condition = Final, .path = each.expected.path, .data = each.expected.data, .count = each.expected.count});
     return out;
 }
 

@@ -1,4 +1,4 @@
-// Chooses the runs of a fault test, and writes the scenario of each.
+// Chooses the runs of a fault test.
 // Source: the method is that of Rainmaker (NSDI 2023), Sieve (OSDI 2022) and Filibuster (SoCC 2021).
 #pragma once
 
@@ -18,7 +18,7 @@ struct InjectionPoint {
 };
 
 /// The option that leaves a run out.
-enum class Exclusion : std::uint8_t { None, Faults, MaxRuns, Only, Shard };
+enum class Exclusion : std::uint8_t { None, Faults, MaxRuns, MaxTime, Only, Shard };
 /// Returns the name of the option without dashes in front, such as "max-runs".
 std::string_view toString(Exclusion exclusion);
 
@@ -26,21 +26,14 @@ struct PlannedRun {
     std::size_t point = 0;  ///< An index into the points.
     command::Inject inject;
     Exclusion exclusion = Exclusion::None;
+    std::size_t priority = 0;  ///< The position in the order in which the runs are made, the most valuable one first.
 
     bool isSelected() const { return exclusion == Exclusion::None; }
 };
 
 /// Returns the points in the order of their requests. Of a loop, they are the first two requests and the last.
-std::vector<InjectionPoint> findInjectionPoints(const std::vector<ProgramHistory>& runs, const Baseline& baseline,
-                                                const FaultTestOptions& options);
+std::vector<InjectionPoint> findInjectionPoints(const Baseline& baseline, const FaultTestOptions& options);
 /// Pairs each point with the faults that apply to it.
 std::vector<PlannedRun> planRuns(const std::vector<InjectionPoint>& points, const FaultTestOptions& options);
-
-/// Returns how long a run may continue after its fault. `slowest` is the longest duration without faults.
-VirtualTime timeLimitFor(RequestFault fault, VirtualTime slowest, const FaultTestOptions& options);
-/// Returns the steps of a run, one per line. The run has no fault if `inject` is null. The steps also fail as long as
-/// the program leaves the data in `differences`.
-std::string scenarioSteps(const command::Inject* inject, VirtualTime limit, const FaultTestOptions& options,
-                          const std::vector<DataDifference>& differences = {});
 
 }  // namespace qs::testing

@@ -1,5 +1,6 @@
 #include "app/testing/campaign/fault_report.h"
 
+#include <QCryptographicHash>
 #include <QJsonArray>
 #include <algorithm>
 
@@ -33,7 +34,34 @@ QJsonArray rowsAsJson(const QList<QStringList>& rows, const QStringList& keys) {
     return out;
 }
 
+bool haveSameCause(const FaultRun& a, const FaultRun& b) {
+    const Symptom symptom = a.judgment.symptom;
+    if (symptom != b.judgment.symptom) return false;
+    if (a.judgment.cause == b.judgment.cause) return true;
+
+    // In a loop, each occurrence of a request damages another item.
+    const bool isResult = a.judgment.outcome == FaultOutcome::Different && symptom != Symptom::NotRecovered;
+    return isResult && a.plan.inject.request == b.plan.inject.request;
+}
+
+/// Returns a lower key for the run that represents a finding better. A short run is cheap to repeat.
+auto rankInFinding(const FaultRun* run) {
+    return std::tuple(-run->attemptCount, run->plan.inject.fault == RequestFault::Outage, run->plan.priority);
+}
+
+auto rankOfFinding(const FaultReport::Finding& finding) {
+    const Judgment& judgment = finding.front()->judgment;
+    return std::pair(judgment.symptom == Symptom::LostConnection, judgment.outcome);
+}
+
 }  // namespace
+
+QString roughDuration(VirtualTime duration) {
+    constexpr std::int64_t MaxSeconds = 120;
+    const std::int64_t seconds = (duration.ms() + 999) / 1000;
+    if (seconds <= MaxSeconds) return FaultReport::tr("%1 s").arg(seconds);
+    return FaultReport::tr("%1 min").arg((seconds + 30) / 60);
+}
 
 QString joinedForNote(const QStringList& items) {
     constexpr qsizetype MaxItems = 5;
@@ -44,32 +72,68 @@ QString FaultRun::title() const {
     return keywordOf(plan.inject.fault) + u" at "_s + requestTitle(plan.inject);
 }
 
-QString FaultRun::acceptanceLine() const {
+QString FaultRun::place() const {
     const RequestPattern& request = plan.inject.request;
-    const std::string place =
+    const std::string moment =
         request.operation.empty() ? "ready" : request.operation + ' ' + command::quoteIfNeeded(request.path);
-    return u"%1 %2 %3"_s.arg(keywordOf(judgment.outcome), keywordOf(plan.inject.fault), QString::fromStdString(place));
+    return keywordOf(plan.inject.fault) + u' ' + QString::fromStdString(moment);
+}
+
+QString FaultRun::acceptanceLine() const {
+    constexpr std::size_t MaxDamageBytes = 200;
+    constexpr qsizetype HashDigits = 8;
+    QString line = keywordOf(judgment.symptom) + u' ' + place();
+    if (judgment.damage.empty()) return line;
+
+    std::string damage = judgment.damage;
+    if (damage.size() > MaxDamageBytes) {
+        const QByteArray hash = QCryptographicHash::hash(QByteArray::fromStdString(damage), QCryptographicHash::Sha256);
+        damage = damage.substr(0, MaxDamageBytes) + "... " + hash.toHex().left(HashDigits).toStdString();
+    }
+    return line + u' ' + QString::fromStdString(command::quoteIfNeeded(damage));
 }
 
 bool FaultReport::counts(const FaultRun& run) const {
     const FaultOutcome outcome = run.judgment.outcome;
-    const bool isAllowedError = allowsErrors && outcome == FaultOutcome::Error;
+    const bool isAllowedError =
+        allowsErrors && outcome == FaultOutcome::Error && run.judgment.symptom != Symptom::FailedBeforeFault;
     return isFailure(outcome) && !run.isAccepted && !isAllowedError;
 }
 
 std::vector<FaultReport::Finding> FaultReport::findings() const {
     std::vector<Finding> out;
-    std::map<std::pair<RequestPattern, Symptom>, std::size_t> indices;
     for (const FaultRun& run : runs) {
         if (!counts(run)) continue;
-        const auto [entry, isNew] = indices.try_emplace({run.plan.inject.request, run.judgment.symptom}, out.size());
-        if (isNew) out.emplace_back();
-        out[entry->second].push_back(&run);
+
+        // The run can connect findings that had nothing in common so far.
+        Finding merged;
+        const auto sharesCause = [&run](const FaultRun* other) { return haveSameCause(run, *other); };
+        for (Finding& finding : out) {
+            if (std::ranges::none_of(finding, sharesCause)) continue;
+            merged.insert(merged.end(), finding.begin(), finding.end());
+            finding.clear();
+        }
+        merged.push_back(&run);
+        std::erase(out, Finding());
+        out.push_back(std::move(merged));
     }
 
     for (Finding& finding : out)
-        std::ranges::stable_sort(finding, std::greater(), &FaultRun::failureCount);
-    std::ranges::stable_sort(out, {}, [](const Finding& each) { return each.front()->judgment.outcome; });
+        std::ranges::sort(finding, {}, rankInFinding);
+    std::ranges::sort(out, {}, [](const Finding& each) { return std::pair(rankOfFinding(each), each.front()); });
+    return out;
+}
+
+bool FaultReport::hasReachedEnough() const {
+    const int attempted = static_cast<int>(runs.size()) - countOf(FaultOutcome::NotRun);
+    return 5 * countOf(FaultOutcome::NotReached) <= attempted;
+}
+
+std::vector<std::size_t> FaultReport::selectedRuns() const {
+    std::vector<std::size_t> out;
+    for (const FaultRun& run : runs)
+        if (run.plan.isSelected()) out.push_back(indexOf(run));
+    std::ranges::sort(out, {}, [this](std::size_t index) { return runs[index].plan.priority; });
     return out;
 }
 
@@ -79,6 +143,12 @@ int FaultReport::countOf(FaultOutcome outcome) const {
 }
 
 QString FaultReport::headline() const {
+    if (dryRunEstimate) {
+        return tr("%n run(s) would take about %1, or longer if there are findings", nullptr,
+                  static_cast<int>(selectedRuns().size()))
+            .arg(roughDuration(*dryRunEstimate));
+    }
+
     const auto findingCount = static_cast<int>(findings().size());
     QString found = tr("%n finding(s)", nullptr, findingCount);
     if (findingCount == 0)
@@ -98,25 +168,25 @@ QString FaultReport::summary() const {
     return totals.isEmpty() ? headline() : u"%1 (%2)"_s.arg(headline(), totals.join(u", "));
 }
 
-QString FaultReport::describeMissed(const FaultRun& run) const {
-    if (!run.judgment.hasReturnedTooLate) return run.title();
-    if (usesFixture) return tr("%1 (the session expired too)").arg(run.title());
-    return tr("%1 (the session expired too; raise --session-timeout)").arg(run.title());
-}
-
 QStringList FaultReport::allNotes() const {
     QStringList missed;
+    QStringList skipping;
     std::map<Exclusion, int> excluded;
     std::map<QString, int> tolerated;  // By the name of the option.
     for (const FaultRun& run : runs) {
-        if (run.judgment.outcome == FaultOutcome::NotReached) missed << describeMissed(run);
+        if (run.judgment.outcome == FaultOutcome::NotReached) missed << run.title();
+        if (run.judgment.hasSkippedSequenceNumber) skipping << run.title();
         if (!run.plan.isSelected()) ++excluded[run.plan.exclusion];
         if (isFailure(run.judgment.outcome) && !counts(run))
             ++tolerated[run.isAccepted ? u"accepted"_s : u"allow-errors"_s];
     }
 
     QStringList out = notes;
-    if (!missed.isEmpty()) out << tr("Not reached: %1").arg(joinedForNote(missed));
+    if (!missed.isEmpty())
+        out << tr("%n fault(s) could not be injected: %1", nullptr, static_cast<int>(missed.size()))
+                   .arg(joinedForNote(missed));
+    if (!skipping.isEmpty())
+        out << tr("These runs skipped a sequence number, which is not a finding: %1").arg(joinedForNote(skipping));
     for (const auto& [exclusion, count] : excluded)
         out << tr("%1 left out %n run(s).", nullptr, count).arg(spellOption(keywordOf(exclusion), usesFixture));
     for (const auto& [option, count] : tolerated)
@@ -130,10 +200,15 @@ QString FaultReport::describe(const Finding& finding) {
     for (const QStringList& row : first.explanation.data)
         out << u"  "_s + tr("%1: %2 without faults, %3 with this fault").arg(row[0], row[1], row[2]);
 
-    out << tr("Faults:");
+    constexpr qsizetype MaxListedRuns = 5;
+    QStringList runs;
     for (const FaultRun* run : finding)
-        out << u"  "_s + tr("%1, failed %2 of %3 times")
-                             .arg(run->title(), QString::number(run->failureCount), QString::number(run->attemptCount));
+        runs << run->title();
+    runs.first() = tr("%1, failed %2 of %3 times")
+                       .arg(first.title(), QString::number(first.failureCount), QString::number(first.attemptCount));
+    if (runs.size() > MaxListedRuns + 1)
+        runs = runs.first(MaxListedRuns) << tr("and %n more", nullptr, static_cast<int>(runs.size() - MaxListedRuns));
+    out << tr("Faults:") << u"  "_s + runs.join(u"\n  ");
 
     if (!first.reproduction.isEmpty()) out << tr("Reproduce: %1").arg(first.reproduction);
     if (!first.recordingFile.isEmpty())
@@ -144,19 +219,31 @@ QString FaultReport::describe(const Finding& finding) {
     return out.join(u'\n');
 }
 
+QString FaultReport::listPlan() const {
+    QStringList lines;
+    for (const std::size_t index : selectedRuns())
+        lines << tr("%1, about %2").arg(runs[index].title(), roughDuration(runs[index].duration));
+    return (lines << allNotes() << headline()).join(u'\n');
+}
+
 QString FaultReport::toText() const {
+    if (dryRunEstimate) return listPlan();
+
     QString out;
     for (int number = 0; const Finding& finding : findings()) {
-        const Judgment& judgment = finding.front()->judgment;
+        const FaultRun& first = *finding.front();
+        QString outcome = outcomeTitle(first.judgment.outcome);
+        if (first.isFlaky()) outcome = tr("%1 (flaky)").arg(outcome);
+
         const QString details = describe(finding).replace(u'\n', u"\n   "_s);
-        out += u"%1. %2: %3\n   %4\n\n"_s.arg(QString::number(++number), outcomeTitle(judgment.outcome),
-                                              symptomTitle(judgment.symptom), details);
+        out += u"%1. %2: %3\n   %4\n\n"_s.arg(QString::number(++number), outcome, first.explanation.title, details);
     }
 
     QStringList lines;
     if (!out.isEmpty()) {
         lines << (usesFixture ? tr("If a finding is harmless, use accepted=, ignore= or timeout=.")
-                              : tr("If a finding is harmless, use --accepted, --ignore, --allow-errors or --timeout."));
+                              : tr("If a finding is harmless, use --accepted, --ignore, --ignore-output, "
+                                   "--allow-errors or --timeout."));
     }
     lines << allNotes() << summary();
     return out + lines.join(u'\n');
@@ -171,6 +258,7 @@ QJsonObject FaultReport::toJson(const FaultRun& run) const {
                     {u"command"_s, QString::fromStdString(command::format(run.plan.inject))},
                     {u"outcome"_s, keywordOf(judgment.outcome)}};
     if (!run.plan.isSelected()) out.insert(u"excludedBy", excludingOption(run));
+    out.insert(u"seconds", static_cast<double>(run.duration.ms()) / 1000);
     if (judgment.outcome == FaultOutcome::NotRun) return out;
 
     out.insert(u"description", run.explanation.description);
@@ -179,11 +267,13 @@ QJsonObject FaultReport::toJson(const FaultRun& run) const {
     out.insert(u"output", run.output);
     if (!isFailure(judgment.outcome)) return out;
 
-    out.insert(u"title", symptomTitle(judgment.symptom));
+    out.insert(u"title", run.explanation.title);
+    out.insert(u"symptom", keywordOf(judgment.symptom));
     out.insert(u"lesson", run.explanation.lesson);
     out.insert(u"data", rowsAsJson(run.explanation.data, {u"path"_s, u"expected"_s, u"actual"_s}));
     out.insert(u"attempts", run.attemptCount);
     out.insert(u"failures", run.failureCount);
+    out.insert(u"flaky", run.isFlaky());
     out.insert(u"accepted", run.isAccepted);
     out.insert(u"acceptLine", run.acceptanceLine());
     out.insert(u"scenario", run.scenarioFile);
@@ -199,9 +289,11 @@ QJsonObject FaultReport::toJson() const {
         QJsonArray members;
         for (const FaultRun* run : finding)
             members << toJson(*run);
-        const Judgment& first = finding.front()->judgment;
-        list << QJsonObject{
-            {u"outcome"_s, keywordOf(first.outcome)}, {u"title"_s, symptomTitle(first.symptom)}, {u"runs"_s, members}};
+        const FaultRun& first = *finding.front();
+        list << QJsonObject{{u"outcome"_s, keywordOf(first.judgment.outcome)},
+                            {u"title"_s, first.explanation.title},
+                            {u"flaky"_s, first.isFlaky()},
+                            {u"runs"_s, members}};
     }
 
     QJsonObject totals;
@@ -222,7 +314,7 @@ QByteArray FaultReport::toJunitXml(const QString& suiteName) const {
         if (outcome == FaultOutcome::Passed) continue;
 
         test.outcome = counts(run) ? junit::Outcome::Failure : junit::Outcome::Skipped;
-        test.message = (isFailure(outcome) ? symptomTitle(run.judgment.symptom) : outcomeTitle(outcome)).toStdString();
+        test.message = (isFailure(outcome) ? run.explanation.title : outcomeTitle(outcome)).toStdString();
         test.details = (isFailure(outcome) ? describe({&run}) : excludingOption(run)).toStdString();
     }
 

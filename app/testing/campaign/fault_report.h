@@ -18,32 +18,37 @@ struct FaultRun {
     int attemptCount = 0;  ///< The attempts that have reached the fault.
     int failureCount = 0;  ///< The attempts that have failed with the same outcome.
     bool isAccepted = false;
-    bool hasDoubleLimit = false;  ///< A program that seems to hang may only be slow.
-    bool wasSlow = false;         ///< The last attempt has taken more than a quarter of its time limit.
-    QString output = {};          ///< The last lines of the program's output.
+    VirtualTime duration = {};  ///< Of the first attempt. Before that, it is an estimate.
+    QString output = {};        ///< The last lines of the program's output.
     // The following are set only for a failure. They are empty if the file was not kept.
     QString scenarioFile = {};
     QString recordingFile = {};
     QString outputFile = {};
     QString reproduction = {};  ///< The shell command that plays the scenario.
 
+    bool isFlaky() const { return isFailure(judgment.outcome) && failureCount < attemptCount; }
     QString title() const;
+    /// Returns the fault and the request as in acceptanceLine().
+    QString place() const;
     /// Returns the line that accepts this failure. It names no client or occurrence, which depend on timing.
     QString acceptanceLine() const;
 };
 
+/// Returns a rounded duration, such as "40 s" or "7 min".
+QString roughDuration(VirtualTime duration);
 /// Lists the first few items.
 QString joinedForNote(const QStringList& items);
 
 class FaultReport {
     Q_DECLARE_TR_FUNCTIONS(FaultReport)
 public:
-    /// The failed runs with the same request and symptom, with the most reproducible one first.
+    /// The failed runs that have one cause. The first one is repeated to confirm the finding.
     using Finding = std::vector<const FaultRun*>;
 
     std::vector<FaultRun> runs;
     QStringList notes;
-    QString error;  ///< Why the test is incomplete, or empty.
+    QString error;                              ///< Why the test is incomplete, or empty.
+    std::optional<VirtualTime> dryRunEstimate;  ///< Set if the runs are only listed.
     bool allowsErrors = false;
     bool usesFixture = false;  ///< The texts name the arguments of the marker of pytest instead of options.
 
@@ -52,6 +57,10 @@ public:
     /// Returns the findings that make the test fail, worst first.
     std::vector<Finding> findings() const;
     int countOf(FaultOutcome outcome) const;
+    /// Returns false if so many attempted faults were not reached that the absence of findings means little.
+    bool hasReachedEnough() const;
+    /// Returns the indices of the selected runs, in the order in which they are made.
+    std::vector<std::size_t> selectedRuns() const;
     /// Requires: `run` is an element of `runs`.
     std::size_t indexOf(const FaultRun& run) const { return static_cast<std::size_t>(&run - runs.data()); }
 
@@ -62,10 +71,10 @@ public:
 
 private:
     static QString describe(const Finding& finding);
+    QString listPlan() const;
     QString headline() const;
     /// Returns the headline and the number of runs with each outcome.
     QString summary() const;
-    QString describeMissed(const FaultRun& run) const;
     /// Returns `notes`, and what was left out or tolerated.
     QStringList allNotes() const;
 };

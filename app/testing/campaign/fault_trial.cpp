@@ -38,6 +38,10 @@ bool hasZnode(const tree::Tree& tree, const std::string& pattern) {
     return isFound;
 }
 
+QString outputFileFor(const QString& trace) {
+    return trace + u".stdout"_s;
+}
+
 }  // namespace
 
 QStringList trialCommand(const FaultTestOptions& options, const QString& scenario, const QString& trace) {
@@ -56,18 +60,25 @@ QStringList trialCommand(const FaultTestOptions& options, const QString& scenari
     if (!isForUser) out << u"--json"_s;
     if (options.isService()) out << u"--terminate"_s;
     add(u"--trace"_s, trace);
-    add(u"--ready"_s, options.readyCommand);
-    add(u"--check"_s, options.checkCommand);
+    if (!isForUser) add(u"--program-output"_s, outputFileFor(trace));
+    for (const auto& [probe, command] : options.probes)
+        add(optionOf(probe), command);
+    if (options.allowsErrors) out << u"--allow-errors"_s;
     add(u"--apache"_s, options.apacheHome);
+    if (options.listenAddress != QHostAddress::LocalHost) add(u"--listen"_s, options.listenAddress.toString());
+    if (options.isService() && !options.sessionTimeout)
+        add(u"--set"_s, u"maxSessionTimeout=%1"_s.arg(options.maxSessionTimeout().ms()));
     for (const QString& setting : options.settings)
         add(u"--set"_s, setting);
     return out << u"--"_s << options.program;
 }
 
-/// A session lasts at most 20 ticks. The other limits are long, so that a busy machine causes no faults of its own.
+/// By default, a session lasts at most 20 ticks. The other limits are long, so that a busy machine causes no faults of
+/// its own.
 std::string trialScenario(const FaultTestOptions& options, const std::string& title, const std::string& steps) {
+    const VirtualTime sessionTimeout = options.sessionTimeout.value_or(FaultTestOptions::DefaultSessionTimeout);
     return fmt::format("scenario {}\nensemble zab replicas=3 tick={}ms initLimit=100 syncLimit=50\n{}",
-                       command::quote(title), options.sessionTimeout.ms() / 20, steps);
+                       command::quote(title), sessionTimeout.ms() / 20, steps);
 }
 
 FaultTrial::FaultTrial(const FaultTestOptions& options, const QString& parent)
@@ -104,7 +115,7 @@ bool FaultTrial::poll() {
 
 bool FaultTrial::isTooLarge() const {
     constexpr qint64 MaxRecordingBytes = qint64{8} << 20U;
-    constexpr qint64 MaxTotalBytes = qint64{256} << 20U;
+    constexpr qint64 MaxTotalBytes = qint64{512} << 20U;
     qint64 total = 0;
     for (QDirIterator files(m_directory.path(), QDir::Files, QDirIterator::Subdirectories); files.hasNext();)
         total += files.nextFileInfo().size();
@@ -122,16 +133,18 @@ bool FaultTrial::hasViolation() const {
     return reported && reported->verdict.kind == VerdictKind::InvariantViolated;
 }
 
-QString FaultTrial::output() const {
-    QByteArray out = m_process.captured(QProcess::StandardError);
-    if (m_options.usesFixture) out += m_process.captured(QProcess::StandardOutput);
-    return QString::fromUtf8(out);
+QByteArray FaultTrial::programOutput() const {
+    if (m_options.usesFixture) return m_process.captured(QProcess::StandardOutput);
+
+    QFile file(outputFileFor(recordingPath()));
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
 Result<RunResult::Ending> FaultTrial::ending() const {
     using enum RunResult::Ending;
+    const QByteArray& errors = m_process.captured(QProcess::StandardError);
     if (m_options.usesFixture) {
-        if (!QFile::exists(recordingPath())) return errorFromOutput(output());
+        if (!QFile::exists(recordingPath())) return errorFromOutput(QString::fromUtf8(errors + programOutput()));
         return m_stopReason.value_or(m_process.failure() ? Failed : Succeeded);
     }
 
@@ -139,26 +152,38 @@ Result<RunResult::Ending> FaultTrial::ending() const {
     const auto ending = reported ? endingOf(*reported) : std::nullopt;
     if (reported && !ending) return plainError(withoutLocation(reported->verdict.message));
     if (m_stopReason) return *m_stopReason;
-    if (!reported || reported->exitCode > process::ExitRefused) return errorFromOutput(output());
+    if (!reported || reported->exitCode > process::ExitRefused) return errorFromOutput(QString::fromUtf8(errors));
     return *ending;
 }
 
 /// `quorumscope run` speaks only English, so its usual verdicts are put into the UI language here.
 QString FaultTrial::describe(const RunOutcome& outcome, const ProgramHistory& history) const {
-    if (outcome.verdict.kind == VerdictKind::ProgramFailed && outcome.programExitCode)
+    if (outcome.hasProgramFailed && outcome.programExitCode)
         return tr("the program exited with code %1").arg(*outcome.programExitCode);
+    if (outcome.verdict.kind == VerdictKind::ProgramFailed) return withoutLocation(outcome.verdict.message);
+    if (outcome.hasProgramFailed) return tr("the program exited");
 
-    if (outcome.verdict.kind == VerdictKind::StepFailed && outcome.failedStep) {
-        using enum scenario::ExpectProgram::Condition;
-        const auto* probe = std::get_if<scenario::ExpectProgram>(&*outcome.failedStep);
-        if (probe && probe->condition == Ready) return tr("the %1 command failed").arg(u"--ready");
-        if (probe && probe->condition == Check) return tr("the %1 command failed").arg(u"--check");
-
-        // The step also fails if the znode exists, but its owner is gone.
-        const auto* znode = std::get_if<scenario::ExpectZnode>(&*outcome.failedStep);
-        if (znode && !outcome.hasProgramFailed && !hasZnode(history.lastTree, znode->path))
-            return tr("%1 did not exist at the time limit").arg(QString::fromStdString(znode->path));
+    if (!outcome.failedStep) {
+        const bool hasWorkloadFailed = outcome.failedProbes.contains(Probe::Workload);
+        if (hasWorkloadFailed) return tr("the %1 command failed").arg(optionOf(Probe::Workload));
+        return withoutLocation(outcome.verdict.message);
     }
+
+    if (const auto probe = probeOf(*outcome.failedStep)) {
+        const bool hasExited = outcome.failedProbes.contains(*probe);
+        return (hasExited ? tr("the %1 command failed") : tr("the %1 command did not finish")).arg(optionOf(*probe));
+    }
+
+    const auto* expected = std::get_if<scenario::ExpectProgram>(&*outcome.failedStep);
+    if (expected && expected->condition == scenario::ExpectProgram::Condition::Sessions)
+        return tr("the program had %n connected session(s) at the time limit, and %1 without faults", nullptr,
+                  static_cast<int>(history.connectedSessionCount))
+            .arg(expected->count);
+
+    // The step also fails if the znode exists, but its owner is gone.
+    const auto* znode = std::get_if<scenario::ExpectZnode>(&*outcome.failedStep);
+    if (znode && !hasZnode(history.lastTree, znode->path))
+        return tr("%1 did not exist at the time limit").arg(QString::fromStdString(znode->path));
     return withoutLocation(outcome.verdict.message);
 }
 
@@ -171,12 +196,21 @@ Result<RunResult> FaultTrial::result() const {
     auto history = readProgramHistory(recording);
     QS_TRY(history);
 
+    const QByteArray printed = programOutput();
     RunResult out{.ending = *ended,
                   .history = std::move(history).value(),
-                  .output = output(),
+                  .standardOutput = QString::fromUtf8(printed),
+                  .standardError = QString::fromUtf8(m_process.captured(QProcess::StandardError)),
                   .duration = VirtualTime::ofMs(elapsedMs())};
+    // The output of pytest is its report. A test has assertions instead.
+    out.history.printedLines = m_options.usesFixture ? PrintedLines() : printedLinesOf(printed);
     if (m_options.usesFixture) out.message = tr("the test failed");
-    if (const auto reported = outcome()) out.message = describe(*reported, out.history);
+
+    if (const auto reported = outcome()) {
+        out.failedStep = reported->failedStep;
+        out.failedProbes = reported->failedProbes;
+        out.message = describe(*reported, out.history);
+    }
     return out;
 }
 

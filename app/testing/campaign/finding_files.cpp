@@ -58,29 +58,36 @@ QString FindingFiles::pathOf(const QString& name) const {
     return QDir(m_directory).filePath(name);
 }
 
-Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QString& recording, VirtualTime limit) {
+Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QString& recording,
+                                const std::string& steps) {
     constexpr qint64 MaxSavedBytes = qint64{512} << 20U;
     const command::Inject& inject = run.plan.inject;
     const QString name = baseNameOf(run.plan);
 
     const QString scenario = pathOf(name + u".scenario"_s);
-    const std::string steps = scenarioSteps(&inject, limit, m_options, run.judgment.differences);
     QS_TRY(saveFile(scenario, trialScenario(m_options, scenarioTitleOf(inject), steps)));
     run.scenarioFile = scenario;
     run.reproduction = shellCommand(trialCommand(m_options, scenario));
     if (m_savedBytes > MaxSavedBytes) return {};
 
-    const VirtualTime time = result.history.events[*result.history.fault].time;
-    const QString message = model::asSentence(symptomTitle(run.judgment.symptom)) + u' ' + run.explanation.description;
-    const trace::Verdict verdict{
-        .time = time, .message = message.toStdString(), .faults = {{time, command::format(inject)}}};
+    const ProgramHistory& history = result.history;
+    const QString message = model::asSentence(run.explanation.title) + u' ' + run.explanation.description;
+    trace::Verdict verdict{.time = history.endTime, .message = message.toStdString()};
+    if (history.fault) {
+        verdict.time = history.events[*history.fault].time;
+        verdict.faults = {{verdict.time, command::format(inject)}};
+    }
     const auto copy = keepRecording(recording, name, verdict);
     QS_TRY(copy);
     run.recordingFile = *copy;
-    m_savedBytes += QFileInfo(*copy).size() + result.output.size();
+
+    QString output = result.output();
+    for (const auto& [probe, text] : result.failedProbes)
+        output += u"\n%1:\n%2\n"_s.arg(optionOf(probe), text);
+    m_savedBytes += QFileInfo(*copy).size() + output.size();
 
     const QString log = pathOf(name + u".log"_s);
-    QS_TRY(saveFile(log, result.output.toUtf8()));
+    QS_TRY(saveFile(log, output.toUtf8()));
     run.outputFile = log;
     return {};
 }

@@ -14,7 +14,7 @@ public:
 
     /// Saves the files, and stores their names in `run`. The recording opens at the fault. After 512 MiB, only the
     /// scenarios are saved.
-    Result<void> keep(FaultRun& run, const RunResult& result, const QString& recording, VirtualTime limit);
+    Result<void> keep(FaultRun& run, const RunResult& result, const QString& recording, const std::string& steps);
     /// Copies a recording, with another verdict if one is given. Returns the name of the copy.
     Result<QString> keepRecording(const QString& recording, const QString& name,
                                   const std::optional<trace::Verdict>& verdict = {});

@@ -1,31 +1,72 @@
 #include "app/testing/campaign/judgment.h"
 
+#include <fmt/ranges.h>
+
+#include <QRegularExpression>
 #include <algorithm>
 
+#include "app/testing/campaign/foreign_output.h"
+#include "app/testing/campaign/skipped_numbers.h"
+#include "app/testing/run/value_pattern.h"
 #include "engine/base/enum_names.h"
+#include "engine/base/format.h"
 
 namespace qs::testing {
+
+using namespace Qt::StringLiterals;
 
 namespace {
 
 constexpr std::size_t MaxDifferences = 10;
 
+/// Returns a message without what varies between runs, which includes the names of temporary directories.
+std::string damageOf(QString message) {
+    static const QRegularExpression temporaryDirectory(uR"(\S*/quorumscope-\w{6}/\S*)"_s);
+    return guessPattern(message.replace(temporaryDirectory, u"FILE"_s).toStdString());
+}
+
+/// Returns a message without the values that it reports, which also vary between the requests that a fault hits.
+std::string causeOf(QString message) {
+    static const QRegularExpression value(uR"(\w*\d\w*|/\S*|'[^']*'|"[^"]*"|\[[^\]]*\]|\{[^}]*\}|\([^)]*\))"_s);
+    static const QRegularExpression word(uR"([\p{L}_]+)"_s);
+    QStringList words;
+    for (const QRegularExpressionMatch& match : word.globalMatch(message.remove(value)))
+        words << match.captured();
+    return words.join(u' ').toStdString();
+}
+
+/// Returns what the znodes of one loop have in common: their parent, or their name without its numbers.
+std::string familyOf(const std::string& path) {
+    static const QRegularExpression variable(uR"([\d#*]+)"_s);
+    const std::string_view family = tree::pathDepth(path) > 1 ? tree::parentPath(path) : path;
+    return QString::fromUtf8(family).remove(variable).toStdString();
+}
+
+template <class Predicate>
+const ProgramEvent* findLast(const ProgramHistory& history, Predicate accepts) {
+    const auto found = std::find_if(history.events.rbegin(), history.events.rend(), accepts);
+    return found == history.events.rend() ? nullptr : &*found;
+}
+
 /// Recognizes a retry that has tripped over the program's own write, whose response the fault had hidden.
-Symptom symptomOfError(const ProgramHistory& history) {
+std::optional<Symptom> symptomOfRetry(const ProgramHistory& history) {
     const ProgramEvent* request = history.committedFaultedRequest();
-    if (!request) return Symptom::ProgramFailed;
+    if (!request) return std::nullopt;
 
     const std::span<const ProgramEvent> later = history.eventsAfterFault();
     const auto retry = std::ranges::find_if(later, [request](const ProgramEvent& each) {
         return each.response && each.client == request->client && each.request == request->request;
     });
-    if (retry == later.end()) return Symptom::ProgramFailed;
+    if (retry == later.end()) return std::nullopt;
 
-    // A program that carries on after that response has handled it.
-    const auto isOwnWrite = [request](const ProgramEvent& each) {
-        return each.write && each.client == request->client;
+    // A program that makes progress after that response has handled it. A heartbeat is no progress.
+    std::set<std::string_view> writtenPaths;
+    for (const ProgramEvent& each : std::span(history.events).first(*history.faultedRequest))
+        if (each.write && each.request.path != request->request.path) writtenPaths.insert(each.request.path);
+    const auto isProgress = [&](const ProgramEvent& each) {
+        return each.write && each.client == request->client && !writtenPaths.contains(each.request.path);
     };
-    if (std::any_of(retry + 1, later.end(), isOwnWrite)) return Symptom::ProgramFailed;
+    if (std::any_of(retry + 1, later.end(), isProgress)) return std::nullopt;
 
     const auto isSameWrite = [request](const ProgramEvent& each) {
         return each.write && each.request == request->request;
@@ -35,66 +76,210 @@ Symptom symptomOfError(const ProgramHistory& history) {
     if (code == tree::ErrorCode::NodeExists && !wasCreatedAgain) return Symptom::RetryGotNodeExists;
     if (code == tree::ErrorCode::BadVersion) return Symptom::RetryGotBadVersion;
     if (code == tree::ErrorCode::NoNode && request->request.operation == "delete") return Symptom::RetryGotNoNode;
-    return Symptom::ProgramFailed;
+    return std::nullopt;
 }
 
-/// The proof is that the run has exactly one more such write than every run without faults, and that a znode of that
-/// write differs.
-bool wasAppliedTwice(const command::Inject& inject, const ProgramHistory& history,
-                     const std::vector<ProgramHistory>& faultFreeRuns, const std::vector<DataDifference>& differences) {
-    const ProgramEvent* request = history.committedFaultedRequest();
-    if (!request || request->request.operation == "delete") return false;
+class Judge {
+public:
+    Judge(const command::Inject& inject, const RunResult& run, const Baseline& baseline,
+          const FaultTestOptions& options)
+        : m_inject(inject), m_run(run), m_history(run.history), m_baseline(baseline), m_options(options) {}
 
-    const auto countWrites = [&inject](const ProgramHistory& run) {
-        return std::ranges::count_if(run.events, [&inject](const ProgramEvent& each) {
-            return each.write && inject.request.matches(each.request);
-        });
-    };
-    const auto hasOneWriteLess = [&](const ProgramHistory& run) {
-        return countWrites(run) + 1 == countWrites(history);
-    };
-    const auto isFromRequest = [request](const DataDifference& each) {
-        return std::ranges::any_of(tree::pathsOf(request->write->body),
-                                   [&](std::string_view path) { return matchesPathGlob(path, each.expected.path); });
-    };
-    return std::ranges::all_of(faultFreeRuns, hasOneWriteLess) && std::ranges::any_of(differences, isFromRequest);
+    Judgment judgeMissedFault() const;
+    /// Requires: the run has reached its fault.
+    Judgment judgeEffect() const;
+
+private:
+    Judgment judgeError() const;
+    Judgment judgeHang() const;
+    Judgment judgeProbe(FaultOutcome outcome, Symptom symptom, Probe probe) const;
+    Judgment judgeRecovery() const;
+    Judgment judgeResult() const;
+    Symptom symptomOf(const Differences& differences) const;
+    bool wasAppliedTwice(const Differences& differences) const;
+
+    const command::Inject& m_inject;
+    const RunResult& m_run;
+    const ProgramHistory& m_history;
+    const Baseline& m_baseline;
+    const FaultTestOptions& m_options;
+};
+
+Judgment Judge::judgeMissedFault() const {
+    using enum RunResult::Ending;
+    const bool hasFailed = m_run.ending == Failed || m_run.ending == ConditionFailed;
+    if (!hasFailed) return {FaultOutcome::NotReached};
+    return {
+        .outcome = FaultOutcome::Error, .symptom = Symptom::FailedBeforeFault, .damage = damageOf(m_run.errorLine())};
 }
 
-Symptom symptomOfData(const command::Inject& inject, const ProgramHistory& history,
-                      const std::vector<ProgramHistory>& faultFreeRuns,
-                      const std::vector<DataDifference>& differences) {
+Judgment Judge::judgeEffect() const {
+    using enum RunResult::Ending;
+    if (m_run.ending == TimedOut || m_run.ending == TooLarge) return judgeHang();
+
+    const bool hasCheckFailed = m_run.failedProbes.contains(Probe::Check);
+    if (m_run.ending == Failed) {
+        // An error that explains itself is the better finding, unless it would be excused.
+        const Judgment error = judgeError();
+        const bool explainsCheck = error.symptom != Symptom::LostConnection || m_options.isService();
+        if (!hasCheckFailed || (explainsCheck && !m_options.allowsErrors)) return error;
+        return judgeProbe(FaultOutcome::Different, Symptom::CheckFailed, Probe::Check);
+    }
+
+    if (m_options.isService()) {
+        if (m_run.ending == ConditionFailed) return judgeRecovery();
+        if (!m_run.failedProbes.contains(Probe::Workload)) return {FaultOutcome::Passed};
+        return judgeProbe(FaultOutcome::Error, Symptom::WorkloadFailed, Probe::Workload);
+    }
+
+    Judgment out = judgeResult();
+    if (m_run.ending != ConditionFailed) return out;
+
+    const Judgment check = judgeProbe(FaultOutcome::Different, Symptom::CheckFailed, Probe::Check);
+    if (!isFailure(out.outcome)) return check;
+    out.damage += "; check: " + check.damage;
+    return out;
+}
+
+Judgment Judge::judgeError() const {
+    const QString errorLine = m_run.errorLine();
+    const QString line = errorLine.isEmpty() ? lastMessageOf(m_run.standardError) : errorLine;
+    Judgment out{.outcome = FaultOutcome::Error, .cause = causeOf(line), .damage = damageOf(line)};
+    out.symptom = symptomOfRetry(m_history).value_or(Symptom::ProgramFailed);
+    if (out.symptom != Symptom::ProgramFailed) return out;
+
+    const auto isAnswered = [](const ProgramEvent& each) {
+        return each.response == tree::ErrorCode::Ok && each.request.operation != "closeSession";
+    };
+    const bool hasGivenUp = errorLine.isEmpty() && std::ranges::none_of(m_history.eventsAfterFault(), isAnswered);
+    if (hasGivenUp || reportsLostConnection(line)) return {FaultOutcome::Error, Symptom::LostConnection};
+    return out;
+}
+
+Judgment Judge::judgeHang() const {
+    const Wait wait = waitOf(m_history);
+    Judgment out{FaultOutcome::Hang, Symptom::Hang};
+    out.cause = out.damage = enumName(wait.kind, {"sending", "not-reconnected", "watch", "no-watch"});
+    if (wait.kind != Wait::Kind::ForWatch) return out;
+
+    const RequestPattern& request = wait.request->request;
+    out.cause += ' ' + familyOf(m_baseline.roleOf(request.path));
+    out.damage += fmt::format(" {} {}", request.operation, m_baseline.roleOf(request.path));
+    return out;
+}
+
+Judgment Judge::judgeProbe(FaultOutcome outcome, Symptom symptom, Probe probe) const {
+    const QString message = m_run.messageOf(probe);
+    return {.outcome = outcome, .symptom = symptom, .cause = causeOf(message), .damage = damageOf(message)};
+}
+
+Judgment Judge::judgeRecovery() const {
+    const scenario::StepAction& step = *m_run.failedStep;
+    const std::optional<Probe> probe = probeOf(step);
+    Judgment out{FaultOutcome::Different, Symptom::NotRecovered};
+    if (probe == Probe::Check) {
+        out = judgeProbe(FaultOutcome::Different, Symptom::CheckFailed, *probe);
+    } else if (probe) {
+        // What a probe prints depends on how far the service has come, so the message is no part of the cause.
+        out.cause = out.damage = toString(*probe);
+    } else if (const auto* znode = std::get_if<scenario::ExpectZnode>(&step)) {
+        out.cause = out.damage = znode->path;
+    } else {
+        out.cause = out.damage = "not-reconnected";
+    }
+
+    out.missingZnodes = m_baseline.findMissingZnodes(m_history.data);
+    for (const std::string& path : out.missingZnodes)
+        out.damage += "; no " + path;
+
+    if (const auto retry = symptomOfRetry(m_history)) {
+        out.symptom = *retry;
+        out.cause = m_inject.request.path;
+    }
+    return out;
+}
+
+// --- Data and output
+
+std::string damageOf(const Differences& differences) {
+    std::vector<std::string> parts;
+    for (const DataDifference& each : differences.data) {
+        const ZnodeCount& expected = each.expected;
+        const bool hasConstantData =
+            expected.data && !ValuePattern(*expected.data, ValuePattern::Subject::Data).hasWildcards();
+        if (hasConstantData && each.hasUnexpectedData) {
+            parts.push_back(fmt::format("{} = {}", expected.path, guessPattern(each.example.data)));
+        } else if (expected.data) {
+            parts.push_back(fmt::format("{} x {} = {}", each.count, expected.path, *expected.data));
+        } else {
+            parts.push_back(fmt::format("{} x {}", each.count, expected.path));
+        }
+    }
+
+    for (const OutputDifference& each : differences.output) {
+        parts.push_back(fmt::format("{} x line {}", each.count, each.expected.pattern));
+        if (!each.replacement.empty()) parts.push_back("line " + guessPattern(each.replacement));
+    }
+    return fmt::format("{}", fmt::join(parts, "; "));
+}
+
+Judgment Judge::judgeResult() const {
+    Differences differences = m_baseline.compare(m_history);
+    if (differences.isEmpty()) return {FaultOutcome::Passed};
+
+    if (const auto excused = compareWithSkippedNumbers(m_history, m_baseline)) differences = *excused;
+    if (differences.isEmpty()) return {.outcome = FaultOutcome::Passed, .hasSkippedSequenceNumber = true};
+
+    Judgment out{
+        .outcome = FaultOutcome::Different, .symptom = symptomOf(differences), .damage = damageOf(differences)};
+    if (differences.data.empty()) {
+        out.cause = causeOf(QString::fromStdString(differences.output.front().expected.pattern));
+    } else {
+        out.cause = familyOf(differences.data.front().expected.path);
+    }
+
+    differences.data.resize(std::min(differences.data.size(), MaxDifferences));
+    differences.output.resize(std::min(differences.output.size(), MaxDifferences));
+    out.differences = differences;
+    return out;
+}
+
+Symptom Judge::symptomOf(const Differences& differences) const {
+    if (differences.data.empty())
+        return wasAppliedTwice(differences) ? Symptom::WriteAppliedTwice : Symptom::DifferentOutput;
+
     const auto isEphemeral = [](const DataDifference& each) {
         return !each.expected.data && !each.example.owner.empty();
     };
     const auto isExtra = [](const DataDifference& each) { return each.count > each.expected.count; };
-    if (std::ranges::all_of(differences, isEphemeral))
-        return std::ranges::any_of(differences, isExtra) ? Symptom::OrphanedEphemeral : Symptom::MissingEphemeral;
+    if (std::ranges::all_of(differences.data, isEphemeral))
+        return std::ranges::any_of(differences.data, isExtra) ? Symptom::OrphanedEphemeral : Symptom::MissingEphemeral;
 
-    if (wasAppliedTwice(inject, history, faultFreeRuns, differences)) return Symptom::WriteAppliedTwice;
-    return Symptom::DifferentData;
+    return wasAppliedTwice(differences) ? Symptom::WriteAppliedTwice : Symptom::DifferentData;
 }
 
-/// Requires: the run has reached its fault.
-Judgment judgeEffect(const command::Inject& inject, const RunResult& run,
-                     const std::vector<ProgramHistory>& faultFreeRuns, const Baseline& baseline, bool isService) {
-    using enum RunResult::Ending;
-    if (run.ending == Failed) return {FaultOutcome::Error, symptomOfError(run.history)};
-    if (run.ending == TimedOut || run.ending == TooLarge) return {FaultOutcome::Hang, Symptom::Hang};
+/// The proof is that the run has exactly one more such write than every run without faults, and that a znode of that
+/// write differs. The second copy of a queue's item may also have been consumed.
+bool Judge::wasAppliedTwice(const Differences& differences) const {
+    const ProgramEvent* request = m_history.committedFaultedRequest();
+    if (!request || request->request.operation == "delete") return false;
 
-    std::vector<DataDifference> differences;
-    if (!isService) differences = baseline.compare(run.history.data);
-    if (!differences.empty()) {
-        const Symptom symptom = symptomOfData(inject, run.history, faultFreeRuns, differences);
-        differences.resize(std::min(differences.size(), MaxDifferences));
-        return {FaultOutcome::Different, symptom, differences};
-    }
+    const auto countWrites = [this](const ProgramHistory& run) {
+        return std::ranges::count_if(run.events, [this](const ProgramEvent& each) {
+            return each.write && m_inject.request.matches(each.request);
+        });
+    };
+    const auto hasOneWriteLess = [&](const ProgramHistory& run) {
+        return countWrites(run) + 1 == countWrites(m_history);
+    };
+    if (!std::ranges::all_of(m_baseline.runs(), hasOneWriteLess)) return false;
 
-    // A check such as "the PID file exists" still holds after a crash. The audit notices that the session is gone.
-    const bool wasIdle = inject.request.operation.empty();
-    const bool hasVanished = wasIdle && run.ending == AuditFailed;
-    if (run.ending == CheckFailed || hasVanished)
-        return {FaultOutcome::Different, isService ? Symptom::NotRecovered : Symptom::CheckFailed};
-    return {FaultOutcome::Passed};
+    const auto isFromRequest = [request](const DataDifference& each) {
+        const ValuePattern pattern(each.expected.path, ValuePattern::Subject::Path);
+        return std::ranges::any_of(tree::pathsOf(request->write->body),
+                                   [&pattern](std::string_view path) { return pattern.matches(path); });
+    };
+    return isEnqueue(*request) || std::ranges::any_of(differences.data, isFromRequest);
 }
 
 }  // namespace
@@ -103,31 +288,67 @@ std::string_view toString(FaultOutcome outcome) {
     return enumName(outcome, {"different", "hang", "error", "passed", "not-reached", "not-run"});
 }
 
+std::string_view toString(Symptom symptom) {
+    return enumName(
+        symptom, {"none", "failed-before-fault", "lost-connection", "program-failed", "workload-failed", "hang",
+                  "different-data", "different-output", "not-recovered", "check-failed", "node-exists", "bad-version",
+                  "no-node", "orphaned-ephemeral", "missing-ephemeral", "applied-twice"});
+}
+
+QString RunResult::errorLine() const {
+    const QString line = errorLineOf(standardError);
+    return line.isEmpty() ? errorLineOf(standardOutput) : line;
+}
+
+QString RunResult::messageOf(Probe probe) const {
+    const auto found = failedProbes.find(probe);
+    if (found == failedProbes.end()) return {};
+
+    const QString line = errorLineOf(found->second);
+    return line.isEmpty() ? lastMessageOf(found->second) : line;
+}
+
 std::optional<RunResult::Ending> endingOf(const RunOutcome& outcome) {
     using enum RunResult::Ending;
+    using Condition = scenario::ExpectProgram::Condition;
     const std::optional<scenario::StepAction>& step = outcome.failedStep;
     const bool lacksLeader = step && isOneOf<scenario::ExpectLeader>(*step);
     if (outcome.verdict.kind == VerdictKind::InvariantViolated || lacksLeader) return std::nullopt;
 
-    if (outcome.verdict.hasPassed()) return Succeeded;
     if (outcome.hasProgramFailed) return Failed;
-    if (!step) return AuditFailed;
+    if (!step) return Succeeded;  // Even if the audit of the run has failed, the history shows what was tested.
+    if (isOneOf<scenario::ExpectZnode>(*step)) return ConditionFailed;
 
     const auto* expected = std::get_if<scenario::ExpectProgram>(&*step);
-    const bool awaitedExit = expected && expected->condition == scenario::ExpectProgram::Condition::Exit;
-    return awaitedExit ? TimedOut : CheckFailed;
+    if (!expected || expected->condition == Condition::Injected) return NotInjected;
+    return expected->condition == Condition::Exit ? TimedOut : ConditionFailed;
 }
 
-Judgment judge(const command::Inject& inject, const RunResult& run, const std::vector<ProgramHistory>& faultFreeRuns,
-               const Baseline& baseline, bool isService) {
-    if (!run.history.fault) return {FaultOutcome::NotReached};
+Wait waitOf(const ProgramHistory& history) {
+    using Kind = ProgramEvent::Kind;
+    constexpr VirtualTime Recent = VirtualTime::ofMs(2000);
+    const ProgramEvent* last = findLast(history, [](const ProgramEvent& each) { return each.kind == Kind::Request; });
+    if (last && last->time + Recent > history.endTime) return {Wait::Kind::StillSending, last};
 
-    Judgment out = judgeEffect(inject, run, faultFreeRuns, baseline, isService);
+    const auto isConnection = [](const ProgramEvent& each) {
+        return each.kind == Kind::NewSession || each.kind == Kind::Reconnected;
+    };
+    if (std::ranges::none_of(history.eventsAfterFault(), isConnection)) return {Wait::Kind::NotReconnected, last};
+
+    const ProgramEvent* watch = findLast(history, [](const ProgramEvent& each) {
+        return each.watch == ProgramEvent::Watch::Waiting && !isSystemPath(each.request.path);
+    });
+    if (watch) return {Wait::Kind::ForWatch, watch};
+    return {Wait::Kind::Unknown, last};
+}
+
+Judgment judge(const command::Inject& inject, const RunResult& run, const Baseline& baseline,
+               const FaultTestOptions& options) {
+    const Judge judge(inject, run, baseline, options);
+    if (!run.history.fault) return judge.judgeMissedFault();
+
+    Judgment out = judge.judgeEffect();
     out.hasReturnedTooLate = isFailure(out.outcome) && run.history.hasReturnedTooLate;
-
-    // After an outage, a late return depends on the random backoff of the client, so it would be a finding at random.
-    if (out.hasReturnedTooLate && inject.fault == RequestFault::Outage)
-        return {.outcome = FaultOutcome::NotReached, .hasReturnedTooLate = true};
     return out;
 }
 

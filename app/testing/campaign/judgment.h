@@ -1,10 +1,11 @@
 // Decides what a fault has done to a program. It names a cause only if the recording proves it. The functions do no
-// I/O, and read no message. explanation.h describes their result.
+// I/O, and read no message of Quorumscope. explanation.h describes their result.
 #pragma once
 
 #include <QString>
 
 #include "app/testing/campaign/baseline.h"
+#include "app/testing/campaign/fault_test_options.h"
 #include "app/testing/run/run_outcome.h"
 #include "engine/trace/command/command.h"
 
@@ -18,12 +19,16 @@ inline bool isFailure(FaultOutcome outcome) {
     return outcome < FaultOutcome::Passed;
 }
 
-/// What a failure looks like. The runs of one finding share a request and a symptom.
+/// What a failure looks like.
 enum class Symptom : std::uint8_t {
     None,
+    FailedBeforeFault,
+    LostConnection,  ///< The program has only reported that it lost its connection or its session.
     ProgramFailed,
+    WorkloadFailed,
     Hang,
     DifferentData,
+    DifferentOutput,
     NotRecovered,
     CheckFailed,
     // The recording proves the following causes.
@@ -34,42 +39,67 @@ enum class Symptom : std::uint8_t {
     MissingEphemeral,
     WriteAppliedTwice,
 };
+/// Returns the keyword, such as "applied-twice".
+std::string_view toString(Symptom symptom);
 
 /// How one run of the program has ended.
 struct RunResult {
     enum class Ending {
         Succeeded,
-        Failed,       ///< The program has exited with an error, or a service has exited.
-        TimedOut,     ///< The program was still running at the time limit.
-        CheckFailed,  ///< A condition of --ready, --znode or --check did not hold.
-        AuditFailed,  ///< Only the audit of `quorumscope run` has failed. The history shows what was tested.
-        TooLarge,     ///< The program was stopped because of the amount of its requests.
+        Failed,           ///< The program has exited with an error, or a service has exited.
+        TimedOut,         ///< The program was still running at the time limit.
+        TooLarge,         ///< The program was stopped because of the amount of its requests or its files.
+        ConditionFailed,  ///< `failedStep` did not hold.
+        NotInjected,      ///< The moment for the fault did not come.
     };
     Ending ending = Ending::Succeeded;
     ProgramHistory history;
-    QString message = {};  ///< The verdict of `quorumscope run` in the UI language, or empty if that has passed.
-    QString output = {};   ///< The end of the program's output.
+    std::optional<scenario::StepAction> failedStep = {};
+    std::map<Probe, QString> failedProbes = {};  ///< See RunOutcome::failedProbes.
+    QString message = {};         ///< The verdict of `quorumscope run` in the UI language, or empty if that has passed.
+    QString standardOutput = {};  ///< Only its end, if it is long.
+    QString standardError = {};   ///< Only its end, if it is long.
     VirtualTime duration = {};
 
-    bool hasProgramSucceeded() const { return ending == Ending::Succeeded || ending == Ending::AuditFailed; }
+    /// Returns the standard output, followed by the standard error.
+    QString output() const { return standardOutput + standardError; }
+    /// Returns the line of the output that most likely names an error, or an empty string if there is none.
+    QString errorLine() const;
+    /// Returns the last message of a probe that has failed, or an empty string if there is none.
+    QString messageOf(Probe probe) const;
 };
 
-/// Returns the ending of a run that has played the steps of scenarioSteps(). Returns nullopt if the run says nothing
-/// about the program, because the servers have violated an invariant or have elected no leader.
+/// Returns the ending of a run that has played TrialSteps. Returns nullopt if the run says nothing about the program,
+/// because the servers have violated an invariant or have elected no leader.
 std::optional<RunResult::Ending> endingOf(const RunOutcome& outcome);
+
+/// What a program that hangs is doing at the end of its run.
+struct Wait {
+    enum class Kind : std::uint8_t { StillSending, NotReconnected, ForWatch, Unknown };
+    Kind kind = Kind::Unknown;
+    const ProgramEvent* request = nullptr;  ///< The request that has set the watch, or else the last one, or null.
+};
+/// Requires: the run has reached its fault.
+Wait waitOf(const ProgramHistory& history);
 
 struct Judgment {
     FaultOutcome outcome = FaultOutcome::NotRun;
-    Symptom symptom = Symptom::None;               ///< None unless the outcome is a failure.
-    std::vector<DataDifference> differences = {};  ///< The first few.
+    Symptom symptom = Symptom::None;  ///< None unless the outcome is a failure.
+    /// Failures with the same symptom and the same cause are one finding. This text is not shown.
+    std::string cause = {};
+    /// Describes all damage, without what varies between runs. An accepted finding covers only the same damage.
+    std::string damage = {};
+    Differences differences = {};                 ///< The first few.
+    std::vector<std::string> missingZnodes = {};  ///< What a service that has not recovered has without faults.
     /// The program has failed after it reconnected so late that its session had expired too.
     bool hasReturnedTooLate = false;
-
-    bool hasKnownCause() const { return symptom >= Symptom::RetryGotNodeExists; }
+    /// The run has passed only because a correct program may skip a sequence number.
+    bool hasSkippedSequenceNumber = false;
 };
 
-/// Compares a run with those without faults. The final data of a service is not compared, because it never finishes.
-Judgment judge(const command::Inject& inject, const RunResult& run, const std::vector<ProgramHistory>& faultFreeRuns,
-               const Baseline& baseline, bool isService);
+/// Compares a run with those without faults. The data and the output of a service are not compared, because it never
+/// finishes.
+Judgment judge(const command::Inject& inject, const RunResult& run, const Baseline& baseline,
+               const FaultTestOptions& options);
 
 }  // namespace qs::testing

@@ -4,15 +4,30 @@
 #include <QTimer>
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "app/common/plain_error.h"
 
 namespace qs::testing {
 
 TrialPool::TrialPool(const FaultTestOptions& options, QString directory, std::function<bool()> isInterrupted)
-    : m_options(options), m_directory(std::move(directory)), m_isInterrupted(std::move(isInterrupted)) {}
+    : m_options(options), m_directory(std::move(directory)), m_isInterrupted(std::move(isInterrupted)) {
+    if (options.maxTime) m_deadline.setRemainingTime(options.maxTime->ms());
+}
 
-Result<void> TrialPool::run(const std::vector<Task>& tasks, int jobs, const Handler& handle) const {
+VirtualTime TrialPool::estimate(const std::vector<Task>& tasks, int jobs) const {
+    const VirtualTime startInterval = VirtualTime::ofMs(m_busyMs / QThread::idealThreadCount());
+    std::multiset<VirtualTime> ends;  // Of the last task of each job.
+    VirtualTime start;
+    for (const Task& task : tasks) {
+        if (std::ssize(ends) == jobs) start = std::max(start, ends.extract(ends.begin()).value());
+        ends.insert(start + task.estimate);
+        start = start + startInterval;
+    }
+    return ends.empty() ? VirtualTime() : *ends.rbegin();
+}
+
+Result<std::vector<std::size_t>> TrialPool::run(const std::vector<Task>& tasks, int jobs, const Handler& handle) const {
     constexpr int WakeUpIntervalMs = 20;
     QTimer wakeUp;  // The limits of a trial expire without an event.
     wakeUp.start(WakeUpIntervalMs);
@@ -23,10 +38,18 @@ Result<void> TrialPool::run(const std::vector<Task>& tasks, int jobs, const Hand
         return std::ssize(trials) < jobs && std::ranges::count_if(trials, isBusy) < QThread::idealThreadCount();
     };
 
+    const auto hasTimeFor = [this](const Task& task) {
+        return m_deadline.isForever() || (task.estimate + m_reserve).ms() < m_deadline.remainingTime();
+    };
+
     std::size_t next = 0;
-    while (next < tasks.size() || !trials.empty()) {
+    while ((next < tasks.size() || !trials.empty()) && !m_deadline.hasExpired()) {
         if (m_isInterrupted()) return plainError(tr("the test was interrupted, so the results are incomplete"));
 
+        if (next < tasks.size() && !hasTimeFor(tasks[next])) {
+            ++next;
+            continue;
+        }
         if (next < tasks.size() && hasRoom()) {
             FaultTrial& trial = trials.try_emplace(next, m_options, m_directory).first->second;
             QS_TRY(trial.start(tasks[next].steps, tasks[next].limit));
@@ -42,7 +65,11 @@ Result<void> TrialPool::run(const std::vector<Task>& tasks, int jobs, const Hand
         QS_TRY(handle(ended->first, ended->second));
         trials.erase(ended);
     }
-    return {};
+
+    std::vector<std::size_t> killed;
+    for (const auto& [index, trial] : trials)
+        killed.push_back(index);
+    return killed;
 }
 
 }  // namespace qs::testing

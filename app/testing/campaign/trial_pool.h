@@ -10,10 +10,10 @@ namespace qs::testing {
 class TrialPool {
     Q_DECLARE_TR_FUNCTIONS(TrialPool)
 public:
-    /// See FaultTrial::start().
     struct Task {
         std::string steps;
-        VirtualTime limit;
+        VirtualTime limit;  ///< See FaultTrial::start().
+        VirtualTime estimate = {};
     };
     /// Receives the index of a task and its trial, which has ended.
     using Handler = std::function<Result<void>(std::size_t, const FaultTrial&)>;
@@ -23,13 +23,21 @@ public:
 
     /// A trial that is older than this is probably waiting, and leaves its core to the next.
     void setBusyTime(qint64 ms) { m_busyMs = ms; }
-    /// Runs at most `jobs` tasks at a time. Stops at the first error, and kills the trials that are in progress.
-    Result<void> run(const std::vector<Task>& tasks, int jobs, const Handler& handle) const;
+    /// No task starts later than its estimate, and `reserve`, before the end of --max-time.
+    void setReserve(VirtualTime reserve) { m_reserve = reserve; }
+    VirtualTime reserve() const { return m_reserve; }
+    /// Returns how long run() probably takes.
+    VirtualTime estimate(const std::vector<Task>& tasks, int jobs) const;
+    /// Runs at most `jobs` tasks at a time. Stops at the first error, and kills the trials that are in progress. Also
+    /// stops at the end of --max-time, and then returns the indices of the tasks that it has killed.
+    Result<std::vector<std::size_t>> run(const std::vector<Task>& tasks, int jobs, const Handler& handle) const;
 
 private:
     const FaultTestOptions& m_options;
     const QString m_directory;
     const std::function<bool()> m_isInterrupted;
+    QDeadlineTimer m_deadline{QDeadlineTimer::Forever};
+    VirtualTime m_reserve;
     qint64 m_busyMs = 0;
 };
 

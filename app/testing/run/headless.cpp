@@ -62,7 +62,8 @@ void printEndsOfLogs(const backend::ServerSet& servers) {
 int runOnce(const RunOptions& options, const std::optional<scenario::Scenario>& play,
             std::optional<scenario::ScenarioResult>& result) {
     std::unique_ptr<QTemporaryDir> directory;
-    if (isOneOf<cluster::ClusterPlan>(options.ensemble)) {
+    const bool startsServers = isOneOf<cluster::ClusterPlan>(options.ensemble);
+    if (startsServers || !options.program.isEmpty()) {
         auto created = createTemporaryDirectory(options.hasProgram() ? DirectoryPlacement::PreferMemory
                                                                      : DirectoryPlacement::Default);
         if (!created) return process::failWith(created.error().message());
@@ -70,7 +71,7 @@ int runOnce(const RunOptions& options, const std::optional<scenario::Scenario>& 
     }
     const QString path = directory ? directory->path() : QString();
     std::optional<process::CleanupProcess> cleanup;
-    if (directory || !options.program.isEmpty()) cleanup.emplace(path);
+    if (directory) cleanup.emplace(path);
 
     const auto backend = prepareBackend(options, play, path);
     if (!backend) return process::failWith(backend.error().message());
@@ -86,12 +87,13 @@ int runOnce(const RunOptions& options, const std::optional<scenario::Scenario>& 
         if (!trace->error().empty()) return process::failWith(trace->error());
     }
 
-    TestRun run(options, *backend, std::move(trace), play);
+    TestRun run(options, *backend, std::move(trace), play, path);
     if (named && !options.program.isEmpty())
         QObject::connect(&run, &TestRun::begun, [named] { warnOfEarlierFaults(named->cluster); });
     const int status = run.exec();
     result = run.result();
-    if (directory && run.hasEnsembleFailed()) printEndsOfLogs(std::get<backend::LocalBackendOptions>(*backend).servers);
+    if (startsServers && run.hasEnsembleFailed())
+        printEndsOfLogs(std::get<backend::LocalBackendOptions>(*backend).servers);
     return status;
 }
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <deque>
 
+#include "app/process/program_process.h"
+#include "app/testing/run/value_pattern.h"
 #include "engine/analysis/program_sessions.h"
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
@@ -37,6 +39,7 @@ private:
         bool isLost = false;   ///< A command has expired it, or the client has replaced it.
         FinalData ephemerals;  ///< As they were just before the session ended.
         // The following members hold indices of events.
+        std::size_t end = SIZE_MAX;                                   ///< The first event after the end of the session.
         std::deque<std::pair<std::int32_t, std::size_t>> unanswered;  ///< With their xids.
         std::map<std::int32_t, std::size_t> writes;                   ///< The uncommitted writes, by xid.
         std::multimap<std::string, std::size_t> watches;              ///< By path.
@@ -59,7 +62,11 @@ private:
     void onCommand(VirtualTime time, const trace::CommandIssued& issued);
     void onCommitted(const tree::TxnPtr& txn);
 
+    /// Returns true if the transaction has changed the tree.
+    bool apply(const tree::Txn& txn);
+    FinalZnode finalZnodeOf(const std::string& path, const tree::Znode& znode) const;
     void keepEphemerals(SessionId id, SessionLog& log);
+    bool hasStartedOver(const SessionLog& log) const;
     bool wasDoneAtFault() const;
     void addEphemeralsToFinalData();
 
@@ -67,6 +74,7 @@ private:
     trace::Tables m_tables;
     invariants::CommittedOrder m_order;
     FinalData m_timedOut;  ///< The TTL znodes and containers that a server has deleted. That depends on timing.
+    std::map<std::string, std::string> m_previousData;  ///< By path.
     analysis::ProgramSessions m_sessions;
     std::map<SessionId, SessionLog> m_logs;
     std::vector<SessionId> m_endOrder;  ///< The sessions that have ephemeral znodes, in the order in which they ended.
@@ -82,6 +90,11 @@ bool isPartOfFinalData(std::string_view path, const tree::Znode& znode) {
     if (path == "/" || isSystemPath(path) || znode.kind == tree::ZnodeKind::Ephemeral) return false;
     const bool isEmptyContainer = znode.kind == tree::ZnodeKind::Container && dataOf(znode).empty();
     return !isEmptyContainer;
+}
+
+bool isWork(const ProgramEvent& event) {
+    return event.kind == ProgramEvent::Kind::NewSession ||
+           (event.response && event.request.operation != "closeSession");
 }
 
 void HistoryReader::read(const trace::Batch& batch) {
@@ -150,6 +163,7 @@ void HistoryReader::onConnected(VirtualTime time, const analysis::SessionChange&
     SessionLog& log = m_logs[change.id];
     log.client = change.session.client;
     log.timeout = change.session.timeout;
+    m_out.sessionTimeout = std::max(m_out.sessionTimeout, log.timeout);
     log.cutOffAt.reset();
     log.isLost = false;
     log.unanswered.clear();
@@ -161,7 +175,7 @@ void HistoryReader::onDisconnected(VirtualTime time, const analysis::SessionChan
     if (change.session.isClosing) return;  // The end of this connection is no fault.
 
     SessionLog& log = m_logs[change.id];
-    if (change.session.state == analysis::ConnectionState::Broken) {
+    if (!change.session.isAbandoned()) {
         log.cutOffAt = time;
         log.wasCutOff = true;
     }
@@ -263,19 +277,62 @@ void HistoryReader::onCommitted(const tree::TxnPtr& txn) {
 
     SessionLog* log = findLog(txn->session);
     const bool endsSession = isOneOf<tree::CloseSessionTxn>(txn->body);
-    if (log && endsSession) keepEphemerals(txn->session, *log);
+    if (log && endsSession) {
+        log->end = m_out.events.size();
+        keepEphemerals(txn->session, *log);
+    }
 
-    const bool hasChanged = !m_out.lastTree.apply(*txn).changes.empty();
+    const bool hasChanged = apply(*txn);
     if (!log || endsSession) return;
     const auto request = log->writes.extract(txn->cxid);
     if (request && hasChanged) m_out.events[request.mapped()].write = txn;
 }
 
+bool HistoryReader::apply(const tree::Txn& txn) {
+    m_out.identifiers.insert({txn.zxid.value, static_cast<std::uint64_t>(txn.session.value)});
+    const tree::Tree before = m_out.lastTree;
+    const std::vector<tree::TreeChange> changes = m_out.lastTree.apply(txn).changes;
+
+    for (const tree::TreeChange& change : changes) {
+        const tree::Znode* old = before.find(change.path);
+        const tree::Znode* znode = m_out.lastTree.find(change.path);
+        if (!znode) m_previousData.erase(change.path);
+        if (old && znode && dataOf(*old) != dataOf(*znode)) m_previousData[change.path] = dataOf(*old);
+        if (change.kind != tree::ChangeKind::Created) continue;
+
+        // The transaction does not say whether the server has chosen the name, but that is then the parent's cversion.
+        const tree::Znode* parent = before.find(tree::parentPath(change.path));
+        const std::int64_t first = parent ? parent->cversion : 0;
+        const auto number = sequenceSuffixOf(change.path);
+        if (number && *number >= first && *number < first + std::ssize(changes)) m_out.sequenceNumbers.insert(*number);
+    }
+    return !changes.empty();
+}
+
+FinalZnode HistoryReader::finalZnodeOf(const std::string& path, const tree::Znode& znode) const {
+    FinalZnode out{.data = dataOf(znode)};
+    if (const auto previous = m_previousData.find(path); previous != m_previousData.end())
+        out.previousData = previous->second;
+    return out;
+}
+
 void HistoryReader::keepEphemerals(SessionId id, SessionLog& log) {
     const auto paths = m_out.lastTree.ephemeralsOf(id);
     if (!paths.empty()) m_endOrder.push_back(id);
-    for (const std::string& path : paths)
-        log.ephemerals[path] = {.data = dataOf(*m_out.lastTree.find(path)), .owner = log.client};
+    for (const std::string& path : paths) {
+        log.ephemerals[path] = finalZnodeOf(path, *m_out.lastTree.find(path));
+        log.ephemerals[path].owner = log.client;
+    }
+}
+
+/// Returns true if the program has given up this session after the fault, and has continued in a new one.
+bool HistoryReader::hasStartedOver(const SessionLog& log) const {
+    if (!m_out.fault || !log.wasCutOff) return false;
+    if (std::ranges::count(m_out.eventsAfterFault(), Kind::NewSession, &ProgramEvent::kind) == 0) return false;
+
+    const bool wasNeverResumed = log.cutOffAt.has_value();
+    const auto eventsAfterEnd = std::span(m_out.events).subspan(std::min(log.end, m_out.events.size()));
+    return wasNeverResumed || std::ranges::any_of(eventsAfterEnd, isWork);
 }
 
 /// Returns true if the program had nothing left to do after the fault, so it had no reason to restore its znodes.
@@ -283,9 +340,6 @@ bool HistoryReader::wasDoneAtFault() const {
     constexpr VirtualTime MaxTimeToExit = VirtualTime::ofMs(2000);
     if (!m_out.fault || m_out.endTime >= m_out.events[*m_out.fault].time + MaxTimeToExit) return false;
 
-    const auto isWork = [](const ProgramEvent& each) {
-        return each.kind == Kind::NewSession || (each.response && each.request.operation != "closeSession");
-    };
     return std::ranges::none_of(std::span(m_out.events).subspan(*m_out.fault), isWork);
 }
 
@@ -294,46 +348,39 @@ void HistoryReader::addEphemeralsToFinalData() {
         keepEphemerals(id, log);
 
     const bool wasDone = wasDoneAtFault();
-    std::set<std::string> laterOwners;
     // If several sessions have had the same path, the latest one counts. Session IDs do not give that order.
     for (auto id = m_endOrder.rbegin(); id != m_endOrder.rend(); ++id) {
         SessionLog& log = m_logs.at(*id);
         if (log.isLost && !wasDone) continue;
 
-        const bool hasSuccessor = !laterOwners.insert(log.client).second;
-        const bool hasStartedOver = m_out.fault && log.wasCutOff && hasSuccessor;
+        const bool isOptional = log.isLost || hasStartedOver(log);
         for (auto& [path, znode] : log.ephemerals)
-            znode.isOptional = log.isLost || hasStartedOver;
+            znode.isOptional = isOptional;
         m_out.data.merge(log.ephemerals);
     }
 }
 
 ProgramHistory HistoryReader::finish() && {
     m_out.lastTree.forEach([this](std::string_view path, const tree::Znode& znode) {
-        if (isPartOfFinalData(path, znode)) m_out.data[std::string(path)] = {dataOf(znode)};
+        if (isPartOfFinalData(path, znode)) m_out.data.emplace(path, finalZnodeOf(std::string(path), znode));
     });
     addEphemeralsToFinalData();
     m_out.data.merge(m_timedOut);
-    return std::move(m_out);
-}
 
-bool matchesData(std::string_view data, std::string_view pattern) {
-    const auto isSeparator = [](char c) { return std::string_view("\"',; \t\n").find(c) != std::string_view::npos; };
-    return matchesGlob(data, pattern) &&
-           std::ranges::count_if(data, isSeparator) == std::ranges::count_if(pattern, isSeparator);
+    for (const auto& [id, session] : m_sessions.openSessions())
+        if (session.isConnected()) ++m_out.connectedSessionCount;
+    return std::move(m_out);
 }
 
 }  // namespace
 
 std::vector<FinalData::const_iterator> findZnodes(const FinalData& znodes, const std::string& path,
                                                   const std::optional<std::string>& data) {
-    const std::string prefix(literalPrefixOf(path));
-    std::vector<FinalData::const_iterator> out;
-    for (auto each = znodes.lower_bound(prefix); each != znodes.end() && each->first.starts_with(prefix); ++each) {
-        const bool hasData = !data || matchesData(each->second.data, *data);
-        if (hasData && matchesPathGlob(each->first, path)) out.push_back(each);
-        if (prefix == path) break;  // A path without wildcards matches at most one znode.
-    }
+    auto out = ValuePattern(path, ValuePattern::Subject::Path).findIn(znodes);
+    if (!data) return out;
+
+    const ValuePattern pattern(*data, ValuePattern::Subject::Data);
+    std::erase_if(out, [&pattern](const auto& each) { return !pattern.matches(each->second.data); });
     return out;
 }
 
@@ -363,6 +410,32 @@ Result<void> checkZnodeCount(const FinalData& znodes, const ZnodeCount& expected
 
 bool isSystemPath(std::string_view path) {
     return path == "/zookeeper" || tree::matchesPattern(path, "/zookeeper/*");
+}
+
+std::optional<PrintedLines> printedLinesOf(const QByteArray& output) {
+    if (output.size() >= process::ProgramProcess::MaxCapturedBytes) return std::nullopt;
+
+    PrintedLines out;
+    for (const QByteArray& line : output.split('\n'))
+        ++out[line.trimmed().toStdString()];
+    out.erase("");
+    return out;
+}
+
+std::size_t countLines(const PrintedLines& lines, const std::string& pattern) {
+    std::size_t out = 0;
+    for (const auto& line : ValuePattern(pattern, ValuePattern::Subject::Data).findIn(lines))
+        out += line->second;
+    return out;
+}
+
+std::optional<std::int64_t> sequenceSuffixOf(std::string_view name) {
+    constexpr std::size_t Digits = 10;
+    if (name.size() < Digits) return std::nullopt;
+
+    const std::string suffix(name.substr(name.size() - Digits));
+    if (suffix.find_first_not_of("0123456789") != std::string::npos) return std::nullopt;
+    return std::stoll(suffix);
 }
 
 const ProgramEvent* ProgramHistory::committedFaultedRequest() const {

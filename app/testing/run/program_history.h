@@ -1,8 +1,10 @@
 // What the program under test did in one run, and the data that it left, according to the run's recording.
 #pragma once
 
+#include <QByteArray>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -31,14 +33,14 @@ struct FinalZnode {
     /// A correct program may or may not have this ephemeral znode. It has started over in a new session after the
     /// fault, or had nothing left to do when it lost the znode.
     bool isOptional = false;
+    std::optional<std::string> previousData = {};  ///< The data that the last change has replaced.
 };
 /// The znodes at the end of a run, by path. This includes the ephemeral znodes that a session owned when the program
 /// closed it or exited, because an orphaned znode disappears with its session. It leaves out /zookeeper, empty
 /// containers, and the znodes of the sessions that the program has lost.
 using FinalData = std::map<std::string, FinalZnode>;
 
-/// Returns the znodes that match the patterns. See matchesPathGlob(). In data, * stands for one value, so it matches
-/// no quote, comma, semicolon or white space.
+/// Returns the znodes that match the patterns. See ValuePattern.
 std::vector<FinalData::const_iterator> findZnodes(const FinalData& znodes, const std::string& path,
                                                   const std::optional<std::string>& data = {});
 
@@ -56,6 +58,17 @@ Result<void> checkZnodeCount(const FinalData& znodes, const ZnodeCount& expected
 /// Returns true for /zookeeper and its descendants.
 bool isSystemPath(std::string_view path);
 
+/// How often a program has printed each line.
+using PrintedLines = std::map<std::string, std::size_t>;
+/// Leaves out blank lines and the white space around a line. `output` is from ProgramProcess::captured(). Returns
+/// nullopt if its beginning was lost.
+std::optional<PrintedLines> printedLinesOf(const QByteArray& output);
+/// Returns the number of lines that match the pattern. See ValuePattern.
+std::size_t countLines(const PrintedLines& lines, const std::string& pattern);
+
+/// Returns the number that a name ends with, if that has the ten digits of a sequence number.
+std::optional<std::int64_t> sequenceSuffixOf(std::string_view name);
+
 struct ProgramHistory {
     std::vector<ProgramEvent> events;  ///< Oldest first.
     FinalData data = {};
@@ -63,8 +76,14 @@ struct ProgramHistory {
     std::optional<std::size_t> faultedRequest = {};  ///< The index of the request that has triggered that fault.
     bool hasReturnedTooLate = false;  ///< After the fault, a client came back to a session that had timed out.
     VirtualTime endTime = {};
-    std::int64_t startUnixMs = 0;  ///< The wall-clock time at time 0.
-    tree::Tree lastTree = {};      ///< The committed tree at the end of the recording.
+    std::int64_t startUnixMs = 0;                      ///< The wall-clock time at time 0.
+    tree::Tree lastTree = {};                          ///< The committed tree at the end of the recording.
+    std::set<std::uint64_t> identifiers = {};          ///< The zxids and the session IDs.
+    std::multiset<std::int64_t> sequenceNumbers = {};  ///< One for each sequential znode that was created.
+    VirtualTime sessionTimeout = {};        ///< The longest one that the servers have granted to the program.
+    std::size_t connectedSessionCount = 0;  ///< At the end of the recording.
+    /// The program's standard output, if it is known. The recording does not contain it.
+    std::optional<PrintedLines> printedLines = {};
 
     /// Returns the request that has triggered the fault if it has changed the tree, or else null.
     const ProgramEvent* committedFaultedRequest() const;

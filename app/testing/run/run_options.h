@@ -6,6 +6,7 @@
 
 #include "app/backend/simulator/simulator_backend.h"
 #include "app/cluster/files/cluster.h"
+#include "app/testing/run/probe_command.h"
 #include "engine/simulation/scenario/selection.h"
 
 namespace qs::testing {
@@ -21,11 +22,12 @@ struct RunOptions {
     scenario::Selection selection;   ///< The branch and the parameters of the scenario.
     QStringList program;             ///< The program under test with its arguments, or empty.
     bool terminatesProgram = false;  ///< The program is stopped when the scenario ends.
-    QString readyCommand;            ///< The shell command of `expect ready`.
-    QString checkCommand;            ///< The shell command of `expect check`.
-    qint64 ownerPid = 0;             ///< If not 0, this process is the program under test, and the run ends with it.
-    QString traceFile;               ///< The file for the recording, or empty.
-    QString failureTraceFile;        ///< The file for the recording of a failed run, or empty for the default.
+    bool allowsErrors = false;       ///< An error of the program or its workload does not fail the run.
+    ProbeCommands probes;
+    QString programOutputFile;  ///< The file for the program's standard output, or empty.
+    qint64 ownerPid = 0;        ///< If not 0, this process is the program under test, and the run ends with it.
+    QString traceFile;          ///< The file for the recording, or empty.
+    QString failureTraceFile;   ///< The file for the recording of a failed run, or empty for the default.
     bool printsJson = false;
     bool isVerbose = false;
 

@@ -25,6 +25,9 @@ QJsonObject RunOutcome::toJson() const {
     for (const analysis::InjectedFault& fault : faults)
         commands.append(QString::fromStdString(fault.command));
     const std::string step = failedStep ? scenario::withoutPassword(scenario::format(*failedStep)) : std::string();
+    QJsonObject probes;
+    for (const auto& [probe, output] : failedProbes)
+        probes.insert(QString::fromUtf8(toString(probe)), output);
 
     return {{u"exitCode"_s, exitCode},
             {u"kind"_s, QString::fromUtf8(toString(verdict.kind))},
@@ -33,6 +36,7 @@ QJsonObject RunOutcome::toJson() const {
             {u"programFailed"_s, hasProgramFailed},
             {u"programExitCode"_s, programExitCode ? QJsonValue(*programExitCode) : QJsonValue()},
             {u"failedStep"_s, QString::fromStdString(step)},
+            {u"failedProbes"_s, probes},
             {u"invariantsChecked"_s, areInvariantsChecked},
             {u"recording"_s, recording.isEmpty() ? QJsonValue() : QFileInfo(recording).absoluteFilePath()}};
 }
@@ -48,6 +52,11 @@ std::optional<RunOutcome> RunOutcome::fromJson(const QJsonObject& object) {
                    .areInvariantsChecked = object[u"invariantsChecked"].toBool(),
                    .recording = object[u"recording"].toString()};
     if (object[u"programExitCode"].isDouble()) out.programExitCode = object[u"programExitCode"].toInt();
+    for (const Probe probe : AllProbes) {
+        const QJsonValue output = object[u"failedProbes"][QString::fromUtf8(toString(probe))];
+        if (output.isString()) out.failedProbes[probe] = output.toString();
+    }
+
     const QJsonArray commands = object[u"faults"].toArray();
     for (const QJsonValue& command : commands)
         out.faults.push_back({{}, command.toString().toStdString()});

@@ -4,6 +4,7 @@
 
 #include <QJsonObject>
 
+#include "app/testing/run/probe_command.h"
 #include "app/testing/run/verdict.h"
 #include "engine/simulation/scenario/scenario.h"
 
@@ -17,6 +18,7 @@ struct RunOutcome {
     bool hasProgramFailed = false;            ///< The program has failed, or has exited despite --terminate.
     std::optional<int> programExitCode = {};  ///< Set if the first process has exited with an error by itself.
     std::optional<scenario::StepAction> failedStep = {};
+    std::map<Probe, QString> failedProbes = {};  ///< The end of the output of each probe whose last attempt has failed.
     bool areInvariantsChecked = true;  ///< False if the checkers have stopped, as they do at a gap in the trace.
     QString recording = {};            ///< The file that was kept of a failed run, if any.
 

@@ -1,7 +1,9 @@
 #include "app/testing/run/run_output.h"
 
 #include "app/common/plain_text.h"
+#include "app/common/save_file.h"
 #include "app/process/diagnostic.h"
+#include "app/process/output_stream.h"
 #include "engine/base/format.h"
 
 namespace qs::testing {
@@ -30,11 +32,29 @@ void RunOutput::printFault(VirtualTime time, const std::string& command, bool pr
     print(fmt::format("fault at {}: {}{}", time, command, note));
 }
 
+void RunOutput::printProgramOutput(const QByteArray& bytes) {
+    if (!m_options.programOutputFile.isEmpty()) {
+        if (const auto error = saveFile(m_options.programOutputFile, bytes).failure()) fail(error->message());
+        return;
+    }
+
+    if (bytes.isEmpty()) return;
+    process::OutputStream& stream = m_options.printsJson ? process::standardError() : process::standardOutput();
+    stream.writeLine(bytes.endsWith('\n') ? bytes.chopped(1) : bytes);
+}
+
 void RunOutput::printOutcome(const RunOutcome& outcome, const std::optional<scenario::ScenarioResult>& result) {
     if (!outcome.areInvariantsChecked)
         process::printDiagnostic(
             u"warning: the invariants were not checked, because the cluster's trace is incomplete"_s);
     if (m_options.printsJson) return print("verdict", outcome.toJson());
+
+    for (const auto& [probe, output] : outcome.failedProbes) {
+        const QString heading = u"the %1 command failed"_s.arg(optionOf(probe));
+        process::printDiagnostic(output.isEmpty() ? heading : heading + u':');
+        for (const QString& line : output.split(u'\n', Qt::SkipEmptyParts))
+            process::printDiagnostic(u"  "_s + line);
+    }
 
     const bool hasRecording = !outcome.recording.isEmpty();
     const QString hint = u"To see what happened, run: quorumscope "_s + shellCommand({outcome.recording});

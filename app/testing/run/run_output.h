@@ -21,6 +21,8 @@ public:
     void printResponse(bool ok, const QString& text, QJsonObject details);
     /// `time` is measured from the start of the run.
     void printFault(VirtualTime time, const std::string& command, bool precedesFirstRequest);
+    /// Passes on the standard output of a program, if that was captured.
+    void printProgramOutput(const QByteArray& bytes);
     /// `result` is unset if there was no scenario, or if it was interrupted.
     void printOutcome(const RunOutcome& outcome, const std::optional<scenario::ScenarioResult>& result);
 

@@ -24,17 +24,12 @@ const scenario::ScenarioStep* findStep(const Branches& branches, Predicate match
     return nullptr;
 }
 
-/// `name` is "ready" or "check", and `command` is the value of that option.
-Result<void> checkProbe(const std::string& file, const Branches& branches, scenario::ExpectProgram::Condition condition,
-                        const char* name, const QString& command) {
-    const auto usesProbe = [condition](const scenario::StepAction& action) {
-        const auto* expect = std::get_if<scenario::ExpectProgram>(&action);
-        return expect && expect->condition == condition;
-    };
+Result<void> checkProbe(const RunOptions& options, const Branches& branches, Probe probe) {
+    const auto usesProbe = [probe](const scenario::StepAction& action) { return probeOf(action) == probe; };
     const bool hasStep = findStep(branches, usesProbe) != nullptr;
-    const bool hasOption = !command.isEmpty();
-    if (hasStep == hasOption) return {};
-    return Error{file, fmt::format("the option --{0} and the step \"expect {0}\" require each other", name)};
+    if (hasStep == options.probes.contains(probe)) return {};
+    return Error{options.scenarioPath.toStdString(),
+                 fmt::format("the option --{0} and the step \"expect {0}\" require each other", toString(probe))};
 }
 
 Result<void> checkForSimulator(const std::string& file, const Branches& branches) {
@@ -181,9 +176,8 @@ Result<void> checkBranches(const RunOptions& options, const std::vector<scenario
     if (branches.size() > 1 && isOneOf<NamedCluster>(options.ensemble))
         return Error{file, "a named cluster cannot play several branches, because its data persists between them"};
 
-    using enum scenario::ExpectProgram::Condition;
-    QS_TRY(checkProbe(file, branches, Ready, "ready", options.readyCommand));
-    QS_TRY(checkProbe(file, branches, Check, "check", options.checkCommand));
+    for (const Probe probe : AllProbes)
+        QS_TRY(checkProbe(options, branches, probe));
 
     if (isOneOf<backend::SimulatorBackendOptions>(options.ensemble)) return checkForSimulator(file, branches);
     return checkForProcesses(options, branches);

@@ -15,6 +15,7 @@
 #include "app/testing/run/program_history.h"
 #include "app/testing/run/run_setup.h"
 #include "engine/base/format.h"
+#include "engine/trace/command/tokens.h"
 
 namespace qs::testing {
 
@@ -71,6 +72,14 @@ std::uint64_t countUnexpected(const scenario::Scenario& played, const std::vecto
     return out;
 }
 
+bool keepsOutput(const RunOptions& options, const std::optional<scenario::Scenario>& play) {
+    const auto readsOutput = [](const scenario::ScenarioStep& step) {
+        const auto* expected = std::get_if<scenario::ExpectProgram>(&step.action);
+        return expected && expected->condition == scenario::ExpectProgram::Condition::Output;
+    };
+    return !options.programOutputFile.isEmpty() || (play && std::ranges::any_of(play->steps, readsOutput));
+}
+
 QJsonValue idOrNull(NodeId node) {
     return node ? QJsonValue(node.value) : QJsonValue();
 }
@@ -78,7 +87,8 @@ QJsonValue idOrNull(NodeId node) {
 }  // namespace
 
 TestRun::TestRun(const RunOptions& options, const backend_factory::AnyBackendOptions& kind,
-                 std::unique_ptr<recording::TraceFile> traceFile, const std::optional<scenario::Scenario>& play)
+                 std::unique_ptr<recording::TraceFile> traceFile, const std::optional<scenario::Scenario>& play,
+                 const QString& directory)
     : m_options(options),
       m_scenario(play),
       m_processes(programUnderTest(options)),
@@ -86,7 +96,7 @@ TestRun::TestRun(const RunOptions& options, const backend_factory::AnyBackendOpt
       m_ensemble(kind, scopeOf(options, kind)),
       m_trace(traceOptionsOf(options, kind, m_ensemble.backend().backend()), m_ensemble.backend(),
               m_ensemble.dispatcher(), std::move(traceFile)),
-      m_program(options, m_trace) {
+      m_program(options, {.directory = directory, .keepsOutput = keepsOutput(options, play)}, m_trace) {
     if (m_ensemble.isShared()) m_trace.ignoreViolationsBefore(VirtualTime::never());
     connectEnsemble();
     if (!m_ensemble.capabilities().canPlayScenarios) connectLocalRunner(kind);
@@ -255,6 +265,10 @@ void TestRun::onTraceGrown() {
             const bool isEarly = m_options.hasProgram() && fault.time < m_audit->firstRequestTime();
             m_output.printFault(fault.time - m_startTime, fault.command, isEarly);
             if (m_ensemble.isShared()) warnOfOtherPrograms(fault.command);
+
+            m_sessionsAtFault.clear();
+            for (const auto& [id, session] : m_audit->sessions().openSessions())
+                m_sessionsAtFault.insert(id);
         }
     }
     if (m_localRunner) m_localRunner->follow(*m_trace.recording(), m_trace.checks());
@@ -303,6 +317,9 @@ Result<bool> TestRun::probeProgram(const scenario::ExpectProgram& step, VirtualT
         current.program.hasProcesses && !isProgramActive(current, *m_audit) && m_audit->hasConnected();
     const bool hasExited = time >= m_audit->exitTime() || hasOnlyHelpers;
 
+    // After an error that is allowed, only the check decides.
+    const bool isExcused = m_options.allowsErrors && programFailure(current, *m_audit);
+
     switch (step.condition) {
         case Injected:
             if (hasExited && m_audit->isArmed())
@@ -313,14 +330,34 @@ Result<bool> TestRun::probeProgram(const scenario::ExpectProgram& step, VirtualT
             if (m_options.program.isEmpty()) return Error{{}, "this step requires a program after --"};
             m_steps.isExitExpected = hasExited;
             return hasExited;
-        case Ready:
-            return m_program.pollReady(hasExited);
         case Check:
-            return m_program.pollCheck(hasExited);
+            return m_program.poll(Probe::Check, hasExited);
+        case Ready:
+            return isExcused ? true : m_program.poll(Probe::Ready, hasExited);
+        case Workload:
+            return isExcused ? true : m_program.poll(Probe::Workload, hasExited);
+        case Sessions:
+            if (hasExited && !isExcused) return Error{{}, "the program has exited"};
+            return isExcused || hasSessions(step.count);
         case Final:
+            return isExcused ? true : checkFinalData(step);
+        case Output:
             break;
     }
-    return checkFinalData(step);
+    return isExcused ? true : checkOutput(step);
+}
+
+/// A service can look healthy for as long as the znodes of an abandoned session exist.
+bool TestRun::hasSessions(std::size_t count) const {
+    std::size_t connected = 0;
+    for (const auto& [id, session] : m_audit->sessions().openSessions()) {
+        if (session.isConnected()) {
+            ++connected;
+        } else if (m_sessionsAtFault.contains(id)) {
+            return false;
+        }
+    }
+    return connected >= count;
 }
 
 Result<bool> TestRun::checkFinalData(const scenario::ExpectProgram& step) const {
@@ -329,6 +366,19 @@ Result<bool> TestRun::checkFinalData(const scenario::ExpectProgram& step) const 
     QS_TRY(history);
     QS_TRY(checkZnodeCount(history->data, {.path = step.path, .data = step.data, .count = step.count}));
     return true;
+}
+
+Result<bool> TestRun::checkOutput(const scenario::ExpectProgram& step) const {
+    if (m_options.program.isEmpty() || !m_scenario)
+        return Error{{}, "this step requires a scenario file and a program"};
+    const std::optional<PrintedLines> lines = printedLinesOf(m_program.output());
+    if (!lines) return Error{{}, "the program has printed too much to be examined"};
+
+    const std::size_t count = countLines(*lines, *step.data);
+    if (count == step.count) return true;
+    return Error{{},
+                 fmt::format("the number of printed lines that match {} is {} instead of {}",
+                             command::quote(*step.data), count, step.count)};
 }
 
 void TestRun::onStepsEnded(const scenario::ScenarioReport& report) {
@@ -400,6 +450,8 @@ RunState TestRun::state() const {
             .startTime = m_startTime,
             .startsProgram = !m_options.program.isEmpty(),
             .terminatesProgram = m_options.terminatesProgram,
+            .allowsErrors = m_options.allowsErrors,
+            .hasCheck = m_scenario && m_options.probes.contains(Probe::Check),
             .isOver = m_stage > Stage::Playing,
             .hasUnexpectedViolation = isViolated,
             .firstViolation = m_trace.firstViolation(),
@@ -433,6 +485,12 @@ void TestRun::conclude() {
 
     if (m_result && m_result->report.failure && m_result->report.completedStepCount < m_scenario->steps.size())
         outcome.failedStep = m_scenario->steps[m_result->report.completedStepCount].action;
+
+    // The check may also clean up for the next run.
+    const bool hasFailedAtCheck = outcome.failedStep && probeOf(*outcome.failedStep) == Probe::Check;
+    const bool wereStepsCutShort = m_scenario && (!m_result || m_result->report.failure);
+    if (wereStepsCutShort && !hasFailedAtCheck) m_program.runFinalCheck();
+    outcome.failedProbes = m_program.failedProbes();
     if (m_scenario) completeResult(outcome.verdict);
 
     const int ofStatements = m_statements && m_options.ownerPid == 0 ? m_statements->exitCode() : 0;
@@ -485,6 +543,7 @@ void TestRun::completeResult(const Verdict& verdict) {
 }
 
 void TestRun::report(RunOutcome outcome) {
+    m_output.printProgramOutput(m_program.output());
     outcome.faults = m_audit->faults();
     outcome.areInvariantsChecked = m_trace.areInvariantsChecked();
     const bool keepsRecording = outcome.exitCode != 0 && m_options.isTest();

@@ -20,8 +20,10 @@ class TestRun : public QObject {
 public:
     /// `options` must outlive this object, and `traceFile` may be null. If `play` is set, that scenario is played
     /// instead of reading statements. It must have no branches, and the simulator's options must also contain it.
+    /// `directory` is the run's temporary directory, or empty if it has none.
     TestRun(const RunOptions& options, const backend_factory::AnyBackendOptions& kind,
-            std::unique_ptr<recording::TraceFile> traceFile, const std::optional<scenario::Scenario>& play);
+            std::unique_ptr<recording::TraceFile> traceFile, const std::optional<scenario::Scenario>& play,
+            const QString& directory);
     ~TestRun() override;
 
     /// Runs the event loop until the run has ended, stops the program and the backend, and returns the exit code.
@@ -59,7 +61,9 @@ private:
     void playSteps(const scenario::Scenario& steps);
     void trackUnawaitedFault(const scenario::StepAction& action);
     Result<bool> probeProgram(const scenario::ExpectProgram& step, VirtualTime time);
+    bool hasSessions(std::size_t count) const;
     Result<bool> checkFinalData(const scenario::ExpectProgram& step) const;
+    Result<bool> checkOutput(const scenario::ExpectProgram& step) const;
     void onStepsEnded(const scenario::ScenarioReport& report);
     void onAllStepsEnded();
     void respondToQuery(StatementReader::Query query, const std::string& argument);
@@ -97,7 +101,8 @@ private:
     Stage m_stage = Stage::Starting;
     VirtualTime m_startTime;  ///< See RunState::startTime.
     StepsState m_steps;
-    command::NodeBindings m_nodeNames;  ///< The names that the steps bind. Their values are arbitrary.
+    std::set<SessionId> m_sessionsAtFault;  ///< The program's sessions that were open at the last fault.
+    command::NodeBindings m_nodeNames;      ///< The names that the steps bind. Their values are arbitrary.
     std::optional<scenario::ScenarioResult> m_result;
     bool m_hasEnsembleFailed = false;
     int m_exitCode = 0;

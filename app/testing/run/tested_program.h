@@ -1,7 +1,6 @@
-// The program that a run starts, with the commands of --ready and --check that probe it.
+// The program that a run starts, with the commands that probe it.
 #pragma once
 
-#include "app/testing/run/check_command.h"
 #include "app/testing/run/run_options.h"
 #include "app/testing/run/run_trace.h"
 #include "app/testing/run/verdict.h"
@@ -11,8 +10,13 @@ namespace qs::testing {
 class TestedProgram : public QObject {
     Q_OBJECT
 public:
+    struct Setup {
+        QString directory;         ///< The run's temporary directory, or empty if it has none.
+        bool keepsOutput = false;  ///< The standard output goes to output() instead of being printed.
+    };
+
     /// `options` and `trace` must outlive this object.
-    TestedProgram(const RunOptions& options, RunTrace& trace);
+    TestedProgram(const RunOptions& options, Setup setup, RunTrace& trace);
 
     /// Starts the program, if the options name one. `hosts` is the connect string. `audit` learns when the program
     /// exits, and must outlive this object.
@@ -20,10 +24,15 @@ public:
     /// See ProgramProcess::terminate().
     void terminate() { m_process.terminate(); }
     ProgramState state() const;
+    /// See ProgramProcess::captured().
+    const QByteArray& output() const { return m_process.captured(QProcess::StandardOutput); }
 
-    // See CheckCommand::poll().
-    Result<bool> pollReady(bool hasExited) { return m_ready.poll(m_hosts, hasExited); }
-    Result<bool> pollCheck(bool hasExited) { return m_check.poll(m_hosts, hasExited); }
+    /// Returns true once the probe's step is complete. See ProbeCommand.
+    Result<bool> poll(Probe probe, bool hasExited);
+    /// Runs the command of --check, unless there is none or it has already run after the program's exit.
+    void runFinalCheck();
+    /// Returns the end of the output of each probe whose last attempt has failed.
+    std::map<Probe, QString> failedProbes() const;
 
 signals:
     /// One of the processes has exited. After the last one, this waits until the trace has caught up.
@@ -33,14 +42,14 @@ private:
     void onProcessExited();
 
     const RunOptions& m_options;
+    const Setup m_setup;
     RunTrace& m_trace;
     analysis::FaultAudit* m_audit = nullptr;  ///< Set by start().
-    QString m_hosts;
     process::ProgramProcess m_process;
-    CheckCommand m_ready{"--ready", m_options.readyCommand};
-    CheckCommand m_check{"--check", m_options.checkCommand};
+    std::map<Probe, ProbeCommand> m_probes;  ///< Set by start().
     VirtualTime m_firstProcessEnd = VirtualTime::never();
     std::optional<process::ProcessFailure> m_daemonFailure;
+    bool m_hasWorkloadFailed = false;
 };
 
 }  // namespace qs::testing

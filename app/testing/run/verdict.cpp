@@ -17,15 +17,16 @@ VerdictKind decide(const RunState& run, const analysis::FaultAudit& audit) {
     using enum VerdictKind;
     if (run.wasStopped) return Stopped;
     if (run.hasUnexpectedViolation) return InvariantViolated;
-    if (programFailure(run, audit)) return ProgramFailed;
+    if (programFailure(run, audit) && !run.allowsErrors) return ProgramFailed;
     if (run.steps.failure) return StepFailed;
+    if (run.program.hasWorkloadFailed && !run.allowsErrors) return WorkloadFailed;
 
     // Nothing has failed, but a pass means that something was tested.
     if (audit.awaitsFirstSession()) return NeverConnected;
     if (!run.steps.unawaitedFault.empty() && run.program.hasProcesses) return FaultNotAwaited;
     if (audit.missedFault(run.now)) return FaultMissed;
 
-    if (!run.terminatesProgram) return Passed;
+    if (!run.terminatesProgram || programFailure(run, audit)) return Passed;
     if (hasServiceDied(audit)) return audit.faults().empty() ? Passed : ServiceExited;
     if (run.isOver && audit.hasVanished()) return ServiceVanished;
     return Passed;
@@ -58,6 +59,8 @@ trace::Verdict explain(VerdictKind kind, const RunState& run, const analysis::Fa
             return {run.now, programFailure(run, audit)->describe()};
         case StepFailed:
             return explainFailedStep(run, audit);
+        case WorkloadFailed:
+            return {run.now, "the --workload command failed"};
         case NeverConnected:
             return {run.now, explainMissingConnection(run)};
         case FaultNotAwaited:
@@ -82,8 +85,8 @@ trace::Verdict explain(VerdictKind kind, const RunState& run, const analysis::Fa
 
 std::string_view toString(VerdictKind kind) {
     return enumName(kind,
-                    {"passed", "stopped", "invariant-violated", "program-failed", "step-failed", "never-connected",
-                     "fault-not-awaited", "fault-missed", "service-exited", "service-vanished"});
+                    {"passed", "stopped", "invariant-violated", "program-failed", "step-failed", "workload-failed",
+                     "never-connected", "fault-not-awaited", "fault-missed", "service-exited", "service-vanished"});
 }
 
 int exitCodeOf(VerdictKind kind) {
@@ -108,7 +111,8 @@ bool isProgramActive(const RunState& run, const analysis::FaultAudit& audit) {
 
 bool canEndRun(const RunState& run, const analysis::FaultAudit& audit) {
     const bool willNeverConnect = run.now >= audit.exitTime() && !audit.hasConnected();
-    if (willNeverConnect || programFailure(run, audit)) return true;
+    if (willNeverConnect) return true;
+    if (programFailure(run, audit)) return run.steps.haveEnded || !run.hasCheck;
 
     if (!run.steps.haveEnded) return false;
     if (run.steps.failure || run.hasUnexpectedViolation) return true;

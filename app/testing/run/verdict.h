@@ -16,6 +16,7 @@ enum class VerdictKind : std::uint8_t {
     InvariantViolated,
     ProgramFailed,
     StepFailed,       ///< A step or a statement has failed, or a `fail` statement has marked the run as failed.
+    WorkloadFailed,   ///< The command of --workload has exited with an error.
     NeverConnected,   ///< The program has opened no session, so nothing was tested.
     FaultNotAwaited,  ///< --terminate would stop the program right after the last fault.
     FaultMissed,      ///< A fault has not reached the program.
@@ -44,6 +45,7 @@ struct ProgramState {
     std::optional<process::ProcessFailure> lateFailure =
         {};  ///< How a process that has outlived the first one has failed.
     std::optional<process::ProcessFailure> daemonFailure = {};  ///< How a daemon that took a client with it has failed.
+    bool hasWorkloadFailed = false;
 };
 
 /// What the steps or statements of a run have done.
@@ -60,7 +62,9 @@ struct RunState {
     VirtualTime startTime = {};  ///< When the run began in a cluster that was already running, or 0.
     bool startsProgram = false;
     bool terminatesProgram = false;
-    bool isOver = false;  ///< The run has ended. Otherwise, the program still has time to reconnect.
+    bool allowsErrors = false;
+    bool hasCheck = false;  ///< The scenario has an `expect check` step, which must run even if the program fails.
+    bool isOver = false;    ///< The run has ended. Otherwise, the program still has time to reconnect.
     bool wasStopped = false;
     bool hasUnexpectedViolation = false;
     std::optional<trace::Verdict> firstViolation = {};  ///< Unset if the violation precedes the trace.

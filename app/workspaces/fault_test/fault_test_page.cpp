@@ -112,7 +112,7 @@ QWidget* FaultTestPage::createResults() {
     m_message->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_legend->setText(
         tr("Each cell is one run of the program on a new cluster, with one fault. Different means that the program "
-           "reported no error, but left different data or failed a check."));
+           "left different data, printed a different result or failed a check."));
     auto* out = new QWidget;
     out->setBackgroundRole(QPalette::Base);
     out->setAutoFillBackground(true);
@@ -143,10 +143,14 @@ void FaultTestPage::showOptions() {
     addOption(tr("Only these requests"), u"only"_s, tr("An operation or a path, such as /lock/*"));
     addOption(tr("Service znode"), u"znode"_s, tr("For a service: a znode that exists while it works"));
     addOption(tr("Ready command"), u"ready"_s, tr("For a service: a command that succeeds while it works"));
+    addOption(tr("Workload command"), u"workload"_s, tr("For a service: a command that uses it"));
+    addOption(tr("Observation time"), u"observe"_s, tr("For a service: 12s, or the length of its slowest loop"));
     addOption(tr("Check command"), u"check"_s, tr("A command that must succeed after each run"));
     addOption(tr("Ignored znodes"), u"ignore"_s, tr("A path that is not compared"));
+    addOption(tr("Ignored output"), u"ignore-output"_s, tr("Lines that are not compared, such as worker *"));
+    addOption(tr("Total time"), u"max-time"_s, tr("Unlimited, or a time such as 10m"));
     addOption(tr("Time limit"), u"timeout"_s, tr("Automatic, or a time such as 90s"));
-    addOption(tr("Session timeout"), u"session-timeout"_s, u"4s"_s);
+    addOption(tr("Session timeout"), u"session-timeout"_s, tr("4s, or unlimited for a service"));
     addOption(tr("Accepted findings"), u"accepted"_s, tr("A file name"));
     auto* allowErrors = new QCheckBox(tr("Allow the program to exit with an error"));
     allowErrors->setChecked(!faultTestSetting(u"allow-errors"_s).isEmpty());

@@ -26,8 +26,9 @@ void setFaultTestSetting(const QString& name, const QString& value) {
 
 QStringList faultTestArguments() {
     QStringList out{u"fault-test"_s};
-    for (const QString& name : {u"znode"_s, u"ready"_s, u"check"_s, u"ignore"_s, u"only"_s, u"faults"_s, u"timeout"_s,
-                                u"session-timeout"_s, u"accepted"_s})
+    for (const QString& name :
+         {u"znode"_s, u"ready"_s, u"workload"_s, u"observe"_s, u"check"_s, u"ignore"_s, u"ignore-output"_s, u"only"_s,
+          u"faults"_s, u"max-time"_s, u"timeout"_s, u"session-timeout"_s, u"accepted"_s})
         if (const QString value = faultTestSetting(name); !value.isEmpty()) out << u"--"_s + name << value;
     if (!faultTestSetting(u"allow-errors"_s).isEmpty()) out << u"--allow-errors"_s;
     const QString command = faultTestSetting(u"command"_s);
@@ -106,13 +107,21 @@ QString FaultTestSession::absolutePath(const QString& file) const {
     return QDir(m_process.workingDirectory()).absoluteFilePath(file);
 }
 
+QStringList FaultTestSession::acceptanceLinesOf(qsizetype run) const {
+    const QString own = runs()[run][u"acceptLine"].toString();
+    for (const QJsonValue finding : m_report[u"findings"].toArray()) {
+        QStringList lines;
+        for (const QJsonValue member : finding[u"runs"].toArray())
+            lines << member[u"acceptLine"].toString();
+        if (lines.contains(own)) return lines;
+    }
+    return {own};
+}
+
 Result<QString> FaultTestSession::accept(qsizetype run) {
     if (faultTestSetting(u"accepted"_s).isEmpty()) setFaultTestSetting(u"accepted"_s, u"accepted-findings.txt"_s);
     const QString file = absolutePath(faultTestSetting(u"accepted"_s));
-    QStringList lines;
-    for (const QJsonObject& each : runs())
-        if (each[u"point"] == runs()[run][u"point"] && each[u"title"] == runs()[run][u"title"])
-            lines << each[u"acceptLine"].toString();
+    const QStringList lines = acceptanceLinesOf(run);
     QS_TRY(testing::addAcceptedFindings(file, lines));
     for (QJsonObject& each : m_runs)
         if (lines.contains(each.value(u"acceptLine").toString())) each.insert(u"accepted", true);

@@ -29,7 +29,7 @@ public:
     /// Ends the test. The results so far remain.
     void cancel() { m_process.terminate(); }
     bool isRunning() const { return m_process.state() != QProcess::NotRunning; }
-    /// Adds a failed run, and those with the same request and symptom, to the file of accepted findings, and returns
+    /// Adds a failed run, and the other runs of its finding, to the file of accepted findings, and returns
     /// the path of that file.
     Result<QString> accept(qsizetype run);
 
@@ -50,6 +50,8 @@ signals:
     void changed();
 
 private:
+    /// Returns the lines that accept all runs of the finding to which the run belongs.
+    QStringList acceptanceLinesOf(qsizetype run) const;
     void readLines();
     void onEnded();
 

@@ -88,7 +88,7 @@ QString RunDetails::toHtml(const QJsonObject& run) const {
     if (run.contains(u"excludedBy"))
         out += paragraph(tr("The option %1 leaves this run out.").arg(run[u"excludedBy"].toString()));
     out += paragraph(run[u"description"].toString());
-    if (testing::isFailure(outcomeOf(run)))
+    if (run[u"attempts"].toInt() > 1)
         out += paragraph(tr("It failed %1 of %2 times.").arg(run[u"failures"].toInt()).arg(run[u"attempts"].toInt()));
     if (const QString lesson = run[u"lesson"].toString(); !lesson.isEmpty())
         out += u"<p><a href='%1'>%2</a></p>"_s.arg(lesson, tr("Open the lesson about this bug and its fix"));
@@ -97,8 +97,8 @@ QString RunDetails::toHtml(const QJsonObject& run) const {
         znodes += htmlRow({row[u"path"].toString(), row[u"expected"].toString(), row[u"actual"].toString()}, theme.text,
                           theme.surface);
     if (!znodes.isEmpty())
-        znodes.prepend(
-            htmlRow({tr("Znode"), tr("Without faults"), tr("With this fault")}, theme.mutedText, theme.surface));
+        znodes.prepend(htmlRow({tr("Znode or output"), tr("Without faults"), tr("With this fault")}, theme.mutedText,
+                               theme.surface));
     QString events;
     for (int number = 0; const QJsonValue row : run[u"events"].toArray()) {
         const bool isFault = number++ == run[u"faultEvent"].toInt();
@@ -111,7 +111,7 @@ QString RunDetails::toHtml(const QJsonObject& run) const {
     if (!output.isEmpty())
         output = u"<tr bgcolor='%1'><td style='white-space:pre-wrap'><code>%2</code></td></tr>"_s.arg(
             theme.surface.name(), output);
-    return out + htmlSection(tr("Final data"), znodes) + htmlSection(tr("Requests around the fault"), events) +
+    return out + htmlSection(tr("Differences"), znodes) + htmlSection(tr("Requests around the fault"), events) +
            htmlSection(tr("Program output"), output);
 }
 

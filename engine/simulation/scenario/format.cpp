@@ -106,10 +106,13 @@ std::string text(const StepAction& action, const std::string& indent) {
                        " on " + s.nodeSelector + within(s.timeout);
             },
             [](const ExpectProgram& s) {
-                const bool isFinal = s.condition == ExpectProgram::Condition::Final;
-                return "expect " + keywordFor(ProgramKeywords, s.condition) +
-                       (isFinal ? path(s.path) + data(s.data) + option("count", std::to_string(s.count))
-                                : within(s.timeout));
+                using enum ExpectProgram::Condition;
+                const std::string start = "expect " + keywordFor(ProgramKeywords, s.condition);
+                const std::string count = option("count", std::to_string(s.count));
+                if (s.condition == Final) return start + path(s.path) + data(s.data) + count;
+                if (s.condition == Output) return start + " " + command::quote(*s.data) + count;
+                if (s.condition == Sessions) return start + count + within(s.timeout);
+                return start + within(s.timeout);
             },
             [](const ExpectLogLine& s) {
                 return "expect log " + s.nodeSelector + " " + command::quote(s.text) + within(s.timeout);

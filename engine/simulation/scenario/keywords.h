@@ -32,12 +32,15 @@ inline constexpr KeywordTable<WaitForEvent::EventKind, 17> EventKeywords{
      {"accepted", WaitForEvent::EventKind::Accepted},
      {"chosen", WaitForEvent::EventKind::Chosen},
      {"learned", WaitForEvent::EventKind::Learned}}};
-inline constexpr KeywordTable<ExpectProgram::Condition, 5> ProgramKeywords{
+inline constexpr KeywordTable<ExpectProgram::Condition, 8> ProgramKeywords{
     {{"injected", ExpectProgram::Condition::Injected},
      {"exit", ExpectProgram::Condition::Exit},
      {"ready", ExpectProgram::Condition::Ready},
      {"check", ExpectProgram::Condition::Check},
-     {"final", ExpectProgram::Condition::Final}}};
+     {"workload", ExpectProgram::Condition::Workload},
+     {"sessions", ExpectProgram::Condition::Sessions},
+     {"final", ExpectProgram::Condition::Final},
+     {"output", ExpectProgram::Condition::Output}}};
 inline constexpr KeywordTable<trace::Role, 5> RoleKeywords{{{"down", trace::Role::Down},
                                                             {"looking", trace::Role::Looking},
                                                             {"following", trace::Role::Following},

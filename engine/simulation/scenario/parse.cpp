@@ -392,15 +392,23 @@ private:
     }
 
     void expectProgram(LineReader& in, ExpectProgram::Condition condition) {
-        if (condition != ExpectProgram::Condition::Final) return add(in, ExpectProgram{condition, within(in)});
-        const Token path = in.peekToken();
-        ExpectProgram e{condition, {}, in.readValue("path")};
-        if (const char* problem = tree::validatePath(e.path)) return in.fail(path, problem);
-        if (in.nextHasKey("data")) e.data = in.readValue("data");
-        const Token token = in.peekToken();
-        const auto count = parseNumber(in.readValue("count"));
-        if (!count) return in.failExpected(token, "count=N");
-        e.count = *count;
+        using enum ExpectProgram::Condition;
+        ExpectProgram e{condition};
+        if (condition == Final) {
+            const Token path = in.peekToken();
+            e.path = in.readValue("path");
+            if (const char* problem = tree::validatePath(e.path)) return in.fail(path, problem);
+            if (in.nextHasKey("data")) e.data = in.readValue("data");
+        }
+        if (condition == Output) e.data = in.nextToken("the text of a line").text;
+
+        if (condition == Sessions || condition == Final || condition == Output) {
+            const Token token = in.peekToken();
+            const auto count = parseNumber(in.readValue("count"));
+            if (!count) return in.failExpected(token, "count=N");
+            e.count = *count;
+        }
+        if (condition != Final && condition != Output) e.timeout = within(in);
         add(in, e);
     }
 

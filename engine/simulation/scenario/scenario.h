@@ -163,12 +163,15 @@ struct ExpectProgram {
         Exit,      ///< The program has exited.
         Ready,     ///< The command of --ready succeeds.
         Check,     ///< The command of --check succeeds.
+        Workload,  ///< The command of --workload, which this step starts, has exited.
+        Sessions,  ///< At least `count` sessions are connected, and those that the program has abandoned have ended.
         Final,     ///< The program has left exactly `count` znodes that match `path` and `data`. This does not wait.
+        Output,    ///< The program has printed exactly `count` lines that match `data`. This does not wait.
     };
     Condition condition = Condition::Injected;
     VirtualTime timeout = {};
-    std::string path = {};                 ///< See matchesPathGlob().
-    std::optional<std::string> data = {};  ///< See matchesGlob().
+    std::string path = {};                 ///< A value pattern. GRAMMAR.md lists the wildcards.
+    std::optional<std::string> data = {};  ///< A value pattern.
     std::uint64_t count = 0;
     bool operator==(const ExpectProgram&) const = default;
 };

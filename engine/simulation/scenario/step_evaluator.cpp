@@ -438,7 +438,8 @@ std::string StepEvaluator::timeoutMessage(const StepAction& action, const Ensemb
             return std::string(
                 enumName(s.condition, {"the fault has not been injected", "the program is still running",
                                        "the --ready command has not succeeded", "the --check command has not succeeded",
-                                       "the final data differs"}));
+                                       "the --workload command is still running", "the program has not reconnected",
+                                       "the final data differs", "the output differs"}));
         },
         [](const WaitForClient& s) { return fmt::format("client {} is not connected", s.client); },
         [](const ExpectViolation& s) { return s.checkId + " was not violated"; },

@@ -1,8 +1,9 @@
-// Tests the plan and the baseline of a fault test, with handwritten histories.
+// Tests the plan and the steps of a fault test, with handwritten histories.
 #include <QRegularExpression>
 #include <QTest>
 
 #include "app/testing/campaign/fault_report.h"
+#include "app/testing/campaign/trial_steps.h"
 #include "engine/base/rng.h"
 #include "engine/simulation/scenario/scenario.h"
 
@@ -25,7 +26,7 @@ class FaultPlanTest : public QObject {
     }
     static QStringList planOf(const std::vector<ProgramHistory>& runs, const FaultTestOptions& options) {
         QStringList out;
-        for (const PlannedRun& run : planRuns(findInjectionPoints(runs, Baseline(runs), options), options))
+        for (const PlannedRun& run : planRuns(findInjectionPoints(Baseline(runs, {}), options), options))
             if (run.isSelected())
                 out << QString::fromUtf8(toString(run.inject.fault)) + u' ' + requestTitle(run.inject);
         return out;
@@ -35,8 +36,17 @@ class FaultPlanTest : public QObject {
         out.faults = {fault};
         return out;
     }
-    static std::size_t differences(const FinalData& first, const FinalData& second, const FinalData& faulty) {
-        return Baseline({{{}, first}, {{}, second}}).compare(faulty).size();
+    static FaultTestOptions serviceOptions() {
+        FaultTestOptions out;
+        out.probes = {{Probe::Ready, u"ready"_s}, {Probe::Workload, u"work"_s}, {Probe::Check, u"check"_s}};
+        return out;
+    }
+    /// Returns the first two words of each step.
+    static QStringList outlineOf(const std::string& steps) {
+        QStringList out;
+        for (const QString& line : QString::fromStdString(steps).split(u'\n', Qt::SkipEmptyParts))
+            out << line.section(u' ', 0, 1);
+        return out;
     }
 
 private slots:
@@ -94,38 +104,61 @@ private slots:
         QVERIFY(all.isEmpty());
     }
 
-    void limitPrefersWrites() {
+    void shardsAgreeOnEveryMachine() {
+        FaultTestOptions options;
+        for (options.shardCount = 2; options.shard <= 2; ++options.shard) {
+            QStringList onAlpha = planOf({{{write("/hosts/alpha"), request("exists", "/alpha")}}}, options);
+            QCOMPARE(onAlpha.replaceInStrings(u"alpha"_s, u"beta.example"_s),
+                     planOf({{{write("/hosts/beta.example"), request("exists", "/beta.example")}}}, options));
+            QCOMPARE(onAlpha.size(), 5);
+        }
+    }
+
+    void limitPrefersLostResponseToWrite() {
         FaultTestOptions options;
         options.maxRuns = 1;
         QCOMPARE(planOf({{{request("exists", "/a"), write("/a")}}}, options),
-                 QStringList{u"request-lost setData /a"_s});
+                 QStringList{u"response-lost setData /a"_s});
     }
 
-    void comparesOnlyConstantParts() {
-        const auto state = [](const std::string& count, const std::string& pid) {
-            return FinalData{{"/w-" + pid, {"n=" + count + " pid=" + pid}}};
-        };
-        QCOMPARE(differences(state("1", "70"), state("1", "71"), state("1", "99")), 0U);
-        QCOMPARE(differences(state("1", "70"), state("1", "71"), state("2", "99")), 1U);
-        QCOMPARE(differences(state("1", "70"), state("1", "71"), {}), 1U);
+    void limitKeepsEachFaultAndIdleService() {
+        FaultTestOptions options = serviceOptions();
+        options.maxRuns = 8;
+        const ProgramHistory run{
+            {{ProgramEvent::Kind::NewSession, {}, "program"}, write("/a"), write("/b"), write("/c")}};
+        QCOMPARE(planOf({run}, options),
+                 QStringList({u"request-lost setData /a"_s, u"response-lost setData /a"_s,
+                              u"response-lost setData /b"_s, u"response-lost setData /c"_s, u"disconnect ready"_s,
+                              u"session-expired ready"_s, u"leader-crash ready"_s, u"outage ready"_s}));
     }
 
-    void wildcardHidesNoSecondValue() {
-        QCOMPARE(differences({{"/l", {"[abc]"}}}, {{"/l", {"[xyz]"}}}, {{"/l", {"[def,def]"}}}), 1U);
+    void faultRunBeginsWithStepsOfLearning() {
+        const FaultTestOptions options = serviceOptions();
+        const TrialSteps steps(options, {.duration = VirtualTime::ofMs(13'000), .sessionCount = 1});
+        const QStringList learning = outlineOf(steps.forLearning());
+        QCOMPARE(learning, QStringList({u"expect ready"_s, u"expect workload"_s, u"expect check"_s, u"wait 12s"_s}));
+
+        const QStringList fault = outlineOf(steps.forFault({RequestFault::ResponseLost, "program", {"exists", "/a"}}));
+        QCOMPARE(fault.mid(1, 4), learning.first(3) << u"expect injected"_s);
+    }
+
+    void serviceIsWatchedAfterItHasRecovered() {
+        const FaultTestOptions options = serviceOptions();
+        const TrialSteps steps(options, {.duration = VirtualTime::ofMs(13'000), .sessionCount = 1});
+        for (const RequestPattern& moment : {RequestPattern{}, RequestPattern{"exists", "/a"}}) {
+            const std::string text = steps.forFault({RequestFault::SessionExpired, "program", moment});
+            QVERIFY(scenario::parse(text, "test").ok());
+            QCOMPARE(outlineOf(text).count(u"expect workload"_s), 1);
+            QCOMPARE(outlineOf(text).last(4),
+                     QStringList({u"wait 12s"_s, u"expect ready"_s, u"expect sessions"_s, u"expect check"_s}));
+        }
     }
 
     void doesNotDependOnOrderOfConnecting() {
         std::vector<ProgramHistory> runs(2, {{request("exists", "/a")}});
         runs[1].events[0].client = "program#2";
-        const auto points = findInjectionPoints(runs, Baseline(runs), {});
+        const auto points = findInjectionPoints(Baseline(runs, {}), {});
         QVERIFY(points.size() == 1 && points[0].client == "program#*");
-    }
-
-    void ignoresSequenceNumbersButCountsZnodes() {
-        const FinalData one{{"/q/n-0000000000", {"x"}}};
-        QCOMPARE(differences(one, one, {{"/q/n-0000000001", {"x"}}}), 0U);
-        QCOMPARE(differences(one, one, {{"/q/n-0000000000", {"x"}}, {"/q/n-0000000001", {"x"}}}), 1U);
-        QCOMPARE(differences(one, {}, {}), 0U);
     }
 
     void scenarioSeparatesBrokenFromCorrect() {
@@ -133,8 +166,9 @@ private slots:
         const FinalData broken{{"/a b", {"other"}}, {"/x y", {}}};
         const command::Inject inject{RequestFault::Outage, "program#2", {"create", "/a b#"}, 7};
         QVERIFY(*command::parse(command::format(inject)) == inject);
-        const auto parsed = scenario::parse(
-            scenarioSteps(&inject, VirtualTime::ofMs(1), {}, Baseline({{{}, correct}}).compare(broken)), "test");
+        const FaultTestOptions options;
+        const Differences differences = Baseline({{{}, correct}}, {}).compare({{}, broken});
+        const auto parsed = scenario::parse(TrialSteps(options, {}).forFault(inject, differences), "test");
         QVERIFY(parsed.ok());
         int checked = 0;
         for (const scenario::ScenarioStep& step : parsed->steps) {

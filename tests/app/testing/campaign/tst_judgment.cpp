@@ -25,33 +25,87 @@ ProgramEvent write(const std::string& operation) {
 
 const FinalData UsualData{{"/n", {"1"}}, {"/lock", {"", "program"}}};
 
+ProgramEvent sequentialCreate(const std::string& number, const std::string& data) {
+    ProgramEvent out = request("create", ErrorCode::Ok);
+    out.write =
+        std::make_shared<tree::Txn>(tree::Txn{{}, 1, {}, 0, tree::CreateTxn{"/n" + number, tree::Data(data), {}}});
+    return out;
+}
+
 /// One run whose first request loses its response. Without faults, the program writes once.
 struct Trial {
     std::string operation = "setData";
     Ending ending = Ending::Succeeded;
     std::vector<ProgramEvent> later = {};
     FinalData data = UsualData;
+    QByteArray printed = "done";
+    QString errors = {};
+    std::optional<scenario::StepAction> failedStep = {};
+    std::map<Probe, QString> failedProbes = {};
     bool isService = false;
+    bool allowsErrors = false;
+    std::string path = "/n";
 
-    command::Inject inject() const { return {RequestFault::ResponseLost, "program", {operation, "/n"}}; }
+    FaultTestOptions options() const {
+        FaultTestOptions out;
+        out.probes = {{Probe::Check, u"./check.sh"_s}};
+        if (isService) out.probes.insert({{Probe::Ready, u"./ready.sh"_s}, {Probe::Workload, u"./work.sh"_s}});
+        out.allowsErrors = allowsErrors;
+        return out;
+    }
+    command::Inject inject() const { return {RequestFault::ResponseLost, "program", {operation, path}}; }
     RunResult result() const {
-        RunResult out{ending,
-                      {.events = {write(operation), {ProgramEvent::Kind::Fault, {}, "program"}},
-                       .data = data,
-                       .fault = 1,
-                       .faultedRequest = 0}};
+        RunResult out{.ending = ending,
+                      .history = {.events = {write(operation), {ProgramEvent::Kind::Fault, {}, "program"}},
+                                  .data = data,
+                                  .fault = 1,
+                                  .faultedRequest = 0,
+                                  .printedLines = printedLinesOf(printed)},
+                      .failedStep = failedStep,
+                      .failedProbes = failedProbes,
+                      .standardError = errors};
         out.history.events.insert(out.history.events.end(), later.begin(), later.end());
         return out;
     }
     Judgment judgment(const command::Inject& fault, const RunResult& run) const {
-        const std::vector<ProgramHistory> faultFree{{{write(operation)}, UsualData}};
-        return judge(fault, run, faultFree, Baseline(faultFree), isService);
+        const ProgramHistory usual{
+            .events = {write(operation)}, .data = UsualData, .printedLines = printedLinesOf("done")};
+        return judge(fault, run, Baseline({usual}, {}), options());
     }
     Judgment judgment() const { return judgment(inject(), result()); }
+    FaultRun run() const { return {{0, inject()}, judgment(), explain(judgment(), inject(), result(), options())}; }
     bool yields(FaultOutcome outcome, Symptom symptom) const {
         return judgment().outcome == outcome && judgment().symptom == symptom;
     }
 };
+
+const QString LostConnection = u"Traceback:\n  File x\nkazoo.exceptions.ConnectionLoss\n"_s;
+const scenario::ExpectProgram ReadyStep{Condition::Ready};
+const scenario::ExpectProgram CheckStep{Condition::Check};
+
+FaultReport reportOf(const std::vector<Trial>& trials) {
+    FaultReport out;
+    for (const Trial& trial : trials)
+        out.runs.push_back(trial.run());
+    return out;
+}
+
+/// A program creates a sequential znode, and does so again after it has lost the response.
+Judgment judgeRepeatedCreate(const std::string& data, const QByteArray& usualOutput, const QByteArray& output) {
+    const ProgramHistory usual{.events = {sequentialCreate("0000000000", data)},
+                               .data = {{"/n0000000000", {data}}},
+                               .sequenceNumbers = {0},
+                               .printedLines = printedLinesOf(usualOutput)};
+    ProgramHistory faulty = usual;
+    faulty.events.insert(faulty.events.end(),
+                         {{ProgramEvent::Kind::Fault, {}, "program"}, sequentialCreate("0000000001", data)});
+    faulty.data["/n0000000001"] = {data};
+    faulty.fault = 1;
+    faulty.faultedRequest = 0;
+    faulty.sequenceNumbers.insert(1);
+    faulty.printedLines = printedLinesOf(output);
+    return judge(Trial{"create"}.inject(), {Ending::Succeeded, faulty}, Baseline({usual}, {}), {});
+}
 
 /// Gives all texts the same wording.
 class OneWordTranslator : public QTranslator {
@@ -73,26 +127,24 @@ private slots:
     void endingFollowsVerdictOfRun() {
         QVERIFY(endingOf({}) == Ending::Succeeded);
         QVERIFY(endingOf({.verdict = {VerdictKind::ProgramFailed}, .hasProgramFailed = true}) == Ending::Failed);
-        QVERIFY(endingOf({.verdict = {VerdictKind::ServiceVanished}}) == Ending::AuditFailed);
+        QVERIFY(endingOf({.verdict = {VerdictKind::FaultMissed}}) == Ending::Succeeded);
+        QVERIFY(endingOf({.hasProgramFailed = true}) == Ending::Failed);  // With --allow-errors, the run passes.
         QVERIFY(!endingOf({.verdict = {VerdictKind::InvariantViolated}}));
     }
 
     void endingFollowsFailedStep() {
         const VirtualTime limit = VirtualTime::ofMs(5000);
         QVERIFY(endingAfter(scenario::ExpectProgram{Condition::Exit, limit}) == Ending::TimedOut);
-        QVERIFY(endingAfter(scenario::ExpectProgram{Condition::Ready, limit}) == Ending::CheckFailed);
-        QVERIFY(endingAfter(scenario::ExpectZnode{true, "/a", {}, "leader", limit}) == Ending::CheckFailed);
+        QVERIFY(endingAfter(scenario::ExpectProgram{Condition::Ready, limit}) == Ending::ConditionFailed);
+        QVERIFY(endingAfter(scenario::ExpectZnode{true, "/a", {}, "leader", limit}) == Ending::ConditionFailed);
         QVERIFY(!endingAfter(scenario::parse("expect leader within 300s", "test")->steps[0].action));
     }
 
-    void sameDataPasses() {
-        QVERIFY(Trial{}.yields(FaultOutcome::Passed, Symptom::None));
-        QVERIFY(Trial{.ending = Ending::AuditFailed}.yields(FaultOutcome::Passed, Symptom::None));
-    }
+    void sameDataPasses() { QVERIFY(Trial{}.yields(FaultOutcome::Passed, Symptom::None)); }
 
-    void runWithoutItsFaultNeitherPassesNorFails() {
-        for (const Ending ending : {Ending::Succeeded, Ending::Failed})
-            QVERIFY(Trial{}.judgment({}, {ending, {}}).outcome == FaultOutcome::NotReached);
+    void runWithoutItsFaultDoesNotPass() {
+        QVERIFY(Trial{}.judgment({}, {Ending::NotInjected, {}}).outcome == FaultOutcome::NotReached);
+        QCOMPARE(Trial{}.judgment({}, {Ending::Failed, {}}).symptom, Symptom::FailedBeforeFault);
     }
 
     void programThatIsStoppedHangs() {
@@ -102,7 +154,9 @@ private slots:
 
     void namesErrorOfRetry() {
         const auto symptomOf = [](const std::string& operation, const std::vector<ProgramEvent>& later) {
-            const Judgment out = Trial{operation, Ending::Failed, later}.judgment();
+            const Judgment out =
+                Trial{.operation = operation, .ending = Ending::Failed, .later = later, .errors = u"KeyError: 1"_s}
+                    .judgment();
             return out.outcome == FaultOutcome::Error ? out.symptom : Symptom::None;
         };
         QCOMPARE(symptomOf("create", {}), Symptom::ProgramFailed);
@@ -133,38 +187,120 @@ private slots:
         QVERIFY(trial.yields(FaultOutcome::Different, Symptom::MissingEphemeral));
     }
 
-    void failedCheckIsDifference() {
-        QVERIFY(Trial{.ending = Ending::CheckFailed}.yields(FaultOutcome::Different, Symptom::CheckFailed));
-        QVERIFY((Trial{.ending = Ending::CheckFailed, .isService = true}.yields(FaultOutcome::Different,
-                                                                                Symptom::NotRecovered)));
+    void lostItemShowsInOutput() {
+        const Trial trial{.operation = "delete", .printed = "nothing"};
+        QVERIFY(trial.yields(FaultOutcome::Different, Symptom::DifferentOutput));
+        QCOMPARE(trial.run().explanation.data, QList<QStringList>({{u"Output"_s, u"\"done\""_s, u"\"nothing\""_s}}));
+    }
+
+    void skippedSequenceNumberIsNoFinding() {
+        QVERIFY(judgeRepeatedCreate("", "id 0", "id 1").hasSkippedSequenceNumber);
+        QCOMPARE(judgeRepeatedCreate("", "id 0", "id 1").outcome, FaultOutcome::Passed);
+        QCOMPARE(judgeRepeatedCreate("", "queued", "queued").symptom, Symptom::WriteAppliedTwice);
+        QCOMPARE(judgeRepeatedCreate("job", "id 0", "id 1").symptom, Symptom::WriteAppliedTwice);
+    }
+
+    void titleQuotesFailedCheck() {
+        Trial trial{.ending = Ending::ConditionFailed, .failedStep = CheckStep, .failedProbes = {{Probe::Check, {}}}};
+        QCOMPARE(trial.run().explanation.title, u"The check failed: ./check.sh"_s);
+        trial.failedProbes[Probe::Check] = u"Traceback:\n  File x\nAssertionError: the sum is 90"_s;
+        QCOMPARE(trial.run().explanation.title, u"The check failed: AssertionError: the sum is 90"_s);
+    }
+
+    void checkDecidesAfterAllowedError() {
+        Trial trial{.ending = Ending::Failed, .data = {}, .errors = u"KeyError: 1"_s, .allowsErrors = true};
+        QVERIFY(trial.yields(FaultOutcome::Error, Symptom::ProgramFailed));
+        trial.failedProbes = {{Probe::Check, u"the sum is 90"_s}};
+        QVERIFY(trial.yields(FaultOutcome::Different, Symptom::CheckFailed));
     }
 
     void dataOfServiceIsNotCompared() {
-        QVERIFY((Trial{.data = {}, .isService = true}.yields(FaultOutcome::Passed, Symptom::None)));
+        QVERIFY((Trial{.data = {}, .printed = {}, .isService = true}.yields(FaultOutcome::Passed, Symptom::None)));
     }
 
-    void idleServiceMustPassAudit() {
-        const Trial trial{.ending = Ending::AuditFailed, .isService = true};
-        QCOMPARE(trial.judgment({RequestFault::Disconnect, "program"}, trial.result()).symptom, Symptom::NotRecovered);
+    void serviceMustKeepItsSessionsAndServeItsWorkload() {
+        QVERIFY((Trial{.ending = Ending::ConditionFailed,
+                       .failedStep = scenario::ExpectProgram{Condition::Sessions},
+                       .isService = true}
+                     .yields(FaultOutcome::Different, Symptom::NotRecovered)));
+        QVERIFY((Trial{.failedProbes = {{Probe::Workload, {}}}, .isService = true}.yields(FaultOutcome::Error,
+                                                                                          Symptom::WorkloadFailed)));
     }
 
-    void expiryAfterOutageIsInconclusive() {
+    void titleOfServiceNamesZnode() {
+        Trial trial{.operation = "create",
+                    .ending = Ending::ConditionFailed,
+                    .data = {{"/n", {"1"}}},
+                    .failedStep = ReadyStep,
+                    .isService = true};
+        QCOMPARE(trial.run().explanation.title, u"The service did not recover: /lock is missing"_s);
+        trial.later = {request("create", ErrorCode::NodeExists)};
+        QCOMPARE(trial.run().explanation.title, u"A retry got NodeExists for the program's own znode /n"_s);
+    }
+
+    void failureAfterLateReturnCounts() {
         const Trial trial{.ending = Ending::Failed};
         RunResult result = trial.result();
         result.history.hasReturnedTooLate = true;
-        QVERIFY(trial.judgment({RequestFault::Outage, {}}, result).outcome == FaultOutcome::NotReached);
-        QVERIFY(trial.judgment({RequestFault::LeaderCrash, {}}, result).outcome == FaultOutcome::Error);
+        QVERIFY(trial.judgment({RequestFault::Outage, {}}, result).outcome == FaultOutcome::Error);
+    }
+
+    void oneErrorLineIsOneFinding() {
+        std::vector<Trial> trials{{.ending = Ending::Failed, .errors = LostConnection, .path = "/first"},
+                                  {.ending = Ending::Failed, .errors = u"giving up"_s, .path = "/second"}};
+        for (const std::string name : {"a", "b", "c"}) {
+            const QString errors =
+                u"Connection dropped: socket connection error\nKeyError: '%1'\n"_s.arg(QString::fromStdString(name));
+            trials.push_back({.ending = Ending::Failed, .errors = errors, .path = "/" + name});
+        }
+        trials.push_back({.ending = Ending::Failed, .errors = u"TypeError: None"_s, .path = "/a"});
+
+        const FaultReport report = reportOf(trials);
+        const std::vector<FaultReport::Finding> findings = report.findings();
+        QCOMPARE(findings.size(), 3U);
+        QCOMPARE(findings.front().size(), 3U);
+        QCOMPARE(findings.back().size(), 2U);
+        QCOMPARE(findings.back().front()->judgment.symptom, Symptom::LostConnection);
+    }
+
+    void failureThatDoesNotRecurIsFlaky() {
+        FaultReport report = reportOf({{.data = {}}});
+        report.runs.front().attemptCount = 3;
+        report.runs.front().failureCount = 1;
+        QVERIFY(report.toText().startsWith(u"1. Different (flaky): "));
+    }
+
+    void acceptanceCoversOnlySameDamage() {
+        Trial trial;
+        trial.data["/n"].data = "2";
+        const QString accepted = trial.run().acceptanceLine();
+        QCOMPARE(accepted, u"different-data response-lost setData /n \"/n = 2\""_s);
+
+        trial.data["/other"] = {};
+        QVERIFY(trial.run().acceptanceLine() != accepted);
+
+        const auto lineFor = [](const QString& error) {
+            return Trial{.ending = Ending::Failed, .errors = error}.run().acceptanceLine();
+        };
+        QCOMPARE(lineFor(u"OSError: port 41234"_s), lineFor(u"OSError: port 50001"_s));
+        QVERIFY(lineFor(u"OSError: port 41234"_s) != lineFor(u"KeyError: 1"_s));
+    }
+
+    void fourFifthsOfFaultsMustBeReached() {
+        FaultReport report = reportOf(std::vector<Trial>(4));
+        report.runs.push_back({{}, {FaultOutcome::NotRun}});
+        report.runs.push_back({{}, {FaultOutcome::NotReached}});
+        QVERIFY(report.hasReachedEnough());
+        report.runs.push_back({{}, {FaultOutcome::NotReached}});
+        QVERIFY(!report.hasReachedEnough());
     }
 
     void findingsDoNotDependOnWording() {
         OneWordTranslator translator;
         QCoreApplication::installTranslator(&translator);
-        QCOMPARE(symptomTitle(Symptom::Hang), symptomTitle(Symptom::ProgramFailed));
-
-        const PlannedRun plan{0, Trial{}.inject()};
-        FaultReport report;
-        for (const Ending ending : {Ending::Failed, Ending::TimedOut, Ending::TimedOut})
-            report.runs.push_back({plan, Trial{.ending = ending}.judgment()});
+        FaultReport report =
+            reportOf({{.ending = Ending::Failed}, {.ending = Ending::TimedOut}, {.ending = Ending::TimedOut}});
+        QCOMPARE(report.runs[0].explanation.title, report.runs[1].explanation.title);
         QCOMPARE(report.findings().size(), 2U);
         QCOMPARE(report.findings().front().size(), 2U);
         report.allowsErrors = true;

@@ -75,6 +75,49 @@ private slots:
         QVERIFY(f.history().data.empty());
     }
 
+    void abandonedSessionLeavesNoOrphan() {
+        Fixture f;
+        f.arm("inject response-lost client program on create /lock-*");
+        f.login(1);
+        f.createEphemeral(1, "/lock-a");
+        f.fire();
+        f.disconnect(1, makeText<Phrase::ResponseDropped>());
+
+        f.commit(2, tree::CreateSessionTxn{Fixture::SessionTimeoutMs});
+        f.open(2, 1, "program#2");
+        f.end(1);
+        f.createEphemeral(2, "/lock-b");
+
+        const FinalData data = f.history().data;
+        QVERIFY(data.at("/lock-a").isOptional && !data.at("/lock-b").isOptional);
+    }
+
+    void resumedSessionKeepsItsOrphan() {
+        Fixture f;
+        f.arm("inject response-lost client program on create /lock-*");
+        f.login(1);
+        f.createEphemeral(1, "/lock-a");
+        f.fire();
+        f.disconnect(1, makeText<Phrase::ResponseDropped>());
+        f.resume(1, 2);
+
+        f.commit(2, tree::CreateSessionTxn{Fixture::SessionTimeoutMs});
+        f.open(2, 1, "program#2");
+        QVERIFY(!f.history().data.at("/lock-a").isOptional);
+    }
+
+    void knowsSequenceNumbersAndPreviousData() {
+        Fixture f;
+        f.login(1);
+        f.createEphemeral(1, "/n-0000000000");
+        f.createEphemeral(1, "/account-0000000042");
+        f.commit(1, tree::SetDataTxn{"/n-0000000000", tree::Data("y"), 1});
+
+        const ProgramHistory history = f.history();
+        QVERIFY(history.sequenceNumbers == std::multiset<std::int64_t>{0});
+        QVERIFY(history.data.at("/n-0000000000").previousData == "x");
+    }
+
     void noticesReturnToExpiredSession() {
         Fixture f;
         f.rewordReasons();

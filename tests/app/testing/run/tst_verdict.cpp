@@ -69,6 +69,32 @@ private slots:
         QTest::newRow("reworded") << true;
     }
 
+    void failedProgramStillGetsItsCheck() {
+        Fixture f;
+        f.open(1);
+        f.exitProgram();
+        f.state.program.failure = ExitCodeOne;
+        QVERIFY(f.canEnd());
+
+        f.state.hasCheck = true;
+        QVERIFY(!f.canEnd());
+        f.state.steps.haveEnded = true;
+        QVERIFY(f.canEnd());
+    }
+
+    void stepsDecideAfterAllowedError() {
+        Fixture f;
+        f.open(1);
+        f.state.program.hasWorkloadFailed = true;
+        QCOMPARE(f.verdict(), WorkloadFailed);
+
+        f.state.program.failure = ExitCodeOne;
+        f.state.allowsErrors = true;
+        QCOMPARE(f.verdict(), Passed);
+        f.state.steps.failure = trace::Verdict{{}, "the check failed"};
+        QCOMPARE(f.verdict(), StepFailed);
+    }
+
     void runWithoutProgramPasses() {
         Fixture f(FaultAudit::Options{});
         f.issue("kill 1");

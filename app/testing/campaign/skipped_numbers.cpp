@@ -1,0 +1,71 @@
+#include "app/testing/campaign/skipped_numbers.h"
+
+#include <QRegularExpression>
+#include <algorithm>
+
+namespace qs::testing {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns null unless the request has created a persistent sequential znode.
+const tree::CreateTxn* sequentialCreateOf(const ProgramEvent& request) {
+    const auto* create = request.write ? std::get_if<tree::CreateTxn>(&request.write->body) : nullptr;
+    if (!create || create->path == request.request.path || create->kind == tree::ZnodeKind::Ephemeral) return nullptr;
+    return create;
+}
+
+/// Returns true if the program has printed the sequence number of `path`, or has stored it in another znode.
+bool usesNumberOf(const std::string& path, const ProgramHistory& run) {
+    const QRegularExpression number(uR"((?<!\d)0*%1(?!\d))"_s.arg(sequenceSuffixOf(path).value_or(0)));
+    const auto hasNumber = [&number](const std::string& text) { return QString::fromLatin1(text).contains(number); };
+
+    for (const auto& [line, count] : run.printedLines.value_or(PrintedLines()))
+        if (hasNumber(line)) return true;
+    return std::ranges::any_of(run.data, [&](const auto& each) {
+        const bool isSibling = tree::parentPath(each.first) == tree::parentPath(path) && sequenceSuffixOf(each.first);
+        return hasNumber(each.second.data) || (!isSibling && hasNumber(each.first));
+    });
+}
+
+/// Returns true if the retry of the request has shown that the program wants only a number. It has then used that
+/// number, or has deleted the znode at once.
+bool drawsNumber(const ProgramEvent& request, const ProgramHistory& run) {
+    const std::span<const ProgramEvent> later = run.eventsAfterFault();
+    const auto retry = std::ranges::find_if(later, [&request](const ProgramEvent& each) {
+        return each.request == request.request && each.response && sequentialCreateOf(each);
+    });
+    if (retry == later.end()) return false;
+
+    const std::string& path = sequentialCreateOf(*retry)->path;
+    return !run.data.contains(path) || usesNumberOf(path, run);
+}
+
+}  // namespace
+
+bool isEnqueue(const ProgramEvent& request) {
+    const tree::CreateTxn* create = sequentialCreateOf(request);
+    return create && create->data && !std::string_view(*create->data).empty();
+}
+
+std::optional<Differences> compareWithSkippedNumbers(const ProgramHistory& run, const Baseline& baseline) {
+    const auto hasFewerNumbers = [&run](const ProgramHistory& other) {
+        return other.sequenceNumbers.size() < run.sequenceNumbers.size();
+    };
+    if (!std::ranges::all_of(baseline.runs(), hasFewerNumbers)) return std::nullopt;
+
+    const ProgramEvent* request = run.committedFaultedRequest();
+    if (request && isEnqueue(*request)) return std::nullopt;
+
+    ProgramHistory excused{.events = {}, .data = run.data, .printedLines = run.printedLines};
+    if (const tree::CreateTxn* create = request ? sequentialCreateOf(*request) : nullptr) {
+        // Whoever lists these znodes treats them as items, even if they are empty.
+        const RequestPattern listing{"getChildren", std::string(tree::parentPath(create->path))};
+        if (std::ranges::count(run.events, listing, &ProgramEvent::request) > 0) return std::nullopt;
+        if (drawsNumber(*request, run)) excused.data.erase(create->path);
+    }
+    return baseline.withVariableSequenceNumbers().compare(excused);
+}
+
+}  // namespace qs::testing

@@ -1,0 +1,143 @@
+#include "app/testing/campaign/trial_steps.h"
+
+#include "engine/base/format.h"
+#include "engine/simulation/scenario/scenario.h"
+
+namespace qs::testing {
+
+namespace {
+
+using scenario::ExpectProgram;
+using Condition = ExpectProgram::Condition;
+
+/// A service looks healthy until it has noticed the fault.
+constexpr VirtualTime SettleTime = VirtualTime::ofMs(1000);
+
+std::string stepLine(const scenario::StepAction& step) {
+    return scenario::format(step) + '\n';
+}
+
+std::string waitLine(VirtualTime time) {
+    return "wait " + formatDuration(time) + '\n';
+}
+
+std::string injectLine(const command::Inject& inject) {
+    return command::format(inject) + '\n';
+}
+
+std::string awaitFault(RequestFault fault, VirtualTime limit) {
+    const bool crashesLeader = fault == RequestFault::Outage || fault == RequestFault::LeaderCrash;
+    return stepLine(ExpectProgram{Condition::Injected, limit}) + (crashesLeader ? "expect leader within 3600s\n" : "");
+}
+
+}  // namespace
+
+// --- Times
+
+/// The limit is generous, because a run that exceeds it is a finding.
+VirtualTime TrialSteps::limitFor(std::optional<RequestFault> fault) const {
+    constexpr VirtualTime LimitWithoutFaults = VirtualTime::ofMs(60'000);
+    constexpr std::int64_t Slowdown = 4;
+    constexpr std::int64_t RetryMs = 15'000;
+    constexpr std::int64_t BackoffMs = 20'000;
+    if (m_options.timeout) return *m_options.timeout;
+    if (!fault) return LimitWithoutFaults;
+
+    // A program may have to wait for its old session to expire, and a service also for its next loop.
+    const std::int64_t loopMs = m_options.isService() ? m_options.observationTime.ms() : 0;
+    const std::int64_t workMs = m_profile.duration.ms() - loopMs;
+    std::int64_t ms = Slowdown * workMs + RetryMs + m_profile.sessionTimeout.ms() + loopMs;
+    // A backoff that doubles can end as long after the outage as that has lasted.
+    if (fault == RequestFault::Outage) ms += 2 * outageDuration(m_profile.sessionTimeout).ms() + BackoffMs;
+    return VirtualTime::ofMs((ms / 1000 + 1) * 1000);
+}
+
+VirtualTime TrialSteps::estimateFor(std::optional<RequestFault> fault) const {
+    VirtualTime out = m_profile.duration;
+    if (m_options.isService()) out = out + SettleTime;
+    if (fault == RequestFault::LeaderCrash) out = out + SettleTime;
+    if (fault == RequestFault::Outage) out = out + outageDuration(m_profile.sessionTimeout) + m_profile.sessionTimeout;
+    return out;
+}
+
+// --- Parts
+
+std::string TrialSteps::expectProbe(Probe probe, VirtualTime limit) const {
+    if (!m_options.probes.contains(probe)) return {};
+    return fmt::format("expect {} within {}\n", toString(probe), formatDuration(limit));
+}
+
+std::string TrialSteps::expectWorking(VirtualTime limit) const {
+    if (!m_options.isService()) return stepLine(ExpectProgram{Condition::Exit, limit});
+
+    std::string out = expectProbe(Probe::Ready, limit);
+    for (const std::string& path : m_options.requiredZnodes) {
+        out += stepLine(scenario::ExpectZnode{
+            .mustExist = true, .path = path, .data = {}, .nodeSelector = "leader", .timeout = limit});
+    }
+    return out;
+}
+
+/// A probe such as "the PID file exists" still succeeds after a crash, but the session is gone.
+std::string TrialSteps::expectSessions(VirtualTime limit) const {
+    return stepLine(ExpectProgram{.condition = Condition::Sessions, .timeout = limit, .count = m_profile.sessionCount});
+}
+
+std::string TrialSteps::driveService(VirtualTime limit) const {
+    return expectWorking(limit) + expectProbe(Probe::Workload, limit) + expectProbe(Probe::Check, limit);
+}
+
+std::string TrialSteps::observeService(VirtualTime limit) const {
+    return expectSessions(limit) + waitLine(m_options.observationTime) + expectWorking(limit) + expectSessions(limit) +
+           expectProbe(Probe::Check, limit);
+}
+
+// --- Runs
+
+std::string TrialSteps::forLearning() const {
+    const VirtualTime limit = limitFor(std::nullopt);
+    if (m_options.isService()) return driveService(limit) + waitLine(m_options.observationTime);
+    return expectWorking(limit) + expectProbe(Probe::Check, limit);
+}
+
+std::string TrialSteps::forControl() const {
+    if (!m_options.isService()) return forLearning();
+
+    const VirtualTime limit = limitFor(std::nullopt);
+    return driveService(limit) + waitLine(SettleTime) + expectWorking(limit) + observeService(limit);
+}
+
+std::string TrialSteps::forFault(const command::Inject& inject, const Differences& differences) const {
+    if (!m_options.isService()) return forProgram(inject, differences);
+
+    const VirtualTime limit = limitFor(inject.fault);
+    const VirtualTime twiceTheLearning = VirtualTime::ofMs((m_profile.duration.ms() / 500 + 1) * 1000);
+    const std::string recovery =
+        awaitFault(inject.fault, twiceTheLearning) + waitLine(SettleTime) + expectWorking(limit);
+    if (!inject.request.operation.empty())
+        return injectLine(inject) + driveService(limit) + recovery + observeService(limit);
+
+    // The workload runs once in every run. Here, it shows whether the service still works after the fault.
+    const std::string idle = expectWorking(limit) + stepLine(scenario::WaitForClient{inject.client, twiceTheLearning});
+    return idle + waitLine(SettleTime) + injectLine(inject) + recovery + expectProbe(Probe::Workload, limit) +
+           observeService(limit);
+}
+
+std::string TrialSteps::forProgram(const command::Inject& inject, const Differences& differences) const {
+    const VirtualTime limit = limitFor(inject.fault);
+    std::string out =
+        injectLine(inject) + awaitFault(inject.fault, limit) + expectWorking(limit) + expectProbe(Probe::Check, limit);
+
+    for (const DataDifference& each : differences.data) {
+        const ZnodeCount& expected = each.expected;
+        out += stepLine(ExpectProgram{
+            .condition = Condition::Final, .path = expected.path, .data = expected.data, .count = expected.count});
+    }
+    for (const OutputDifference& each : differences.output) {
+        out += stepLine(
+            ExpectProgram{.condition = Condition::Output, .data = each.expected.pattern, .count = each.expected.count});
+    }
+    return out;
+}
+
+}  // namespace qs::testing
