@@ -288,12 +288,16 @@ class TemporaryCluster(Case, Rules):
             subprocess.check_call([PROGRAM, "export", recording, exported])
             self.assertIn(heading, exported.read_text())
 
-    def test_fault_for_other_program(self):
-        name = os.path.basename(sys.executable)
-        process = self.start(REGISTERED + "wait client %s within 100s\ndrop client %s\nexpire client program\nexpect leader\n" % (name, name),
-                             "--verbose", "--terminate", "--", "env", *python(SERVICE)[1:])
+    def test_session_of_unrelated_process_belongs_to_test(self):
+        process = self.start(REGISTERED + "wait client program#2 within 100s\nexpire client program#2\nwait client program#2 within 100s\n",
+                             "--verbose", "--terminate", *python(SERVICE))
         self.addCleanup(stop, client(process.stdout.readline().split()[1]))
-        self.finish(process, 1, "that client is another program")
+        self.finish(process)
+
+    def test_descendant_of_probe_is_not_under_test(self):
+        check = '--check=env -i "%s" znode create "$ZOOKEEPER_HOSTS" /checked' % os.path.abspath(PROGRAM)
+        self.fails("the program never connected", "expect check within 100s\nexpect present path=/checked on leader\n", check,
+                   "--terminate", "--", "sleep", "1000")
 
     def test_json_verdict(self):
         lines = self.fails("hello", "expect leader\n", "--json", "--failure-trace", "a/b.qsrec", "--", "echo", "hello")
@@ -320,6 +324,32 @@ class NamedCluster(Case, Rules):
         self.fails("not part of this run", "wait client %s within 1s\n" % name)
         self.fails("connected before this run", "expire client %s\n" % name)
         self.assertTrue(other.exists("/other"))
+
+    def test_fault_for_other_program(self):
+        process = self.start(REGISTERED + "expect present path=/other on leader within 100s\ndrop client %s\n"
+                             % os.path.basename(sys.executable), "--verbose", "--terminate", "--", "env", *python(SERVICE)[1:])
+        other = client(process.stdout.readline().split()[1])
+        self.addCleanup(stop, other)
+        other.create("/other")
+        self.finish(process, 1, "is another program")
+
+    def test_client_fault_names_sessions_that_it_leaves_out(self):
+        self.addCleanup(stop, client(self.hosts))
+        self.finish(self.start(AGAIN % 100, "--terminate", *python(SERVICE)), 0,
+                    '"expire client program" left out these sessions, which the test has not started: '
+                    + os.path.basename(sys.executable))
+
+    def test_only_ballots_and_syncs_of_this_run_count(self):
+        """Only Multi-Paxos has ballots, and only ZAB has syncs."""
+        failover = "expect leader within 100s as L\nkill L\nexpect leader within 100s\nrestart L\nexpect converged within 100s\n"
+        if PROTOCOL == "multipaxos":
+            self.passes(failover * 3 + "expect ballots >= 3\n")
+            self.fails("ballots", "expect ballots >= 3 within 300ms\n")
+        if PROTOCOL == "zab":
+            self.passes("expect leader within 100s\nexpect converged within 100s\n")
+            follower = self.cluster.leader()["id"] % 3 + 1
+            self.passes("kill {0}\nrestart {0}\nexpect sync {0} diff within 100s\n".format(follower))
+            self.fails("sync", "expect sync %d diff within 300ms\n" % follower)
 
     def test_faults_and_sessions_end_with_killed_run(self):
         process = self.start(REGISTERED + "cut client program\ncut 1<->2\nfreeze 2\nkill 3\nwait 3600s\n", *python(SERVICE))

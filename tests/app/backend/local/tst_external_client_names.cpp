@@ -1,5 +1,7 @@
 // Tests the naming of external clients. Different programs get different names, and a program keeps its name across
 // sessions.
+#include <unistd.h>
+#include <QProcess>
 #include <QTest>
 
 #include "app/backend/local/external_client_names.h"
@@ -158,6 +160,35 @@ private slots:
         QCOMPARE(b.connectProgram(SessionId{7}, self), std::string("program#2"));
     }
 
+    /// The parent of this process stands for a daemon that was running before the test.
+    void privateClusterTestsEverySession() {
+        Fixture b;
+        const qint64 self = processKeyOf(QCoreApplication::applicationPid());
+        const qint64 daemon = processKeyOf(getppid());
+        b.names.programs().setProgramUnderTest({.root = self, .run = self, .hasPrivateCluster = true});
+        QCOMPARE(b.connectProgram(SessionId{1}, daemon), std::string("program"));
+        QCOMPARE(b.connectProgram(SessionId{2}, 0), std::string("program#2"));
+
+        b.names.programs().setProgramUnderTest({.root = self, .run = self});
+        QCOMPARE(b.connectProgram(SessionId{3}, daemon), std::string("python3"));
+    }
+
+    void probeAndItsDescendantsAreNotUnderTest() {
+        QProcess probe;
+        probe.start("/usr/bin/env", {QString(ProbeEnvVar) + "=1", "sh", "-c", "env -i sh -c 'echo $$; read line'; :"});
+        QVERIFY(probe.waitForReadyRead());
+        const qint64 child = processKeyOf(probe.readLine().trimmed().toLongLong());
+
+        Fixture b;
+        const qint64 self = processKeyOf(QCoreApplication::applicationPid());
+        b.names.programs().setProgramUnderTest({.root = self, .run = self, .hasPrivateCluster = true});
+        QCOMPARE(b.connectProgram(SessionId{1}, processKeyOf(probe.processId())), std::string("python3"));
+        QCOMPARE(b.connectProgram(SessionId{2}, child), std::string("python3-2"));
+
+        probe.closeWriteChannel();
+        QVERIFY(probe.waitForFinished());
+    }
+
     /// Programs on other machines have no local process ID.
     void neverReusesNameOfUnknownProcess() {
         Fixture b;
@@ -169,7 +200,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstExternalClientNames)
+QTEST_GUILESS_MAIN(TstExternalClientNames)
 
 }  // namespace tst_external_client_names
 
