@@ -83,6 +83,22 @@ void FaultAudit::follow(const std::vector<trace::Record>& records, const trace::
         observe(record, tables);
 }
 
+void FaultAudit::beginTest(VirtualTime now, bool expectsClient) {
+    m_expectsClient = expectsClient;
+    m_faults.clear();
+    m_pending.clear();
+    m_lastTarget.clear();
+    m_expectsReconnect = false;
+    m_expiryDeadlines.clear();
+    m_reactionTime = VirtualTime::never();
+    m_teardownTime = VirtualTime::never();
+
+    m_connectTime = m_sessions.isAnyConnected() ? now : VirtualTime::never();
+    m_longestTimeout = {};
+    for (const auto& [id, session] : m_sessions.openSessions())
+        m_longestTimeout = std::max(m_longestTimeout, session.timeout);
+}
+
 void FaultAudit::forgetOldFaults() {
     m_faults.erase(m_faults.begin(), m_faults.end() - std::min(std::ssize(m_faults), MaxListedFaults));
 }
@@ -356,6 +372,13 @@ bool FaultAudit::hasLostClient() const {
     return hasVanished() || std::ranges::any_of(m_sessions.openSessions(), isAway);
 }
 
+std::set<std::string> FaultAudit::clientsAwaitingDrop() const {
+    std::set<std::string> out;
+    for (const PendingFault& each : m_pending)
+        if (each.need == Need::DroppedResponse && !each.client.empty()) out.insert(each.client);
+    return out;
+}
+
 bool FaultAudit::hasUnnoticedExpiry(VirtualTime now) const {
     return !m_expiryDeadlines.empty() && now < m_expiryDeadlines.back();
 }
@@ -375,6 +398,8 @@ VirtualTime FaultAudit::settleTime() const {
 }
 
 std::optional<MissedFault> FaultAudit::missedFault(VirtualTime now) const {
+    if (!m_expectsClient && !hasConnected()) return std::nullopt;
+
     for (const InjectedFault& fault : m_faults)
         if (fault.time > m_exitTime) return MissedFault{fault, MissedFault::Reason::AfterExit};
     for (const PendingFault& pending : m_pending)

@@ -57,6 +57,9 @@ public:
     std::vector<InjectedFault> follow(trace::Recording& recording);
     /// Reads the next records of a trace that is not recorded. Use either this function or the one above.
     void follow(const std::vector<trace::Record>& records, const trace::Tables& tables);
+    /// Forgets the faults and the earlier connections, so that the next test on the same cluster gets its own audit.
+    /// Unless `expectsClient` is true, that test need not connect. Its faults are then audited only if it does.
+    void beginTest(VirtualTime now, bool expectsClient);
     /// Reports when the program's last process exited.
     void setExitTime(VirtualTime time) { m_exitTime = time; }
     VirtualTime exitTime() const { return m_exitTime; }
@@ -64,7 +67,7 @@ public:
     /// Returns the first fault that would have tested nothing if the run ended at `now`, or nullopt if there is none.
     std::optional<MissedFault> missedFault(VirtualTime now) const;
     /// Returns true if the run has a program, and that has not opened a session yet.
-    bool awaitsFirstSession() const { return m_options.hasProgram && !hasConnected(); }
+    bool awaitsFirstSession() const { return m_options.hasProgram && m_expectsClient && !hasConnected(); }
     bool hasConnected() const { return !m_connectTime.isNever(); }
     VirtualTime firstRequestTime() const { return m_firstRequestTime; }
     /// Returns the time by which the program has had its chance to fail: a moment after it has reacted to the last
@@ -83,6 +86,8 @@ public:
     bool hasInjected(VirtualTime time) const;
     /// Returns true while an `inject` command is waiting.
     bool isArmed() const { return isPending(Need::Trigger); }
+    /// Returns the program's clients whose `drop response` has not fired.
+    std::set<std::string> clientsAwaitingDrop() const;
     /// Returns true while a client is expected to reconnect and to learn that its session has expired.
     bool hasUnnoticedExpiry(VirtualTime now) const;
     /// A test often closes its clients before it reports a failure. Returns the moment before that, or else `now`.
@@ -133,6 +138,7 @@ private:
     void onActivity(VirtualTime time);
 
     const Options m_options;
+    bool m_expectsClient = true;
     std::uint64_t m_lastSeq = 0;
     ProgramSessions m_sessions;
     std::set<std::string> m_otherPrograms;  ///< The names of the external clients that are not under test.

@@ -29,11 +29,12 @@ bool isTrigger(const QByteArray& line) {
 /// Returns true for a line that is neither a command nor a step.
 bool isReaderCommand(const QByteArray& line) {
     return line.startsWith("ensemble ") || line == "quit" || line == "help" || line == "status" || line == "sessions" ||
-           line == "audit" || line.startsWith("fail ");
+           line == "audit" || line.startsWith("fail ") || line == "begin" || line == "begin client=optional" ||
+           line == "end" || line.startsWith("end ");
 }
 
-/// Returns the argument of `fail`, which may be quoted.
-std::string reasonOf(const QByteArray& line) {
+/// Returns the argument of `fail` or `end`, which may be quoted.
+std::string argumentOf(const QByteArray& line) {
     const auto words = command::tokenize(line.toStdString(), false);
     if (words && words->size() == 2) return words->back().text;
     return line.mid(line.indexOf(' ') + 1).toStdString();
@@ -196,8 +197,9 @@ void StatementReader::handleReaderCommand(const QByteArray& line) {
     if (line.startsWith("ensemble ")) return checkEnsembleLine(line);
     if (line == "help")
         return respond(
-            0, commandHelp() +
-                   u". The statements on, wait, expect, verify, sessions, audit, fail and quit are also available"_s);
+            0,
+            commandHelp() +
+                u". The statements on, wait, expect, verify, sessions, audit, fail, begin, end and quit are also available"_s);
     if (line == "quit") {
         respond(0, u"quit"_s);
         stop();
@@ -208,7 +210,11 @@ void StatementReader::handleReaderCommand(const QByteArray& line) {
     m_isBusy = true;
     if (line == "sessions") return emit queryReceived(Query::Sessions, {});
     if (line == "audit") return emit queryReceived(Query::Audit, {});
-    if (line.startsWith("fail ")) return emit queryReceived(Query::Fail, reasonOf(line));
+    if (line.startsWith("fail ")) return emit queryReceived(Query::Fail, argumentOf(line));
+    if (line == "begin") return emit queryReceived(Query::Begin, {});
+    if (line.startsWith("begin ")) return emit queryReceived(Query::BeginWithOptionalClient, {});
+    if (line == "end") return emit queryReceived(Query::End, {});
+    if (line.startsWith("end ")) return emit queryReceived(Query::End, argumentOf(line));
     m_dispatcher.reportStatus(std::bind_front(&StatementReader::onBackendResponse, this));
 }
 

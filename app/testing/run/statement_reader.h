@@ -22,8 +22,9 @@ std::string withProgramName(const std::string& statement, const QString& program
 class StatementReader : public QObject {
     Q_OBJECT
 public:
-    /// The statements about the run itself: `sessions`, `audit` and `fail TEXT`.
-    enum class Query { Sessions, Audit, Fail };
+    /// The statements about the run itself: `sessions`, `audit`, `fail TEXT`, `begin [client=optional]` and `end
+    /// [FILE]`.
+    enum class Query { Sessions, Audit, Fail, Begin, BeginWithOptionalClient, End };
 
     /// `ensemble` describes the running ensemble. `dispatcher` must outlive this object. See withProgramName().
     StatementReader(simulator::SimulatorConfig ensemble, backend::CommandDispatcher& dispatcher, QString program);

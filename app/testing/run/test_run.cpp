@@ -416,6 +416,12 @@ void TestRun::respondToQuery(StatementReader::Query query, const std::string& ar
         case StatementReader::Query::Fail:
             if (!m_steps.failure) m_steps.failure = {m_audit->timeBeforeTeardown(m_trace.now()), argument};
             return m_statements->respondToQuery(true, {});
+        case StatementReader::Query::Begin:
+        case StatementReader::Query::BeginWithOptionalClient:
+            m_audit->beginTest(m_trace.now(), query == StatementReader::Query::Begin);
+            return m_statements->respondToQuery(true, {});
+        case StatementReader::Query::End:
+            return endTest(QString::fromStdString(argument));
         case StatementReader::Query::Audit:
             break;
     }
@@ -423,6 +429,34 @@ void TestRun::respondToQuery(StatementReader::Query query, const std::string& ar
     current.steps.failure.reset();  // The caller has already seen which statements have failed.
     const Verdict verdict = judgeRun(current, *m_audit);
     m_statements->respondToQuery(verdict.hasPassed(), QString::fromStdString(verdict.message));
+}
+
+void TestRun::endTest(const QString& recordingPath) {
+    if (m_ensemble.isShared() || m_options.ownerPid == 0)
+        return m_statements->respondToQuery(false, u"this statement requires --owner and a temporary cluster"_s);
+
+    RunOutcome outcome{.verdict = judgeRun(state(), *m_audit), .faults = m_audit->faults()};
+    outcome.exitCode = exitCodeOf(outcome.verdict.kind);
+    outcome.areInvariantsChecked = m_trace.areInvariantsChecked();
+    m_steps.failure.reset();
+
+    QString problem;
+    if (outcome.exitCode != 0 && !recordingPath.isEmpty()) {
+        m_trace.recording()->setVerdict({outcome.verdict.time, outcome.verdict.message, outcome.faults});
+        if (const auto saved = recording::saveFailedRun(*m_trace.recording(), recordingPath, {})) {
+            outcome.recording = *saved;
+        } else {
+            problem = QString::fromStdString(saved.error().message());
+        }
+    }
+
+    // A command that has nothing to undo is refused. Only the end of its connection cancels a `drop response`.
+    std::vector<std::string> recoveries{"heal all", "thaw all", "disk all ok", "restart all"};
+    for (const std::string& client : m_audit->clientsAwaitingDrop())
+        recoveries.push_back("drop client " + client);
+    for (const std::string& each : recoveries)
+        m_ensemble.dispatcher().execute(*command::parse(each), trace::CommandSource::User, [](bool, const Text&) {});
+    m_trace.await([=, this] { m_statements->respondToQuery(true, problem, outcome.toJson()); });
 }
 
 void TestRun::listSessions() {

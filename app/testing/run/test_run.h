@@ -68,6 +68,8 @@ private:
     void onAllStepsEnded();
     void respondToQuery(StatementReader::Query query, const std::string& argument);
     void listSessions();
+    /// Judges one of several tests that share the cluster, and removes its faults. `recordingPath` may be empty.
+    void endTest(const QString& recordingPath);
 
     RunState state() const;
     /// Ends the run if it has failed, or has nothing left to wait for.

@@ -112,6 +112,35 @@ private slots:
         QVERIFY(f.verdict() == Passed);
     }
 
+    void nextTestInheritsClientButNoFault() {
+        Fixture f;
+        f.open(1);
+        f.issue("drop response client program");
+        QVERIFY(f.hasMissed(Reason::NoWriteFollowed));
+        QVERIFY(f.audit.clientsAwaitingDrop() == std::set<std::string>{"program"});
+
+        f.audit.beginTest(f.now(), true);
+        QVERIFY(f.verdict() == Passed);
+
+        f.disconnect(1);
+        f.end(1);
+        f.follow();
+        f.audit.beginTest(f.now(), true);
+        QVERIFY(f.verdict() == NeverConnected);
+    }
+
+    void optionalClientIsAuditedOnlyIfItConnects() {
+        Fixture f;
+        f.audit.beginTest(f.now(), false);
+        f.issue("kill 1");
+        f.kill(1);
+        QVERIFY(f.verdict() == Passed);
+
+        f.open(1, 2);
+        f.issue("drop response client program");
+        QVERIFY(f.hasMissed(Reason::NoWriteFollowed));
+    }
+
     void worstFailureIsVerdict() {
         Fixture f;
         QVERIFY(f.verdict() == NeverConnected);
