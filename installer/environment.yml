@@ -27,6 +27,12 @@ dependencies:
   - pip=26.2.1
   - pkg-config=0.29.2
   - pytest=9.1.1
+  - pytest-asyncio=1.4.0
+  - pytest-cov=7.1.0
+  - pytest-forked=1.6.0
+  - pytest-repeat=0.9.4
+  - pytest-rerunfailures=16.6.1
+  - pytest-timeout=2.4.0
   - pytest-xdist=3.8.0
   - python=3.13
   - qt6-charts=6.11.1

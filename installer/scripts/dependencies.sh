@@ -13,7 +13,8 @@ build_packages=(g++ cmake ninja-build ccache mold qt6-base-dev qt6-charts-dev li
 [[ $debian != 12* ]] || build_packages+=(libqt6opengl6-dev)
 # Since Debian 13, the plugin that loads SVG icons is a separate package.
 [[ ! $debian =~ ^(1[3-9]|forky) ]] || build_packages+=(qt6-svg-plugins)
-pytest_packages=(python3-pytest python3-pytest-xdist python3-pip python3-hatchling)
+pytest_packages=(python3-pytest python3-pytest-xdist python3-pytest-asyncio python3-pytest-cov python3-pytest-forked
+                 python3-pytest-repeat python3-pytest-rerunfailures python3-pytest-timeout python3-pip python3-hatchling)
 zookeeper_packages=(zookeeper zookeeper-bin libzookeeper-mt-dev libcurator-recipes-java junit5 default-jdk-headless)
 test_packages=(python3-kazoo "${pytest_packages[@]}" "${zookeeper_packages[@]}" clang-format-14)
 # Clang builds the sanitizer, fuzz and portable configurations. Traces must not depend on the compiler, the allocator

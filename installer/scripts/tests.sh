@@ -77,7 +77,8 @@ provide_test_tools() {
     fi
 
     if selects_label pytest; then
-        provide_python 'kazoo, xdist, pip, hatchling' python3-kazoo "${pytest_packages[@]}"
+        local plugins='xdist, pytest_asyncio, pytest_cov, pytest_forked, pytest_repeat, pytest_rerunfailures, pytest_timeout'
+        provide_python "kazoo, $plugins, pip, hatchling" python3-kazoo "${pytest_packages[@]}"
     elif selects_label interop; then
         provide_python kazoo python3-kazoo
     fi

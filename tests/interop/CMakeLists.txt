@@ -79,6 +79,7 @@ qs_interop_tests(interop quorumscope cluster_history recorder)
 qs_interop_tests("interop;full" quorumscope recorder_multipaxos recorder_raft apache_recorder)
 qs_interop_tests("interop;full" quorumscope cluster_history_multipaxos apache_recovery)
 qs_interop_tests("interop;pytest" quorumscope pytest_plugin fault_test)
+qs_interop_tests("interop;pytest" quorumscope pytest_shared pytest_ecosystem)
 qs_interop_tests("interop;zookeeper" quorumscope junit_extension)
 qs_interop_tests("interop;full" quorumscope pytest_parallel)
 qs_interop_tests(interop quorumscope inject)
@@ -110,8 +111,8 @@ set(headless commands diagnostics harness headless kazoo lock recipes faults ora
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
              cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes
              apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers
-             fault_services fault_software recorder apache_recorder znode_copy apache_znode_copy changed_files apache_changed_files apache_settings
-             history_incidents history_gaps apache_history)
+             recorder apache_recorder znode_copy apache_znode_copy changed_files apache_changed_files apache_settings
+             history_incidents history_gaps apache_history pytest_shared pytest_ecosystem fault_services fault_software)
 list(JOIN headless "|" headless)
 get_property(tests DIRECTORY PROPERTY TESTS)
 foreach(test ${tests})

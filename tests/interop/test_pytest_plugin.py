@@ -97,6 +97,84 @@ class Plugin(ProjectCase):
         self.expect(0, "env", "FIXED=1", *command)
         self.assertEqual(self.recordings("out/a b"), [])
 
+    def test_faults_reach_services_of_shells_and_daemons(self):
+        """The daemon is older than pytest, as Docker's is. Neither service registers again."""
+        self.write("service.py", """
+            import signal, kazoo_clients
+            zk = kazoo_clients.client(input())
+            zk.create("/service", ephemeral=True)
+            signal.pause()
+        """)
+        self.write("test_services.py", """
+            import os, signal, subprocess, sys, pytest
+            from fixture_cases import zk
+
+            @pytest.mark.parametrize("starter", ["shell", "daemon"])
+            def test_service(zookeeper, zk, starter, request):
+                if starter == "shell":
+                    script = 'echo "$1" | "$0" -B service.py >/dev/null & echo $!'
+                    pid = subprocess.check_output(["sh", "-c", script, sys.executable, zookeeper.hosts],
+                                                  env={"PYTHONPATH": os.environ["PYTHONPATH"]})
+                    request.addfinalizer(lambda: os.kill(int(pid), signal.SIGKILL))
+                else:
+                    with open("hosts", "w") as fifo:
+                        print(zookeeper.hosts, file=fifo)
+                zookeeper.wait_for_znode("/service")
+                zookeeper.expire_sessions()
+                zookeeper.wait_for_znode("/service", timeout=0.1)
+        """)
+        os.mkfifo(self.folder / "hosts")
+        with subprocess.Popen(["sh", "-c", 'exec "$0" service.py <hosts', sys.executable], cwd=self.folder,
+                              env=self.environment) as daemon:
+            try:
+                self.expect(1, *PYTEST)
+            finally:
+                daemon.kill()
+        self.check_report(dict.fromkeys(["test_service[shell]", "test_service[daemon]"], "failure: .*timeout=0.1.*does not exist"))
+
+    def test_forked_child_leaves_cluster_alone(self):
+        self.run_block(0, "import os, sys; os.fork() or sys.exit(); os.wait(); kazoo_clients.client(zookeeper.hosts).stop()")
+        self.write("test_fork.py", """
+            import multiprocessing, os, sys, pytest
+            from fixture_cases import zk
+
+            @pytest.mark.parametrize("end, status", [(sys.exit, 0), (lambda: sys.exit(7), 7), (lambda: 1 / 0, 1)], ids="abc")
+            def test_fork(zookeeper, zk, end, status):
+                child = os.fork() or end()
+                assert os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]) == status
+                zk.create("/alive")
+                zookeeper.wait_for_znode("/alive")
+
+            def test_multiprocessing(zookeeper, zk):
+                child = multiprocessing.get_context("fork").Process(target=zookeeper.close)
+                child.start()
+                child.join()
+                assert len(zookeeper.sessions) == 1
+        """)
+        self.assertEqual(self.expect(0, *PYTEST).count("passed"), 1)
+        self.assertEqual(self.recordings(), [])
+
+    def test_listen_address_and_test_without_client(self):
+        self.write("test_options.py", """
+            import pytest
+            from fixture_cases import zk
+
+            def test_option(zookeeper, zk): assert zookeeper.hosts.count("127.0.0.2:") == 3
+
+            @pytest.mark.zookeeper(listen="127.0.0.3")
+            def test_marker(zookeeper, zk): assert zookeeper.hosts.count("127.0.0.3:") == 3
+
+            @pytest.mark.zookeeper(expects_client=False)
+            def test_no_client(zookeeper): zookeeper.kill(1, 2, 3)
+
+            @pytest.mark.zookeeper(expects_client=False)
+            def test_client_is_audited(zookeeper, zk): zookeeper.drop_next_write_response()
+        """)
+        self.expect(1, *PYTEST, "--zookeeper-listen=127.0.0.2")
+        self.check_report({"test_option": "passed", "test_marker": "passed", "test_no_client": "passed",
+                           "test_client_is_audited": "failure: .*drop response"})
+        self.assertEqual(len(self.recordings()), 1)
+
     def test_cleans_up_after_signals(self):
         self.write("test_waits.py", """
             def test_waits(zookeeper):

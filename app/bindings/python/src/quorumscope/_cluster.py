@@ -35,7 +35,7 @@ def node_list(servers: Iterable[int]) -> str:
 
 
 class Session(NamedTuple):
-    """An open session of this process or of one of its descendants."""
+    """An open session on the cluster."""
 
     id: int
     """The session ID. In kazoo, this is `client.client_id[0]`."""
@@ -56,12 +56,12 @@ class ZooKeeperCluster:
     whose ID is `session`. Methods raise QuorumscopeError if a fault would reach nobody or a wait times out.
 
     Servers are numbered from 1, and times are in seconds. Any thread can call the methods. Statements run one at a
-    time, so a wait in one thread can delay the other threads."""
+    time, so a wait in one thread can delay the other threads. A forked child never stops its parent's cluster."""
 
     def __init__(self, servers: int = 3, *, observers: int = 0, protocol: str = "zab",
                  settings: Mapping[str, object] | None = None, apache: bool | str | os.PathLike[str] = False,
-                 production_times: bool = False, recording: str | os.PathLike[str] | None = None,
-                 trace: str | os.PathLike[str] | None = None) -> None:
+                 production_times: bool = False, listen: str | None = None, expects_client: bool = True,
+                 recording: str | os.PathLike[str] | None = None, trace: str | os.PathLike[str] | None = None) -> None:
         """Starts the cluster, and returns once all servers are serving.
 
         :param servers: The number of voters.
@@ -70,6 +70,8 @@ class ZooKeeperCluster:
         :param settings: Additional entries for each server's zoo.cfg.
         :param apache: True to run Apache ZooKeeper, or the directory of its installation.
         :param production_times: True to use production timeouts instead of short ones.
+        :param listen: The listen address for clients, such as "0.0.0.0" for a container. The default is 127.0.0.1.
+        :param expects_client: False if the test may pass although no client connects.
         :param recording: The file to write if the test fails. The default is a new file in quorumscope-failures.
         :param trace: A file for a recording that is written even if the test passes."""
         path = os.path.abspath(recording or f"{RECORDINGS}/run-{uuid.uuid4().hex[:8]}.qsrec")
@@ -78,6 +80,8 @@ class ZooKeeperCluster:
             options += ["--set", f"{key}={str(value).lower() if isinstance(value, bool) else value}"]
         if apache:
             options.append("--apache" if apache is True else f"--apache={os.fspath(apache)}")
+        if listen:
+            options.append(f"--listen={listen}")
         if trace:
             options += ["--trace", os.fspath(trace)]
         if production_times:
@@ -89,6 +93,8 @@ class ZooKeeperCluster:
         try:
             self.hosts: str = self._process.exchange()["hosts"]
             """The connect string, which lists the servers in order."""
+            if not expects_client:
+                self._begin(expects_client)
         except BaseException:
             self.discard()
             raise
@@ -101,7 +107,7 @@ class ZooKeeperCluster:
 
     @property
     def sessions(self) -> list[Session]:
-        """The open sessions of this process and its descendants."""
+        """The open sessions, whichever process has opened them."""
         return [Session(int(entry["id"], 16), entry["client"], entry["server"])
                 for entry in self._request("sessions")["sessions"]]
 
@@ -232,6 +238,8 @@ class ZooKeeperCluster:
         """Stops the cluster, and keeps a recording if the test has failed. Further calls have no effect.
 
         Raises QuorumscopeError as audit() does. After mark_failed(), only a violated invariant is reported."""
+        if self._process.is_inherited:
+            return
         with self._process.lock:
             if self._process.is_stopped:
                 return
@@ -240,12 +248,7 @@ class ZooKeeperCluster:
                 verdict = self._process.exchange()
             finally:
                 log = self._process.stop()
-        if verdict["recording"]:
-            self.recording = Path(verdict["recording"])
-        elif verdict["exitCode"] != 0:
-            raise QuorumscopeError(f"{verdict['message']}\nThe recording could not be saved.\n{log}".strip())
-        if verdict["exitCode"] != int(self._has_failed):
-            raise QuorumscopeError(verdict["message"])
+        self._check_verdict(verdict, log)
 
     def discard(self) -> None:
         """Stops the cluster without an audit or a recording."""
@@ -255,6 +258,8 @@ class ZooKeeperCluster:
         return self
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> None:
+        if self._process.is_inherited:
+            return
         try:
             if isinstance(error, Exception):
                 with contextlib.suppress(QuorumscopeError):
@@ -265,6 +270,17 @@ class ZooKeeperCluster:
             self.discard()
             if self.recording:
                 print("To open the recording, run: quorumscope", shlex.quote(str(self.recording)), file=sys.stderr)
+
+    def _begin(self, expects_client: bool) -> None:
+        self._request("begin" if expects_client else "begin client=optional")
+
+    def _check_verdict(self, verdict: Any, diagnostics: str) -> None:
+        if verdict["recording"]:
+            self.recording = Path(verdict["recording"])
+        elif verdict["exitCode"] != 0:
+            raise QuorumscopeError(f"{verdict['message']}\nThe recording could not be saved.\n{diagnostics}".strip())
+        if verdict["exitCode"] != int(self._has_failed):
+            raise QuorumscopeError(verdict["message"])
 
     def _request(self, statement: str, timeout: float = RESPONSE_TIMEOUT) -> Any:
         response = self._process.exchange(statement, timeout)

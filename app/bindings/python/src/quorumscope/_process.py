@@ -29,12 +29,13 @@ class RunProcess:
     def __init__(self, options: Sequence[str]) -> None:
         self.lock = threading.RLock()
         self.is_stopped = False
+        self._owner = os.getpid()
         self._buffer = b""
         self._pending = 0  # The number of responses that have not been read.
         self._log = tempfile.TemporaryFile()
         # Unlike a pipe, a socket has timeouts, and can be shut down although a forked process has inherited it.
         self._socket, peer = socket.socketpair()
-        command = [find_program(), "run", "-", "--json", "--owner", str(os.getpid()), *options]
+        command = [find_program(), "run", "-", "--json", "--owner", str(self._owner), *options]
         try:
             with peer:
                 os.set_blocking(peer.fileno(), True)
@@ -44,6 +45,11 @@ class RunProcess:
             self._log.close()
             raise QuorumscopeError(f"cannot run {command[0]}: {error.strerror}; install the wheel, or set "
                                    "QUORUMSCOPE_PROGRAM to the path of quorumscope") from None
+
+    @property
+    def is_inherited(self) -> bool:
+        """True in a forked child of the process that has started the program."""
+        return os.getpid() != self._owner
 
     def exchange(self, text: str = "", timeout: float = RESPONSE_TIMEOUT) -> Any:
         """Sends a statement, if one is given, and returns the next JSON object."""
@@ -83,6 +89,8 @@ class RunProcess:
 
     def stop(self) -> str:
         """Stops the program and its servers. The first call returns the end of the program's diagnostics."""
+        if self.is_inherited:
+            return ""
         with self.lock:
             if self.is_stopped:
                 return ""

@@ -1,4 +1,4 @@
-"""The `zookeeper` fixture. It supports pytest 6.0 and later.
+"""The `zookeeper` fixture and its shared variants. They support pytest 6.0 and later.
 
 The hooks stop the cluster, because a fixture cannot see whether the test or another fixture's teardown has failed."""
 
@@ -10,17 +10,20 @@ import hashlib
 import os
 import re
 import shlex
-from dataclasses import dataclass
+import sys
+from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Generator
+from typing import Any, Generator, Iterable, Iterator, NoReturn
 
 import pytest
 
 from ._cluster import RECORDINGS, ZooKeeperCluster
-from ._fault_test import SESSION_TIMEOUT_MS, marker_options, run_fault_test, statements_of
+from ._fault_test import SESSION_TIMEOUT_MS, FaultRun, marker_options, run_fault_test, statements_of
 from ._process import QuorumscopeError
+from ._shared_cluster import SharedCluster
 
 MAX_NAME_LENGTH = 100
+SHARED_FIXTURES = {"class_zookeeper": pytest.Class, "module_zookeeper": pytest.Module}
 
 
 @dataclass
@@ -32,6 +35,17 @@ class _Run:
     problem: str = ""  # A failed audit that has not been reported yet.
     has_failed: bool = False
     is_exempt: bool = False  # The test was skipped or was expected to fail.
+    has_findings: bool = False  # The test has failed only because of its fault test.
+    pid: int = field(default_factory=os.getpid)
+
+
+@dataclass
+class _State:
+    """The state of one pytest session. It is stored in the attribute `_quorumscope` of the configuration."""
+
+    item: pytest.Item | None = None  # The latest test.
+    shared: dict[str, SharedCluster] = field(default_factory=dict)  # The running clusters, by fixture name.
+    recordings: dict[str, set[str]] = field(default_factory=dict)  # The files of all failed attempts, by test ID.
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -41,6 +55,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
                     help="Add a setting to each server's zoo.cfg. May be repeated.")
     group.addoption("--zookeeper-apache", action="store_true",
                     help="Run Apache ZooKeeper, from $ZOOKEEPER_HOME or Debian's package.")
+    group.addoption("--zookeeper-listen", metavar="ADDRESS",
+                    help="Listen address for clients, such as 0.0.0.0 for a container (default: 127.0.0.1).")
     group.addoption("--zookeeper-recordings", default=RECORDINGS, metavar="DIR",
                     help=f"Directory for the recordings of failed tests, relative to rootdir (default: {RECORDINGS}).")
     group.addoption("--zookeeper-accept", action="store_true",
@@ -51,14 +67,16 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 @pytest.hookimpl(tryfirst=True)
-def pytest_configure(config: pytest.Config) -> None:
-    if config.option.zookeeper_trace:  # This run must not touch the files of the pytest that has started it.
-        directory = os.path.dirname(config.option.zookeeper_trace)
-        vars(config.option).update(xmlpath=None, basetemp=directory + "/tmp", zookeeper_recordings=directory, color="no")
+def pytest_configure(config: Any) -> None:
+    config._quorumscope = _State()
+    if config.option.zookeeper_scenario:
+        config.pluginmanager.register(FaultRun(config))
     config.addinivalue_line("markers", "fault_test(faults=[], only=[], ignore=[], accepted=None, max_runs=1000, "
-                                       "jobs=None, timeout=None): also run the test with every fault at every request.")
+                                       "max_time=None, jobs=None, timeout=None): also run the test with every fault at "
+                                       "every request.")
     config.addinivalue_line("markers", "zookeeper(servers=3, observers=0, protocol='zab', settings={}, apache=False, "
-                                       "production_times=False): configure the cluster of the zookeeper fixture.")
+                                       "production_times=False, listen=None, expects_client=True): configure the "
+                                       "cluster of the zookeeper fixture.")
     for setting in config.option.zookeeper_set:
         if "=" not in setting:
             raise pytest.UsageError(f"--zookeeper-set: expected KEY=VALUE, found {setting!r}")
@@ -68,55 +86,163 @@ def pytest_configure(config: pytest.Config) -> None:
 def zookeeper(request: pytest.FixtureRequest) -> ZooKeeperCluster:
     """A new ZooKeeper-compatible cluster for this test. See help(quorumscope.ZooKeeperCluster) for the faults.
 
+    If the test depends on a shared cluster, such as class_zookeeper, this is that cluster.
     The test fails if no client connects, a fault reaches nobody, or the servers violate an invariant."""
     __tracebackhide__ = True
-    option = request.config.option
+    item = request.node
+    if not _run_of(item):
+        recording = _new_recording_path(item)
+        cluster = ZooKeeperCluster(recording=recording, expects_client=_expects_client(item), **_cluster_arguments(item))
+        _attach(item, cluster, recording)
+    run: _Run = item._quorumscope
+    return run.cluster
+
+
+@pytest.fixture(scope="class")
+def class_zookeeper(request: pytest.FixtureRequest) -> Iterator[ZooKeeperCluster]:
+    """A cluster that the tests of a class share. Each test has its own audit, and its faults end with it."""
+    yield from _share(request)
+
+
+@pytest.fixture(scope="module")
+def module_zookeeper(request: pytest.FixtureRequest) -> Iterator[ZooKeeperCluster]:
+    """A cluster that the tests of a module share. Each test has its own audit, and its faults end with it."""
+    yield from _share(request)
+
+
+def _share(request: Any) -> Iterator[ZooKeeperCluster]:
+    __tracebackhide__ = True
+    state = request.config._quorumscope
+    cluster = state.shared[request.fixturename] = SharedCluster(**_cluster_arguments(request.node))
+    try:
+        _join(state.item, cluster)
+        yield cluster
+    finally:
+        state.shared.pop(request.fixturename, None)
+        run = _run_of(state.item)
+        if not run or run.cluster is not cluster:  # Otherwise, the test still needs its verdict.
+            cluster.discard()
+
+
+def _join(item: Any, cluster: SharedCluster) -> None:
+    __tracebackhide__ = True
+    cluster.begin_test(_expects_client(item))
+    _attach(item, cluster, _new_recording_path(item))
+
+
+def _attach(item: Any, cluster: ZooKeeperCluster, recording: Path) -> None:
+    item._quorumscope = _Run(cluster, recording)
+    for statement in statements_of(item.config.option.zookeeper_scenario, "inject "):
+        cluster.execute(statement)
+
+
+def _cluster_arguments(node: Any) -> dict[str, Any]:
+    """Combines pytest's options with the markers of a test, a class or a module."""
+    __tracebackhide__ = True
+    option = node.config.option
     arguments = {"servers": option.zookeeper_servers, "apache": option.zookeeper_apache,
+                 "listen": option.zookeeper_listen, "trace": option.zookeeper_trace,
                  "settings": dict(setting.split("=", 1) for setting in option.zookeeper_set)}
-    for marker in reversed(list(request.node.iter_markers("zookeeper"))):
+    for marker in reversed(list(node.iter_markers("zookeeper"))):
         if marker.args:
             raise TypeError("the zookeeper marker takes only keyword arguments, such as servers=5")
         arguments.update(marker.kwargs, settings={**arguments["settings"], **marker.kwargs.get("settings", {})})
-    recording = _recording_path(request.node)
-    recording.unlink(missing_ok=True)
+    arguments.pop("expects_client", None)  # Each test on a shared cluster has its own value.
+
     if option.zookeeper_scenario:
         arguments["settings"] = {"syncLimit": 20, **arguments["settings"], "maxSessionTimeout": SESSION_TIMEOUT_MS}
-    cluster = ZooKeeperCluster(recording=recording, trace=option.zookeeper_trace, **arguments)
-    request.node._quorumscope = _Run(cluster, recording)
-    for statement in statements_of(option.zookeeper_scenario, "inject "):
-        cluster.execute(statement)
-    return cluster
+    return arguments
+
+
+def _expects_client(item: pytest.Item) -> bool:
+    values = (each.kwargs["expects_client"] for each in item.iter_markers("zookeeper") if "expects_client" in each.kwargs)
+    return bool(next(values, True))
 
 
 def pytest_runtest_setup(item: Any) -> None:
-    """Runs a fault test before the test's own fixtures have taken their files and ports."""
+    """Runs before the fixtures, which would take the files and ports that the runs of a fault test need."""
+    state = item.config._quorumscope
+    state.item = item
+    shared_name = _shared_fixture_of(item)
+
     marker = item.get_closest_marker("fault_test")
-    if not marker or item.config.option.zookeeper_scenario or item.config.getoption("setuponly", False):
-        return
-    if "zookeeper" not in item.fixturenames:
-        pytest.fail("the fault_test marker requires the zookeeper fixture", pytrace=False)
+    if marker and not item.config.option.zookeeper_scenario and not item.config.getoption("setuponly", False):
+        if not shared_name and "zookeeper" not in item.fixturenames:
+            pytest.fail("the fault_test marker requires the zookeeper fixture", pytrace=False)
+        if not hasattr(item, "_quorumscope_findings"):  # A plugin that repeats a failed test gets the same findings.
+            _add_fault_test(item, marker)
+
+    if shared_name in state.shared:
+        _join(item, state.shared[shared_name])
+
+
+def _shared_fixture_of(item: Any) -> str | None:
+    """Returns the name of the shared cluster that the test depends on, or None if there is none."""
+    names = [name for name in SHARED_FIXTURES if name in getattr(item, "fixturenames", ())]
+    if not names:
+        return None
+    if len(names) > 1:
+        pytest.fail(f"a test can use only one cluster, but this one depends on {' and '.join(names)}", pytrace=False)
+
+    owner = item.getparent(SHARED_FIXTURES[names[0]]) or item
+    if _cluster_arguments(item) != _cluster_arguments(owner):
+        pytest.fail(f"this zookeeper marker cannot configure {names[0]}; move the marker to {owner.name}", pytrace=False)
+    return names[0]
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_fixture_setup(fixturedef: Any, request: Any) -> Generator[None, Any, None]:
+    yield
+    run = _run_of(request.config._quorumscope.item)
+    if run and isinstance(run.cluster, SharedCluster) and fixturedef.scope != "function":
+        with contextlib.suppress(QuorumscopeError):  # The audit reports a cluster that has stopped.
+            run.cluster.note_shared_sessions()
+
+
+def _add_fault_test(item: Any, marker: Any) -> None:
+    """Runs the fault test now, and makes the test report its result."""
     options = marker_options(_root(item.config), *marker.args, **marker.kwargs)
     if item.config.option.zookeeper_accept and marker.kwargs.get("accepted"):
         options.append("--accept")
-    done = run_fault_test(item, options, _recording_path(item).with_suffix(""))
+    if listen := _cluster_arguments(item)["listen"]:
+        options.append(f"--listen={listen}")
+    with _paused_timeout(item):
+        done = run_fault_test(item, options, _recording_stem(item))
+
+    report = done.stdout + (done.stderr if done.returncode != 1 else "")
+    item._quorumscope_findings = pytest.fail.Exception(report, pytrace=False) if done.returncode != 0 else None
     run_test = type(item).runtest
 
     def run_and_report() -> None:  # A failure during the setup would count as an error, and not as a failed test.
-        __tracebackhide__ = True
         run_test(item)  # If the test skips or fails without faults, that is the better explanation.
-        item._quorumscope_has_findings = done.returncode != 0
-        if done.returncode != 0:
-            pytest.fail(done.stdout + (done.stderr if done.returncode != 1 else ""), pytrace=False)
+        if item._quorumscope_findings:
+            raise item._quorumscope_findings
         item.add_report_section("call", "fault test", done.stdout)
 
     item.runtest = run_and_report
 
 
+@pytest.hookimpl(optionalhook=True, tryfirst=True)
+def pytest_timeout_set_timer(item: Any, settings: Any) -> None:
+    item._quorumscope_timeout = settings
+
+
+@contextlib.contextmanager
+def _paused_timeout(item: Any) -> Iterator[None]:
+    """The limit of pytest-timeout applies to each run of a fault test, and not to their sum."""
+    settings = getattr(item, "_quorumscope_timeout", None)
+    if settings:
+        item.config.hook.pytest_timeout_cancel_timer(item=item)
+    yield
+    if settings:
+        item.config.hook.pytest_timeout_set_timer(item=item, settings=settings)
+
+
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_call(item: pytest.Item) -> Generator[None, Any, None]:
     outcome = yield
-    run = getattr(item, "_quorumscope", None)
-    if run and not outcome.excinfo:
+    run = _run_of(item)
+    if run and run.pid == os.getpid() and not outcome.excinfo:
         try:
             run.cluster.audit()
         except QuorumscopeError as error:
@@ -126,15 +252,25 @@ def pytest_runtest_call(item: pytest.Item) -> Generator[None, Any, None]:
 # As the outermost wrapper, this hook sees the report after pytest has applied xfail.
 @pytest.hookimpl(hookwrapper=True, tryfirst=True)
 def pytest_runtest_makereport(item: Any, call: Any) -> Generator[None, Any, None]:
+    if (run := _run_of(item)) and run.pid != os.getpid():
+        _exit_forked_child(call.excinfo)
     report = (yield).get_result()
-    run = getattr(item, "_quorumscope", None)
-    if not run:
-        return
-    if getattr(item, "_quorumscope_has_findings", False):  # The findings have recordings of their own.
+    if run:
+        _judge(item, run, call, report)
+    if call.when == "teardown" and (kept := item.config._quorumscope.recordings.get(item.nodeid)):
+        report.quorumscope_recordings = sorted(kept)  # pytest-xdist forwards additional attributes.
+
+
+def _judge(item: Any, run: _Run, call: Any, report: Any) -> None:
+    if call.excinfo and call.excinfo.value is getattr(item, "_quorumscope_findings", None):
+        run.has_findings = True
+    if run.has_findings:  # The findings have recordings of their own.
         if call.when == "teardown":
-            _discard(item)
-            report.quorumscope_recordings = [str(each) for each in run.recording.with_suffix("").rglob("*.qsrec")]
+            with contextlib.suppress(QuorumscopeError):
+                _finish(item, run, needs_verdict=False)
+            _keep(item, _recording_stem(item).rglob("*.qsrec"))
         return
+
     if call.when == "teardown" and not run.has_failed:
         try:
             for statement in statements_of(item.config.option.zookeeper_scenario, "expect final "):
@@ -154,23 +290,46 @@ def pytest_runtest_makereport(item: Any, call: Any) -> Generator[None, Any, None
                 report.longrepr.addsection("To open the recording, run", _open_command(item.config, run.recording))
     if call.when != "teardown":
         return
+
     try:
-        if run.has_failed or not run.is_exempt:
-            run.cluster.close()
+        _finish(item, run, needs_verdict=run.has_failed or not run.is_exempt)
     except QuorumscopeError as error:
         if not report.failed:
             _fail_report(item, call, report, str(error))
-    finally:
-        _discard(item)
     if run.cluster.recording:
-        report.quorumscope_recordings = [str(run.cluster.recording)]  # pytest-xdist forwards additional attributes.
+        _keep(item, [run.cluster.recording])
+
+
+def _finish(item: pytest.Item, run: _Run, needs_verdict: bool) -> None:
+    try:
+        if isinstance(run.cluster, SharedCluster):
+            run.cluster.end_test(run.recording if needs_verdict else None)
+        elif needs_verdict:
+            run.cluster.close()
+    finally:
+        _detach(item)
+
+
+def _exit_forked_child(excinfo: Any) -> NoReturn:
+    """pytest catches sys.exit(), so a child would go on to tear down its parent's fixtures and run the remaining tests."""
+    error = excinfo.value if excinfo else SystemExit()
+    code = error.code if isinstance(error, SystemExit) else excinfo.getrepr(style="native")
+    if code is not None and not isinstance(code, int):
+        print(code, file=sys.stderr)
+        code = 1
+    sys.stdout.flush()
+    sys.stderr.flush()
+    os._exit(code or 0)
 
 
 @pytest.hookimpl(trylast=True)
-def pytest_sessionfinish(session: pytest.Session) -> None:
+def pytest_sessionfinish(session: Any) -> None:
     # An interrupted test has no teardown report.
-    for item in getattr(session, "items", []):
-        _discard(item)
+    state = session.config._quorumscope
+    if state.item:
+        _detach(state.item)
+    for cluster in state.shared.values():
+        cluster.discard()
 
 
 def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
@@ -182,20 +341,42 @@ def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> Non
         terminalreporter.line(_open_command(config, Path(path)))
 
 
-def _discard(item: pytest.Item) -> None:
-    if run := vars(item).pop("_quorumscope", None):
+def _run_of(item: pytest.Item | None) -> _Run | None:
+    return getattr(item, "_quorumscope", None)
+
+
+def _detach(item: Any) -> None:
+    """Also stops the test's cluster, unless later tests share it."""
+    run = vars(item).pop("_quorumscope", None)
+    if run and run.cluster not in item.config._quorumscope.shared.values():
         run.cluster.discard()
+
+
+def _keep(item: Any, recordings: Iterable[Path]) -> None:
+    item.config._quorumscope.recordings.setdefault(item.nodeid, set()).update(map(str, recordings))
 
 
 def _root(config: Any) -> Path:
     return Path(getattr(config, "rootpath", None) or config.rootdir)
 
 
-def _recording_path(item: Any) -> Path:
+def _recording_stem(item: Any) -> Path:
     """The hash distinguishes tests whose IDs differ only in the characters that the name leaves out."""
     name = re.sub(r"\W+", "-", item.name, flags=re.ASCII)[:MAX_NAME_LENGTH].strip("-")
     digest = hashlib.sha256(os.fsencode(item.nodeid)).hexdigest()[:8]
-    return Path(_root(item.config), item.config.option.zookeeper_recordings, f"{name}-{digest}.qsrec")
+    return Path(_root(item.config), item.config.option.zookeeper_recordings, f"{name}-{digest}")
+
+
+def _new_recording_path(item: Any) -> Path:
+    """Deletes the recordings of earlier pytest sessions, but not those of failed attempts in this one."""
+    stem = _recording_stem(item)
+    failed_attempts = len(item.config._quorumscope.recordings.get(item.nodeid, ()))
+    if failed_attempts:
+        return Path(f"{stem}-{failed_attempts + 1}.qsrec")
+
+    for stale in stem.parent.glob(stem.name + "*.qsrec"):
+        stale.unlink(missing_ok=True)
+    return Path(f"{stem}.qsrec")
 
 
 def _open_command(config: pytest.Config, recording: Path) -> str:
