@@ -8,8 +8,8 @@ import sys
 
 JARS = ":".join("/usr/share/java/%s.jar" % name for name in (
     "curator-client", "curator-framework", "curator-recipes", "guava", "slf4j-simple", "zookeeper", "zookeeper-jute",
-    "junit-jupiter-api", "junit-jupiter-engine", "junit-platform-commons", "junit-platform-console", "junit-platform-engine",
-    "junit-platform-launcher", "junit-platform-reporting", "opentest4j", "opentest4j-reporting-events",
+    "junit-jupiter-api", "junit-jupiter-engine", "junit-jupiter-params", "junit-platform-commons", "junit-platform-console",
+    "junit-platform-engine", "junit-platform-launcher", "junit-platform-reporting", "opentest4j", "opentest4j-reporting-events",
     "opentest4j-reporting-schema", "apiguardian-api", "picocli"))
 MAKE_JAR = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../app/bindings/java/make-jar")
 

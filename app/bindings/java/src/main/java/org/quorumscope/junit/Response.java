@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 final class Response {
     private static final String STRING = "\"((?:[^\"\\\\]++|\\\\.)*+)\"";
-    private static final Pattern TOKEN = Pattern.compile("[{}]|" + STRING + "(?:\\s*:\\s*(?:" + STRING + "|([-\\w]+)))?");
+    private static final Pattern TOKEN = Pattern.compile("[{}]|" + STRING + "(?:\\s*:\\s*(?:" + STRING + "|([-\\w]+|\\[\\])))?");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|(.))");
 
     private final Map<String, String> fields = new HashMap<>();
@@ -44,6 +44,11 @@ final class Response {
 
     OptionalInt getInt(String key) {
         return get(key) == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(get(key)));
+    }
+
+    /** Returns true unless the field is an empty array. The elements of an array of strings are not available. */
+    boolean hasElements(String key) {
+        return !"[]".equals(get(key));
     }
 
     private static String unescape(String text) {

@@ -2,7 +2,7 @@ package org.quorumscope.junit;
 
 import java.util.OptionalInt;
 
-/** An open session of this process or of one of its descendants. */
+/** An open session on the cluster. */
 public final class Session {
     private final Response entry;
 

@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The temporary local cluster of one test. See {@link WithZooKeeper}.
+ * The temporary local cluster of a test or a class. See {@link WithZooKeeper}.
  *
  * <p>A fault method returns once the fault has taken effect. A client fault applies to the sessions with the given IDs,
  * or to all open sessions if no ID is given. Methods throw {@link QuorumscopeException} if a fault would reach nobody
@@ -54,7 +54,7 @@ public final class ZooKeeperCluster {
         return process.request("sessions").getInt("leader");
     }
 
-    /** Returns the open sessions of this process and its descendants. */
+    /** Returns the open sessions, whichever process has opened them. */
     public List<Session> sessions() {
         return process.request("sessions").children.stream().map(Session::new).collect(toList());
     }
@@ -211,12 +211,12 @@ public final class ZooKeeperCluster {
         return process.request(String.join("\n  ", lines), timeout.plus(RunProcess.RESPONSE_TIMEOUT)).get("text");
     }
 
-    private Response expect(String condition) {
+    Response expect(String condition) {
         return process.request("expect " + condition + " within " + format(timeout),
                 timeout.plus(RunProcess.RESPONSE_TIMEOUT));
     }
 
-    private List<Session> connectedSessions() {
+    List<Session> connectedSessions() {
         return sessions().stream().filter(session -> session.server().isPresent()).collect(toList());
     }
 
