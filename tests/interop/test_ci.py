@@ -50,6 +50,13 @@ class Examples(ProjectCase):
         self.assertIn(command, output)
         self.assertIn(command, ci_page())
 
+    def test_examples_of_shared_clusters(self):
+        self.expect(0, *PYTEST, "test_shared.py")
+        self.expect(0, *PYTEST, "test_shared.py", "--zookeeper-apache")
+        self.expect(0, MAKE_JAR, ".")
+        self.expect(0, *javac(self.folder, "Service.java", "SharedServiceTest.java"))
+        self.expect(0, *junit(self.folder, "--select-class", "SharedServiceTest"))
+
     def test_scenario_example_detects_missing_registration(self):
         self.expect(0, *self.run_command())
         self.assertIn('failures="0" skipped="0"', (self.folder / "again.xml").read_text())
