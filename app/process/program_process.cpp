@@ -61,7 +61,12 @@ ProgramProcess::ProgramProcess() {
     connect(&m_reaper, &QProcess::channelReadyRead, this, [this](int channel) {
         m_reaper.setCurrentReadChannel(channel);
         QByteArray& captured = m_captured.at(static_cast<std::size_t>(channel));
-        captured = captured.append(m_reaper.readAll()).right(MaxCapturedBytes);
+        captured.append(m_reaper.readAll());
+
+        // A log often repeats the effect of a problem until it has pushed out the cause.
+        constexpr QByteArrayView Gap = "\n[...]\n";
+        const qsizetype excess = captured.size() - MaxCapturedBytes;
+        if (excess > 0) captured.replace(MaxCapturedBytes / 2, excess + Gap.size(), Gap);
     });
     connect(&m_reports, &QSocketNotifier::activated, this, &ProgramProcess::readReports);
     connect(&m_reaper, &QProcess::finished, this, [this] {

@@ -46,7 +46,7 @@ public:
     void requestExit() const;
     /// Kills all processes and waits for them. Does not emit exited().
     void kill();
-    /// Returns the last MaxCapturedBytes of a captured channel.
+    /// Returns a captured channel. If that exceeds MaxCapturedBytes, its middle is left out.
     const QByteArray& captured(QProcess::ProcessChannel channel) const { return m_captured.at(channel); }
     /// Returns how the first process has failed, or nullopt. The usual reactions to
     /// terminate() are not failures.

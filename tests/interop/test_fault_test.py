@@ -224,6 +224,23 @@ class Frontends(FaultTestCase):
         self.assertRegex(output, r"recordings of failed tests =+\nquorumscope \S+response-lost\.qsrec")
         self.assertIn('has the data "2"', self.expect(1, *shlex.split(re.search("Reproduce: (.*)", output)[1])))
 
+    def test_marker_does_not_blame_test_for_unreached_fault(self):
+        self.write("test_early.py", """
+            import os, pytest
+            from kazoo.client import KazooClient
+
+            @pytest.mark.fault_test(faults=["response-lost"], jobs=1)
+            def test_reads(zookeeper):
+                zk = KazooClient(zookeeper.hosts)
+                zk.start(100)
+                with open("runs", "a") as runs:
+                    runs.write(".")
+                if os.path.getsize("runs") <= 2:
+                    zk.exists("/early")
+                zk.stop()
+        """)
+        self.assertIn("too little was tested: 1 of 1", self.expect(1, *PYTEST))
+
     def test_window(self):
         window = Window(self, self.environment, "--servers", "3", "--port", str(free_block(3)))
         window.send("@tab debug", "@click showFaultTest", "@click faultTestOptions", "@type faultTest-only setData",

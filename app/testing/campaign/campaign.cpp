@@ -345,7 +345,7 @@ Result<void> Campaign::accept() {
 
 void Campaign::noteWhatWasNotCompared() {
     QStringList& notes = m_report.notes;
-    if (m_profile.sessionTimeout >= m_options.maxSessionTimeout()) {
+    if (m_profile.sessionTimeout == m_options.maxSessionTimeout()) {
         const QString limit = QString::fromStdString(formatDuration(m_options.maxSessionTimeout()));
         notes << (m_options.usesFixture ? tr("Session timeouts were limited to %1.")
                                         : tr("Session timeouts were limited to %1 (--session-timeout)."))

@@ -57,8 +57,8 @@ struct RunResult {
     std::optional<scenario::StepAction> failedStep = {};
     std::map<Probe, QString> failedProbes = {};  ///< See RunOutcome::failedProbes.
     QString message = {};         ///< The verdict of `quorumscope run` in the UI language, or empty if that has passed.
-    QString standardOutput = {};  ///< Only its end, if it is long.
-    QString standardError = {};   ///< Only its end, if it is long.
+    QString standardOutput = {};  ///< Without its middle, if it is long.
+    QString standardError = {};   ///< Without its middle, if it is long.
     VirtualTime duration = {};
 
     /// Returns the standard output, followed by the standard error.

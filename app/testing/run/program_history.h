@@ -61,7 +61,7 @@ bool isSystemPath(std::string_view path);
 /// How often a program has printed each line.
 using PrintedLines = std::map<std::string, std::size_t>;
 /// Leaves out blank lines and the white space around a line. `output` is from ProgramProcess::captured(). Returns
-/// nullopt if its beginning was lost.
+/// nullopt if it is incomplete.
 std::optional<PrintedLines> printedLinesOf(const QByteArray& output);
 /// Returns the number of lines that match the pattern. See ValuePattern.
 std::size_t countLines(const PrintedLines& lines, const std::string& pattern);

@@ -280,7 +280,9 @@ class ZooKeeperCluster:
         elif verdict["exitCode"] != 0:
             raise QuorumscopeError(f"{verdict['message']}\nThe recording could not be saved.\n{diagnostics}".strip())
         if verdict["exitCode"] != int(self._has_failed):
-            raise QuorumscopeError(verdict["message"])
+            error = QuorumscopeError(verdict["message"])
+            error.verdict = verdict["kind"]
+            raise error
 
     def _request(self, statement: str, timeout: float = RESPONSE_TIMEOUT) -> Any:
         response = self._process.exchange(statement, timeout)

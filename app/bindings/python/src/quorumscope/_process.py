@@ -23,6 +23,8 @@ class QuorumscopeError(Exception):
     """The cluster could not start, a statement failed, or the test did not pass the audit."""
 
     __module__ = "quorumscope"  # Tracebacks show the public name.
+    verdict = ""
+    """If the test did not pass the audit at its end, the kind of the verdict, such as "fault-missed"."""
 
 
 class RunProcess:

@@ -150,7 +150,7 @@ def _cluster_arguments(node: Any) -> dict[str, Any]:
     arguments.pop("expects_client", None)  # Each test on a shared cluster has its own value.
 
     if option.zookeeper_scenario:
-        arguments["settings"] = {"syncLimit": 20, **arguments["settings"], "maxSessionTimeout": SESSION_TIMEOUT_MS}
+        arguments["settings"] = {"syncLimit": 20, "maxSessionTimeout": SESSION_TIMEOUT_MS, **arguments["settings"]}
     return arguments
 
 
@@ -242,7 +242,7 @@ def _paused_timeout(item: Any) -> Iterator[None]:
 def pytest_runtest_call(item: pytest.Item) -> Generator[None, Any, None]:
     outcome = yield
     run = _run_of(item)
-    if run and run.pid == os.getpid() and not outcome.excinfo:
+    if run and run.pid == os.getpid() and not outcome.excinfo and not item.config.option.zookeeper_trace:
         try:
             run.cluster.audit()
         except QuorumscopeError as error:
@@ -294,7 +294,9 @@ def _judge(item: Any, run: _Run, call: Any, report: Any) -> None:
     try:
         _finish(item, run, needs_verdict=run.has_failed or not run.is_exempt)
     except QuorumscopeError as error:
-        if not report.failed:
+        # A fault test must tell a fault that was not reached from a test that fails without one.
+        is_judged_elsewhere = item.config.option.zookeeper_trace and error.verdict == "fault-missed"
+        if not report.failed and not is_judged_elsewhere:
             _fail_report(item, call, report, str(error))
     if run.cluster.recording:
         _keep(item, [run.cluster.recording])
