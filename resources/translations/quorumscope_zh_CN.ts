@@ -7575,6 +7575,14 @@ Select one of the last two items in the Partition menu.</source>
         <source>Line %1</source>
         <translation>输出行 %1</translation>
     </message>
+    <message>
+        <source>%1, and the service did not recover</source>
+        <translation>%1，服务未能恢复</translation>
+    </message>
+    <message>
+        <source>The last exception in its output was: %1</source>
+        <translation>其输出中的最后一个异常是：%1</translation>
+    </message>
 </context>
 <context>
     <name>Explore</name>

@@ -15,9 +15,11 @@ with Connection("zookeeper://" + os.environ["ZOOKEEPER_HOSTS"].split(",")[0] + "
     queue.put("a")
     queue.put("b")
     received = []
-    while queue.qsize():
-        received.append(queue.get(timeout=5).payload)
-    print(received)
+    try:
+        while True:
+            received.append(queue.get_nowait().payload)
+    except queue.Empty:
+        print(received)
 """
 
 

@@ -93,8 +93,11 @@ Explanation Explainer::explain() const {
 // --- Titles
 
 QString Explainer::title() const {
-    const ProgramEvent* request = m_history.committedFaultedRequest();
-    const QString path = request ? shown(request->request.path) : QString();
+    const auto retryTitle = [this](const QString& text) {
+        const QString out = text.arg(shown(m_inject.request.path));
+        if (m_run.ending == RunResult::Ending::Failed) return out;
+        return tr("%1, and the service did not recover").arg(out);
+    };
     switch (m_judgment.symptom) {
         case Symptom::FailedBeforeFault:
             return tr("The program failed without a fault");
@@ -117,11 +120,11 @@ QString Explainer::title() const {
         case Symptom::CheckFailed:
             return tr("The check failed: %1").arg(describeFailedProbe(Probe::Check));
         case Symptom::RetryGotNodeExists:
-            return tr("A retry got NodeExists for the program's own znode %1").arg(path);
+            return retryTitle(tr("A retry got NodeExists for the program's own znode %1"));
         case Symptom::RetryGotBadVersion:
-            return tr("A retry got BadVersion after the program's own write to %1").arg(path);
+            return retryTitle(tr("A retry got BadVersion after the program's own write to %1"));
         case Symptom::RetryGotNoNode:
-            return tr("A retry got NoNode after the program's own delete of %1").arg(path);
+            return retryTitle(tr("A retry got NoNode after the program's own delete of %1"));
         case Symptom::OrphanedEphemeral:
             return tr("An ephemeral znode was orphaned");
         case Symptom::MissingEphemeral:
@@ -212,10 +215,16 @@ QStringList Explainer::describeEffect() const {
 
 /// Quotes what the title has left out.
 QString Explainer::describeError() const {
-    const bool mayHaveFailed = m_run.ending == RunResult::Ending::Failed || m_options.isService();
+    if (m_run.ending != RunResult::Ending::Failed) {
+        // A service that keeps running also logs harmless errors, for example while it shuts down.
+        const QString line = lastExceptionOf(m_run.output());
+        if (!m_options.isService() || line.isEmpty()) return {};
+        return tr("The last exception in its output was: %1").arg(line);
+    }
+
     QString line = m_run.errorLine();
-    if (line.isEmpty() && m_run.ending == RunResult::Ending::Failed) line = lastMessageOf(m_run.standardError);
-    if (!mayHaveFailed || line.isEmpty() || title().contains(line)) return {};
+    if (line.isEmpty()) line = lastMessageOf(m_run.standardError);
+    if (line.isEmpty() || title().contains(line)) return {};
     return tr("The program printed: %1").arg(line);
 }
 

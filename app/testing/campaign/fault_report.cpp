@@ -36,6 +36,9 @@ QJsonArray rowsAsJson(const QList<QStringList>& rows, const QStringList& keys) {
 
 bool haveSameCause(const FaultRun& a, const FaultRun& b) {
     const Symptom symptom = a.judgment.symptom;
+    const bool areErrors = a.judgment.outcome == FaultOutcome::Error && b.judgment.outcome == FaultOutcome::Error;
+    const bool haveSameMessage = areErrors && !a.judgment.cause.empty() && a.judgment.cause == b.judgment.cause;
+    if (haveSameMessage) return true;
     if (symptom != b.judgment.symptom) return false;
     if (a.judgment.cause == b.judgment.cause) return true;
 

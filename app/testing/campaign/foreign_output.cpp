@@ -2,6 +2,7 @@
 
 #include <QRegularExpression>
 #include <QStringList>
+#include <utility>
 
 #include "app/common/plain_text.h"
 
@@ -24,8 +25,50 @@ QStringList messagesOf(const QString& output) {
     return out;
 }
 
+QString shortened(const QString& line) {
+    return abbreviated(line.simplified(), MaxLineLength);
+}
+
 QString lastOf(const QStringList& lines) {
-    return abbreviated(lines.value(lines.size() - 1).simplified(), MaxLineLength);
+    return shortened(lines.value(lines.size() - 1));
+}
+
+/// Returns the last uncaught exception, followed by its causes. Returns an empty list if there is no stack trace.
+QStringList exceptionChainOf(const QString& output) {
+    // pytest marks the lines of an exception with E. Otherwise, Python's exception is the first line without
+    // indentation.
+    static const QRegularExpression pytestError(uR"(^E {3,}(\S.*))"_s);
+    static const QRegularExpression uncaught(uR"(^(?:Exception in thread "[^"]*" |(?=panic: ))(.*))"_s);  // Java and Go
+    const QString javaCause = u"Caused by: "_s;
+
+    QStringList out;
+    bool isInTraceback = false;
+    bool isInPytestError = false;
+    bool hasPythonCause = false;
+    bool hasJavaCauses = false;
+    for (const QString& line : output.split(u'\n')) {
+        const QString reported = pytestError.match(line).captured(1);
+        const bool endsTraceback = isInTraceback && !line.isEmpty() && !line.front().isSpace();
+        const bool startsPytestError = !reported.isEmpty() && !isInPytestError;
+        isInPytestError = line.startsWith(u"E ");
+
+        if (endsTraceback || startsPytestError) {
+            if (!std::exchange(hasPythonCause, false)) out.clear();
+            out.prepend(startsPytestError ? reported : line);
+            isInTraceback = false;
+            hasJavaCauses = false;
+        } else if (const QRegularExpressionMatch match = uncaught.match(line); match.hasMatch()) {
+            out = {match.captured(1)};
+            hasJavaCauses = true;
+        } else if (hasJavaCauses && line.startsWith(javaCause)) {
+            out << line.mid(javaCause.size());
+        } else if (line.startsWith(u"Traceback (most recent call last)")) {
+            isInTraceback = true;
+        } else if (line.startsWith(u"The above exception was the direct cause")) {
+            hasPythonCause = true;
+        }
+    }
+    return out;
 }
 
 }  // namespace
@@ -36,30 +79,28 @@ bool isLogLine(const QString& line) {
     return line.contains(log);
 }
 
-QString errorLineOf(const QString& output) {
-    // pytest marks the lines of an exception with E. The first line of a block is its message.
-    static const QRegularExpression pytestError(uR"((?m)^(?!E  ).*\nE {3,}(\S.*))"_s);
-    QStringList reported;
-    for (const QRegularExpressionMatch& match : pytestError.globalMatch(output))
-        reported << match.captured(1);
-    if (!reported.isEmpty()) return lastOf(reported);
+QString lastExceptionOf(const QString& output) {
+    return shortened(exceptionChainOf(output).value(0));
+}
 
-    static const QRegularExpression uncaught(uR"(^(Exception in thread "|panic: ))"_s);
+QString errorLineOf(const QString& output) {
+    if (const QString exception = lastExceptionOf(output); !exception.isEmpty()) return exception;
+
     static const QRegularExpression error(uR"([Ee]xception|[Ee]rror|ERROR|FATAL|CRITICAL|ConnectionLoss)"_s);
-    const QStringList messages = messagesOf(output);
-    const QStringList fatal = messages.filter(uncaught);
-    return lastOf(fatal.isEmpty() ? messages.filter(error) : fatal);
+    return lastOf(messagesOf(output).filter(error));
 }
 
 QString lastMessageOf(const QString& output) {
     return lastOf(messagesOf(output));
 }
 
-bool reportsLostConnection(const QString& line) {
+bool reportsLostConnection(const QString& output) {
     static const QRegularExpression lost(
         uR"((?i)connection.{0,12}(los[st]|closed|dropped|reset|time.?out)|lost.{0,20}connection)"_s
         uR"(|session.{0,12}(expired|moved)|(could not|cannot) connect|RetryFailed)"_s);
-    return line.contains(lost);
+    QStringList lines = exceptionChainOf(output);
+    if (lines.isEmpty()) lines << errorLineOf(output) << lastMessageOf(output);
+    return !lines.filter(lost).isEmpty();
 }
 
 }  // namespace qs::testing

@@ -48,6 +48,11 @@ const ProgramEvent* findLast(const ProgramHistory& history, Predicate accepts) {
     return found == history.events.rend() ? nullptr : &*found;
 }
 
+/// Programs routinely look for znodes that do not exist.
+bool isLookup(const ProgramEvent& event) {
+    return event.request.operation == "exists" || event.request.operation.starts_with("get");
+}
+
 /// Recognizes a retry that has tripped over the program's own write, whose response the fault had hidden.
 std::optional<Symptom> symptomOfRetry(const ProgramHistory& history) {
     const ProgramEvent* request = history.committedFaultedRequest();
@@ -67,6 +72,12 @@ std::optional<Symptom> symptomOfRetry(const ProgramHistory& history) {
         return each.write && each.client == request->client && !writtenPaths.contains(each.request.path);
     };
     if (std::any_of(retry + 1, later.end(), isProgress)) return std::nullopt;
+
+    const auto isOtherRefusal = [request](const ProgramEvent& each) {
+        const bool isRefused = each.response.value_or(tree::ErrorCode::Ok) != tree::ErrorCode::Ok;
+        return isRefused && each.client == request->client && each.request != request->request && !isLookup(each);
+    };
+    if (std::any_of(retry + 1, later.end(), isOtherRefusal)) return std::nullopt;
 
     const auto isSameWrite = [request](const ProgramEvent& each) {
         return each.write && each.request == request->request;
@@ -152,7 +163,7 @@ Judgment Judge::judgeError() const {
         return each.response == tree::ErrorCode::Ok && each.request.operation != "closeSession";
     };
     const bool hasGivenUp = errorLine.isEmpty() && std::ranges::none_of(m_history.eventsAfterFault(), isAnswered);
-    if (hasGivenUp || reportsLostConnection(line)) return {FaultOutcome::Error, Symptom::LostConnection};
+    if (hasGivenUp || reportsLostConnection(m_run.errorOutput())) return {FaultOutcome::Error, Symptom::LostConnection};
     return out;
 }
 
@@ -295,9 +306,13 @@ std::string_view toString(Symptom symptom) {
                   "no-node", "orphaned-ephemeral", "missing-ephemeral", "applied-twice"});
 }
 
+const QString& RunResult::errorOutput() const {
+    const bool usesStandardOutput = errorLineOf(standardError).isEmpty() && !errorLineOf(standardOutput).isEmpty();
+    return usesStandardOutput ? standardOutput : standardError;
+}
+
 QString RunResult::errorLine() const {
-    const QString line = errorLineOf(standardError);
-    return line.isEmpty() ? errorLineOf(standardOutput) : line;
+    return errorLineOf(errorOutput());
 }
 
 QString RunResult::messageOf(Probe probe) const {

@@ -63,6 +63,8 @@ struct RunResult {
 
     /// Returns the standard output, followed by the standard error.
     QString output() const { return standardOutput + standardError; }
+    /// Returns the standard error, unless only the standard output has an error message.
+    const QString& errorOutput() const;
     /// Returns the line of the output that most likely names an error, or an empty string if there is none.
     QString errorLine() const;
     /// Returns the last message of a probe that has failed, or an empty string if there is none.

@@ -144,7 +144,7 @@ private slots:
 
     void runWithoutItsFaultDoesNotPass() {
         QVERIFY(Trial{}.judgment({}, {Ending::NotInjected, {}}).outcome == FaultOutcome::NotReached);
-        QCOMPARE(Trial{}.judgment({}, {Ending::Failed, {}}).symptom, Symptom::FailedBeforeFault);
+        QVERIFY(Trial{}.judgment({}, {Ending::Failed, {}}).symptom == Symptom::FailedBeforeFault);
     }
 
     void programThatIsStoppedHangs() {
@@ -159,14 +159,16 @@ private slots:
                     .judgment();
             return out.outcome == FaultOutcome::Error ? out.symptom : Symptom::None;
         };
-        QCOMPARE(symptomOf("create", {}), Symptom::ProgramFailed);
-        QCOMPARE(symptomOf("create", {request("create", ErrorCode::NodeExists)}), Symptom::RetryGotNodeExists);
-        QCOMPARE(symptomOf("setData", {request("setData", ErrorCode::BadVersion)}), Symptom::RetryGotBadVersion);
-        QCOMPARE(symptomOf("delete", {request("delete", ErrorCode::NoNode)}), Symptom::RetryGotNoNode);
-        QCOMPARE(symptomOf("setData", {request("setData", ErrorCode::NoNode)}), Symptom::ProgramFailed);
-        // This program has handled the error, and has failed for another reason.
-        QCOMPARE(symptomOf("create", {request("create", ErrorCode::NodeExists), write("setData")}),
-                 Symptom::ProgramFailed);
+        QVERIFY(symptomOf("create", {}) == Symptom::ProgramFailed);
+        QVERIFY(symptomOf("create", {request("create", ErrorCode::NodeExists)}) == Symptom::RetryGotNodeExists);
+        QVERIFY(symptomOf("setData", {request("setData", ErrorCode::BadVersion)}) == Symptom::RetryGotBadVersion);
+        QVERIFY(symptomOf("delete", {request("delete", ErrorCode::NoNode)}) == Symptom::RetryGotNoNode);
+        QVERIFY(symptomOf("setData", {request("setData", ErrorCode::NoNode)}) == Symptom::ProgramFailed);
+        // These programs have handled the error, and have failed for another reason.
+        QVERIFY(symptomOf("delete", {request("delete", ErrorCode::NoNode), request("setData", ErrorCode::NoNode)}) ==
+                Symptom::ProgramFailed);
+        QVERIFY(symptomOf("create", {request("create", ErrorCode::NodeExists), write("setData")}) ==
+                Symptom::ProgramFailed);
     }
 
     void namesDoubleWriteOnlyWithProof() {
@@ -195,9 +197,9 @@ private slots:
 
     void skippedSequenceNumberIsNoFinding() {
         QVERIFY(judgeRepeatedCreate("", "id 0", "id 1").hasSkippedSequenceNumber);
-        QCOMPARE(judgeRepeatedCreate("", "id 0", "id 1").outcome, FaultOutcome::Passed);
-        QCOMPARE(judgeRepeatedCreate("", "queued", "queued").symptom, Symptom::WriteAppliedTwice);
-        QCOMPARE(judgeRepeatedCreate("job", "id 0", "id 1").symptom, Symptom::WriteAppliedTwice);
+        QVERIFY(judgeRepeatedCreate("", "id 0", "id 1").outcome == FaultOutcome::Passed);
+        QVERIFY(judgeRepeatedCreate("", "queued", "queued").symptom == Symptom::WriteAppliedTwice);
+        QVERIFY(judgeRepeatedCreate("job", "id 0", "id 1").symptom == Symptom::WriteAppliedTwice);
     }
 
     void titleQuotesFailedCheck() {
@@ -235,7 +237,8 @@ private slots:
                     .isService = true};
         QCOMPARE(trial.run().explanation.title, u"The service did not recover: /lock is missing"_s);
         trial.later = {request("create", ErrorCode::NodeExists)};
-        QCOMPARE(trial.run().explanation.title, u"A retry got NodeExists for the program's own znode /n"_s);
+        QCOMPARE(trial.run().explanation.title,
+                 u"A retry got NodeExists for the program's own znode /n, and the service did not recover"_s);
     }
 
     void failureAfterLateReturnCounts() {
@@ -260,7 +263,7 @@ private slots:
         QCOMPARE(findings.size(), 3U);
         QCOMPARE(findings.front().size(), 3U);
         QCOMPARE(findings.back().size(), 2U);
-        QCOMPARE(findings.back().front()->judgment.symptom, Symptom::LostConnection);
+        QVERIFY(findings.back().front()->judgment.symptom == Symptom::LostConnection);
     }
 
     void failureThatDoesNotRecurIsFlaky() {

@@ -86,13 +86,13 @@ private slots:
         Fixture f;
         f.open(1);
         f.state.program.hasWorkloadFailed = true;
-        QCOMPARE(f.verdict(), WorkloadFailed);
+        QVERIFY(f.verdict() == WorkloadFailed);
 
         f.state.program.failure = ExitCodeOne;
         f.state.allowsErrors = true;
-        QCOMPARE(f.verdict(), Passed);
+        QVERIFY(f.verdict() == Passed);
         f.state.steps.failure = trace::Verdict{{}, "the check failed"};
-        QCOMPARE(f.verdict(), StepFailed);
+        QVERIFY(f.verdict() == StepFailed);
     }
 
     void runWithoutProgramPasses() {
