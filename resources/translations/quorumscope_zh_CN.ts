@@ -1089,10 +1089,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>正在注入故障（约 %1）</translation>
     </message>
     <message>
-        <source>%1 left no time to check that the findings need their faults.</source>
-        <translation>受 %1 限制，未能确认这些问题是否只在有故障时出现。</translation>
-    </message>
-    <message>
         <source>Confirming findings</source>
         <translation>正在确认问题</translation>
     </message>
@@ -1139,6 +1135,14 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>These runs had not finished at the end of %1, so they may hang: %2</source>
         <translation>以下运行在 %1 到期时尚未结束，可能已挂起：%2</translation>
+    </message>
+    <message>
+        <source>%1 left no time to confirm that the program still passes without faults.</source>
+        <translation>受 %1 限制，未能确认程序在无故障时仍然通过。</translation>
+    </message>
+    <message>
+        <source>These runs were repeated, because they differed only in values that later changed without faults too: %1</source>
+        <translation>以下运行已重新执行，因为其差异仅在于后来在无故障时也发生变化的值：%1</translation>
     </message>
 </context>
 <context>
@@ -7583,6 +7587,14 @@ Select one of the last two items in the Partition menu.</source>
         <source>The last exception in its output was: %1</source>
         <translation>其输出中的最后一个异常是：%1</translation>
     </message>
+    <message>
+        <source>The program never sent that request again.</source>
+        <translation>程序此后没有再发送该请求。</translation>
+    </message>
+    <message>
+        <source>That command printed &quot;%1&quot;.</source>
+        <translation>该命令输出了“%1”。</translation>
+    </message>
 </context>
 <context>
     <name>Explore</name>
@@ -8153,6 +8165,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>If a finding is harmless, use --accepted, --ignore, --ignore-output, --allow-errors or --timeout.</source>
         <translation>如果某个问题无害，可使用 --accepted、--ignore、--ignore-output、--allow-errors 或 --timeout。</translation>
+    </message>
+    <message>
+        <source>%1, failed once and was not repeated</source>
+        <translation>%1，失败一次，未重复运行</translation>
     </message>
 </context>
 <context>

@@ -254,7 +254,8 @@ Result<void> Campaign::runControls() {
     QS_TRY(count);
 
     if (*count == 0)
-        m_report.notes << tr("%1 left no time to check that the findings need their faults.").arg(spell(u"max-time"_s));
+        m_report.notes
+            << tr("%1 left no time to confirm that the program still passes without faults.").arg(spell(u"max-time"_s));
     return {};
 }
 
@@ -263,6 +264,7 @@ Result<void> Campaign::runControls() {
 Result<void> Campaign::repeatStaleDifferences() {
     Runs repeated;
     std::vector<FaultRun> stillFailing;
+    QStringList cleared;
     for (FaultRun& run : m_report.runs) {
         const Differences& differences = run.judgment.differences;
         const std::size_t validCount = m_baseline->countValid(differences);
@@ -271,11 +273,17 @@ Result<void> Campaign::repeatStaleDifferences() {
         if (validCount > 0) {
             stillFailing.push_back(run);
         } else {
-            FindingFiles::discard(run);
+            m_files.discard(run);
+            cleared << run.title();
         }
         run = {.plan = run.plan, .duration = run.duration};
         m_output.printRun(run);
         repeated.push_back(&run);
+    }
+    if (!cleared.isEmpty()) {
+        m_report.notes << tr("These runs were repeated, because they differed only in values that later changed "
+                             "without faults too: %1")
+                              .arg(joinedForNote(cleared));
     }
     const Result<void> result = runWithFaults(tr("Repeating inconclusive runs"), repeated, m_jobs);
 
@@ -358,7 +366,8 @@ void Campaign::noteWhatWasNotCompared() {
 
     const auto addNote = [&notes](const QString& text, const auto& patterns) {
         QStringList items;
-        std::ranges::transform(patterns, std::back_inserter(items), shownPattern);
+        for (const std::string& pattern : patterns)
+            items << abbreviated(shownPattern(pattern));
         if (!items.isEmpty()) notes << text.arg(joinedForNote(items));
     };
     const OutputBaseline& output = m_baseline->output();

@@ -49,6 +49,7 @@ private:
     QString describeFailedProbe(Probe probe) const;
     QString describeFailedCondition() const;
     QString describeFault() const;
+    QString describeLostWrite() const;
     QStringList describeEffect() const;
     QString describeError() const;
     QString describeWait() const;
@@ -72,7 +73,7 @@ Explanation Explainer::explain() const {
         return {.description =
                     tr("The request or its event did not occur in this run, so the fault was not injected.")};
 
-    QStringList sentences = QStringList{describeFault()} + describeEffect();
+    QStringList sentences = QStringList{describeFault(), describeLostWrite()} + describeEffect();
     if (m_judgment.hasReturnedTooLate) {
         sentences << tr("The client reconnected so late that its session expired too.");
         if (!m_options.usesFixture) sentences << tr("A longer --session-timeout prevents that.");
@@ -186,6 +187,16 @@ QString Explainer::describeFault() const {
                       : tr("While the service was ready, all servers went down for longer than the session timeout.");
 }
 
+QString Explainer::describeLostWrite() const {
+    const bool wasRequestLost = lostMessageOf(m_inject.fault) == LostMessage::Request;
+    const bool hasDamage = m_judgment.outcome == FaultOutcome::Different || m_judgment.outcome == FaultOutcome::Hang;
+    if (!wasRequestLost || !hasDamage || !m_history.faultedRequest) return {};
+
+    const RequestPattern& request = m_history.events[*m_history.faultedRequest].request;
+    const bool wasRepeated = std::ranges::count(m_history.eventsAfterFault(), request, &ProgramEvent::request) > 0;
+    return wasRepeated ? QString() : tr("The program never sent that request again.");
+}
+
 QStringList Explainer::describeEffect() const {
     using enum RunResult::Ending;
     if (m_judgment.symptom == Symptom::Hang) {
@@ -208,6 +219,9 @@ QStringList Explainer::describeEffect() const {
         out << tr("The program exited with code 0, but its output differs.");
     }
     if (m_run.ending != Succeeded || m_options.isService()) out << tr("Result: %1.").arg(m_run.message);
+    const bool isNotReady = m_run.ending == ConditionFailed && probeOf(*m_run.failedStep) == Probe::Ready;
+    if (isNotReady && !m_run.messageOf(Probe::Ready).isEmpty())
+        out << tr("That command printed \"%1\".").arg(m_run.messageOf(Probe::Ready));
     if (m_run.ending == Failed && m_history.fault && m_run.failedProbes.contains(Probe::Check))
         out << tr("The check failed afterward.");
     return out << describeError();

@@ -35,21 +35,27 @@ QJsonArray rowsAsJson(const QList<QStringList>& rows, const QStringList& keys) {
 }
 
 bool haveSameCause(const FaultRun& a, const FaultRun& b) {
-    const Symptom symptom = a.judgment.symptom;
-    const bool areErrors = a.judgment.outcome == FaultOutcome::Error && b.judgment.outcome == FaultOutcome::Error;
-    const bool haveSameMessage = areErrors && !a.judgment.cause.empty() && a.judgment.cause == b.judgment.cause;
-    if (haveSameMessage) return true;
-    if (symptom != b.judgment.symptom) return false;
-    if (a.judgment.cause == b.judgment.cause) return true;
+    const Judgment& first = a.judgment;
+    const Judgment& second = b.judgment;
+    const bool haveSameSymptom = first.symptom == second.symptom;
+    if (haveSameSymptom && first.cause == second.cause) return true;
 
-    // In a loop, each occurrence of a request damages another item.
-    const bool isResult = a.judgment.outcome == FaultOutcome::Different && symptom != Symptom::NotRecovered;
-    return isResult && a.plan.inject.request == b.plan.inject.request;
+    // An error message is the better evidence.
+    const bool areErrors = first.outcome == FaultOutcome::Error && second.outcome == FaultOutcome::Error;
+    if (areErrors) return !first.cause.empty() && first.cause == second.cause;
+
+    // In a loop, each occurrence of a request damages another item, and the last one often has another symptom.
+    const bool hasError = first.outcome == FaultOutcome::Error || second.outcome == FaultOutcome::Error;
+    if (hasError || a.plan.inject.request != b.plan.inject.request) return false;
+    return a.plan.inject.fault == b.plan.inject.fault || (haveSameSymptom && first.symptom != Symptom::NotRecovered);
 }
 
-/// Returns a lower key for the run that represents a finding better. A short run is cheap to repeat.
+/// Returns a lower key for the run that represents a finding better. An outage is expensive to repeat, and a fault of
+/// an idle service is the easiest to understand.
 auto rankInFinding(const FaultRun* run) {
-    return std::tuple(-run->attemptCount, run->plan.inject.fault == RequestFault::Outage, run->plan.priority);
+    const command::Inject& inject = run->plan.inject;
+    return std::tuple(-run->attemptCount, run->judgment.outcome, inject.fault == RequestFault::Outage,
+                      !inject.request.operation.empty(), run->plan.priority);
 }
 
 auto rankOfFinding(const FaultReport::Finding& finding) {
@@ -205,10 +211,17 @@ QString FaultReport::describe(const Finding& finding) {
 
     constexpr qsizetype MaxListedRuns = 5;
     QStringList runs;
-    for (const FaultRun* run : finding)
-        runs << run->title();
-    runs.first() = tr("%1, failed %2 of %3 times")
-                       .arg(first.title(), QString::number(first.failureCount), QString::number(first.attemptCount));
+    for (const FaultRun* run : finding) {
+        const bool isAlike = run->judgment.symptom == first.judgment.symptom;
+        runs << (isAlike ? run->title() : u"%1 (%2)"_s.arg(run->title(), run->explanation.title));
+    }
+    if (first.attemptCount > 1) {
+        runs.first() =
+            tr("%1, failed %2 of %3 times")
+                .arg(first.title(), QString::number(first.failureCount), QString::number(first.attemptCount));
+    } else {
+        runs.first() = tr("%1, failed once and was not repeated").arg(first.title());
+    }
     if (runs.size() > MaxListedRuns + 1)
         runs = runs.first(MaxListedRuns) << tr("and %n more", nullptr, static_cast<int>(runs.size() - MaxListedRuns));
     out << tr("Faults:") << u"  "_s + runs.join(u"\n  ");

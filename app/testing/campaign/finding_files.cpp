@@ -101,9 +101,10 @@ Result<QString> FindingFiles::keepRecording(const QString& recording, const QStr
     return recording::saveFailedRun(copy, pathOf(name + u".qsrec"_s), {});
 }
 
-void FindingFiles::discard(const FaultRun& run) {
+void FindingFiles::discard(const FaultRun& run) const {
     for (const QString& file : {run.scenarioFile, run.recordingFile, run.outputFile})
         if (!file.isEmpty()) QFile::remove(file);
+    if (m_options.outputDirectory.isEmpty()) QDir().rmdir(m_directory);  // This fails unless it is empty.
 }
 
 }  // namespace qs::testing

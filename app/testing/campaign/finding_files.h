@@ -19,7 +19,7 @@ public:
     Result<QString> keepRecording(const QString& recording, const QString& name,
                                   const std::optional<trace::Verdict>& verdict = {});
     /// Deletes the files of a run that has turned out not to be a failure.
-    static void discard(const FaultRun& run);
+    void discard(const FaultRun& run) const;
 
 private:
     QString pathOf(const QString& name) const;

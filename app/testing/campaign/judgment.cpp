@@ -174,7 +174,8 @@ Judgment Judge::judgeHang() const {
     if (wait.kind != Wait::Kind::ForWatch) return out;
 
     const RequestPattern& request = wait.request->request;
-    out.cause += ' ' + familyOf(m_baseline.roleOf(request.path));
+    const bool precedesFault = wait.request < &m_history.events[*m_history.fault];
+    out.cause += precedesFault ? " lost" : ' ' + familyOf(m_baseline.roleOf(request.path));
     out.damage += fmt::format(" {} {}", request.operation, m_baseline.roleOf(request.path));
     return out;
 }
@@ -350,9 +351,15 @@ Wait waitOf(const ProgramHistory& history) {
     };
     if (std::ranges::none_of(history.eventsAfterFault(), isConnection)) return {Wait::Kind::NotReconnected, last};
 
-    const ProgramEvent* watch = findLast(history, [](const ProgramEvent& each) {
+    // The other sessions may only be waiting for the one that the fault has hit.
+    const auto isWaiting = [](const ProgramEvent& each) {
         return each.watch == ProgramEvent::Watch::Waiting && !isSystemPath(each.request.path);
-    });
+    };
+    const auto isOfVictim = [&](const ProgramEvent& each) {
+        return isWaiting(each) && each.client == history.events[*history.fault].client;
+    };
+    const ProgramEvent* watch = findLast(history, isOfVictim);
+    if (!watch) watch = findLast(history, isWaiting);
     if (watch) return {Wait::Kind::ForWatch, watch};
     return {Wait::Kind::Unknown, last};
 }

@@ -103,6 +103,7 @@ private slots:
         QCOMPARE(found.output.front().replacement, "['b']");
 
         QVERIFY(outputDiffers("a\nb\n", "b\n"));
+        QVERIFY(outputDiffers("max_connections = 200", "max_connections = 10"));
         QVERIFY(outputDiffers("a\nb\n", "a\na\nb\n"));
         QVERIFY(differs(printing("pid 70 got 1"), printing("pid 71 got 1"), printing("pid 72 got 2")));
     }

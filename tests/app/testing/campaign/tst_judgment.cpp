@@ -266,6 +266,26 @@ private slots:
         QVERIFY(findings.back().front()->judgment.symptom == Symptom::LostConnection);
     }
 
+    void sameFaultInLoopIsOneFinding() {
+        const FaultReport report = reportOf({{.operation = "delete", .ending = Ending::TimedOut},
+                                             {.operation = "delete", .data = {}},
+                                             {.operation = "create", .printed = {}}});
+        QCOMPARE(report.findings().size(), 2U);
+        QVERIFY(report.findings().front().front()->judgment.outcome == FaultOutcome::Different);
+    }
+
+    void hangNamesWatchOfFaultedSession() {
+        ProgramEvent own = request("exists", ErrorCode::Ok);
+        own.watch = ProgramEvent::Watch::Waiting;
+        ProgramEvent other = own;
+        other.client = "program#2";
+
+        ProgramHistory history =
+            Trial{.later = {{ProgramEvent::Kind::Reconnected, {}, "program"}, own, other}}.result().history;
+        history.endTime = VirtualTime::ofMs(20'000);
+        QCOMPARE(waitOf(history).request->client, "program");
+    }
+
     void failureThatDoesNotRecurIsFlaky() {
         FaultReport report = reportOf({{.data = {}}});
         report.runs.front().attemptCount = 3;
