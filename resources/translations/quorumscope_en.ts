@@ -77,6 +77,13 @@ The current branch is kept, with everything that the clients have done.</numerus
             <numerusform>without faults, the program was still running after %1 s and %n requests; %2</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>too little was tested: %n run(s) did not finish; raise %1</source>
+        <translation>
+            <numerusform>too little was tested: %n run did not finish; raise %1</numerusform>
+            <numerusform>too little was tested: %n runs did not finish; raise %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>CampaignOutput</name>
@@ -540,6 +547,13 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>the program had %n connected session at the time limit, and %1 without faults</numerusform>
             <numerusform>the program had %n connected sessions at the time limit, and %1 without faults</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n znode(s) matched %1 at the time limit, and %2 without faults</source>
+        <translation>
+            <numerusform>%n znode matched %1 at the time limit, and %2 without faults</numerusform>
+            <numerusform>%n znodes matched %1 at the time limit, and %2 without faults</numerusform>
         </translation>
     </message>
 </context>

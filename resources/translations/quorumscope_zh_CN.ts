@@ -1129,10 +1129,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>以下输出行看起来是日志，因此未参与比较：%1</translation>
     </message>
     <message>
-        <source>The output is too long to be compared.</source>
-        <translation>输出过长，无法比较。</translation>
-    </message>
-    <message>
         <source>These runs had not finished at the end of %1, so they may hang: %2</source>
         <translation>以下运行在 %1 到期时尚未结束，可能已挂起：%2</translation>
     </message>
@@ -1143,6 +1139,16 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>These runs were repeated, because they differed only in values that later changed without faults too: %1</source>
         <translation>以下运行已重新执行，因为其差异仅在于后来在无故障时也发生变化的值：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>too little was tested: %n run(s) did not finish; raise %1</source>
+        <translation>
+            <numerusform>测试不充分：%n 次运行未能结束；请增大 %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The output of some runs was too long to be compared.</source>
+        <translation>部分运行的输出过长，无法比较。</translation>
     </message>
 </context>
 <context>
@@ -7595,6 +7601,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>That command printed &quot;%1&quot;.</source>
         <translation>该命令输出了“%1”。</translation>
     </message>
+    <message>
+        <source>one of %1 is missing</source>
+        <translation>%1 缺少了一个</translation>
+    </message>
 </context>
 <context>
     <name>Explore</name>
@@ -8384,6 +8394,16 @@ Select one of the last two items in the Partition menu.</source>
         <source>the program had %n connected session(s) at the time limit, and %1 without faults</source>
         <translation>
             <numerusform>到达时限时程序有 %n 个已连接的会话，而无故障时有 %1 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the program never connected again</source>
+        <translation>程序再也没有连接</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n znode(s) matched %1 at the time limit, and %2 without faults</source>
+        <translation>
+            <numerusform>到达时限时有 %n 个 znode 匹配 %1，而无故障时有 %2 个</numerusform>
         </translation>
     </message>
 </context>

@@ -54,6 +54,15 @@ signal.pause()
                              *EXPIRY, *service)
         self.assertRegex(report["findings"][0]["title"], "^The check failed: .*/seen")
 
+    def test_service_that_connects_when_used(self):
+        service = python("""
+while not os.path.exists(os.environ["QUORUMSCOPE_RUN_DIR"] + "/work"): time.sleep(0.1)
+zk = connect()
+signal.pause()
+""")
+        report = self.report(0, "--ready=true", "--workload=touch $QUORUMSCOPE_RUN_DIR/work", "--observe=3s", *EXPIRY, *service)
+        self.assertEqual(report["counts"]["passed"], 1)
+
     def test_service_gets_its_session_timeout(self):
         service = python("""
 zk = KazooClient(os.environ["ZOOKEEPER_HOSTS"], timeout=30)

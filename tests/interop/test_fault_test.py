@@ -132,7 +132,7 @@ class Limits(FaultTestCase):
 
     def test_time_limit_names_unfinished_run(self):
         program = python("zk = connect(); zk.retry(zk.exists, '/a')\ntry: zk.exists('/b')\nexcept Exception: signal.pause()")
-        report = self.report(0, LOST, "--max-time=25s", "--timeout=1000s", "--jobs=2", *program)
+        report = self.report(2, LOST, "--max-time=25s", "--timeout=1000s", "--jobs=2", *program)
         self.assertEqual(report["counts"]["passed"], 1)
         self.assertIn("so they may hang: response-lost at exists /b", " ".join(report["notes"]))
 

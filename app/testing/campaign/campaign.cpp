@@ -112,6 +112,7 @@ private:
     ProgramProfile m_profile;
     int m_jobs = 1;
     bool m_hasViolation = false;
+    bool m_hasLongOutput = false;  ///< The output of some run was too long to be compared.
 };
 
 int Campaign::exec(JunitFile& junit) {
@@ -240,7 +241,9 @@ Result<void> Campaign::injectFaults() {
         m_output.printRun(run);
     }
 
-    // A race can keep a run from reaching its request.
+    // A race can keep a run from reaching its request, and a service may connect only when it is used.
+    for (FaultRun* run : openRuns())
+        run->plan.followsWorkload = run->plan.inject.request.operation.empty();
     return runWithFaults(tr("Repeating inconclusive runs"), openRuns(), m_jobs);
 }
 
@@ -328,6 +331,10 @@ Result<void> Campaign::checkCoverage() const {
 
     const int attempted = static_cast<int>(m_report.runs.size()) - m_report.countOf(FaultOutcome::NotRun);
     const auto lacksTime = [](const FaultRun& run) { return run.plan.exclusion == Exclusion::MaxTime; };
+    if (m_report.unfinishedCount > 0 && !m_report.hasReachedEnough())
+        return plainError(
+            tr("too little was tested: %n run(s) did not finish; raise %1", nullptr, m_report.unfinishedCount)
+                .arg(spell(u"max-time"_s)));
     if (attempted == 0 && std::ranges::any_of(m_report.runs, lacksTime))
         return plainError(tr("nothing was tested: %1 left no time for a run with a fault").arg(spell(u"max-time"_s)));
     if (m_report.hasReachedEnough()) return {};
@@ -376,7 +383,7 @@ void Campaign::noteWhatWasNotCompared() {
     addNote(tr("These lines vary even without faults, so at most their shape was compared: %1"),
             output.variableLines());
     addNote(tr("These lines look like a log, so they were not compared: %1"), output.logLines());
-    if (output.isTooLong()) notes << tr("The output is too long to be compared.");
+    if (m_hasLongOutput) notes << tr("The output of some runs was too long to be compared.");
 }
 
 void Campaign::noteObsoleteAcceptances() {
@@ -425,12 +432,7 @@ Result<void> Campaign::addFaultFreeRun(const RunResult& result) {
     }
 
     // The runs with faults keep the limits and the steps with which they have started.
-    if (m_report.runs.empty()) {
-        const std::size_t fewestSessions = m_faultFreeRuns.empty() ? SIZE_MAX : m_profile.sessionCount;
-        m_profile = {.duration = std::max(m_profile.duration, result.duration),
-                     .sessionTimeout = std::max(m_profile.sessionTimeout, history.sessionTimeout),
-                     .sessionCount = std::min(fewestSessions, history.connectedSessionCount)};
-    }
+    if (m_report.runs.empty()) m_profile.add(history, result.duration, m_options);
     m_faultFreeRuns.push_back(history);
     return {};
 }
@@ -468,7 +470,7 @@ QString Campaign::explainFailureWithoutFaults(const RunResult& result) const {
 std::vector<TrialPool::Task> Campaign::tasksFor(const Runs& runs) const {
     std::vector<TrialPool::Task> out;
     for (const FaultRun* run : runs)
-        out.push_back({steps().forFault(run->plan.inject), steps().limitFor(run->plan.inject.fault), run->duration});
+        out.push_back({steps().forFault(run->plan), steps().limitFor(run->plan.inject.fault), run->duration});
     return out;
 }
 
@@ -482,6 +484,7 @@ Result<void> Campaign::runWithFaults(const QString& stage, const Runs& runs, int
     QStringList unfinished;
     for (const std::size_t index : *stopped)
         if (runs[index]->attemptCount == 0) unfinished << runs[index]->title();
+    m_report.unfinishedCount += static_cast<int>(unfinished.size());
     if (!unfinished.isEmpty()) {
         m_report.notes << tr("These runs had not finished at the end of %1, so they may hang: %2")
                               .arg(spell(u"max-time"_s), joinedForNote(unfinished));
@@ -504,8 +507,7 @@ Result<void> Campaign::onAttempt(FaultRun& run, const RunResult& result, const F
     if (isFailure(judgment.outcome) && judgment.outcome == run.judgment.outcome) ++run.failureCount;
 
     if (isFirst && isFailure(judgment.outcome))
-        QS_TRY(
-            m_files.keep(run, result, trial.recordingPath(), steps().forFault(run.plan.inject, judgment.differences)));
+        QS_TRY(m_files.keep(run, result, trial.recordingPath(), steps().forFault(run.plan, judgment.differences)));
     if (isFirst && m_report.counts(run)) reserveTimeToConfirm(run);
     m_output.printRun(run);
     return {};
@@ -544,6 +546,7 @@ Result<std::vector<std::size_t>> Campaign::runTasks(const QString& stage, const 
         }
         QS_TRY(result);
 
+        if (!result->history.printedLines) m_hasLongOutput = true;
         QS_TRY(handle(index, *result, trial));
         m_output.printProgress(stage, ++done, tasks.size());
         return {};

@@ -146,11 +146,10 @@ QString Explainer::describeFailedProbe(Probe probe) const {
 }
 
 QString Explainer::describeFailedCondition() const {
-    const scenario::StepAction& step = *m_run.failedStep;
-    if (const auto* znode = std::get_if<scenario::ExpectZnode>(&step))
-        return tr("%1 is missing").arg(shown(znode->path));
+    if (const auto* znode = m_run.failedStep ? std::get_if<scenario::ExpectZnode>(&*m_run.failedStep) : nullptr)
+        return (znode->minCount > 1 ? tr("one of %1 is missing") : tr("%1 is missing")).arg(shown(znode->path));
 
-    const std::optional<Probe> probe = probeOf(step);
+    const std::optional<Probe> probe = m_run.failedProbeStep();
     if (!probe) return tr("it has not reconnected, or it has crashed");
     if (!m_judgment.missingZnodes.empty())
         return tr("%1 is missing").arg(shownPattern(m_judgment.missingZnodes.front()));
@@ -190,11 +189,8 @@ QString Explainer::describeFault() const {
 QString Explainer::describeLostWrite() const {
     const bool wasRequestLost = lostMessageOf(m_inject.fault) == LostMessage::Request;
     const bool hasDamage = m_judgment.outcome == FaultOutcome::Different || m_judgment.outcome == FaultOutcome::Hang;
-    if (!wasRequestLost || !hasDamage || !m_history.faultedRequest) return {};
-
-    const RequestPattern& request = m_history.events[*m_history.faultedRequest].request;
-    const bool wasRepeated = std::ranges::count(m_history.eventsAfterFault(), request, &ProgramEvent::request) > 0;
-    return wasRepeated ? QString() : tr("The program never sent that request again.");
+    if (!wasRequestLost || !hasDamage || !m_history.hasDroppedFaultedRequest()) return {};
+    return tr("The program never sent that request again.");
 }
 
 QStringList Explainer::describeEffect() const {
@@ -219,11 +215,10 @@ QStringList Explainer::describeEffect() const {
         out << tr("The program exited with code 0, but its output differs.");
     }
     if (m_run.ending != Succeeded || m_options.isService()) out << tr("Result: %1.").arg(m_run.message);
-    const bool isNotReady = m_run.ending == ConditionFailed && probeOf(*m_run.failedStep) == Probe::Ready;
+    const bool isNotReady = m_run.ending == ConditionFailed && m_run.failedProbeStep() == Probe::Ready;
     if (isNotReady && !m_run.messageOf(Probe::Ready).isEmpty())
         out << tr("That command printed \"%1\".").arg(m_run.messageOf(Probe::Ready));
-    if (m_run.ending == Failed && m_history.fault && m_run.failedProbes.contains(Probe::Check))
-        out << tr("The check failed afterward.");
+    if (m_run.ending == Failed && m_history.fault && m_run.hasCheckFailed()) out << tr("The check failed afterward.");
     return out << describeError();
 }
 

@@ -27,6 +27,7 @@ struct PlannedRun {
     command::Inject inject;
     Exclusion exclusion = Exclusion::None;
     std::size_t priority = 0;  ///< The position in the order in which the runs are made, the most valuable one first.
+    bool followsWorkload = false;  ///< The idle service has a session only after its workload.
 
     bool isSelected() const { return exclusion == Exclusion::None; }
 };

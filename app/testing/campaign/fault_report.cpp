@@ -135,7 +135,7 @@ std::vector<FaultReport::Finding> FaultReport::findings() const {
 
 bool FaultReport::hasReachedEnough() const {
     const int attempted = static_cast<int>(runs.size()) - countOf(FaultOutcome::NotRun);
-    return 5 * countOf(FaultOutcome::NotReached) <= attempted;
+    return 5 * (countOf(FaultOutcome::NotReached) + unfinishedCount) <= attempted + unfinishedCount;
 }
 
 std::vector<std::size_t> FaultReport::selectedRuns() const {

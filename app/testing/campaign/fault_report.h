@@ -49,6 +49,7 @@ public:
     QStringList notes;
     QString error;                              ///< Why the test is incomplete, or empty.
     std::optional<VirtualTime> dryRunEstimate;  ///< Set if the runs are only listed.
+    int unfinishedCount = 0;                    ///< The runs that the end of --max-time has stopped.
     bool allowsErrors = false;
     bool usesFixture = false;  ///< The texts name the arguments of the marker of pytest instead of options.
 
@@ -57,7 +58,8 @@ public:
     /// Returns the findings that make the test fail, worst first.
     std::vector<Finding> findings() const;
     int countOf(FaultOutcome outcome) const;
-    /// Returns false if so many attempted faults were not reached that the absence of findings means little.
+    /// Returns false if so many attempted runs were not reached or not finished that the absence of findings means
+    /// little.
     bool hasReachedEnough() const;
     /// Returns the indices of the selected runs, in the order in which they are made.
     std::vector<std::size_t> selectedRuns() const;

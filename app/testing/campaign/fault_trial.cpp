@@ -11,6 +11,7 @@
 #include "app/recording/recording_files.h"
 #include "app/testing/run/headless.h"
 #include "engine/base/format.h"
+#include "engine/simulation/scenario/step_evaluator.h"
 #include "engine/trace/command/tokens.h"
 
 namespace qs::testing {
@@ -29,13 +30,6 @@ QString withoutLocation(const std::string& message) {
 Error errorFromOutput(const QString& output) {
     const QString reason = output.section(u"quorumscope: "_s, -1).trimmed();
     return plainError(reason.isEmpty() ? u"a run ended without a result"_s : reason);
-}
-
-bool hasZnode(const tree::Tree& tree, const std::string& pattern) {
-    bool isFound = false;
-    tree.forEach(
-        [&](std::string_view path, const tree::Znode&) { isFound = isFound || matchesPathGlob(path, pattern); });
-    return isFound;
 }
 
 QString outputFileFor(const QString& trace) {
@@ -166,6 +160,7 @@ QString FaultTrial::describe(const RunOutcome& outcome, const ProgramHistory& hi
     if (!outcome.failedStep) {
         const bool hasWorkloadFailed = outcome.failedProbes.contains(Probe::Workload);
         if (hasWorkloadFailed) return tr("the %1 command failed").arg(optionOf(Probe::Workload));
+        if (outcome.verdict.kind == VerdictKind::ServiceVanished) return tr("the program never connected again");
         return withoutLocation(outcome.verdict.message);
     }
 
@@ -182,9 +177,13 @@ QString FaultTrial::describe(const RunOutcome& outcome, const ProgramHistory& hi
 
     // The step also fails if the znode exists, but its owner is gone.
     const auto* znode = std::get_if<scenario::ExpectZnode>(&*outcome.failedStep);
-    if (znode && !hasZnode(history.lastTree, znode->path))
-        return tr("%1 did not exist at the time limit").arg(QString::fromStdString(znode->path));
-    return withoutLocation(outcome.verdict.message);
+    const std::size_t count = znode ? scenario::znodesMatching(history.lastTree, znode->path).size() : 0;
+    if (!znode || count >= znode->minCount) return withoutLocation(outcome.verdict.message);
+
+    const QString path = QString::fromStdString(znode->path);
+    if (count == 0) return tr("%1 did not exist at the time limit").arg(path);
+    return tr("%n znode(s) matched %1 at the time limit, and %2 without faults", nullptr, static_cast<int>(count))
+        .arg(path, QString::number(znode->minCount));
 }
 
 Result<RunResult> FaultTrial::result() const {

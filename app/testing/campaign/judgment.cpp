@@ -101,6 +101,7 @@ public:
     Judgment judgeEffect() const;
 
 private:
+    Judgment judgeService() const;
     Judgment judgeError() const;
     Judgment judgeHang() const;
     Judgment judgeProbe(FaultOutcome outcome, Symptom symptom, Probe probe) const;
@@ -118,38 +119,42 @@ private:
 
 Judgment Judge::judgeMissedFault() const {
     using enum RunResult::Ending;
-    const bool hasFailed = m_run.ending == Failed || m_run.ending == ConditionFailed;
-    if (!hasFailed) return {FaultOutcome::NotReached};
-    return {
-        .outcome = FaultOutcome::Error, .symptom = Symptom::FailedBeforeFault, .damage = damageOf(m_run.errorLine())};
+    if (m_run.ending == Succeeded || m_run.ending == NotInjected) return {FaultOutcome::NotReached};
+
+    const bool hangs = m_run.ending == TimedOut || m_run.ending == TooLarge;
+    return {.outcome = hangs ? FaultOutcome::Hang : FaultOutcome::Error,
+            .symptom = Symptom::FailedBeforeFault,
+            .damage = damageOf(m_run.errorLine())};
 }
 
 Judgment Judge::judgeEffect() const {
     using enum RunResult::Ending;
-    if (m_run.ending == TimedOut || m_run.ending == TooLarge) return judgeHang();
-
-    const bool hasCheckFailed = m_run.failedProbes.contains(Probe::Check);
-    if (m_run.ending == Failed) {
-        // An error that explains itself is the better finding, unless it would be excused.
-        const Judgment error = judgeError();
-        const bool explainsCheck = error.symptom != Symptom::LostConnection || m_options.isService();
-        if (!hasCheckFailed || (explainsCheck && !m_options.allowsErrors)) return error;
-        return judgeProbe(FaultOutcome::Different, Symptom::CheckFailed, Probe::Check);
+    Judgment out;
+    if (m_run.ending == TimedOut || m_run.ending == TooLarge) {
+        out = judgeHang();
+    } else if (m_run.ending == Failed) {
+        out = judgeError();
+    } else if (m_options.isService()) {
+        return judgeService();
+    } else {
+        out = judgeResult();
     }
+    if (!m_run.hasCheckFailed()) return out;
 
-    if (m_options.isService()) {
-        if (m_run.ending == ConditionFailed) return judgeRecovery();
-        if (!m_run.failedProbes.contains(Probe::Workload)) return {FaultOutcome::Passed};
-        return judgeProbe(FaultOutcome::Error, Symptom::WorkloadFailed, Probe::Workload);
-    }
-
-    Judgment out = judgeResult();
-    if (m_run.ending != ConditionFailed) return out;
-
+    // Any other failure is the better finding, unless it says little or would be excused.
     const Judgment check = judgeProbe(FaultOutcome::Different, Symptom::CheckFailed, Probe::Check);
-    if (!isFailure(out.outcome)) return check;
-    out.damage += "; check: " + check.damage;
+    const bool saysLittle = out.symptom == Symptom::LostConnection && !m_options.isService();
+    const bool isExcused = out.outcome == FaultOutcome::Error && m_options.allowsErrors;
+    if (!isFailure(out.outcome) || saysLittle || isExcused) return check;
+
+    out.damage += "; check failed: " + check.damage;
     return out;
+}
+
+Judgment Judge::judgeService() const {
+    if (m_run.ending == RunResult::Ending::ConditionFailed) return judgeRecovery();
+    if (!m_run.failedProbes.contains(Probe::Workload)) return {FaultOutcome::Passed};
+    return judgeProbe(FaultOutcome::Error, Symptom::WorkloadFailed, Probe::Workload);
 }
 
 Judgment Judge::judgeError() const {
@@ -162,7 +167,8 @@ Judgment Judge::judgeError() const {
     const auto isAnswered = [](const ProgramEvent& each) {
         return each.response == tree::ErrorCode::Ok && each.request.operation != "closeSession";
     };
-    const bool hasGivenUp = errorLine.isEmpty() && std::ranges::none_of(m_history.eventsAfterFault(), isAnswered);
+    const bool hasException = !lastExceptionOf(m_run.errorOutput()).isEmpty();
+    const bool hasGivenUp = !hasException && std::ranges::none_of(m_history.eventsAfterFault(), isAnswered);
     if (hasGivenUp || reportsLostConnection(m_run.errorOutput())) return {FaultOutcome::Error, Symptom::LostConnection};
     return out;
 }
@@ -186,15 +192,15 @@ Judgment Judge::judgeProbe(FaultOutcome outcome, Symptom symptom, Probe probe) c
 }
 
 Judgment Judge::judgeRecovery() const {
-    const scenario::StepAction& step = *m_run.failedStep;
-    const std::optional<Probe> probe = probeOf(step);
+    const std::optional<Probe> probe = m_run.failedProbeStep();
+    const auto* znode = m_run.failedStep ? std::get_if<scenario::ExpectZnode>(&*m_run.failedStep) : nullptr;
     Judgment out{FaultOutcome::Different, Symptom::NotRecovered};
     if (probe == Probe::Check) {
         out = judgeProbe(FaultOutcome::Different, Symptom::CheckFailed, *probe);
     } else if (probe) {
         // What a probe prints depends on how far the service has come, so the message is no part of the cause.
         out.cause = out.damage = toString(*probe);
-    } else if (const auto* znode = std::get_if<scenario::ExpectZnode>(&step)) {
+    } else if (znode) {
         out.cause = out.damage = znode->path;
     } else {
         out.cause = out.damage = "not-reconnected";
@@ -214,13 +220,15 @@ Judgment Judge::judgeRecovery() const {
 // --- Data and output
 
 std::string damageOf(const Differences& differences) {
+    const auto actualValue = [](const std::string& expected, const std::string& actual) {
+        return ValuePattern(expected, ValuePattern::Subject::Data).hasWildcards() ? guessPattern(actual) : actual;
+    };
+
     std::vector<std::string> parts;
     for (const DataDifference& each : differences.data) {
         const ZnodeCount& expected = each.expected;
-        const bool hasConstantData =
-            expected.data && !ValuePattern(*expected.data, ValuePattern::Subject::Data).hasWildcards();
-        if (hasConstantData && each.hasUnexpectedData) {
-            parts.push_back(fmt::format("{} = {}", expected.path, guessPattern(each.example.data)));
+        if (expected.data && expected.count > 0 && each.hasUnexpectedData) {
+            parts.push_back(fmt::format("{} = {}", expected.path, actualValue(*expected.data, each.example.data)));
         } else if (expected.data) {
             parts.push_back(fmt::format("{} x {} = {}", each.count, expected.path, *expected.data));
         } else {
@@ -230,7 +238,7 @@ std::string damageOf(const Differences& differences) {
 
     for (const OutputDifference& each : differences.output) {
         parts.push_back(fmt::format("{} x line {}", each.count, each.expected.pattern));
-        if (!each.replacement.empty()) parts.push_back("line " + guessPattern(each.replacement));
+        if (!each.replacement.empty()) parts.push_back("line " + actualValue(each.expected.pattern, each.replacement));
     }
     return fmt::format("{}", fmt::join(parts, "; "));
 }
@@ -244,7 +252,9 @@ Judgment Judge::judgeResult() const {
 
     Judgment out{
         .outcome = FaultOutcome::Different, .symptom = symptomOf(differences), .damage = damageOf(differences)};
-    if (differences.data.empty()) {
+    if (m_history.hasDroppedFaultedRequest()) {
+        out.cause = "dropped " + m_inject.request.operation;
+    } else if (differences.data.empty()) {
         out.cause = causeOf(QString::fromStdString(differences.output.front().expected.pattern));
     } else {
         out.cause = familyOf(differences.data.front().expected.path);
@@ -316,6 +326,14 @@ QString RunResult::errorLine() const {
     return errorLineOf(errorOutput());
 }
 
+std::optional<Probe> RunResult::failedProbeStep() const {
+    return failedStep ? probeOf(*failedStep) : std::nullopt;
+}
+
+bool RunResult::hasCheckFailed() const {
+    return failedProbes.contains(Probe::Check) || failedProbeStep() == Probe::Check;
+}
+
 QString RunResult::messageOf(Probe probe) const {
     const auto found = failedProbes.find(probe);
     if (found == failedProbes.end()) return {};
@@ -332,6 +350,7 @@ std::optional<RunResult::Ending> endingOf(const RunOutcome& outcome) {
     if (outcome.verdict.kind == VerdictKind::InvariantViolated || lacksLeader) return std::nullopt;
 
     if (outcome.hasProgramFailed) return Failed;
+    if (outcome.verdict.kind == VerdictKind::ServiceVanished) return ConditionFailed;
     if (!step) return Succeeded;  // Even if the audit of the run has failed, the history shows what was tested.
     if (isOneOf<scenario::ExpectZnode>(*step)) return ConditionFailed;
 

@@ -49,7 +49,7 @@ struct RunResult {
         Failed,           ///< The program has exited with an error, or a service has exited.
         TimedOut,         ///< The program was still running at the time limit.
         TooLarge,         ///< The program was stopped because of the amount of its requests or its files.
-        ConditionFailed,  ///< `failedStep` did not hold.
+        ConditionFailed,  ///< `failedStep` did not hold. Without that step, a service has not come back.
         NotInjected,      ///< The moment for the fault did not come.
     };
     Ending ending = Ending::Succeeded;
@@ -67,6 +67,10 @@ struct RunResult {
     const QString& errorOutput() const;
     /// Returns the line of the output that most likely names an error, or an empty string if there is none.
     QString errorLine() const;
+    /// Returns the probe of `failedStep`, or nullopt if there is none.
+    std::optional<Probe> failedProbeStep() const;
+    /// Returns true also if the check has not finished.
+    bool hasCheckFailed() const;
     /// Returns the last message of a probe that has failed, or an empty string if there is none.
     QString messageOf(Probe probe) const;
 };

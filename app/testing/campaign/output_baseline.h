@@ -34,7 +34,6 @@ public:
     const std::set<std::string>& variableLines() const { return m_variableLines; }
     /// Returns the lines of the first run that isLogLine() has excluded.
     const std::vector<std::string>& logLines() const { return m_logLines; }
-    bool isTooLong() const { return m_isTooLong; }
 
 private:
     bool isIgnored(const std::string& line) const;

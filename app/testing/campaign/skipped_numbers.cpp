@@ -42,6 +42,32 @@ bool drawsNumber(const ProgramEvent& request, const ProgramHistory& run) {
     return !run.data.contains(path) || usesNumberOf(path, run);
 }
 
+/// A long number is probably a variable value, such as a process ID.
+std::set<std::int64_t> shortNumbersIn(const std::string& text) {
+    static const QRegularExpression number(uR"((?:(?<![A-Za-z\d])-)?(?<!\d)\d{1,3}(?!\d))"_s);
+    std::set<std::int64_t> out;
+    for (const QRegularExpressionMatch& match : number.globalMatch(QString::fromLatin1(text)))
+        out.insert(match.captured().toLongLong());
+    return out;
+}
+
+/// An ordinary number can equal a sequence number by chance. It is unlikely to change into another one.
+bool hasOnlyNewSequenceNumbers(const Differences& differences, const ProgramHistory& run) {
+    const auto isExplained = [&run](const std::string& expected, const std::string& actual) {
+        const std::set<std::int64_t> usual = shortNumbersIn(expected);
+        return std::ranges::all_of(shortNumbersIn(actual), [&](std::int64_t each) {
+            return usual.contains(each) || run.sequenceNumbers.contains(each);
+        });
+    };
+
+    for (const DataDifference& each : differences.data)
+        if (each.expected.data && each.hasUnexpectedData && !isExplained(*each.expected.data, each.example.data))
+            return false;
+    return std::ranges::all_of(differences.output, [&](const OutputDifference& each) {
+        return isExplained(each.expected.pattern, each.replacement);
+    });
+}
+
 }  // namespace
 
 bool isEnqueue(const ProgramEvent& request) {
@@ -65,6 +91,9 @@ std::optional<Differences> compareWithSkippedNumbers(const ProgramHistory& run, 
         if (std::ranges::count(run.events, listing, &ProgramEvent::request) > 0) return std::nullopt;
         if (drawsNumber(*request, run)) excused.data.erase(create->path);
     }
+
+    Differences exact = baseline.compare(excused);
+    if (!hasOnlyNewSequenceNumbers(exact, run)) return exact;
     return baseline.withVariableSequenceNumbers().compare(excused);
 }
 

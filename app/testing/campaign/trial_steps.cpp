@@ -1,7 +1,7 @@
 #include "app/testing/campaign/trial_steps.h"
 
 #include "engine/base/format.h"
-#include "engine/simulation/scenario/scenario.h"
+#include "engine/simulation/scenario/step_evaluator.h"
 
 namespace qs::testing {
 
@@ -32,6 +32,19 @@ std::string awaitFault(RequestFault fault, VirtualTime limit) {
 
 }  // namespace
 
+void ProgramProfile::add(const ProgramHistory& run, VirtualTime runDuration, const FaultTestOptions& options) {
+    const bool isFirst = duration == VirtualTime();
+    const auto keepLowest = [isFirst](std::size_t& lowest, std::size_t count) {
+        if (isFirst || count < lowest) lowest = count;
+    };
+    keepLowest(sessionCount, run.connectedSessionCount);
+    for (const std::string& pattern : options.requiredZnodes)
+        keepLowest(znodeCounts[pattern], scenario::znodesMatching(run.lastTree, pattern).size());
+
+    duration = std::max(duration, runDuration);
+    sessionTimeout = std::max(sessionTimeout, run.sessionTimeout);
+}
+
 // --- Times
 
 /// The limit is generous, because a run that exceeds it is a finding.
@@ -40,7 +53,9 @@ VirtualTime TrialSteps::limitFor(std::optional<RequestFault> fault) const {
     constexpr std::int64_t Slowdown = 4;
     constexpr std::int64_t RetryMs = 15'000;
     constexpr std::int64_t BackoffMs = 20'000;
-    if (m_options.timeout) return *m_options.timeout;
+    const VirtualTime downtime =
+        fault == RequestFault::Outage ? outageDuration(m_profile.sessionTimeout) : VirtualTime();
+    if (m_options.timeout) return *m_options.timeout + downtime;
     if (!fault) return LimitWithoutFaults;
 
     // A program may have to wait for its old session to expire, and a service also for its next loop.
@@ -48,7 +63,7 @@ VirtualTime TrialSteps::limitFor(std::optional<RequestFault> fault) const {
     const std::int64_t workMs = m_profile.duration.ms() - loopMs;
     std::int64_t ms = Slowdown * workMs + RetryMs + m_profile.sessionTimeout.ms() + loopMs;
     // A backoff that doubles can end as long after the outage as that has lasted.
-    if (fault == RequestFault::Outage) ms += 2 * outageDuration(m_profile.sessionTimeout).ms() + BackoffMs;
+    if (fault == RequestFault::Outage) ms += 2 * downtime.ms() + BackoffMs;
     return VirtualTime::ofMs((ms / 1000 + 1) * 1000);
 }
 
@@ -67,13 +82,15 @@ std::string TrialSteps::expectProbe(Probe probe, VirtualTime limit) const {
     return fmt::format("expect {} within {}\n", toString(probe), formatDuration(limit));
 }
 
-std::string TrialSteps::expectWorking(VirtualTime limit) const {
+std::string TrialSteps::expectWorking(VirtualTime limit, const std::map<std::string, std::size_t>& znodeCounts) const {
     if (!m_options.isService()) return stepLine(ExpectProgram{Condition::Exit, limit});
 
     std::string out = expectProbe(Probe::Ready, limit);
     for (const std::string& path : m_options.requiredZnodes) {
-        out += stepLine(scenario::ExpectZnode{
-            .mustExist = true, .path = path, .data = {}, .nodeSelector = "leader", .timeout = limit});
+        scenario::ExpectZnode step{
+            .mustExist = true, .path = path, .data = {}, .nodeSelector = "leader", .timeout = limit};
+        if (znodeCounts.contains(path)) step.minCount = std::max<std::uint64_t>(znodeCounts.at(path), 1);
+        out += stepLine(step);
     }
     return out;
 }
@@ -88,8 +105,8 @@ std::string TrialSteps::driveService(VirtualTime limit) const {
 }
 
 std::string TrialSteps::observeService(VirtualTime limit) const {
-    return expectSessions(limit) + waitLine(m_options.observationTime) + expectWorking(limit) + expectSessions(limit) +
-           expectProbe(Probe::Check, limit);
+    return expectSessions(limit) + waitLine(m_options.observationTime) + expectWorking(limit, m_profile.znodeCounts) +
+           expectSessions(limit) + expectProbe(Probe::Check, limit);
 }
 
 // --- Runs
@@ -107,7 +124,8 @@ std::string TrialSteps::forControl() const {
     return driveService(limit) + waitLine(SettleTime) + expectWorking(limit) + observeService(limit);
 }
 
-std::string TrialSteps::forFault(const command::Inject& inject, const Differences& differences) const {
+std::string TrialSteps::forFault(const PlannedRun& plan, const Differences& differences) const {
+    const command::Inject& inject = plan.inject;
     if (!m_options.isService()) return forProgram(inject, differences);
 
     const VirtualTime limit = limitFor(inject.fault);
@@ -117,16 +135,17 @@ std::string TrialSteps::forFault(const command::Inject& inject, const Difference
     if (!inject.request.operation.empty())
         return injectLine(inject) + driveService(limit) + recovery + observeService(limit);
 
-    // The workload runs once in every run. Here, it shows whether the service still works after the fault.
-    const std::string idle = expectWorking(limit) + stepLine(scenario::WaitForClient{inject.client, twiceTheLearning});
-    return idle + waitLine(SettleTime) + injectLine(inject) + recovery + expectProbe(Probe::Workload, limit) +
-           observeService(limit);
+    // The workload runs once in every run. After the fault, it shows whether the service still works.
+    const std::string fault = stepLine(scenario::WaitForClient{inject.client, twiceTheLearning}) +
+                              waitLine(SettleTime) + injectLine(inject) + recovery;
+    if (plan.followsWorkload) return driveService(limit) + fault + observeService(limit);
+    return expectWorking(limit) + fault + expectProbe(Probe::Workload, limit) + observeService(limit);
 }
 
 std::string TrialSteps::forProgram(const command::Inject& inject, const Differences& differences) const {
     const VirtualTime limit = limitFor(inject.fault);
     std::string out =
-        injectLine(inject) + awaitFault(inject.fault, limit) + expectWorking(limit) + expectProbe(Probe::Check, limit);
+        injectLine(inject) + expectWorking(limit) + awaitFault(inject.fault, limit) + expectProbe(Probe::Check, limit);
 
     for (const DataDifference& each : differences.data) {
         const ZnodeCount& expected = each.expected;

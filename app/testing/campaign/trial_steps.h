@@ -1,9 +1,7 @@
 // The scenario steps of the runs of a fault test, and how long those runs take.
 #pragma once
 
-#include "app/testing/campaign/baseline.h"
-#include "app/testing/campaign/fault_test_options.h"
-#include "engine/trace/command/command.h"
+#include "app/testing/campaign/fault_plan.h"
 
 namespace qs::testing {
 
@@ -12,6 +10,10 @@ struct ProgramProfile {
     VirtualTime duration = {};        ///< Of the slowest run.
     VirtualTime sessionTimeout = {};  ///< The longest one.
     std::size_t sessionCount = 0;     ///< The sessions that a service always has connected at the end.
+    /// For each pattern of --znode, the matches that a service always has at the end.
+    std::map<std::string, std::size_t> znodeCounts = {};
+
+    void add(const ProgramHistory& run, VirtualTime runDuration, const FaultTestOptions& options);
 };
 
 class TrialSteps {
@@ -31,10 +33,10 @@ public:
     /// Returns the steps of a run with a fault, without the fault.
     std::string forControl() const;
     /// The steps also fail as long as the program leaves the data or the output in `differences`.
-    std::string forFault(const command::Inject& inject, const Differences& differences = {}) const;
+    std::string forFault(const PlannedRun& plan, const Differences& differences = {}) const;
 
 private:
-    std::string expectWorking(VirtualTime limit) const;
+    std::string expectWorking(VirtualTime limit, const std::map<std::string, std::size_t>& znodeCounts = {}) const;
     std::string expectProbe(Probe probe, VirtualTime limit) const;
     std::string expectSessions(VirtualTime limit) const;
     std::string driveService(VirtualTime limit) const;

@@ -19,7 +19,6 @@ struct Word {
     qsizetype start = 0;
     QString text;
     Wildcard type = Wildcard::Word;
-    bool isDuration = false;
     bool isHostName = false;
 };
 
@@ -34,13 +33,12 @@ const QRegularExpression& wordExpression() {
     static const QRegularExpression expression = [] {
         const auto group = [](const QString& name, const QString& text) { return u"(?<%1>%2)"_s.arg(name, text); };
         const QString end = uR"((?![A-Za-z\d]))"_s;
-        const QString unit = uR"((?= ?(?:[mnu]?s|secs?|(?:milli)?seconds?)\b))"_s;
         const QString number = u"(?!-)"_s + expressionOf(Wildcard::Number).pattern();
         const QStringList choices{group(u"host"_s, hostNameExpression()) + end,
                                   group(u"uuid"_s, expressionOf(Wildcard::Uuid).pattern()),
                                   group(u"time"_s, expressionOf(Wildcard::Time).pattern()),
                                   group(u"address"_s, expressionOf(Wildcard::Address).pattern()) + end,
-                                  group(u"duration"_s, number) + unit,
+                                  group(u"duration"_s, expressionOf(Wildcard::Duration).pattern()),
                                   group(u"number"_s, number) + end,
                                   group(u"hex"_s, uR"((?:0x)?[\da-fA-F]{8,})"_s) + end,
                                   uR"([A-Za-z\d]+)"_s};
@@ -50,15 +48,13 @@ const QRegularExpression& wordExpression() {
 }
 
 Word wordOf(const QRegularExpressionMatch& match) {
-    Word out{.start = match.capturedStart(),
-             .text = match.captured(),
-             .isDuration = match.hasCaptured(u"duration"),
-             .isHostName = match.hasCaptured(u"host")};
+    Word out{.start = match.capturedStart(), .text = match.captured(), .isHostName = match.hasCaptured(u"host")};
     if (out.isHostName) out.type = Wildcard::Value;
     if (match.hasCaptured(u"uuid")) out.type = Wildcard::Uuid;
     if (match.hasCaptured(u"time")) out.type = Wildcard::Time;
     if (match.hasCaptured(u"address")) out.type = Wildcard::Address;
-    if (match.hasCaptured(u"number") || out.isDuration) out.type = Wildcard::Number;
+    if (match.hasCaptured(u"duration")) out.type = Wildcard::Duration;
+    if (match.hasCaptured(u"number")) out.type = Wildcard::Number;
     if (match.hasCaptured(u"hex")) out.type = Wildcard::Hex;
     return out;
 }
@@ -139,7 +135,7 @@ bool isSequenceNumber(const Word& word, const ProgramHistory& run, bool includes
 
 bool isAlwaysVariable(const Word& word, const ProgramHistory& run, const Vocabulary::Rules& rules) {
     if (word.isHostName) return rules.hostNameVaries;
-    if (word.isDuration && rules.durationsVary) return true;
+    if (word.type == Wildcard::Duration && rules.durationsVary) return true;
     return isCurrentTime(word, run) || isIdentifier(word, run) ||
            isSequenceNumber(word, run, rules.sequenceNumbersVary);
 }
@@ -164,7 +160,8 @@ std::string Vocabulary::patternOf(const std::string& bytes, Precision precision)
 
     QString out = replaceWords(bytes, [&](const Word& word) -> std::string_view {
         if (m_constantWords.contains(word.text)) return {};
-        if (precision == Precision::Types || word.type == Wildcard::Time) return toString(word.type);
+        const bool mayContainSpace = word.type == Wildcard::Time || word.type == Wildcard::Duration;
+        if (precision == Precision::Types || mayContainSpace) return toString(word.type);
         if (precision == Precision::Values) return toString(Wildcard::Value);
 
         const bool isAlphanumeric = word.type >= Wildcard::Number && !word.text.contains(u'.');
@@ -191,7 +188,7 @@ std::string guessPattern(const std::string& bytes) {
     constexpr qsizetype MinVariableDigits = 4;  // Ports and process IDs have that many.
     return bytesOf(replaceWords(bytes, [](const Word& word) -> std::string_view {
         const bool isShortNumber = word.type == Wildcard::Number && word.text.size() < MinVariableDigits;
-        if (word.type == Wildcard::Word || (isShortNumber && !word.isDuration)) return {};
+        if (word.type == Wildcard::Word || isShortNumber) return {};
         return toString(word.type);
     }));
 }

@@ -36,6 +36,7 @@ private:
         VirtualTime timeout;
         std::optional<VirtualTime> cutOffAt;  ///< Since when a fault has kept the client away.
         bool wasCutOff = false;
+        bool hasWrittenAfterFault = false;
         bool isLost = false;   ///< A command has expired it, or the client has replaced it.
         FinalData ephemerals;  ///< As they were just before the session ended.
         // The following members hold indices of events.
@@ -62,6 +63,8 @@ private:
     void onCommand(VirtualTime time, const trace::CommandIssued& issued);
     void onCommitted(const tree::TxnPtr& txn);
 
+    /// Returns the tree as the program has left it.
+    const tree::Tree& programTree() const { return m_treeBeforeProbes ? *m_treeBeforeProbes : m_out.lastTree; }
     /// Returns true if the transaction has changed the tree.
     bool apply(const tree::Txn& txn);
     FinalZnode finalZnodeOf(const std::string& path, const tree::Znode& znode) const;
@@ -75,6 +78,8 @@ private:
     invariants::CommittedOrder m_order;
     FinalData m_timedOut;  ///< The TTL znodes and containers that a server has deleted. That depends on timing.
     std::map<std::string, std::string> m_previousData;  ///< By path.
+    /// Set once somebody else has written after the program's last request. A check may clean up, for example.
+    std::optional<tree::Tree> m_treeBeforeProbes;
     analysis::ProgramSessions m_sessions;
     std::map<SessionId, SessionLog> m_logs;
     std::vector<SessionId> m_endOrder;  ///< The sessions that have ephemeral znodes, in the order in which they ended.
@@ -197,6 +202,7 @@ void HistoryReader::onExpiredSessionRefused() {
 void HistoryReader::onRequest(VirtualTime time, const trace::ClientCall& call, SessionLog& log) {
     const RequestPattern request = trace::describeRequest(call.opcode, m_tables.text(call.path));
     const std::size_t index = add({Kind::Request, time, log.client, request});
+    if (request.operation != "closeSession") m_treeBeforeProbes.reset();
     log.unanswered.emplace_back(call.xid, index);
     if (codec::isWriteOpcode(call.opcode)) log.writes[call.xid] = index;
 
@@ -282,10 +288,17 @@ void HistoryReader::onCommitted(const tree::TxnPtr& txn) {
         keepEphemerals(txn->session, *log);
     }
 
+    const bool isOwn = log || isOneOf<tree::CreateSessionTxn>(txn->body);
+    if (!isOwn && !m_treeBeforeProbes) m_treeBeforeProbes = m_out.lastTree;
+    if (log && log->writes.contains(txn->cxid) && !endsSession) m_treeBeforeProbes.reset();
+
     const bool hasChanged = apply(*txn);
     if (!log || endsSession) return;
     const auto request = log->writes.extract(txn->cxid);
-    if (request && hasChanged) m_out.events[request.mapped()].write = txn;
+    if (!request || !hasChanged) return;
+
+    m_out.events[request.mapped()].write = txn;
+    if (m_out.fault && request.mapped() > *m_out.fault) log->hasWrittenAfterFault = true;
 }
 
 bool HistoryReader::apply(const tree::Txn& txn) {
@@ -296,9 +309,10 @@ bool HistoryReader::apply(const tree::Txn& txn) {
     for (const tree::TreeChange& change : changes) {
         const tree::Znode* old = before.find(change.path);
         const tree::Znode* znode = m_out.lastTree.find(change.path);
-        if (!znode) m_previousData.erase(change.path);
-        if (old && znode && dataOf(*old) != dataOf(*znode)) m_previousData[change.path] = dataOf(*old);
+        const bool isOverwritten = old && znode && dataOf(*old) != dataOf(*znode);
+        if (isOverwritten && !m_treeBeforeProbes) m_previousData[change.path] = dataOf(*old);
         if (change.kind != tree::ChangeKind::Created) continue;
+        m_previousData.erase(change.path);
 
         // The transaction does not say whether the server has chosen the name, but that is then the parent's cversion.
         const tree::Znode* parent = before.find(tree::parentPath(change.path));
@@ -317,10 +331,10 @@ FinalZnode HistoryReader::finalZnodeOf(const std::string& path, const tree::Znod
 }
 
 void HistoryReader::keepEphemerals(SessionId id, SessionLog& log) {
-    const auto paths = m_out.lastTree.ephemeralsOf(id);
+    const auto paths = programTree().ephemeralsOf(id);
     if (!paths.empty()) m_endOrder.push_back(id);
     for (const std::string& path : paths) {
-        log.ephemerals[path] = finalZnodeOf(path, *m_out.lastTree.find(path));
+        log.ephemerals[path] = finalZnodeOf(path, *programTree().find(path));
         log.ephemerals[path].owner = log.client;
     }
 }
@@ -332,7 +346,7 @@ bool HistoryReader::hasStartedOver(const SessionLog& log) const {
 
     const bool wasNeverResumed = log.cutOffAt.has_value();
     const auto eventsAfterEnd = std::span(m_out.events).subspan(std::min(log.end, m_out.events.size()));
-    return wasNeverResumed || std::ranges::any_of(eventsAfterEnd, isWork);
+    return wasNeverResumed || (!log.hasWrittenAfterFault && std::ranges::any_of(eventsAfterEnd, isWork));
 }
 
 /// Returns true if the program had nothing left to do after the fault, so it had no reason to restore its znodes.
@@ -345,7 +359,7 @@ bool HistoryReader::wasDoneAtFault() const {
 
 void HistoryReader::addEphemeralsToFinalData() {
     for (auto& [id, log] : m_logs)
-        keepEphemerals(id, log);
+        if (log.end == SIZE_MAX) keepEphemerals(id, log);
 
     const bool wasDone = wasDoneAtFault();
     // If several sessions have had the same path, the latest one counts. Session IDs do not give that order.
@@ -361,7 +375,7 @@ void HistoryReader::addEphemeralsToFinalData() {
 }
 
 ProgramHistory HistoryReader::finish() && {
-    m_out.lastTree.forEach([this](std::string_view path, const tree::Znode& znode) {
+    programTree().forEach([this](std::string_view path, const tree::Znode& znode) {
         if (isPartOfFinalData(path, znode)) m_out.data.emplace(path, finalZnodeOf(std::string(path), znode));
     });
     addEphemeralsToFinalData();
@@ -441,6 +455,11 @@ std::optional<std::int64_t> sequenceSuffixOf(std::string_view name) {
 const ProgramEvent* ProgramHistory::committedFaultedRequest() const {
     if (!faultedRequest || !events[*faultedRequest].write) return nullptr;
     return &events[*faultedRequest];
+}
+
+bool ProgramHistory::hasDroppedFaultedRequest() const {
+    if (!fault || !faultedRequest || events[*faultedRequest].response) return false;
+    return std::ranges::count(eventsAfterFault(), events[*faultedRequest].request, &ProgramEvent::request) == 0;
 }
 
 Result<ProgramHistory> readProgramHistory(trace::Recording& recording) {

@@ -35,9 +35,9 @@ struct FinalZnode {
     bool isOptional = false;
     std::optional<std::string> previousData = {};  ///< The data that the last change has replaced.
 };
-/// The znodes at the end of a run, by path. This includes the ephemeral znodes that a session owned when the program
-/// closed it or exited, because an orphaned znode disappears with its session. It leaves out /zookeeper, empty
-/// containers, and the znodes of the sessions that the program has lost.
+/// The znodes after the last request of the program, by path. This includes the ephemeral znodes that a session owned
+/// when the program closed it or exited, because an orphaned znode disappears with its session. It leaves out
+/// /zookeeper, empty containers, and the znodes of the sessions that the program has lost.
 using FinalData = std::map<std::string, FinalZnode>;
 
 /// Returns the znodes that match the patterns. See ValuePattern.
@@ -87,6 +87,8 @@ struct ProgramHistory {
 
     /// Returns the request that has triggered the fault if it has changed the tree, or else null.
     const ProgramEvent* committedFaultedRequest() const;
+    /// Returns true if the fault has hit a request, and the program has never sent that request again.
+    bool hasDroppedFaultedRequest() const;
     /// Requires: `fault` is set.
     std::span<const ProgramEvent> eventsAfterFault() const { return std::span(events).subspan(*fault + 1); }
 };

@@ -42,8 +42,8 @@ std::size_t matchedLength(Wildcard wildcard, std::string_view bytes) {
 }  // namespace
 
 std::string_view toString(Wildcard wildcard) {
-    return enumName(wildcard,
-                    {"<uuid>", "<time>", "<address>", "<number>", "<hex>", "<word>", "<value>", "<text>", "*"});
+    return enumName(wildcard, {"<uuid>", "<time>", "<address>", "<duration>", "<number>", "<hex>", "<word>", "<value>",
+                               "<text>", "*"});
 }
 
 const QRegularExpression& expressionOf(Wildcard wildcard) {
@@ -52,6 +52,9 @@ const QRegularExpression& expressionOf(Wildcard wildcard) {
         QRegularExpression(uR"([\da-fA-F]{8}(?:-[\da-fA-F]{4}){3}-[\da-fA-F]{12})"_s),
         QRegularExpression(uR"(\d{4}-\d\d-\d\d(?:[T ]%1(?:Z|[+-]\d\d:?\d\d)?)?|%1)"_s.arg(clock)),
         QRegularExpression(uR"(\d{1,3}(?:\.\d{1,3}){3})"_s),
+        // As Go, Python and people write it. The bytes C2 B5 are the micro sign.
+        QRegularExpression(
+            uR"(\d:\d\d:\d\d(?:\.\d+)?|(?:\d+[hm])*\d+(?:\.\d+)? ?(?:(?:milli)?seconds?|secs?|(?:[mnu]|\xC2\xB5)?s)(?![A-Za-z\d]))"_s),
         QRegularExpression(uR"(-?\d+(?:\.\d+)?(?:[eE][-+]\d+)?)"_s)};
     return expressions.at(static_cast<std::size_t>(wildcard));
 }

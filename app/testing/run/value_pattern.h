@@ -9,10 +9,10 @@
 
 namespace qs::testing {
 
-enum class Wildcard : std::uint8_t { Uuid, Time, Address, Number, Hex, Word, Value, Text, Any };
+enum class Wildcard : std::uint8_t { Uuid, Time, Address, Duration, Number, Hex, Word, Value, Text, Any };
 /// Returns the wildcard as it appears in a pattern, such as "<uuid>".
 std::string_view toString(Wildcard wildcard);
-/// Returns the expression for the texts that the wildcard matches. Requires: `wildcard` is one of the first four.
+/// Returns the expression for the texts that the wildcard matches. Requires: `wildcard` is one of the first five.
 const QRegularExpression& expressionOf(Wildcard wildcard);
 /// Returns true for the characters that end a <value>.
 bool isValueSeparator(char c);

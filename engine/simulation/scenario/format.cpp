@@ -102,8 +102,9 @@ std::string text(const StepAction& action, const std::string& indent) {
                 return "expect role " + s.nodeSelector + " " + keywordFor(RoleKeywords, s.role) + within(s.timeout);
             },
             [](const ExpectZnode& s) {
+                const std::string count = s.minCount > 1 ? option("count", std::to_string(s.minCount)) : std::string();
                 return std::string(s.mustExist ? "expect present" : "expect absent") + path(s.path) + data(s.data) +
-                       " on " + s.nodeSelector + within(s.timeout);
+                       count + " on " + s.nodeSelector + within(s.timeout);
             },
             [](const ExpectProgram& s) {
                 using enum ExpectProgram::Condition;

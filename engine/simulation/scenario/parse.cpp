@@ -391,6 +391,13 @@ private:
         add(in, ExpectLogLine{nodes, text.text, within(in)});
     }
 
+    static std::uint64_t readCount(LineReader& in, std::uint64_t min) {
+        const Token token = in.peekToken();
+        const auto count = parseNumber(in.readValue("count"));
+        if (!count || *count < min) in.failExpected(token, min == 0 ? "count=N" : "count=N with a positive N");
+        return count.value_or(min);
+    }
+
     void expectProgram(LineReader& in, ExpectProgram::Condition condition) {
         using enum ExpectProgram::Condition;
         ExpectProgram e{condition};
@@ -402,12 +409,7 @@ private:
         }
         if (condition == Output) e.data = in.nextToken("the text of a line").text;
 
-        if (condition == Sessions || condition == Final || condition == Output) {
-            const Token token = in.peekToken();
-            const auto count = parseNumber(in.readValue("count"));
-            if (!count) return in.failExpected(token, "count=N");
-            e.count = *count;
-        }
+        if (condition == Sessions || condition == Final || condition == Output) e.count = readCount(in, 0);
         if (condition != Final && condition != Output) e.timeout = within(in);
         add(in, e);
     }
@@ -458,6 +460,7 @@ private:
         // An invalid path is always absent, so the step could never fail.
         if (const char* problem = tree::validatePath(e.path)) return in.fail(path, problem);
         if (present && in.nextHasKey("data")) e.data = in.readValue("data");
+        if (present && in.nextHasKey("count")) e.minCount = readCount(in, 1);
         if (!in.consume("on")) return in.failAtNextToken("expected on NODE");
         e.nodeSelector = in.readNodes();
         e.timeout = within(in);

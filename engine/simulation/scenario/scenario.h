@@ -154,6 +154,7 @@ struct ExpectZnode {
     std::optional<std::string> data;
     std::string nodeSelector;
     VirtualTime timeout;
+    std::uint64_t minCount = 1;  ///< How many matching znodes must exist.
     bool operator==(const ExpectZnode&) const = default;
 };
 /// A condition on the program under test, which only `quorumscope run` can evaluate.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <concepts>
+#include <utility>
 
 #include "engine/base/enum_names.h"
 #include "engine/base/format.h"
@@ -29,17 +30,6 @@ concept ActionStep = OneOf<S, DelayStep, RunCommand, HandleEvents, SetCommandSou
 
 std::string responseText(const client::ResponseWithClientName& a) {
     return fmt::format("client {} received {} for request {}", a.client, resultName(a), a.requestNumber);
-}
-
-/// Returns true if a znode matches the pattern and satisfies the predicate.
-template <class Predicate>
-bool hasZnode(const tree::Tree& tree, const std::string& pattern, Predicate accepts) {
-    if (literalPrefixOf(pattern) == pattern) return tree.find(pattern) && accepts(*tree.find(pattern));
-    bool isFound = false;
-    tree.forEach([&](std::string_view path, const tree::Znode& znode) {
-        isFound = isFound || (matchesPathGlob(path, pattern) && accepts(znode));
-    });
-    return isFound;
 }
 
 }  // namespace
@@ -269,11 +259,13 @@ public:
         return holdsForAll(s.nodeSelector, [&](NodeId n) {
             const tree::Tree* tree = m_probe.treeOf(n);  // Null for a Paxos node, which has no znode tree.
             if (!tree || !m_probe.serving(n)) return false;
-            if (!s.mustExist) return !hasZnode(*tree, s.path, [](const tree::Znode&) { return true; });
-            return hasZnode(*tree, s.path, [&](const tree::Znode& znode) {
-                return !m_evaluator.m_observer.program().isDeserted(znode.owner) &&
-                       (!s.data || (znode.data ? *znode.data : "") == *s.data);
-            });
+            if (!s.mustExist) return znodesMatching(*tree, s.path).empty();
+
+            const auto qualifies = [&](const tree::Znode* znode) {
+                const bool hasData = !s.data || (znode->data ? *znode->data : "") == *s.data;
+                return hasData && !m_evaluator.m_observer.program().isDeserted(znode->owner);
+            };
+            return std::cmp_greater_equal(std::ranges::count_if(znodesMatching(*tree, s.path), qualifies), s.minCount);
         });
     }
 
@@ -368,6 +360,19 @@ bool StepEvaluator::canEvaluate(const StepAction& action) {
     return std::visit([]<class S>(const S&) { return !ActionStep<S>; }, action);
 }
 
+std::vector<const tree::Znode*> znodesMatching(const tree::Tree& tree, const std::string& pattern) {
+    std::vector<const tree::Znode*> out;
+    if (literalPrefixOf(pattern) == pattern) {
+        if (const tree::Znode* znode = tree.find(pattern)) out.push_back(znode);
+        return out;
+    }
+
+    tree.forEach([&](std::string_view path, const tree::Znode& znode) {
+        if (matchesPathGlob(path, pattern)) out.push_back(&znode);
+    });
+    return out;
+}
+
 VirtualTime timeoutOf(const StepAction& action) {
     return std::visit(
         [](const auto& s) {
@@ -404,11 +409,12 @@ std::string StepEvaluator::timeoutMessage(const StepAction& action, const Ensemb
                                                                  : "node " + s.nodeSelector;
             if (!s.mustExist) return fmt::format("{} still exists on {}, or the node is not serving", s.path, nodes);
             const tree::Tree* tree = probe.leader() ? probe.treeOf(probe.leader()) : nullptr;
-            const auto isDeserted = [&](const tree::Znode& znode) {
-                return m_observer.program().isDeserted(znode.owner);
+            const auto isDeserted = [&](const tree::Znode* znode) {
+                return m_observer.program().isDeserted(znode->owner);
             };
-            if (tree && hasZnode(*tree, s.path, isDeserted))
+            if (tree && std::ranges::any_of(znodesMatching(*tree, s.path), isDeserted))
                 return fmt::format("{} exists, but the client that owns it is not connected", s.path);
+            if (s.minCount > 1) return fmt::format("fewer than {} znodes match {} on {}", s.minCount, s.path, nodes);
             if (s.data) return fmt::format("{} does not have the data \"{}\" on {}", s.path, *s.data, nodes);
             return fmt::format("{} does not exist on {}", s.path, nodes);
         },

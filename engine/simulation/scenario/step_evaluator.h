@@ -62,6 +62,8 @@ private:
     std::set<std::string, std::less<>> m_expected;  ///< Checks whose violation the scenario expected.
 };
 
+/// Returns the znodes that a step with this path pattern refers to. See matchesPathGlob().
+std::vector<const tree::Znode*> znodesMatching(const tree::Tree& tree, const std::string& pattern);
 /// Returns a step's timeout: zero if it does not wait, or never() if it waits indefinitely.
 VirtualTime timeoutOf(const StepAction& action);
 

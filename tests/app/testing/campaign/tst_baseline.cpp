@@ -111,7 +111,8 @@ private slots:
     void newLinesAndLogsDoNotDiffer() {
         QVERIFY(!outputDiffers("a\nb\n", "b\nonce more\na\n"));
         QVERIFY(!outputDiffers("state CONNECTED\nINFO opening socket\n", "state CONNECTED\nstate CONNECTED\n"));
-        QVERIFY(!outputDiffers("done in 0.0s", "done in 4.2s"));
+        QVERIFY(!outputDiffers("0 failed in 0s", "0 failed in 4.2s"));
+        QVERIFY(!outputDiffers("took 850µs", "took 1m0.5s"));
         QVERIFY(!differs(printing("tick\n"), printing("tick\ntick\n"), printing("")));
         QVERIFY(
             Baseline({printing("winner a")}, {.ignoredLines = {"winner *"}}).compare(printing("winner b")).isEmpty());
@@ -127,7 +128,6 @@ private slots:
         QVERIFY(baseline.variablePaths() == std::set<std::string>{"/pid"});
         QVERIFY(baseline.output().variableLines() == std::set<std::string>{"pid <number>"});
         QVERIFY(baseline.output().logLines() == std::vector<std::string>{"INFO started"});
-        QVERIFY(Baseline({printing(QByteArray(1 << 20, 'x'))}, {}).output().isTooLong());
     }
 
     void controlRunsInvalidateOnlyWhatVaries() {

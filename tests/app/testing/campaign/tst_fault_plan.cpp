@@ -138,7 +138,8 @@ private slots:
         const QStringList learning = outlineOf(steps.forLearning());
         QCOMPARE(learning, QStringList({u"expect ready"_s, u"expect workload"_s, u"expect check"_s, u"wait 12s"_s}));
 
-        const QStringList fault = outlineOf(steps.forFault({RequestFault::ResponseLost, "program", {"exists", "/a"}}));
+        const QStringList fault =
+            outlineOf(steps.forFault({0, {RequestFault::ResponseLost, "program", {"exists", "/a"}}}));
         QCOMPARE(fault.mid(1, 4), learning.first(3) << u"expect injected"_s);
     }
 
@@ -146,12 +147,24 @@ private slots:
         const FaultTestOptions options = serviceOptions();
         const TrialSteps steps(options, {.duration = VirtualTime::ofMs(13'000), .sessionCount = 1});
         for (const RequestPattern& moment : {RequestPattern{}, RequestPattern{"exists", "/a"}}) {
-            const std::string text = steps.forFault({RequestFault::SessionExpired, "program", moment});
+            const std::string text = steps.forFault({0, {RequestFault::SessionExpired, "program", moment}});
             QVERIFY(scenario::parse(text, "test").ok());
             QCOMPARE(outlineOf(text).count(u"expect workload"_s), 1);
             QCOMPARE(outlineOf(text).last(4),
                      QStringList({u"wait 12s"_s, u"expect ready"_s, u"expect sessions"_s, u"expect check"_s}));
         }
+    }
+
+    void serviceMustRegainAllItsZnodes() {
+        FaultTestOptions options;
+        options.requiredZnodes = {"/workers/*"};
+        const TrialSteps steps(options, {.znodeCounts = {{"/workers/*", 2}}});
+        const auto parsed = scenario::parse(steps.forFault({0, {RequestFault::SessionExpired, "program"}}), "test");
+
+        std::vector<std::uint64_t> counts;
+        for (const scenario::ScenarioStep& step : parsed->steps)
+            if (const auto* znode = std::get_if<scenario::ExpectZnode>(&step.action)) counts.push_back(znode->minCount);
+        QVERIFY(counts == (std::vector<std::uint64_t>{1, 1, 2}));
     }
 
     void doesNotDependOnOrderOfConnecting() {
@@ -168,7 +181,7 @@ private slots:
         QVERIFY(*command::parse(command::format(inject)) == inject);
         const FaultTestOptions options;
         const Differences differences = Baseline({{{}, correct}}, {}).compare({{}, broken});
-        const auto parsed = scenario::parse(TrialSteps(options, {}).forFault(inject, differences), "test");
+        const auto parsed = scenario::parse(TrialSteps(options, {}).forFault({0, inject}, differences), "test");
         QVERIFY(parsed.ok());
         int checked = 0;
         for (const scenario::ScenarioStep& step : parsed->steps) {

@@ -79,7 +79,11 @@ struct Trial {
     }
 };
 
-const QString LostConnection = u"Traceback:\n  File x\nkazoo.exceptions.ConnectionLoss\n"_s;
+QString exception(const QString& message) {
+    return u"Traceback (most recent call last):\n  File x\n%1\n"_s.arg(message);
+}
+
+const QString LostConnection = exception(u"kazoo.exceptions.ConnectionLoss"_s);
 const scenario::ExpectProgram ReadyStep{Condition::Ready};
 const scenario::ExpectProgram CheckStep{Condition::Check};
 
@@ -129,6 +133,7 @@ private slots:
         QVERIFY(endingOf({.verdict = {VerdictKind::ProgramFailed}, .hasProgramFailed = true}) == Ending::Failed);
         QVERIFY(endingOf({.verdict = {VerdictKind::FaultMissed}}) == Ending::Succeeded);
         QVERIFY(endingOf({.hasProgramFailed = true}) == Ending::Failed);  // With --allow-errors, the run passes.
+        QVERIFY(endingOf({.verdict = {VerdictKind::ServiceVanished}}) == Ending::ConditionFailed);
         QVERIFY(!endingOf({.verdict = {VerdictKind::InvariantViolated}}));
     }
 
@@ -147,6 +152,10 @@ private slots:
         QVERIFY(Trial{}.judgment({}, {Ending::Failed, {}}).symptom == Symptom::FailedBeforeFault);
     }
 
+    void hangWithoutFaultIsNoPass() {
+        QVERIFY(Trial{}.judgment({}, {Ending::TimedOut, {}}).outcome == FaultOutcome::Hang);
+    }
+
     void programThatIsStoppedHangs() {
         QVERIFY(Trial{.ending = Ending::TimedOut}.yields(FaultOutcome::Hang, Symptom::Hang));
         QVERIFY(Trial{.ending = Ending::TooLarge}.yields(FaultOutcome::Hang, Symptom::Hang));
@@ -154,9 +163,11 @@ private slots:
 
     void namesErrorOfRetry() {
         const auto symptomOf = [](const std::string& operation, const std::vector<ProgramEvent>& later) {
-            const Judgment out =
-                Trial{.operation = operation, .ending = Ending::Failed, .later = later, .errors = u"KeyError: 1"_s}
-                    .judgment();
+            const Judgment out = Trial{.operation = operation,
+                                       .ending = Ending::Failed,
+                                       .later = later,
+                                       .errors = exception(u"KeyError: 1"_s)}
+                                     .judgment();
             return out.outcome == FaultOutcome::Error ? out.symptom : Symptom::None;
         };
         QVERIFY(symptomOf("create", {}) == Symptom::ProgramFailed);
@@ -198,6 +209,7 @@ private slots:
     void skippedSequenceNumberIsNoFinding() {
         QVERIFY(judgeRepeatedCreate("", "id 0", "id 1").hasSkippedSequenceNumber);
         QVERIFY(judgeRepeatedCreate("", "id 0", "id 1").outcome == FaultOutcome::Passed);
+        QVERIFY(isFailure(judgeRepeatedCreate("", "id 0, stock 0", "id 1, stock -1").outcome));
         QVERIFY(judgeRepeatedCreate("", "queued", "queued").symptom == Symptom::WriteAppliedTwice);
         QVERIFY(judgeRepeatedCreate("job", "id 0", "id 1").symptom == Symptom::WriteAppliedTwice);
     }
@@ -210,8 +222,10 @@ private slots:
     }
 
     void checkDecidesAfterAllowedError() {
-        Trial trial{.ending = Ending::Failed, .data = {}, .errors = u"KeyError: 1"_s, .allowsErrors = true};
+        Trial trial{.ending = Ending::Failed, .data = {}, .errors = exception(u"KeyError: 1"_s), .allowsErrors = true};
         QVERIFY(trial.yields(FaultOutcome::Error, Symptom::ProgramFailed));
+        trial.failedStep = CheckStep;  // The check hangs.
+        QVERIFY(trial.yields(FaultOutcome::Different, Symptom::CheckFailed));
         trial.failedProbes = {{Probe::Check, u"the sum is 90"_s}};
         QVERIFY(trial.yields(FaultOutcome::Different, Symptom::CheckFailed));
     }
@@ -249,14 +263,14 @@ private slots:
     }
 
     void oneErrorLineIsOneFinding() {
-        std::vector<Trial> trials{{.ending = Ending::Failed, .errors = LostConnection, .path = "/first"},
-                                  {.ending = Ending::Failed, .errors = u"giving up"_s, .path = "/second"}};
+        std::vector<Trial> trials{
+            {.ending = Ending::Failed, .errors = LostConnection, .path = "/first"},
+            {.ending = Ending::Failed, .errors = u"Error: cannot read the configuration: "_s, .path = "/second"}};
         for (const std::string name : {"a", "b", "c"}) {
-            const QString errors =
-                u"Connection dropped: socket connection error\nKeyError: '%1'\n"_s.arg(QString::fromStdString(name));
+            const QString errors = exception(u"KeyError: '%1'"_s.arg(QString::fromStdString(name)));
             trials.push_back({.ending = Ending::Failed, .errors = errors, .path = "/" + name});
         }
-        trials.push_back({.ending = Ending::Failed, .errors = u"TypeError: None"_s, .path = "/a"});
+        trials.push_back({.ending = Ending::Failed, .errors = exception(u"TypeError: None"_s), .path = "/a"});
 
         const FaultReport report = reportOf(trials);
         const std::vector<FaultReport::Finding> findings = report.findings();
@@ -303,10 +317,17 @@ private slots:
         QVERIFY(trial.run().acceptanceLine() != accepted);
 
         const auto lineFor = [](const QString& error) {
-            return Trial{.ending = Ending::Failed, .errors = error}.run().acceptanceLine();
+            return Trial{.ending = Ending::Failed, .errors = exception(error)}.run().acceptanceLine();
         };
         QCOMPARE(lineFor(u"OSError: port 41234"_s), lineFor(u"OSError: port 50001"_s));
         QVERIFY(lineFor(u"OSError: port 41234"_s) != lineFor(u"KeyError: 1"_s));
+    }
+
+    void acceptedErrorDoesNotCoverFailedCheck() {
+        Trial trial{.ending = Ending::Failed, .later = {write("setData")}, .errors = u"error: aborted"_s};
+        const QString accepted = trial.run().acceptanceLine();
+        trial.failedProbes = {{Probe::Check, {}}};
+        QVERIFY(trial.run().acceptanceLine() != accepted);
     }
 
     void fourFifthsOfFaultsMustBeReached() {

@@ -106,6 +106,33 @@ private slots:
         QVERIFY(!f.history().data.at("/lock-a").isOptional);
     }
 
+    void sessionThatKeepsWritingKeepsItsOrphan() {
+        Fixture f;
+        f.arm("inject response-lost client program on create /lock-*");
+        f.login(1);
+        f.createEphemeral(1, "/lock-a");
+        f.fire();
+        f.disconnect(1, makeText<Phrase::ResponseDropped>());
+        f.resume(1, 2);
+        f.createEphemeral(1, "/lock-b");
+        f.end(1);
+
+        f.login(2);
+        QVERIFY(!f.history().data.at("/lock-a").isOptional);
+    }
+
+    void checkDoesNotChangeFinalData() {
+        Fixture f;
+        f.login(1);
+        f.request(1, Opcode::Create, "/n");
+        f.commit(1, tree::CreateTxn{"/n", tree::Data("2"), tree::openAcl(), tree::ZnodeKind::Persistent, 1});
+
+        f.commit(2, tree::CreateSessionTxn{Fixture::SessionTimeoutMs});
+        f.open(2, 1, "check");
+        f.commit(2, tree::DeleteTxn{"/n"});
+        QCOMPARE(f.history().data.at("/n").data, "2");
+    }
+
     void knowsSequenceNumbersAndPreviousData() {
         Fixture f;
         f.login(1);
