@@ -7605,6 +7605,16 @@ Select one of the last two items in the Partition menu.</source>
         <source>one of %1 is missing</source>
         <translation>%1 缺少了一个</translation>
     </message>
+    <message>
+        <source>updated</source>
+        <comment>a znode</comment>
+        <translation>已更新</translation>
+    </message>
+    <message>
+        <source>not updated</source>
+        <comment>a znode</comment>
+        <translation>未更新</translation>
+    </message>
 </context>
 <context>
     <name>Explore</name>

@@ -105,7 +105,7 @@ bool Baseline::learnCount(const std::string& role, const std::string& path, cons
 
 bool Baseline::expects(const ZnodeCount& expected) const {
     const auto agrees = [&expected](const ProgramHistory& run) {
-        return findZnodes(run.data, expected.path, expected.data).size() == expected.count;
+        return findZnodes(run.data, expected).size() == expected.count;
     };
     return std::ranges::all_of(m_runs, agrees);
 }
@@ -125,6 +125,7 @@ Differences Baseline::compare(const ProgramHistory& run) const {
     for (const auto& [role, expectations] : m_expectations)
         if (const auto difference = findUnmetExpectation(role, run.data)) out.data.push_back(*difference);
     std::ranges::move(findUnknownZnodes(run.data), std::back_inserter(out.data));
+    if (const auto lost = findLostUpdate(run); lost && out.data.empty()) out.data.push_back(*lost);
     return out;
 }
 
@@ -149,6 +150,28 @@ std::optional<DataDifference> Baseline::findUnmetExpectation(const std::string& 
         out->hasUnexpectedData = true;
     }
     return out;
+}
+
+/// Only the version shows that one variable value has not replaced another. In any other case, a correct program may
+/// need fewer versions, for example because it has created an ephemeral znode again with its latest data.
+std::optional<DataDifference> Baseline::findLostUpdate(const ProgramHistory& run) const {
+    if (!run.hasDroppedFaultedRequest() || run.committedFaultedRequest()) return std::nullopt;
+    const RequestPattern& request = run.events[*run.faultedRequest].request;
+    const std::string role = roleOf(request.path);
+    const auto znode = run.data.find(request.path);
+    const bool isUpdate = request.operation == "setData" || request.operation == "multi";
+    if (!isUpdate || znode == run.data.end() || !m_variablePaths.contains(role)) return std::nullopt;
+
+    const auto writesZnode = [&request](const ProgramEvent& each) {
+        return each.write && std::ranges::count(tree::pathsOf(each.write->body), request.path) > 0;
+    };
+    if (std::ranges::any_of(run.eventsAfterFault(), writesZnode)) return std::nullopt;
+
+    ZnodeCount expected{.path = role, .data = std::nullopt, .minVersion = znode->second.version + 1};
+    expected.count = findZnodes(m_runs.front().data, expected).size();
+    const std::size_t count = countZnodes(run.data, expected);
+    if (count >= expected.count || !expects(expected)) return std::nullopt;
+    return DataDifference{.expected = expected, .count = count};
 }
 
 std::vector<DataDifference> Baseline::findUnknownZnodes(const FinalData& znodes) const {

@@ -58,6 +58,7 @@ private:
     bool expects(const ZnodeCount& expected) const;
     bool isIgnored(std::string_view path) const;
     std::optional<DataDifference> findUnmetExpectation(const std::string& role, const FinalData& znodes) const;
+    std::optional<DataDifference> findLostUpdate(const ProgramHistory& run) const;
     /// Returns the znodes whose paths no run without faults has had.
     std::vector<DataDifference> findUnknownZnodes(const FinalData& znodes) const;
 

@@ -278,6 +278,7 @@ QString Explainer::lesson() const {
 QStringList Explainer::rowOf(const DataDifference& difference) {
     const ZnodeCount& expected = difference.expected;
     const QString path = shownPattern(expected.path);
+    if (expected.minVersion > 0) return {path, tr("updated", "a znode"), tr("not updated", "a znode")};
     if (expected.data && expected.count > 0 && difference.hasUnexpectedData)
         return {path, shownAsData(*expected.data), shownData(difference.example.data)};
 

@@ -229,6 +229,8 @@ std::string damageOf(const Differences& differences) {
         const ZnodeCount& expected = each.expected;
         if (expected.data && expected.count > 0 && each.hasUnexpectedData) {
             parts.push_back(fmt::format("{} = {}", expected.path, actualValue(*expected.data, each.example.data)));
+        } else if (expected.minVersion > 0) {
+            parts.push_back(expected.path + " not updated");
         } else if (expected.data) {
             parts.push_back(fmt::format("{} x {} = {}", each.count, expected.path, *expected.data));
         } else {

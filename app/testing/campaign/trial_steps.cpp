@@ -149,8 +149,11 @@ std::string TrialSteps::forProgram(const command::Inject& inject, const Differen
 
     for (const DataDifference& each : differences.data) {
         const ZnodeCount& expected = each.expected;
-        out += stepLine(ExpectProgram{
-            .condition = Condition::Final, .path = expected.path, .data = expected.data, .count = expected.count});
+        out += stepLine(ExpectProgram{.condition = Condition::Final,
+                                      .path = expected.path,
+                                      .data = expected.data,
+                                      .count = expected.count,
+                                      .minVersion = expected.minVersion});
     }
     for (const OutputDifference& each : differences.output) {
         out += stepLine(

@@ -324,7 +324,7 @@ bool HistoryReader::apply(const tree::Txn& txn) {
 }
 
 FinalZnode HistoryReader::finalZnodeOf(const std::string& path, const tree::Znode& znode) const {
-    FinalZnode out{.data = dataOf(znode)};
+    FinalZnode out{.data = dataOf(znode), .version = static_cast<std::uint32_t>(znode.version)};
     if (const auto previous = m_previousData.find(path); previous != m_previousData.end())
         out.previousData = previous->second;
     return out;
@@ -398,8 +398,14 @@ std::vector<FinalData::const_iterator> findZnodes(const FinalData& znodes, const
     return out;
 }
 
+std::vector<FinalData::const_iterator> findZnodes(const FinalData& znodes, const ZnodeCount& expected) {
+    auto out = findZnodes(znodes, expected.path, expected.data);
+    std::erase_if(out, [&expected](const auto& each) { return each->second.version < expected.minVersion; });
+    return out;
+}
+
 std::size_t countZnodes(const FinalData& znodes, const ZnodeCount& expected) {
-    const auto found = findZnodes(znodes, expected.path, expected.data);
+    const auto found = findZnodes(znodes, expected);
     const auto certain = std::ranges::count_if(found, [](const auto& each) { return !each->second.isOptional; });
     return std::clamp(expected.count, static_cast<std::size_t>(certain), found.size());
 }
@@ -409,6 +415,12 @@ Result<void> checkZnodeCount(const FinalData& znodes, const ZnodeCount& expected
     const auto shown = [](const std::string& data) { return command::quote(data.substr(0, MaxShownBytes)); };
     const std::size_t count = countZnodes(znodes, expected);
     if (count == expected.count) return {};
+
+    if (expected.minVersion > 0) {
+        return Error{{},
+                     fmt::format("the number of znodes that match {} and have reached version {} is {} instead of {}",
+                                 expected.path, expected.minVersion, count, expected.count)};
+    }
 
     const auto samePath = findZnodes(znodes, expected.path);
     if (samePath.size() == 1 && count == 0) {

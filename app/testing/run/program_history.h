@@ -34,6 +34,7 @@ struct FinalZnode {
     /// fault, or had nothing left to do when it lost the znode.
     bool isOptional = false;
     std::optional<std::string> previousData = {};  ///< The data that the last change has replaced.
+    std::uint64_t version = 0;
 };
 /// The znodes after the last request of the program, by path. This includes the ephemeral znodes that a session owned
 /// when the program closed it or exited, because an orphaned znode disappears with its session. It leaves out
@@ -49,8 +50,10 @@ struct ZnodeCount {
     std::string path;
     std::optional<std::string> data;
     std::size_t count = 0;
-    bool operator==(const ZnodeCount&) const = default;
+    std::uint64_t minVersion = 0;
 };
+/// Returns the znodes to which `expected` refers.
+std::vector<FinalData::const_iterator> findZnodes(const FinalData& znodes, const ZnodeCount& expected);
 /// Returns the number of matching znodes. Optional ones count only as far as they are expected.
 std::size_t countZnodes(const FinalData& znodes, const ZnodeCount& expected);
 /// Fails if another number of znodes matches.

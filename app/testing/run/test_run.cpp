@@ -364,7 +364,8 @@ Result<bool> TestRun::checkFinalData(const scenario::ExpectProgram& step) const 
     if (m_ensemble.isShared()) return Error{{}, "this step requires a temporary cluster"};
     const auto history = readProgramHistory(*m_trace.recording());
     QS_TRY(history);
-    QS_TRY(checkZnodeCount(history->data, {.path = step.path, .data = step.data, .count = step.count}));
+    QS_TRY(checkZnodeCount(history->data,
+                           {.path = step.path, .data = step.data, .count = step.count, .minVersion = step.minVersion}));
     return true;
 }
 

@@ -110,7 +110,9 @@ std::string text(const StepAction& action, const std::string& indent) {
                 using enum ExpectProgram::Condition;
                 const std::string start = "expect " + keywordFor(ProgramKeywords, s.condition);
                 const std::string count = option("count", std::to_string(s.count));
-                if (s.condition == Final) return start + path(s.path) + data(s.data) + count;
+                const std::string version =
+                    s.minVersion > 0 ? option("version", std::to_string(s.minVersion)) : std::string();
+                if (s.condition == Final) return start + path(s.path) + data(s.data) + version + count;
                 if (s.condition == Output) return start + " " + command::quote(*s.data) + count;
                 if (s.condition == Sessions) return start + count + within(s.timeout);
                 return start + within(s.timeout);

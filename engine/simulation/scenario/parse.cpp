@@ -391,11 +391,11 @@ private:
         add(in, ExpectLogLine{nodes, text.text, within(in)});
     }
 
-    static std::uint64_t readCount(LineReader& in, std::uint64_t min) {
+    static std::uint64_t readNumber(LineReader& in, const std::string& key, std::uint64_t min) {
         const Token token = in.peekToken();
-        const auto count = parseNumber(in.readValue("count"));
-        if (!count || *count < min) in.failExpected(token, min == 0 ? "count=N" : "count=N with a positive N");
-        return count.value_or(min);
+        const auto number = parseNumber(in.readValue(key));
+        if (!number || *number < min) in.failExpected(token, key + (min == 0 ? "=N" : "=N with a positive N"));
+        return number.value_or(min);
     }
 
     void expectProgram(LineReader& in, ExpectProgram::Condition condition) {
@@ -406,10 +406,11 @@ private:
             e.path = in.readValue("path");
             if (const char* problem = tree::validatePath(e.path)) return in.fail(path, problem);
             if (in.nextHasKey("data")) e.data = in.readValue("data");
+            if (in.nextHasKey("version")) e.minVersion = readNumber(in, "version", 0);
         }
         if (condition == Output) e.data = in.nextToken("the text of a line").text;
 
-        if (condition == Sessions || condition == Final || condition == Output) e.count = readCount(in, 0);
+        if (condition == Sessions || condition == Final || condition == Output) e.count = readNumber(in, "count", 0);
         if (condition != Final && condition != Output) e.timeout = within(in);
         add(in, e);
     }
@@ -460,7 +461,7 @@ private:
         // An invalid path is always absent, so the step could never fail.
         if (const char* problem = tree::validatePath(e.path)) return in.fail(path, problem);
         if (present && in.nextHasKey("data")) e.data = in.readValue("data");
-        if (present && in.nextHasKey("count")) e.minCount = readCount(in, 1);
+        if (present && in.nextHasKey("count")) e.minCount = readNumber(in, "count", 1);
         if (!in.consume("on")) return in.failAtNextToken("expected on NODE");
         e.nodeSelector = in.readNodes();
         e.timeout = within(in);

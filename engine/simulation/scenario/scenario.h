@@ -174,6 +174,7 @@ struct ExpectProgram {
     std::string path = {};                 ///< A value pattern. GRAMMAR.md lists the wildcards.
     std::optional<std::string> data = {};  ///< A value pattern.
     std::uint64_t count = 0;
+    std::uint64_t minVersion = 0;  ///< Znodes whose data has changed less often do not match.
     bool operator==(const ExpectProgram&) const = default;
 };
 /// Waits until each selected server process has logged a line that contains `text` since the start of the run.

@@ -73,6 +73,18 @@ private slots:
         QVERIFY(differs(written("70"), written("71"), leaving({{"/n", {"0"}}})));
     }
 
+    void versionShowsLostUpdate() {
+        const auto updated = [](const std::string& port) { return leaving({{"/n", {.data = port, .version = 1}}}); };
+        ProgramHistory faulty = leaving({{"/n", {"4003"}}});
+        QVERIFY(!differs(updated("4001"), updated("4002"), faulty));
+
+        faulty.events = {{ProgramEvent::Kind::Request, {}, "program", {"setData", "/n"}},
+                         {ProgramEvent::Kind::Fault, {}, "program"}};
+        faulty.faultedRequest = 0;
+        faulty.fault = 1;
+        QVERIFY(differs(updated("4001"), updated("4002"), faulty));
+    }
+
     void constantsStayConstant() {
         QVERIFY(dataDiffers("10000000000", "10000000000", "20000000000"));
         QVERIFY(dataDiffers(FirstUuid, FirstUuid, SecondUuid));

@@ -158,7 +158,7 @@ private slots:
     void serviceMustRegainAllItsZnodes() {
         FaultTestOptions options;
         options.requiredZnodes = {"/workers/*"};
-        const TrialSteps steps(options, {.znodeCounts = {{"/workers/*", 2}}});
+        const TrialSteps steps(options, {.duration = VirtualTime::ofMs(13'000), .znodeCounts = {{"/workers/*", 2}}});
         const auto parsed = scenario::parse(steps.forFault({0, {RequestFault::SessionExpired, "program"}}), "test");
 
         std::vector<std::uint64_t> counts;
