@@ -74,6 +74,7 @@ private:
     Result<void> repeatStaleDifferences();
     Result<void> confirmFindings();
     Result<void> checkCoverage() const;
+    Error outOfTimeError() const;
     Result<void> accept();
     void noteWhatWasNotCompared();
     void noteObsoleteAcceptances();
@@ -169,8 +170,8 @@ Result<void> Campaign::learn() {
     const qint64 cpuBefore = childrenCpuMs();
     QS_TRY(runToLearn(tr("Running without faults"), count, 1));
     const qint64 cpuPerRun = (childrenCpuMs() - cpuBefore) / static_cast<qint64>(count);
-    const qint64 busyMs =
-        std::min<qint64>(m_profile.duration.ms(), 2 * cpuPerRun);  // A core may be shared with others.
+    // A run may have to share its core with another one.
+    const qint64 busyMs = std::min<qint64>(m_profile.duration.ms(), 2 * cpuPerRun);
     if (m_jobs == 1) return {};
 
     QS_TRY(checkParallelRuns());
@@ -266,7 +267,7 @@ Result<void> Campaign::runControls() {
 /// remains a failure, even if those do not recur.
 Result<void> Campaign::repeatStaleDifferences() {
     Runs repeated;
-    std::vector<FaultRun> stillFailing;
+    std::map<FaultRun*, FaultRun> stillFailing;  // With their earlier state.
     QStringList cleared;
     for (FaultRun& run : m_report.runs) {
         const Differences& differences = run.judgment.differences;
@@ -274,7 +275,7 @@ Result<void> Campaign::repeatStaleDifferences() {
         if (validCount == differences.data.size() + differences.output.size()) continue;
 
         if (validCount > 0) {
-            stillFailing.push_back(run);
+            stillFailing.emplace(&run, run);
         } else {
             m_files.discard(run);
             cleared << run.title();
@@ -290,13 +291,11 @@ Result<void> Campaign::repeatStaleDifferences() {
     }
     const Result<void> result = runWithFaults(tr("Repeating inconclusive runs"), repeated, m_jobs);
 
-    for (FaultRun& before : stillFailing) {
-        FaultRun& run =
-            **std::ranges::find(repeated, before.plan.priority, [](FaultRun* each) { return each->plan.priority; });
-        if (isFailure(run.judgment.outcome)) continue;
-        before.attemptCount += run.attemptCount;
-        run = before;
-        m_output.printRun(run);
+    for (auto& [run, before] : stillFailing) {
+        if (isFailure(run->judgment.outcome)) continue;
+        before.attemptCount += run->attemptCount;
+        *run = before;
+        m_output.printRun(*run);
     }
     return result;
 }
@@ -330,20 +329,24 @@ Result<void> Campaign::checkCoverage() const {
     if (!m_report.findings().empty()) return {};
 
     const int attempted = static_cast<int>(m_report.runs.size()) - m_report.countOf(FaultOutcome::NotRun);
-    const auto lacksTime = [](const FaultRun& run) { return run.plan.exclusion == Exclusion::MaxTime; };
-    if (m_report.unfinishedCount > 0 && !m_report.hasReachedEnough())
-        return plainError(
-            tr("too little was tested: %n run(s) did not finish; raise %1", nullptr, m_report.unfinishedCount)
-                .arg(spell(u"max-time"_s)));
-    if (attempted == 0 && std::ranges::any_of(m_report.runs, lacksTime))
-        return plainError(tr("nothing was tested: %1 left no time for a run with a fault").arg(spell(u"max-time"_s)));
-    if (m_report.hasReachedEnough()) return {};
+    if (m_report.hasReachedEnough()) {
+        // Only a shard may be empty.
+        const auto lacksTime = [](const FaultRun& run) { return run.plan.exclusion == Exclusion::MaxTime; };
+        if (attempted == 0 && std::ranges::any_of(m_report.runs, lacksTime)) return outOfTimeError();
+        return {};
+    }
 
-    return plainError(tr("too little was tested: %1 of %2 runs did not reach their fault; the program may behave "
-                         "differently every time, so select its reliable requests with %3")
-                          .arg(m_report.countOf(FaultOutcome::NotReached))
-                          .arg(attempted)
-                          .arg(spell(u"only"_s)));
+    if (const int count = m_report.unfinishedCount)
+        return plainError(
+            tr("too little was tested: %n run(s) did not finish; raise %1", nullptr, count).arg(spell(u"max-time"_s)));
+    const QString problem =
+        tr("too little was tested: %1 of %2 runs did not reach their fault; the program may behave "
+           "differently every time, so select its reliable requests with %3");
+    return plainError(problem.arg(m_report.countOf(FaultOutcome::NotReached)).arg(attempted).arg(spell(u"only"_s)));
+}
+
+Error Campaign::outOfTimeError() const {
+    return plainError(tr("nothing was tested: %1 left no time for a run with a fault").arg(spell(u"max-time"_s)));
 }
 
 Result<void> Campaign::accept() {
@@ -417,8 +420,8 @@ Result<void> Campaign::runToLearn(const QString& stage, std::size_t count, int j
     const TrialPool::Task task{steps().forLearning(), steps().limitFor(std::nullopt)};
     const auto made = runWithoutFaults(stage, std::vector(count, task), jobs);
     QS_TRY(made);
-    if (*made == count) return {};
-    return plainError(tr("nothing was tested: %1 left no time for a run with a fault").arg(spell(u"max-time"_s)));
+    if (*made < count) return outOfTimeError();
+    return {};
 }
 
 Result<void> Campaign::addFaultFreeRun(const RunResult& result) {

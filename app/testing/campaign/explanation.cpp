@@ -214,11 +214,13 @@ QStringList Explainer::describeEffect() const {
     } else if (!m_judgment.differences.output.empty()) {
         out << tr("The program exited with code 0, but its output differs.");
     }
-    if (m_run.ending != Succeeded || m_options.isService()) out << tr("Result: %1.").arg(m_run.message);
+    const bool hasVerdict = m_run.ending == Failed || m_run.ending == ConditionFailed || m_run.ending == TimedOut;
+    if (hasVerdict || m_options.isService()) out << tr("Result: %1.").arg(m_run.message);
     const bool isNotReady = m_run.ending == ConditionFailed && m_run.failedProbeStep() == Probe::Ready;
     if (isNotReady && !m_run.messageOf(Probe::Ready).isEmpty())
         out << tr("That command printed \"%1\".").arg(m_run.messageOf(Probe::Ready));
-    if (m_run.ending == Failed && m_history.fault && m_run.hasCheckFailed()) out << tr("The check failed afterward.");
+    const bool precedesCheck = m_run.ending == Failed || m_run.ending == NotInjected;
+    if (precedesCheck && m_run.hasCheckFailed()) out << tr("The check failed afterward.");
     return out << describeError();
 }
 

@@ -48,9 +48,9 @@ const ProgramEvent* findLast(const ProgramHistory& history, Predicate accepts) {
     return found == history.events.rend() ? nullptr : &*found;
 }
 
-/// Programs routinely look for znodes that do not exist.
-bool isLookup(const ProgramEvent& event) {
-    return event.request.operation == "exists" || event.request.operation.starts_with("get");
+bool isWrite(const RequestPattern& request) {
+    constexpr std::array<std::string_view, 4> Writes{"create", "delete", "setData", "multi"};
+    return std::ranges::count(Writes, request.operation) > 0;
 }
 
 /// Recognizes a retry that has tripped over the program's own write, whose response the fault had hidden.
@@ -73,11 +73,11 @@ std::optional<Symptom> symptomOfRetry(const ProgramHistory& history) {
     };
     if (std::any_of(retry + 1, later.end(), isProgress)) return std::nullopt;
 
-    const auto isOtherRefusal = [request](const ProgramEvent& each) {
-        const bool isRefused = each.response.value_or(tree::ErrorCode::Ok) != tree::ErrorCode::Ok;
-        return isRefused && each.client == request->client && each.request != request->request && !isLookup(each);
-    };
-    if (std::any_of(retry + 1, later.end(), isOtherRefusal)) return std::nullopt;
+    // If its last write has failed too, that is the more likely cause.
+    const ProgramEvent* last = findLast(history, [request](const ProgramEvent& each) {
+        return each.response && each.client == request->client && isWrite(each.request);
+    });
+    if (last && last->response != tree::ErrorCode::Ok && last->request != request->request) return std::nullopt;
 
     const auto isSameWrite = [request](const ProgramEvent& each) {
         return each.write && each.request == request->request;
@@ -119,7 +119,9 @@ private:
 
 Judgment Judge::judgeMissedFault() const {
     using enum RunResult::Ending;
-    if (m_run.ending == Succeeded || m_run.ending == NotInjected) return {FaultOutcome::NotReached};
+    const bool hasEndedNormally = m_run.ending == Succeeded || m_run.ending == NotInjected;
+    const bool hasCheckFailed = m_run.hasCheckFailed() && !m_options.isService();  // A service was stopped before it.
+    if (hasEndedNormally && !hasCheckFailed) return {FaultOutcome::NotReached};
 
     const bool hangs = m_run.ending == TimedOut || m_run.ending == TooLarge;
     return {.outcome = hangs ? FaultOutcome::Hang : FaultOutcome::Error,

@@ -250,7 +250,10 @@ private slots:
                     .failedStep = ReadyStep,
                     .isService = true};
         QCOMPARE(trial.run().explanation.title, u"The service did not recover: /lock is missing"_s);
-        trial.later = {request("create", ErrorCode::NodeExists)};
+        // Patroni keeps trying to create its member's znode, and then sets it.
+        trial.later = {request("create", ErrorCode::NodeExists), request("create", ErrorCode::NodeExists),
+                       request("setData", ErrorCode::Ok)};
+        trial.later[1].request.path = trial.later[2].request.path = "/member";
         QCOMPARE(trial.run().explanation.title,
                  u"A retry got NodeExists for the program's own znode /n, and the service did not recover"_s);
     }
