@@ -1081,10 +1081,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>程序起初通过，但随后在无故障时失败：%1</translation>
     </message>
     <message>
-        <source>Parallel runs disturb each other, so they run one at a time. To avoid that, keep files in QUORUMSCOPE_RUN_DIR and listen on QUORUMSCOPE_RUN_ADDRESS.</source>
-        <translation>并行运行会相互干扰，因此改为逐个运行。如需避免，请将文件保存在 QUORUMSCOPE_RUN_DIR 中，并监听 QUORUMSCOPE_RUN_ADDRESS。</translation>
-    </message>
-    <message>
         <source>Injecting faults (about %1)</source>
         <translation>正在注入故障（约 %1）</translation>
     </message>
@@ -1149,6 +1145,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>The output of some runs was too long to be compared.</source>
         <translation>部分运行的输出过长，无法比较。</translation>
+    </message>
+    <message>
+        <source>Parallel runs failed or had other results, so the runs are made one at a time. If they share a file or a port, use QUORUMSCOPE_RUN_DIR or QUORUMSCOPE_RUN_ADDRESS.</source>
+        <translation>并行运行失败或结果不同，因此改为逐个运行。如果它们共用文件或端口，请使用 QUORUMSCOPE_RUN_DIR 或 QUORUMSCOPE_RUN_ADDRESS。</translation>
     </message>
 </context>
 <context>
@@ -8262,10 +8262,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>不参与比较的路径</translation>
     </message>
     <message>
-        <source>Time limit</source>
-        <translation>时间限制</translation>
-    </message>
-    <message>
         <source>Automatic, or a time such as 90s</source>
         <translation>自动，或填写时间，例如 90s</translation>
     </message>
@@ -8365,6 +8361,14 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>4s, or unlimited for a service</source>
         <translation>4s；对服务不限</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>说明</translation>
+    </message>
+    <message>
+        <source>Time limit per run</source>
+        <translation>单次运行时限</translation>
     </message>
 </context>
 <context>

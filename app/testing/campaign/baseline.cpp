@@ -18,6 +18,15 @@ std::vector<std::string> pathsIn(const ProgramHistory& run) {
     return {out.begin(), out.end()};
 }
 
+/// Returns true if several sessions have raced to create the znode, and the winner's data is still there.
+bool isContested(const std::string& path, const ProgramHistory& run) {
+    const RequestPattern create{"create", path};
+    std::set<std::string_view> clients;
+    for (const ProgramEvent& event : run.events)
+        if (event.request == create) clients.insert(event.client);
+    return clients.size() > 1 && run.data.at(path).version == 0;
+}
+
 }  // namespace
 
 Baseline::Baseline(std::vector<ProgramHistory> runs, Options options)
@@ -71,6 +80,13 @@ void Baseline::learnValues(const std::string& role) {
     std::set<std::string> patterns;
     for (const auto& entry : findZnodes(m_runs.front().data, role)) {
         const FinalZnode& znode = entry->second;
+        if (!znode.data.empty() && isContested(entry->first, m_runs.front())) {
+            // The same session may have won every time so far.
+            m_variablePaths.insert(role);
+            learnCount(role, role, words.patternOf(znode.data, Precision::Text));
+            return;
+        }
+
         if (!patterns.insert(words.patternOf(znode.data, Precision::Types)).second) continue;
         if (patterns.size() > MaxPatternsPerRole) {
             m_variablePaths.insert(role);

@@ -199,8 +199,9 @@ Result<void> Campaign::checkParallelRuns() {
 
     m_jobs = 1;
     m_report.notes << tr(
-        "Parallel runs disturb each other, so they run one at a time. To avoid that, keep files in QUORUMSCOPE_RUN_DIR "
-        "and listen on QUORUMSCOPE_RUN_ADDRESS.");
+        "Parallel runs failed or had other results, so the runs are made one at a time. If they share a file or a "
+        "port, "
+        "use QUORUMSCOPE_RUN_DIR or QUORUMSCOPE_RUN_ADDRESS.");
     m_output.printNote(m_report.notes.last());
     return {};
 }

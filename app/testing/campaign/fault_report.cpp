@@ -34,6 +34,13 @@ QJsonArray rowsAsJson(const QList<QStringList>& rows, const QStringList& keys) {
     return out;
 }
 
+/// Returns true if the requests are the same, or do the same to two children of one znode other than the root.
+bool mayBeOneLoop(const RequestPattern& a, const RequestPattern& b) {
+    if (a == b) return true;
+    if (a.operation != b.operation || tree::pathDepth(a.path) < 2 || tree::pathDepth(b.path) < 2) return false;
+    return tree::parentPath(a.path) == tree::parentPath(b.path);
+}
+
 bool haveSameCause(const FaultRun& a, const FaultRun& b) {
     const Judgment& first = a.judgment;
     const Judgment& second = b.judgment;
@@ -46,8 +53,12 @@ bool haveSameCause(const FaultRun& a, const FaultRun& b) {
 
     // In a loop, each occurrence of a request damages another item, and the last one often has another symptom.
     const bool hasError = first.outcome == FaultOutcome::Error || second.outcome == FaultOutcome::Error;
-    if (hasError || a.plan.inject.request != b.plan.inject.request) return false;
-    return a.plan.inject.fault == b.plan.inject.fault || (haveSameSymptom && first.symptom != Symptom::NotRecovered);
+    if (hasError) return false;
+
+    const command::Inject& one = a.plan.inject;
+    const command::Inject& other = b.plan.inject;
+    if (one.request == other.request && one.fault == other.fault) return true;
+    return haveSameSymptom && first.symptom != Symptom::NotRecovered && mayBeOneLoop(one.request, other.request);
 }
 
 /// Returns a lower key for the run that represents a finding better. An outage is expensive to repeat, and a fault of

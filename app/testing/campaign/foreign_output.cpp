@@ -76,7 +76,7 @@ QStringList exceptionChainOf(const QString& output) {
 bool isLogLine(const QString& line) {
     // Only whole words count, because a result can have a name such as max_connections.
     static const QRegularExpression log(
-        uR"(\b(TRACE|DEBUG|INFO|WARN|WARNING|ERROR|LOST)\b|(?i)(?<![\w/-])()"_s
+        uR"(\b(TRACE|DEBUG|INFO|WARN|WARNING|ERROR|LOST)\b|\blevel"?[=:] ?"?(trace|debug|info|warn|error)|(?i)(?<![\w/-])()"_s
         uR"((re|dis)?connect(s|ed|ing|ion)?|session|suspended|retr(y|ies|ied|ying)|attempts?|waiting)(?![\w/-]))"_s);
     return line.contains(log);
 }

@@ -16,16 +16,26 @@ ValuePattern linePattern(const std::string& text) {
     return {text, ValuePattern::Subject::Data};
 }
 
-/// Returns the line that has the longest beginning in common with the pattern. A single line needs none.
-std::string findMostSimilar(const PrintedLines& lines, const std::string& pattern) {
-    if (lines.size() == 1) return lines.begin()->first;
+/// Returns the words that consist of letters, except for wildcards.
+QSet<QString> plainWordsOf(const std::string& text) {
+    static const QRegularExpression word(QStringLiteral(R"((?<![<\w])[A-Za-z_]+\b)"));
+    QSet<QString> out;
+    for (const QRegularExpressionMatch& match : word.globalMatch(QString::fromLatin1(text)))
+        out.insert(match.captured());
+    return out;
+}
 
+/// Returns the line that shares the most words with the pattern, or an empty string if none shares half of them.
+std::string findMostSimilar(const PrintedLines& lines, const std::string& pattern) {
+    const QSet<QString> expected = plainWordsOf(pattern);
     std::string out;
-    std::ptrdiff_t longest = 0;
+    qsizetype most = -1;
     for (const auto& [line, count] : lines) {
-        const std::ptrdiff_t common = std::ranges::mismatch(line, pattern).in1 - line.begin();
-        if (common <= longest) continue;
-        longest = common;
+        const QSet<QString> words = plainWordsOf(line);
+        const qsizetype shared = (words & expected).size();
+        const bool isSimilar = expected.isEmpty() ? words.isEmpty() : 2 * shared >= expected.size();
+        if (!isSimilar || shared <= most) continue;
+        most = shared;
         out = line;
     }
     return out;
@@ -111,7 +121,8 @@ std::vector<OutputDifference> OutputBaseline::compare(const ProgramHistory& run)
         if (count < expectedCount || isRepeated) out.push_back({.expected = {pattern, expectedCount}, .count = count});
     }
 
-    for (OutputDifference& difference : out) {
+    constexpr std::size_t MaxPairedLines = 20;  // Each takes a pass over the new lines.
+    for (OutputDifference& difference : std::span(out).first(std::min(out.size(), MaxPairedLines))) {
         if (difference.count > difference.expected.count || newLines.empty()) continue;
         difference.replacement = findMostSimilar(newLines, difference.expected.pattern);
         newLines.erase(difference.replacement);

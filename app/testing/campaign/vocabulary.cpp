@@ -102,12 +102,21 @@ std::string bytesOf(const QString& latin1) {
 
 // --- Words that vary although all runs may agree
 
+/// Returns true if the text has the date of the run, or a time of day within a minute of the run.
+bool isDuringRun(const QString& text, const QDateTime& start, const ProgramHistory& run) {
+    constexpr int SlackMs = 60'000;
+    static const QRegularExpression clock(uR"(\d\d:\d\d)"_s);
+    if (text.startsWith(start.date().toString(Qt::ISODate))) return true;
+
+    const QTime time = QTime::fromString(clock.match(text).captured(), u"HH:mm"_s);
+    const int offsetMs = start.time().msecsTo(time);
+    return time.isValid() && offsetMs >= -SlackMs && offsetMs <= run.endTime.ms() + SlackMs;
+}
+
 bool isCurrentTime(const Word& word, const ProgramHistory& run) {
     const QDateTime start = QDateTime::fromMSecsSinceEpoch(run.startUnixMs);
-    if (word.type == Wildcard::Time) {
-        const QDate date = QDate::fromString(word.text.left(10), Qt::ISODate);
-        return date == start.date() || date == start.toUTC().date();
-    }
+    if (word.type == Wildcard::Time)
+        return isDuringRun(word.text, start, run) || isDuringRun(word.text, start.toUTC(), run);
 
     constexpr double SecondsPerDay = 86'400;
     const auto isNow = [&](double unitsPerSecond) {

@@ -47,10 +47,12 @@ std::string_view toString(Wildcard wildcard) {
 }
 
 const QRegularExpression& expressionOf(Wildcard wildcard) {
-    static const QString clock = uR"(\d\d:\d\d:\d\d(?:[.,]\d+)?)"_s;
+    static const QString clock = uR"(\d\d:\d\d(?::\d\d(?:[.,]\d+)?)?(?!\d))"_s;
+    static const QString day =
+        uR"((?:(?:[A-Z][a-z]{2} )?(?:Jan|Feb|Ma[ry]|Apr|Ju[nl]|Aug|Sep|Oct|Nov|Dec) +\d\d? )?)"_s;
     static const std::array expressions{
         QRegularExpression(uR"([\da-fA-F]{8}(?:-[\da-fA-F]{4}){3}-[\da-fA-F]{12})"_s),
-        QRegularExpression(uR"(\d{4}-\d\d-\d\d(?:[T ]%1(?:Z|[+-]\d\d:?\d\d)?)?|%1)"_s.arg(clock)),
+        QRegularExpression(uR"(\d{4}-\d\d-\d\d(?:[T ]%1(?:Z|[+-]\d\d:?\d\d)?)?|%2%1)"_s.arg(clock, day)),
         QRegularExpression(uR"(\d{1,3}(?:\.\d{1,3}){3})"_s),
         // As Go, Python and people write it. The bytes C2 B5 are the micro sign.
         QRegularExpression(

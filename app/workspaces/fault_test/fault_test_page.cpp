@@ -7,6 +7,7 @@
 #include <QFormLayout>
 #include <QJsonArray>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QProgressBar>
 #include <QSplitter>
 
@@ -65,7 +66,7 @@ FaultTestPage::FaultTestPage(std::shared_ptr<FaultTestSession> session)
       m_progress(new QProgressBar),
       m_message(ui::named(ui::wrappingLabel(nullptr), u"faultTestMessage"_s)),
       m_grid(new ResultGrid(*m_session)),
-      m_legend(ui::muted(ui::wrappingLabel(nullptr))),
+      m_notes(ui::named(new QPlainTextEdit, u"faultTestNotes"_s)),
       m_details(new RunDetails(*m_session)),
       m_equivalent(ui::named(new ui::CodeSnippetBox, u"faultTestCommandLine"_s)) {
     auto* options = ui::named(new QPushButton(tr("Options...")), u"faultTestOptions"_s);
@@ -110,13 +111,14 @@ QWidget* FaultTestPage::createResults() {
     m_progress->setAccessibleName(tr("Progress"));
     m_progress->setFixedHeight(6);
     m_message->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_legend->setText(
-        tr("Each cell is one run of the program on a new cluster, with one fault. Different means that the program "
-           "left different data, printed a different result or failed a check."));
+    m_notes->setAccessibleName(tr("Notes"));
+    m_notes->setReadOnly(true);
+    m_notes->setTabChangesFocus(true);
+    m_notes->setFrameShape(QFrame::NoFrame);
     auto* out = new QWidget;
     out->setBackgroundRole(QPalette::Base);
     out->setAutoFillBackground(true);
-    ui::vbox(out, {16, 12, 16, 10}, {m_headline, m_counts, m_progress, m_message, {m_grid, 1}, m_legend, ui::Spacer{}});
+    ui::vbox(out, {16, 12, 16, 10}, {m_headline, m_counts, m_progress, m_message, {m_grid, 1}, m_notes, ui::Spacer{}});
     return out;
 }
 
@@ -149,7 +151,7 @@ void FaultTestPage::showOptions() {
     addOption(tr("Ignored znodes"), u"ignore"_s, tr("A path that is not compared"));
     addOption(tr("Ignored output"), u"ignore-output"_s, tr("Lines that are not compared, such as worker *"));
     addOption(tr("Total time"), u"max-time"_s, tr("Unlimited, or a time such as 10m"));
-    addOption(tr("Time limit"), u"timeout"_s, tr("Automatic, or a time such as 90s"));
+    addOption(tr("Time limit per run"), u"timeout"_s, tr("Automatic, or a time such as 90s"));
     addOption(tr("Session timeout"), u"session-timeout"_s, tr("4s, or unlimited for a service"));
     addOption(tr("Accepted findings"), u"accepted"_s, tr("A file name"));
     auto* allowErrors = new QCheckBox(tr("Allow the program to exit with an error"));
@@ -181,7 +183,7 @@ void FaultTestPage::refresh() {
         m_headline->setText(hasRuns ? report[u"summary"].toString() : tr("The program was not tested"));
     }
 
-    m_run->setLineIcon(isRunning ? ui::Icon::Pause : ui::Icon::Resume);
+    m_run->setLineIcon(isRunning ? ui::Icon::Close : ui::Icon::Resume);
     m_run->setPrimary(!isRunning);
     m_run->setEnabled(isRunning || !m_command->text().trimmed().isEmpty());
     m_headline->setFont(ui::uiFont(ui::FontSize::Heading, true));
@@ -195,7 +197,16 @@ void FaultTestPage::refresh() {
     for (const auto& [outcome, count] : counts)
         totals << tr("%1: %2").arg(testing::outcomeTitle(outcome)).arg(count);
     m_counts->setText(totals.join(u"  ·  "));
-    QStringList lines = report[u"notes"].toVariant().toStringList();
+
+    QStringList notes = report[u"notes"].toVariant().toStringList();
+    notes << tr(
+        "Each cell is one run of the program on a new cluster, with one fault. Different means that the program "
+        "left different data, printed a different result or failed a check.");
+    if (m_notes->toPlainText() != notes.join(u'\n')) m_notes->setPlainText(notes.join(u'\n'));
+    constexpr int NoteLines = 3;
+    m_notes->setFixedHeight(NoteLines * m_notes->fontMetrics().lineSpacing() + ui::scaled(12));
+
+    QStringList lines;
     if (!error.isEmpty()) lines << error.left(1).toUpper() + error.mid(1);
     if (!isRunning && report.isEmpty())
         lines << tr(
@@ -206,7 +217,7 @@ void FaultTestPage::refresh() {
         lines << tr("The working directory is %1.").arg(QDir(faultTestSetting(u"directory"_s)).absolutePath());
     m_message->setText(lines.join(u'\n'));
     m_message->setVisible(!lines.isEmpty());
-    for (QWidget* each : std::initializer_list<QWidget*>{m_counts, m_grid, m_legend, m_details})
+    for (QWidget* each : std::initializer_list<QWidget*>{m_counts, m_grid, m_notes, m_details})
         each->setVisible(hasRuns);
     const QString directory = faultTestSetting(u"directory"_s);
     const QString line = (directory.isEmpty() ? directory : shellCommand({u"cd"_s, directory}) + u" && "_s) +

@@ -6,6 +6,7 @@
 #include "app/workspaces/fault_test/fault_test_session.h"
 
 class QLineEdit;
+class QPlainTextEdit;
 class QProgressBar;
 
 namespace qs::ui {
@@ -40,7 +41,7 @@ private:
     QProgressBar* m_progress;
     ui::Label* m_message;
     ResultGrid* m_grid;
-    ui::Label* m_legend;
+    QPlainTextEdit* m_notes;  ///< The notes of the report, and the legend.
     RunDetails* m_details;
     ui::CodeSnippetBox* m_equivalent;
 };

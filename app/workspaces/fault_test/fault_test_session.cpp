@@ -80,7 +80,7 @@ void FaultTestSession::readLines() {
         const QJsonObject object = QJsonDocument::fromJson(m_process.readLine()).object();
         const QString type = object[u"type"].toString();
         if (type == u"progress") m_progress = object;
-        if (type == u"report") m_report = object;
+        if (type == u"report") onReport(object);
         if (type == u"run" && object[u"index"].toInt() < m_runs.size()) m_runs[object[u"index"].toInt()] = object;
         if (m_selectedRun < 0 && testing::isFailure(outcomeOf(object))) m_selectedRun = object[u"index"].toInt();
         if (type != u"plan") continue;
@@ -89,6 +89,16 @@ void FaultTestSession::readLines() {
         emit planChanged();
     }
     emit changed();
+}
+
+/// The run that was selected when it failed may have been cleared or accepted since.
+void FaultTestSession::onReport(const QJsonObject& report) {
+    m_report = report;
+    const QJsonObject selected = m_runs.value(m_selectedRun);
+    if (testing::isFailure(outcomeOf(selected)) && !selected[u"accepted"].toBool()) return;
+
+    const QJsonValue firstRun = report[u"findings"][0][u"runs"][0];
+    if (firstRun.isObject()) m_selectedRun = firstRun[u"index"].toInt();
 }
 
 void FaultTestSession::onEnded() {

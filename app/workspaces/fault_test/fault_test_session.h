@@ -53,6 +53,7 @@ private:
     /// Returns the lines that accept all runs of the finding to which the run belongs.
     QStringList acceptanceLinesOf(qsizetype run) const;
     void readLines();
+    void onReport(const QJsonObject& report);
     void onEnded();
 
     QList<QJsonObject> m_runs;

@@ -152,6 +152,7 @@ ResultGrid::ResultGrid(FaultTestSession& session) {
 void ResultGrid::resizeEvent(QResizeEvent* event) {
     QTableView::resizeEvent(event);
     layoutCells();
+    scrollTo(currentIndex());
 }
 
 void ResultGrid::layoutCells() {

@@ -85,10 +85,20 @@ private slots:
         QVERIFY(differs(updated("4001"), updated("4002"), faulty));
     }
 
+    void anySessionMayWinRace() {
+        ProgramHistory usual = leaving({{"/claim", {"beta"}}});
+        usual.events = {{ProgramEvent::Kind::Request, {}, "program", {"create", "/claim"}}};
+        QVERIFY(differs(usual, usual, leaving({{"/claim", {"alpha"}}})));
+
+        usual.events.push_back({ProgramEvent::Kind::Request, {}, "program#2", {"create", "/claim"}});
+        QVERIFY(!differs(usual, usual, leaving({{"/claim", {"alpha"}}})));
+        QVERIFY(differs(usual, usual, leaving({})));
+    }
+
     void constantsStayConstant() {
         QVERIFY(dataDiffers("10000000000", "10000000000", "20000000000"));
         QVERIFY(dataDiffers(FirstUuid, FirstUuid, SecondUuid));
-        QVERIFY(dataDiffers("08:00:00", "08:00:00", "09:00:00"));
+        QVERIFY(dataDiffers("08:20:00", "08:20:00", "09:20:00"));
         QVERIFY(dataDiffers("30s", "30s", "10s"));
         QVERIFY(dataDiffers("*", "*", "other"));
         QVERIFY(dataDiffers("#", "#", "7"));
@@ -97,6 +107,8 @@ private slots:
     void timesAndIdentifiersVary() {
         QVERIFY(!dataDiffers("1798891201", "1798891201", "1798891260"));
         QVERIFY(!dataDiffers("2027-01-02", "2027-01-02", "2027-01-03"));
+        QVERIFY(!dataDiffers("[12:00:01]", "[12:00:01]", "[12:00:05]"));
+        QVERIFY(!dataDiffers("[Jan 02 12:00]", "[Jan 02 12:00]", "[Feb 11 09:30]"));
         QVERIFY(!dataDiffers("4294967298", "4294967298", "8589934593"));
         QVERIFY(!dataDiffers("0x100000002", "0x100000002", "0x20000000a"));
         QVERIFY(!dataDiffers("/q/n0000000000", "/q/n0000000000", "/q/n0000000001"));

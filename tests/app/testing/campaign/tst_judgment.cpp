@@ -201,9 +201,9 @@ private slots:
     }
 
     void lostItemShowsInOutput() {
-        const Trial trial{.operation = "delete", .printed = "nothing"};
+        const Trial trial{.operation = "delete", .printed = "not done"};
         QVERIFY(trial.yields(FaultOutcome::Different, Symptom::DifferentOutput));
-        QCOMPARE(trial.run().explanation.data, QList<QStringList>({{u"Output"_s, u"\"done\""_s, u"\"nothing\""_s}}));
+        QCOMPARE(trial.run().explanation.data, QList<QStringList>({{u"Output"_s, u"\"done\""_s, u"\"not done\""_s}}));
     }
 
     void skippedSequenceNumberIsNoFinding() {
@@ -289,6 +289,17 @@ private slots:
                                              {.operation = "create", .printed = {}}});
         QCOMPARE(report.findings().size(), 2U);
         QVERIFY(report.findings().front().front()->judgment.outcome == FaultOutcome::Different);
+    }
+
+    void siblingsAreOneFinding() {
+        const auto lostMail = [](const std::string& name, const QByteArray& printed) {
+            FaultRun out = Trial{.operation = "delete", .printed = printed, .path = "/outbox/" + name}.run();
+            out.judgment.cause = "mailed " + name;
+            return out;
+        };
+        FaultReport report;
+        report.runs = {lostMail("ann", "bob"), lostMail("bob", "ann")};
+        QCOMPARE(report.findings().size(), 1U);
     }
 
     void hangNamesWatchOfFaultedSession() {
