@@ -35,8 +35,10 @@ QString lastOf(const QStringList& lines) {
 
 /// Returns the last uncaught exception, followed by its causes. Returns an empty list if there is no stack trace.
 QStringList exceptionChainOf(const QString& output) {
-    // pytest marks the lines of an exception with E. Otherwise, Python's exception is the first line without
-    // indentation.
+    // Another thread can log in the middle of a traceback, and even of one of its lines.
+    static const QRegularExpression kazooMessage(
+        uR"((Session has expired|Transition to \w+|Connection dropped: .*)\n)"_s);
+    static const QRegularExpression pythonException(uR"(^[A-Za-z_][\w.<>]*(: |:?$))"_s);
     static const QRegularExpression pytestError(uR"(^E {3,}(\S.*))"_s);
     static const QRegularExpression uncaught(uR"(^(?:Exception in thread "[^"]*" |(?=panic: ))(.*))"_s);  // Java and Go
     const QString javaCause = u"Caused by: "_s;
@@ -46,9 +48,9 @@ QStringList exceptionChainOf(const QString& output) {
     bool isInPytestError = false;
     bool hasPythonCause = false;
     bool hasJavaCauses = false;
-    for (const QString& line : output.split(u'\n')) {
+    for (const QString& line : QString(output).remove(kazooMessage).split(u'\n')) {
         const QString reported = pytestError.match(line).captured(1);
-        const bool endsTraceback = isInTraceback && !line.isEmpty() && !line.front().isSpace();
+        const bool endsTraceback = isInTraceback && line.contains(pythonException);
         const bool startsPytestError = !reported.isEmpty() && !isInPytestError;
         isInPytestError = line.startsWith(u"E ");
 

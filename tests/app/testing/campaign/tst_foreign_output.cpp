@@ -28,6 +28,9 @@ private slots:
             << loss + u"During handling of the above exception, another exception occurred:\n\n"_s + Traceback +
                    u"lib.NotJoined: w\n"_s
             << u"lib.NotJoined: w"_s << false;
+        QTest::newRow("Python, interrupted by a log")
+            << Traceback + u"    12:00 WARN retrying\nrun(a)\nkazoo.exceptions.Session has expired\nConnectionLoss\n"_s
+            << u"kazoo.exceptions.ConnectionLoss"_s << true;
         QTest::newRow("pytest") << u">   assert n == 1\nE   assert 2 == 1\nE    + where 2 = f()\n1 failed\n"_s
                                 << u"assert 2 == 1"_s << false;
         QTest::newRow("Java") << u"Exception in thread \"main\" java.lang.RuntimeException\n\tat A.main\n"
