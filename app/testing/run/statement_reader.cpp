@@ -28,9 +28,11 @@ bool isTrigger(const QByteArray& line) {
 
 /// Returns true for a line that is neither a command nor a step.
 bool isReaderCommand(const QByteArray& line) {
-    return line.startsWith("ensemble ") || line == "quit" || line == "help" || line == "status" || line == "sessions" ||
-           line == "audit" || line.startsWith("fail ") || line == "begin" || line == "begin client=optional" ||
-           line == "end" || line.startsWith("end ");
+    static const QByteArrayList statements{
+        "quit", "help", "status", "sessions", "audit", "begin", "begin client=optional", "end"};
+    static const QByteArrayList keywordsWithArguments{"ensemble ", "fail ", "end "};
+    const auto isStart = [&line](const QByteArray& keyword) { return line.startsWith(keyword); };
+    return statements.contains(line) || std::ranges::any_of(keywordsWithArguments, isStart);
 }
 
 /// Returns the argument of `fail` or `end`, which may be quoted.

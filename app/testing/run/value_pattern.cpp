@@ -96,7 +96,8 @@ bool ValuePattern::accepts(Wildcard wildcard, char c) const {
 
     if (wildcard == Wildcard::Hex) return std::isxdigit(byte) != 0 || c == 'x';
     // A random token may or may not contain the punctuation of Base64.
-    if (wildcard == Wildcard::Word) return std::isalnum(byte) != 0 || c == '-' || c == '_' || c == '+' || c == '/';
+    if (wildcard == Wildcard::Word)
+        return std::isalnum(byte) != 0 || std::string_view("-_+/").find(c) != std::string_view::npos;
     if (wildcard == Wildcard::Text || (wildcard == Wildcard::Any && isPath)) return true;
     return !isValueSeparator(c);
 }

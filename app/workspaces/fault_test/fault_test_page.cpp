@@ -204,7 +204,8 @@ void FaultTestPage::refresh() {
         "left different data, printed a different result or failed a check.");
     if (m_notes->toPlainText() != notes.join(u'\n')) m_notes->setPlainText(notes.join(u'\n'));
     constexpr int NoteLines = 3;
-    m_notes->setFixedHeight(NoteLines * m_notes->fontMetrics().lineSpacing() + ui::scaled(12));
+    m_notes->setFixedHeight(NoteLines * m_notes->fontMetrics().lineSpacing() +
+                            qRound(m_notes->document()->documentMargin()));
 
     QStringList lines;
     if (!error.isEmpty()) lines << error.left(1).toUpper() + error.mid(1);
