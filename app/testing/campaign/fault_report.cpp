@@ -58,6 +58,9 @@ bool haveSameCause(const FaultRun& a, const FaultRun& b) {
     const command::Inject& one = a.plan.inject;
     const command::Inject& other = b.plan.inject;
     if (one.request == other.request && one.fault == other.fault) return true;
+
+    const bool haveDroppedRequests = first.hasDroppedRequest && second.hasDroppedRequest;
+    if (haveDroppedRequests && one.request.operation == other.request.operation) return true;
     return haveSameSymptom && first.symptom != Symptom::NotRecovered && mayBeOneLoop(one.request, other.request);
 }
 

@@ -179,6 +179,7 @@ Judgment Judge::judgeHang() const {
     const Wait wait = waitOf(m_history);
     Judgment out{FaultOutcome::Hang, Symptom::Hang};
     out.cause = out.damage = enumName(wait.kind, {"sending", "not-reconnected", "watch", "no-watch"});
+    out.hasDroppedRequest = m_history.hasDroppedFaultedRequest();
     if (wait.kind != Wait::Kind::ForWatch) return out;
 
     const RequestPattern& request = wait.request->request;
@@ -256,9 +257,8 @@ Judgment Judge::judgeResult() const {
 
     Judgment out{
         .outcome = FaultOutcome::Different, .symptom = symptomOf(differences), .damage = damageOf(differences)};
-    if (m_history.hasDroppedFaultedRequest()) {
-        out.cause = "dropped " + m_inject.request.operation;
-    } else if (differences.data.empty()) {
+    out.hasDroppedRequest = m_history.hasDroppedFaultedRequest();
+    if (differences.data.empty()) {
         out.cause = causeOf(QString::fromStdString(differences.output.front().expected.pattern));
     } else {
         out.cause = familyOf(differences.data.front().expected.path);

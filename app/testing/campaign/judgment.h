@@ -97,6 +97,8 @@ struct Judgment {
     std::string damage = {};
     Differences differences = {};                 ///< The first few.
     std::vector<std::string> missingZnodes = {};  ///< What a service that has not recovered has without faults.
+    /// The program has carried on without the request that the fault has hit. Its result differs, or it hangs.
+    bool hasDroppedRequest = false;
     /// The program has failed after it reconnected so late that its session had expired too.
     bool hasReturnedTooLate = false;
     /// The run has passed only because a correct program may skip a sequence number.

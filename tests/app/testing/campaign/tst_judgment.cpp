@@ -302,6 +302,17 @@ private slots:
         QCOMPARE(report.findings().size(), 1U);
     }
 
+    void droppedRequestsAreOneFinding() {
+        FaultReport report;
+        for (const Trial& trial : {Trial{.operation = "delete", .ending = Ending::TimedOut, .path = "/a"},
+                                   Trial{.operation = "delete", .data = {}, .path = "/b"}}) {
+            RunResult result = trial.result();
+            result.history.events.front() = request("delete", std::nullopt);
+            report.runs.push_back({{0, trial.inject()}, trial.judgment(trial.inject(), result)});
+        }
+        QCOMPARE(report.findings().size(), 1U);
+    }
+
     void hangNamesWatchOfFaultedSession() {
         ProgramEvent own = request("exists", ErrorCode::Ok);
         own.watch = ProgramEvent::Watch::Waiting;
