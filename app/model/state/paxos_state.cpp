@@ -198,8 +198,11 @@ int PaxosState::acceptorsNeededForQuorum(NodeSet nodes) const {
 }
 
 ChoosableValues PaxosState::choosableValues(const trace::Tables& tables) const {
-    // The search assumes that a promise prevents later votes in lower ballots.
-    if (m_lacksBallots || m_rules.variant.isOff(Rule::PaxosKeepPromise)) return {};
+    // The search assumes that a promise or a vote prevents later votes in lower ballots.
+    const ProtocolVariant& variant = m_rules.variant;
+    const bool breaksPromises = variant.isOff(Rule::PaxosKeepPromise) || variant.isOff(Rule::PaxosDurablePromise) ||
+                                variant.isOff(Rule::PaxosAcceptPromises);
+    if (m_lacksBallots || breaksPromises) return {};
 
     std::map<NodeId, paxos::AcceptorHistory> acceptors;
     std::map<Ballot, paxos::Value> proposed;

@@ -59,7 +59,7 @@ struct ForcedProposal {
 /// The values that can still be chosen.
 struct ChoosableValues {
     /// Whether the set of choosable values is known. It is unknown if the run has had more ballots than PaxosState
-    /// stores.
+    /// stores, or if acceptors can break their promises.
     bool isKnown = false;
     bool allowsAnyValue = false;  ///< Whether any value can be chosen, including one not proposed yet.
     /// The choosable values in order of first appearance. The list is empty if `allowsAnyValue` is set.

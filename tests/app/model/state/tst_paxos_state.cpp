@@ -303,6 +303,14 @@ private slots:
                  qPrintable(captions));
     }
 
+    void makesNoPredictionIfAcceptorsCanBreakPromises() {
+        for (const Rule rule : {Rule::PaxosKeepPromise, Rule::PaxosDurablePromise, Rule::PaxosAcceptPromises}) {
+            PaxosRules rules = PaxosRules::withSeparateRoles(2, 3, 1);
+            rules.variant.setOff(rule);
+            QVERIFY(!PaxosState(rules).choosableValues(trace::Interner()).isKnown);
+        }
+    }
+
     /// Obsolete ballots are discarded without losing track of which values can still be chosen.
     void boundsNumberOfStoredBallots() {
         const PaxosRules rules = PaxosRules::withSeparateRoles(2, 3, 1);
