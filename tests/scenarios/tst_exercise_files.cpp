@@ -281,11 +281,13 @@ private slots:
             invariants::CheckerSuite checkers(simulator.ensembleSettings());
             const std::vector<NodeId> nodes = simulator.membership().allMembers().nodes();
             Rng rng(static_cast<std::uint64_t>(seed));
+            int executedCount = 0;
             try {
                 for (int i = 0; i < CommandsPerRun; ++i) {
                     const std::string text = randomCommand(simulator.config().protocol, nodes, rng);
-                    if (const auto command = command::parse(text))
-                        (void)simulator.execute(*command, trace::CommandSource::User);
+                    const auto command = command::parse(text);
+                    if (command && simulator.execute(*command, trace::CommandSource::User)) ++executedCount;
+
                     simulator.runUntil(simulator.now() + VirtualTime::ofMs(rng.uniformBetween(0, 400)));
                     trace::Batch batch = simulator.takeBatch();
                     checkers.observe(batch, simulator.tables());
@@ -293,6 +295,7 @@ private slots:
             } catch (const std::exception& failure) {
                 QFAIL(fmt::format("{}: {}", line, failure.what()).c_str());
             }
+            QVERIFY2(executedCount > CommandsPerRun / 4, line.c_str());
         }
     }
 
