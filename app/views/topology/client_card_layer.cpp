@@ -28,6 +28,19 @@ std::vector<QRectF> cardObstacles(const TopologyScene& scene, const TopologyLayo
     return occupied;
 }
 
+/// Returns the space for the scissors of each cut link, and for the Heal link button that replaces them.
+std::vector<QRectF> cutMarkBoxes(const TopologyScene& scene, const TopologyLayout& layout) {
+    constexpr QRectF AroundMark(-50, -13, 126, 26);  // The button's menu is on its right.
+    std::vector<QRectF> out;
+    for (const LinkItem& link : scene.links) {
+        if (!link.isCut()) continue;
+
+        const QPointF mark = cutMarkPosition(scene, layout, {link.from, link.to});
+        out.emplace_back(mark + AroundMark.topLeft() * layout.scale, AroundMark.size() * layout.scale);
+    }
+    return out;
+}
+
 }  // namespace
 
 void ClientCardLayer::reset() {
@@ -43,8 +56,9 @@ void ClientCardLayer::placeAll(TopologyScene& scene, const TopologyScene& painte
     // A request may take a place that a watch may not.
     if (!std::ranges::equal(scene.cards, painted.cards, {}, &ClientCard::showsWatch, &ClientCard::showsWatch))
         m_attempted = {};
-    // Fault labels and the tally of a minority side come and go. Move the cards that are in the way.
+    // Fault labels, cuts and the tally of a minority side come and go. Move the cards that are in the way.
     std::vector<QRectF> reserved = linkFaultBoxes(scene, layout);
+    std::ranges::copy(cutMarkBoxes(scene, layout), std::back_inserter(reserved));
     std::vector<QRectF> movable = quorumTallyAreas(scene, layout);
     movable.insert(movable.end(), reserved.begin(), reserved.end());
     const auto removeCardsIn = [this](const QRectF& area) {

@@ -133,6 +133,26 @@ QRectF boxWithMinOverlap(std::vector<QRectF> candidates, const QRectF& bounds, c
     return std::ranges::min(candidates, {}, coveredArea);
 }
 
+std::vector<QRectF> nearestFreeBoxes(const QRectF& anchor, QSizeF size, const QRectF& bounds,
+                                     const std::vector<QRectF>& forbidden, const std::vector<QRectF>& avoided) {
+    constexpr int DistanceStep = 4;
+    std::vector<QRectF> allowed;
+    for (int distance = 2; distance < bounds.height(); distance += DistanceStep) {
+        std::vector<QRectF> free;
+        for (const QRectF& box : boxesAround(anchor, size, distance)) {
+            const QRectF inside = boxWithMinOverlap({box}, bounds, {});
+            if (overlapsAny(inside, forbidden)) continue;
+
+            allowed.push_back(inside);
+            if (!overlapsAny(inside, avoided)) free.push_back(inside);
+        }
+        if (!free.empty()) return free;
+    }
+
+    if (!allowed.empty()) return {boxWithMinOverlap(allowed, bounds, avoided)};
+    return {boxWithMinOverlap(boxesAround(anchor, size, 0), bounds, forbidden)};
+}
+
 bool lineIntersectsBox(const QLineF& line, const QRectF& box) {
     if (box.contains(line.p1()) || box.contains(line.p2())) return true;
     const QLineF sides[] = {{box.topLeft(), box.topRight()},

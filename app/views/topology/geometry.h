@@ -51,6 +51,11 @@ QLineF linkLine(const TopologyLayout& layout, DirectedLink link);
 /// Returns boxes of the given size that are `gap` away from `anchor`. Those centered above and below it come first.
 std::vector<QRectF> boxesAround(const QRectF& anchor, QSizeF size, qreal gap);
 
+/// Returns the boxes in `bounds` nearest to `anchor` that overlap neither `forbidden` nor `avoided`. If there are none,
+/// returns the one box that covers the least of `avoided`, or failing that, the least of `forbidden`.
+std::vector<QRectF> nearestFreeBoxes(const QRectF& anchor, QSizeF size, const QRectF& bounds,
+                                     const std::vector<QRectF>& forbidden, const std::vector<QRectF>& avoided);
+
 /// Moves each candidate into `bounds`, and returns the first that covers the smallest area of `obstacles`.
 QRectF boxWithMinOverlap(std::vector<QRectF> candidates, const QRectF& bounds, const std::vector<QRectF>& obstacles);
 

@@ -75,8 +75,14 @@ public:
 
         place(node, layout);
 
-        // In a crowded ring, drop the details rather than let a neighbor cover them.
+        // Any neighbor may become the leader, so leave space for its crown if possible.
         const std::vector<QRectF> neighbors = labelsOfInnerNeighbors(node.id, layout);
+        std::vector<QRectF> withCrowns = neighbors;
+        for (const auto& [other, center] : layout.nodeCenters)
+            if (other != node.id) withCrowns.push_back(crownBox(center, layout.nodeRadius));
+        if (moveClearOfNeighbors(node, layout, withCrowns)) return;
+
+        // In a crowded ring, drop the details rather than let a neighbor cover them.
         while (!moveClearOfNeighbors(node, layout, neighbors)) {
             const auto detail = std::find_if_not(m_lines.rbegin(), m_lines.rend() - static_cast<int>(m_details),
                                                  std::mem_fn(&Line::fault));
@@ -395,8 +401,12 @@ QPointF clientSymbolCenter(const TopologyLayout& layout, const NodeItem& node, s
     }
 
     const QPointF c = layout.nodeCenters.at(node.id);
-    const qreal r = layout.nodeRadius + ClientSymbolGap;
     const bool aside = layout.labelSides.at(node.id) == LabelSide::Below;
+    qreal r = layout.nodeRadius + ClientSymbolGap;
+    // At the bottom of a low canvas, the symbols move closer to their node.
+    const qreal spaceBelow = layout.size.height() - c.y() - ClientSymbolStep / 2;
+    if (!aside && !layout.size.isEmpty()) r = std::clamp(spaceBelow, layout.nodeRadius, r);
+
     const bool left = c.x() < layout.sideOf(node.id).center.x();
     const qreal outward = left ? M_PI : 0;
     const qreal towards = aside ? outward : M_PI / 2;

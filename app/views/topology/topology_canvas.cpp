@@ -26,6 +26,10 @@ constexpr qreal NodeSpotlightRatio = 2.2;  ///< Spotlight radius as a multiple o
 /// With reduced motion, the minimum virtual time between repaints that only update the timers.
 constexpr VirtualTime ReducedMotionStep = VirtualTime::ofMs(250);
 
+QRectF titleBoxOf(const PartitionSideRegion& side, qreal scale) {
+    return {side.box.topLeft(), QSizeF(side.box.width(), PartitionTitleHeight * scale)};
+}
+
 /// Returns the client whose symbol is at a point of the scene, or null.
 const model::ClientConnectionState* clientAt(const TopologyScene& scene, const TopologyLayout& layout,
                                              const model::TraceIndex& index, QPointF point) {
@@ -145,9 +149,24 @@ void TopologyCanvas::setOverlayRect(const QRectF& box) {
     if (std::exchange(m_overlayRect, box) != box) update();
 }
 
-bool TopologyCanvas::overlapsText(const QRectF& box) const {
-    return overlapsAny(box, m_controls.boxes()) || overlapsAny(camera().toScene(box), m_cache.occupiedAreas()) ||
-           overlapsAnyNode(m_layout, camera().toScene(box));
+std::vector<QRectF> TopologyCanvas::contentBoxes() const {
+    std::vector<QRectF> out = m_cache.occupiedAreas();
+    for (const auto& [node, card] : m_cards.positions())
+        out.push_back(card);
+    for (const PartitionSideRegion& side : m_layout.sides)
+        if (!side.box.isNull()) out.push_back(titleBoxOf(side, m_layout.scale));
+
+    for (QRectF& box : out)
+        box = camera().transform().mapRect(box);
+    return out;
+}
+
+QRectF TopologyCanvas::freeBoxNear(const QRectF& anchor, QSizeF size) const {
+    std::vector<QRectF> forbidden = m_controls.boxes();
+    forbidden.push_back(anchor);
+    for (const auto& [node, center] : m_layout.nodeCenters)
+        forbidden.push_back(nodeBounds(node));
+    return nearestFreeBoxes(anchor, size, rect(), forbidden, contentBoxes()).front();
 }
 
 void TopologyCanvas::hoverAt(QPointF point) {
@@ -283,11 +302,9 @@ void TopologyCanvas::updateControls() {
     if (!isVisible() || window()->testAttribute(Qt::WA_DontShowOnScreen)) return;
     refreshScene();
 
-    std::vector<QRectF> obstacles = m_cache.occupiedAreas();
+    std::vector<QRectF> obstacles;
     for (const NodeItem& node : m_scene.nodes)
         obstacles.push_back(nodeRect(m_layout, node.id));
-    for (const auto& [node, card] : m_cards.positions())
-        obstacles.push_back(card);
     for (const MessageCardLayer::PlacedCard& message : m_flights.cards())
         obstacles.push_back(message.box);
     for (QRectF& box : obstacles)
@@ -295,7 +312,7 @@ void TopologyCanvas::updateControls() {
 
     const std::vector<QRectF> before = m_controls.boxes();
     const DirectedLink link = m_input.hoveredItem().second ? m_input.hoveredItem() : focusedItem();
-    m_controls.showFor(m_state.selectedNode(), link, std::move(obstacles));
+    m_controls.showFor(m_state.selectedNode(), link, contentBoxes(), std::move(obstacles));
     if (m_controls.boxes() != before) update();  // Message labels avoid the buttons.
 }
 
@@ -374,8 +391,7 @@ QString TopologyCanvas::toolTipFor(QPointF point) const {
 /// Returns the tooltip for the title of a partition side, or for the gap between two sides.
 QString TopologyCanvas::backgroundToolTip(QPointF scene) const {
     for (std::size_t i = 0; i < m_cache.scene().sides.size(); ++i) {
-        QRectF title = m_layout.sides[i].box;
-        title.setHeight(PartitionTitleHeight * m_layout.scale);
+        const QRectF title = titleBoxOf(m_layout.sides[i], m_layout.scale);
         if (title.contains(scene)) return TopologyText::toolTip(m_cache.scene().sides[i].status);
     }
     for (const QRectF& gap : partitionGaps(m_layout))

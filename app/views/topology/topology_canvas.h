@@ -62,9 +62,9 @@ public:
 
     /// Returns the target of keyboard commands. The result is a link, or a single node if the second node ID is null.
     DirectedLink focusedItem() const { return m_input.focusedItem(); }
-    /// Returns true if a node, a client card, a tally, a button or a label overlaps `box`, which is in widget
-    /// coordinates.
-    bool overlapsText(const QRectF& box) const;
+    /// Returns a box near `anchor` that covers no node or button and, if possible, no client, tally or label. Both
+    /// boxes are in widget coordinates.
+    QRectF freeBoxNear(const QRectF& anchor, QSizeF size) const;
     /// Keeps message labels out of `box`, an area in widget coordinates that another widget covers. An empty box clears
     /// the area.
     void setOverlayRect(const QRectF& box);
@@ -110,6 +110,8 @@ private:
     void repaintChanges(bool animate);
     void placeMessages();
     bool needsControls() const;
+    /// Returns the boxes of the labels, tallies, clients and partition titles, in widget coordinates.
+    std::vector<QRectF> contentBoxes() const;
     SpotlightCircle spot() const;
     QString backgroundToolTip(QPointF scene) const;
 

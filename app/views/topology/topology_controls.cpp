@@ -1,5 +1,6 @@
 #include "app/views/topology/topology_controls.h"
 
+#include <QCursor>
 #include <QPushButton>
 
 #include "app/ui/style/flat_style.h"
@@ -55,23 +56,20 @@ QRectF outerNodeBounds(const TopologyView& view, NodeId node) {
     return view.camera().transform().mapRect(halo | processLabelBox(view.nodeLayout(), node));
 }
 
-/// Returns the boxes nearest to `node` that are in the view and cover no node. If there is none, as in a view that is
-/// zoomed in far, returns the box that covers the least.
-std::vector<QRectF> boxesClearOfNodes(const TopologyView& view, NodeId node, QSizeF size) {
+/// Returns the boxes nearest to `node` that cover no node and, if possible, nothing of `content`.
+std::vector<QRectF> freeBoxesAtNode(const TopologyView& view, NodeId node, QSizeF size,
+                                    const std::vector<QRectF>& content) {
     std::vector<QRectF> nodes;
     for (const auto& [id, center] : view.nodeLayout().nodeCenters)
         nodes.push_back(outerNodeBounds(view, id));
 
-    const QRectF anchor = outerNodeBounds(view, node);
-    for (int distance = 2; distance < view.height(); distance += CanvasButtonGap) {
-        std::vector<QRectF> clear;
-        for (const QRectF& box : boxesAround(anchor, size, distance)) {
-            const QRectF inView = boxWithMinOverlap({box}, view.rect(), {});
-            if (!overlapsAny(inView, nodes)) clear.push_back(inView);
-        }
-        if (!clear.empty()) return clear;
-    }
-    return {boxWithMinOverlap(boxesAround(anchor, size, 0), view.rect(), nodes)};
+    // The node's label is part of the anchor. A place beyond it is clearer than one beyond another node.
+    NodeSet own;
+    own.insert(node);
+    QRectF anchor = outerNodeBounds(view, node);
+    for (const QRectF& part : nodeObstacles(view.nodeLayout(), own))
+        anchor |= view.camera().transform().mapRect(part);
+    return nearestFreeBoxes(anchor, size, view.rect(), nodes, content);
 }
 
 /// Returns a box on the scissors in `gap`. The box is wider than the gap, so it moves to an end if a node is in the
@@ -163,7 +161,8 @@ void TopologyControls::setCommand(QPushButton* button, const command::Command& c
     m_commands.insert_or_assign(button, command);
 }
 
-void TopologyControls::showFor(NodeId node, DirectedLink link, std::vector<QRectF> obstacles) {
+void TopologyControls::showFor(NodeId node, DirectedLink link, const std::vector<QRectF>& content,
+                               std::vector<QRectF> obstacles) {
     m_placed.clear();
     m_boxes.clear();
 
@@ -172,7 +171,8 @@ void TopologyControls::showFor(NodeId node, DirectedLink link, std::vector<QRect
     if (!m_view.nodeLayout().isCompact) {
         for (const QRectF& gap : partitionGaps(m_view.nodeLayout()))
             obstacles.push_back(m_view.camera().transform().mapRect(gap));
-        placeNodeButtons(node, obstacles);
+        placeNodeButtons(node, content, obstacles);
+        obstacles.insert(obstacles.end(), content.begin(), content.end());
         obstacles.insert(obstacles.end(), m_boxes.begin(), m_boxes.end());
         placeLinkButtons(link, obstacles);
         placeOtherHealButtons();
@@ -198,7 +198,8 @@ void TopologyControls::hideUnplacedButtons() {
     }
 }
 
-void TopologyControls::placeNodeButtons(NodeId node, const std::vector<QRectF>& obstacles) {
+void TopologyControls::placeNodeButtons(NodeId node, const std::vector<QRectF>& content,
+                                        const std::vector<QRectF>& obstacles) {
     if (!m_index.nodes().contains(node) || !m_view.nodeBounds(node).intersects(m_view.rect())) {
         m_nodeRow = {};
         return;
@@ -226,12 +227,16 @@ void TopologyControls::placeNodeButtons(NodeId node, const std::vector<QRectF>& 
     if (!m_index.node(node).isAlive) buttons = whileDown;
 
     const QRectF anchor = m_view.nodeBounds(node);
-    if (m_nodeRow.item != item || m_nodeRow.anchor != anchor || m_nodeRow.box.width() < size.width()) {
+    const bool isPlaced = m_nodeRow.item == item && m_nodeRow.anchor == anchor && m_nodeRow.box.width() >= size.width();
+    // A client card or a tally may appear later. The buttons then give way, but not from under the pointer.
+    const bool isPointedAt = m_view.underMouse() && m_nodeRow.box.contains(m_view.mapFromGlobal(QCursor::pos()));
+    const bool givesWay = overlapsAny(m_nodeRow.box, content) && !isPointedAt;
+    if (!isPlaced || givesWay) {
         // Leave the middle of each link to that link's buttons.
         std::vector<QRectF> avoided = obstacles;
         for (const LinkItem& link : m_view.scene().links)
             avoided.push_back(boxOnCutMark({link.from, link.to}));
-        const std::vector<QRectF> candidates = boxesClearOfNodes(m_view, node, size);
+        const std::vector<QRectF> candidates = freeBoxesAtNode(m_view, node, size, content);
         m_nodeRow = {item, anchor, boxWithMinOverlap(candidates, m_view.rect(), avoided)};
     }
 

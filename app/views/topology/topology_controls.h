@@ -20,9 +20,9 @@ public:
     TopologyControls(TopologyView& view, const model::TraceIndex& index, model::CommandSink& sink);
 
     /// Shows the buttons of `node`, of `link`, of the cut links and of a partition, and hides all others. `node` and
-    /// `link` may be null. Buttons avoid `obstacles` when they appear, and then stay in place until their node or link
-    /// moves.
-    void showFor(NodeId node, DirectedLink link, std::vector<QRectF> obstacles);
+    /// `link` may be null. Buttons avoid `content` and, less strictly, `obstacles` when they appear. They then stay in
+    /// place until their node or link moves, or until content appears under the buttons of a node.
+    void showFor(NodeId node, DirectedLink link, const std::vector<QRectF>& content, std::vector<QRectF> obstacles);
     /// Returns the boxes of the visible buttons.
     const std::vector<QRectF>& boxes() const { return m_boxes; }
     /// Returns the box of the buttons of the link that was passed to showFor(), or a null box.
@@ -49,7 +49,7 @@ private:
     /// Makes the button submit `command`, or disables it with the reason.
     void setCommand(QPushButton* button, const command::Command& command);
     void place(QPushButton* button, const QRectF& box);
-    void placeNodeButtons(NodeId node, const std::vector<QRectF>& obstacles);
+    void placeNodeButtons(NodeId node, const std::vector<QRectF>& content, const std::vector<QRectF>& obstacles);
     void placeLinkButtons(DirectedLink link, const std::vector<QRectF>& obstacles);
     void placeOtherHealButtons();
     void placePartitionButtons();

@@ -66,7 +66,8 @@ ui::Workspace exploreWorkspace(const model::ViewContext& context, views::QuickWr
                 writer.watchAtNode(node);
                 context.run.viewState.selectNode({});  // The node's buttons would cover the new client's link.
             };
-            if (!context.run.index.liveState().isLeaderless()) view->topology().setWatchCallback(watch);
+            const bool isBasic = context.run.index.settings().variant.isBasic();
+            if (!context.run.index.liveState().isLeaderless() && !isBasic) view->topology().setWatchCallback(watch);
             view->topology().setClientMenuCallback(
                 [&writer](QMenu& menu, const model::SelectedClient& client) { writer.fillClientMenu(menu, client); });
             return view;

@@ -19,7 +19,6 @@ namespace {
 
 constexpr int RingGap = 7;  ///< Space between a node and its highlight ring.
 constexpr int HintHeight = 30;
-constexpr int LabelGap = 8;  ///< Space between the highlight ring and the hint label.
 constexpr int HintPadding = 14;
 
 /// Returns the text of the selected node's button that issues the command, or an empty string if there is none.
@@ -73,11 +72,15 @@ TaskHintContent hintForTask(const std::vector<std::string>& task, const trace::T
             deliver && deliver->messages.kind && hint.text.isEmpty())
             hint.text = TaskHintOverlay::tr("Double-click its %1").arg(views::messageName(*deliver->messages.kind));
         const QString button = nodeButtonFor(*command);
-        if (hint.text.isEmpty() && !button.isEmpty())
+        if (hint.text.isEmpty() && !button.isEmpty()) {
             hint.text = TaskHintOverlay::tr("Click the node, then %1").arg(button);
+            hint.textWhenSelected = TaskHintOverlay::tr("Click %1").arg(button);
+        }
         const QString entry = menuItemFor(*command, tables);
-        if (hint.text.isEmpty() && !entry.isEmpty())
+        if (hint.text.isEmpty() && !entry.isEmpty()) {
             hint.text = TaskHintOverlay::tr("Click the node, then ··· > %1").arg(entry);
+            hint.textWhenSelected = TaskHintOverlay::tr("Click ··· > %1").arg(entry);
+        }
     }
     return hint;
 }
@@ -115,24 +118,17 @@ QRectF TaskHintOverlay::ringRect() const {
     return m_topologyView.nodeBounds(m_hint.node).adjusted(-gap, -gap, gap, gap);
 }
 
-/// Returns the rectangle of the hint label. The label goes above the highlight ring, because many nodes show their
-/// status below it. If the label would cover text there, it goes on another side.
+QString TaskHintOverlay::labelText() const {
+    const std::vector<views::NodeItem>& nodes = m_topologyView.scene().nodes;
+    const auto node = std::ranges::find(nodes, m_hint.node, &views::NodeItem::id);
+    const bool isSelected = node != nodes.end() && node->isSelected;
+    return isSelected && !m_hint.textWhenSelected.isEmpty() ? m_hint.textWhenSelected : m_hint.text;
+}
+
 QRect TaskHintOverlay::labelRect() const {
-    const QPointF center = m_topologyView.nodePosition(m_hint.node);
-    const int wide =
-        QFontMetrics(ui::uiFont(ui::FontSize::Body, true)).horizontalAdvance(m_hint.text) + 2 * ui::scaled(HintPadding);
-    const int high = ui::scaled(HintHeight);
-    const qreal offset = ringRect().height() / 2 + ui::scaled(LabelGap);
-    const qreal aside = ringRect().width() / 2 + ui::scaled(LabelGap);
-    const qreal left = std::clamp(center.x() - wide / 2.0, 8.0, std::max(8.0, width() - wide - 8.0));
-    const QPointF below(left, center.y() + offset);
-    const QPointF above(left, center.y() - offset - high);
-    for (const QPointF& corner : {above, below, QPointF(center.x() - aside - wide, center.y() - high / 2.0),
-                                  QPointF(center.x() + aside, center.y() - high / 2.0)}) {
-        const QRect candidate(corner.toPoint(), QSize(wide, high));
-        if (rect().contains(candidate) && !m_topologyView.overlapsText(candidate)) return candidate;
-    }
-    return {(above.y() < 0 ? below : above).toPoint(), QSize(wide, high)};
+    const int textWidth = QFontMetrics(ui::uiFont(ui::FontSize::Body, true)).horizontalAdvance(labelText());
+    const QSize size(textWidth + 2 * ui::scaled(HintPadding), ui::scaled(HintHeight));
+    return {m_topologyView.freeBoxNear(ringRect(), size).topLeft().toPoint(), size};
 }
 
 void TaskHintOverlay::paintEvent(QPaintEvent*) {
@@ -149,7 +145,7 @@ void TaskHintOverlay::paintEvent(QPaintEvent*) {
     p.drawRoundedRect(ring, radius, radius);
     ui::paintRoundedBox(p, m_paintedLabelRect, theme.accent, theme.accent);
     ui::drawText(p, ui::uiFont(ui::FontSize::Body, true), theme.textOnAccent, m_paintedLabelRect, Qt::AlignCenter,
-                 m_hint.text);
+                 labelText());
 }
 
 }  // namespace qs::workspaces

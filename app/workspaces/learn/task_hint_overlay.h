@@ -17,8 +17,9 @@ namespace qs::workspaces {
 
 /// The node and context menu item that complete a task.
 struct TaskHintContent {
-    NodeId node;   ///< Null if the task cannot be done from a single node's menu.
-    QString text;  ///< For example, "Click the node, then Crash".
+    NodeId node;                    ///< Null if the task cannot be done from a single node's menu.
+    QString text;                   ///< For example, "Click the node, then Crash".
+    QString textWhenSelected = {};  ///< Replaces `text` beside the node's buttons. For example, "Click Crash".
 };
 /// Returns the hint for a lesson task. `task` lists the commands that complete the task, with nodes identified by
 /// number.
@@ -38,6 +39,7 @@ protected:
 
 private:
     QRectF ringRect() const;
+    QString labelText() const;
     QRect labelRect() const;
 
     views::TopologyCanvas& m_topologyView;

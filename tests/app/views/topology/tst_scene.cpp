@@ -413,6 +413,44 @@ private slots:
         QCOMPARE(first.size(), std::size_t{3});
     }
 
+    void clientCardsLeaveCutMarkFree() {
+        RunFixture bench;
+        for (const char* text : {"client ada at 1", "client ben at 2", "client cleo at 3", "client ada: get /",
+                                 "client ben: get /", "client cleo: get /"})
+            bench.executeCommand(text);
+        bench.pass(200);
+        bench.executeCommand("cut 1<->3");
+        bench.pass(1);
+
+        const TopologyLayout layout = computeCardLayout(bench.run.index.membership(), {}, {820, 215});
+        TopologyScene scene = buildScene(bench.run.index, bench.run.viewState, {}, bench.run.clients.requests);
+        ClientCardLayer cards;
+        cards.placeAll(scene, {}, layout, layout.size);
+        QVERIFY(!cards.positions().empty());
+        const QRectF button(cutMarkPosition(scene, layout, {NodeId{1}, NodeId{3}}) - QPointF(49, 13), QSizeF(98, 26));
+        for (const auto& [node, box] : cards.positions())
+            QVERIFY(!box.intersects(button));
+    }
+
+    void lowRingShowsItsClientsAndCrown() {
+        SimulatorFixture bench(5);
+        const TopologyLayout layout = computeCardLayout(bench.index.membership(), {}, {820, 210});
+        TopologyScene scene = buildScene(bench.index, bench.view, {});
+        scene.proposals.clear();
+        for (NodeItem& node : scene.nodes) {
+            node.clients.resize(2);
+            node.role = node.id == NodeId{2} ? trace::Role::Leading : trace::Role::Following;
+        }
+
+        for (const QRectF& box : occupiedBoxes(scene, layout))
+            QVERIFY(box.bottom() <= layout.size.height());
+
+        // These boxes include a margin around the text.
+        const std::vector<QRectF> labels = labelBoxes(scene, layout);
+        for (auto label = labels.begin(); label != labels.end(); ++label)
+            QVERIFY(!overlapsAny(label->adjusted(1, 1, -1, -1), {labels.begin(), label}));
+    }
+
     void nodeCardsShowTheDisplayedZnode() {
         SimulatorFixture bench(3);
         const auto cards = [&bench] {

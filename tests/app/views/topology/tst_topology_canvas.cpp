@@ -15,6 +15,7 @@
 #include "app/views/topology/topology_commands.h"
 #include "tests/support/batches.h"
 #include "tests/support/painted_text.h"
+#include "tests/support/run_fixture.h"
 #include "tests/support/simulator_fixture.h"
 
 namespace tst_topology_canvas {
@@ -653,6 +654,43 @@ private slots:
             QVERIFY(canvas.rect().contains(row));
             for (const NodeId other : nodes)
                 QVERIFY(!canvas.nodeBounds(other).intersects(row));
+        }
+    }
+
+    void nodeButtonsAndTipCoverNoContent_data() {
+        QTest::addColumn<QSize>("size");
+        QTest::newRow("cards") << QSize(820, 300);
+        QTest::newRow("circles below an exercise") << QSize(820, 230);
+    }
+    void nodeButtonsAndTipCoverNoContent() {
+        QFETCH(QSize, size);
+        RunFixture bench(5);
+        TopologyCanvas canvas{bench.run.index, bench.run.viewState, bench.context.sink};
+        canvas.setRequestTracker(bench.run.clients.requests);
+        canvas.setWatchCallback([](NodeId) {});
+        canvas.resize(size);
+        canvas.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&canvas));
+        bench.executeCommand("client ada at 5");
+
+        for (const NodeId node : bench.run.index.membership().voters.nodes()) {
+            bench.run.viewState.selectNode(node);
+            canvas.updateControls();
+            bench.executeCommand("client ada: create -s /a");
+            bench.pass(500);
+            canvas.grab();
+            canvas.updateControls();
+
+            QRect row;
+            for (const QPushButton* button : canvas.findChildren<QPushButton*>())
+                if (button->isVisible()) row |= button->geometry();
+            const QRectF inner = row.adjusted(1, 1, -1, -1);  // The buttons are at whole pixels.
+            QVERIFY(!overlapsAny(inner, occupiedBoxes(canvas.scene(), canvas.nodeLayout())));
+            for (const QPointF point : {inner.topLeft(), inner.topRight(), inner.bottomLeft(), inner.bottomRight()})
+                QVERIFY(!canvas.hitTest(point).card);
+
+            const QRectF tip = canvas.freeBoxNear(canvas.nodeBounds(node), {110, 30});
+            QVERIFY(!tip.intersects(inner) && !overlapsAny(tip, occupiedBoxes(canvas.scene(), canvas.nodeLayout())));
         }
     }
 
