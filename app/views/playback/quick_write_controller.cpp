@@ -91,10 +91,19 @@ std::string QuickWriteController::nextValue() const {
 }
 
 void QuickWriteController::writeNextValue() {
-    writeNextValueToNode({});
+    writeNextValueToNode(selectedRunningNode());
+}
+
+/// A node stays selected after the user has crashed it, but is then no longer meant as the target of a write.
+NodeId QuickWriteController::selectedRunningNode() const {
+    const model::TraceIndex& index = m_context.run.index;
+    const NodeId node = m_context.run.viewState.selectedNode();
+    return index.nodes().contains(node) && index.node(node).isAlive ? node : NodeId();
 }
 
 NodeId QuickWriteController::defaultWriteNode() const {
+    if (const NodeId selected = selectedRunningNode()) return selected;
+
     const analysis::RequestTracker& requests = m_context.run.clients.requests;
     return model::servingNodeOf(model::guiClientName(requests), m_context.run.index.shownState(), requests);
 }

@@ -31,10 +31,11 @@ public:
     /// `window` becomes the parent of this object and its dialogs.
     QuickWriteController(const model::ViewContext& context, QWidget& window);
 
+    /// Writes the next value through the selected node if it is running, and otherwise through any serving node.
     void writeNextValue();
     /// Returns the node that receives a write by default, or a null ID if any serving node may receive it.
     NodeId defaultWriteNode() const;
-    /// Writes the next value through `node`.
+    /// Writes the next value through `node`, or through any serving node if `node` is null.
     void writeNextValueToNode(NodeId node);
     /// Reads DefaultPath from `node`.
     void readFromNode(NodeId node);
@@ -60,6 +61,7 @@ private:
         std::string client = {};  ///< The client to write with. If empty, a client is selected for the node.
     };
 
+    NodeId selectedRunningNode() const;
     void write(const WriteRequest& params);
     /// Writes the next value to DefaultPath, using the node and client in `params`.
     void submitNextValue(WriteRequest params);

@@ -25,7 +25,7 @@ KeepWritingBox::KeepWritingBox(const model::ViewContext& context, views::QuickWr
     auto* timer = new QTimer(this);
     timer->setObjectName(u"keepWritingTimer"_s);
     const auto writeIfDue = [this] {
-        if (isWriteDue()) m_context.sink.forwardFollowUps([this] { m_writer.writeNextValue(); });
+        if (isWriteDue()) m_context.sink.forwardFollowUps([this] { m_writer.writeNextValueToNode({}); });
     };
     connect(timer, &QTimer::timeout, this, writeIfDue);
     connect(this, &QCheckBox::toggled, this, [this, timer, writeIfDue](bool isOn) {

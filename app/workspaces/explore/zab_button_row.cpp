@@ -30,6 +30,7 @@ ZabButtonRow::ZabButtonRow(const model::ViewContext& context, views::QuickWriteC
     addDivergingWriteTo(addPartitionButton());
     connect(m_write, &ui::LargeButton::clicked, &m_writer, &views::QuickWriteController::writeNextValue);
     connect(m_crash, &ui::LargeButton::clicked, this, [this] { m_context.sink.submit(CrashLeader); });
+    connect(&context.run.viewState, &model::ViewState::selectionChanged, this, &ZabButtonRow::refresh);
     finishSetup();
 }
 

@@ -92,6 +92,21 @@ private slots:
         QCOMPARE(b.hello(), std::string("b"));
     }
 
+    void writeUsesSelectedNodeWhileItRuns() {
+        WriterFixture b;
+        b.run.viewState.selectNode(NodeId{2});
+        QVERIFY(b.writer.defaultWriteNode() == NodeId{2});
+        b.writer.writeNextValue();
+        b.pass(1000);
+        QCOMPARE(b.lines.last(), u"client ben: create /hello \"a\""_s);
+
+        b.executeCommand("kill 2");
+        b.pass(1);
+        b.writer.writeNextValue();
+        b.pass(1000);
+        QCOMPARE(b.hello(), std::string("b"));
+    }
+
     /// The next write creates the znode, because the rejected write did not.
     void withdrawsRejectedWrite() {
         WriterFixture b(5);
