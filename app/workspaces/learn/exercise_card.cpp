@@ -43,10 +43,13 @@ ExerciseCard::ExerciseCard(LessonState& lesson, const model::TraceIndex& index, 
       m_goal(ui::named(new ui::WrappedLabel(this), u"exerciseGoal"_s)),
       m_rules(ui::named(new ui::Label(this), u"exerciseRules"_s)),
       m_status(ui::named(new ui::WrappedLabel(this), u"exerciseStatus"_s)),
-      m_details(ui::named(new ui::WrappedLabel(this), u"exerciseDetails"_s)) {
+      m_details(ui::named(new ui::WrappedLabel(this), u"exerciseDetails"_s)),
+      m_summary(ui::named(new ui::WrappedLabel(this), u"exerciseSummary"_s)),
+      m_terms(ui::named(new ui::WrappedLabel(this), u"exerciseTerms"_s)) {
     setObjectName(u"exerciseCard"_s);
     m_rules->setContentsMargins(6, 2, 6, 2);
     m_status->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    m_terms->setForegroundRole(QPalette::PlaceholderText);
 
     QHBoxLayout* title = ui::hbox({{m_goal, 1}, {m_rules, 0, Qt::AlignTop}});
     QHBoxLayout* progress = ui::hbox({{m_status, 1}, createButtons()});
@@ -55,7 +58,7 @@ ExerciseCard::ExerciseCard(LessonState& lesson, const model::TraceIndex& index, 
     } else {
         progress->setDirection(QBoxLayout::TopToBottom);
     }
-    ui::vbox(this, ExerciseCardPadding, {title, progress, m_details})->setSpacing(4);
+    ui::vbox(this, ExerciseCardPadding, {title, progress, m_details, m_summary, m_terms})->setSpacing(4);
 
     ui::onFontChange(this, [this] { applyStyle(); });
     ui::onEvent(this, QEvent::PaletteChange, [this] { applyStyle(); });
@@ -102,7 +105,7 @@ void ExerciseCard::applyStyle() {
     const bool isHeader = m_placement == Placement::Header;
     m_goal->setFont(ui::uiFont(isHeader ? ui::FontSize::Button : ui::FontSize::Body, true));
     for (QWidget* each : findChildren<QWidget*>())
-        if (each != m_goal) each->setFont(ui::uiFont(ui::FontSize::Table, each == m_next));
+        if (each != m_goal) each->setFont(ui::uiFont(ui::FontSize::Table, each == m_next || each == m_summary));
 
     const Theme theme = ui::themeOf(palette());
     const bool isOff = !disabledRules().empty();
@@ -135,9 +138,30 @@ void ExerciseCard::refresh() {
     m_details->setWrappedText(details);
     m_details->setVisible(!details.isEmpty());
 
+    refreshRecap();
     refreshRules();
     refreshButtons();
     update();
+}
+
+bool ExerciseCard::showsExplanation() const {
+    // The explanation describes the run without the rule.
+    const bool isSolved = m_lesson.position().attempt == Attempt::Reached && m_lesson.attempt().restoredRules.empty();
+    return isSolved && m_placement == Placement::Header;
+}
+
+/// A lesson without questions has no page for its recap, so the recap follows the last explanation.
+void ExerciseCard::refreshRecap() {
+    const bool isShown = showsExplanation() && m_lesson.isOnLastPage() && !m_lesson.lesson().hasQuestion();
+    const LessonRecap recap = isShown ? m_lesson.lesson().recap : LessonRecap();
+    const auto termText = [](const LessonTerm& term) {
+        return tr("%1: %2").arg(model::translated(term.name), model::translated(term.definition));
+    };
+
+    m_summary->setWrappedText(model::translated(recap.summary));
+    m_summary->setVisible(!recap.summary.text.empty());
+    m_terms->setWrappedText(model::toStringList(recap.terms, termText).join(u'\n'));
+    m_terms->setVisible(!recap.terms.empty());
 }
 
 void ExerciseCard::refreshRules() {
@@ -234,28 +258,15 @@ QString ExerciseCard::missedReplayText() const {
     return joinSentences(out);
 }
 
-QString ExerciseCard::explanationText() const {
-    const QString explanation = model::translated(m_lesson.page()->explanation);
-    if (m_lesson.lesson().hasQuestion() || !m_lesson.isOnLastPage()) return explanation;
-
-    // An exercise has no page for its recap.
-    const LessonRecap& recap = m_lesson.lesson().recap;
-    QStringList sentences{explanation, model::translated(recap.summary)};
-    for (const LessonTerm& term : recap.terms)
-        sentences << tr("%1: %2").arg(model::translated(term.name), model::translated(term.definition));
-    sentences.removeAll(QString());
-    return joinSentences(sentences);
-}
-
 QString ExerciseCard::detailsText() const {
     const LessonPage& page = *m_lesson.page();
     const AttemptStart& start = m_lesson.attempt();
     const Attempt attempt = m_lesson.position().attempt;
     if (attempt == Attempt::Missed) return missedReplayText();
+    if (showsExplanation()) return model::translated(page.explanation);
 
-    // The explanation and the hints describe the run without the rule.
-    if (!start.restoredRules.empty() || attempt == Attempt::Playing) return {};
-    if (attempt == Attempt::Reached) return m_placement == Placement::Header ? explanationText() : QString();
+    // The hints describe the run without the rule.
+    if (!start.restoredRules.empty() || attempt == Attempt::Playing || attempt == Attempt::Reached) return {};
 
     const std::vector<BilingualText>& hints = page.goalOptions->hints;
     if (start.hintCount == 0 && !page.isExercise()) return {};

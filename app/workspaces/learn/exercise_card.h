@@ -46,14 +46,15 @@ private:
     QBoxLayout* createButtons();
     void applyStyle();
     void refresh();
+    void refreshRecap();
     void refreshRules();
     void refreshButtons();
     std::vector<Rule> disabledRules() const;
+    bool showsExplanation() const;
     QString statusText() const;
     QString playbackText() const;
     QString outcomeText() const;
     QString missedReplayText() const;
-    QString explanationText() const;
     QString detailsText() const;
 
     LessonState& m_lesson;
@@ -64,6 +65,8 @@ private:
     QLabel* m_rules;
     ui::WrappedLabel* m_status;
     ui::WrappedLabel* m_details;  ///< The latest hint, the explanation, or the outcome of a replay.
+    ui::WrappedLabel* m_summary;
+    ui::WrappedLabel* m_terms;
     QToolButton* m_hint = nullptr;
     QToolButton* m_undo = nullptr;
     QToolButton* m_startOver = nullptr;

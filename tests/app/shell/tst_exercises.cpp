@@ -8,6 +8,7 @@
 #include <QTest>
 #include <QTextDocument>
 
+#include "app/model/clients/placed_clients.h"
 #include "app/shell/main_window.h"
 #include "app/shell/run_files.h"
 #include "app/shell/session_switcher.h"
@@ -38,6 +39,8 @@ task "crash two nodes"
   kill 2
 goal role all down count=2
 explain "explanation"
+recap "summary"
+term "Term" means "definition"
 )";
 
 constexpr auto TwoValues =
@@ -159,12 +162,15 @@ private slots:
         QCOMPARE(student.tab(), u"explore"_s);
         QVERIFY(student.text("exerciseGoal").contains(u"crash two nodes"));
         QVERIFY(!student.find<QWidget>("exerciseNext").isVisible());
+        QVERIFY(student.find<QWidget>("exerciseSummary").isHidden());
 
         QVERIFY(student.move("kill 3"));
         QCOMPARE(workspaces::completedPageCount(student.file()), 0);
         QVERIFY(student.move("kill 2"));
         QVERIFY(student.reaches(Attempt::Reached));
         QCOMPARE(student.text("exerciseDetails"), u"explanation"_s);
+        QCOMPARE(student.text("exerciseSummary"), u"summary"_s);
+        QCOMPARE(student.text("exerciseTerms"), u"Term: definition"_s);
         QCOMPARE(workspaces::completedPageCount(student.file()), 1);
 
         QVERIFY(student.live().speedSetting().paused);
@@ -199,6 +205,22 @@ private slots:
         QVERIFY(student.reaches(Attempt::Open));
         QVERIFY(student.position().moves.empty());
         QTRY_VERIFY(student.isAlive(1));
+    }
+
+    void staleReadEndsAfterItsResponseHasArrived() {
+        QFile file(u":/scenarios/exercise_zab_stale_read.scenario"_s);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        Student student(file.readAll().constData());
+        QVERIFY(student.reaches(Attempt::Open));
+        QVERIFY(student.restartsByButton("exerciseSolution"));
+        QTRY_VERIFY_WITH_TIMEOUT(student.position().stage == Stage::Explanation, TimeoutMs);
+
+        const analysis::RequestTracker& requests = student.window().context().run.clients.requests;
+        const auto hasStaleResult = [](const model::PlacedClient& client) {
+            const bool hasResult = client.lastRequest && client.lastRequest->getResult && !client.hasResponseInFlight;
+            return hasResult && client.lastRequest->getResult->unappliedWriteCount > 0;
+        };
+        QTRY_VERIFY(std::ranges::any_of(model::clientsAt(student.index().liveState(), requests), hasStaleResult));
     }
 
     void refusalNamesAllowedMoves() {
