@@ -140,7 +140,7 @@ qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform 
 qs_module(workspaces/learn USES engine/base engine/trace/* engine/simulation/scenario common ui/* backend/simulator model/*
           views/common views/topology views/playback views/history/txn_log)
 qs_module(workspaces/authoring USES engine/base engine/zookeeper/tree engine/simulation/scenario common ui/*
-          backend/simulator model/*)
+          backend/simulator model/* workspaces/learn)
 qs_module(workspaces/explore USES common ui/* model/*
           views/topology views/faults views/playback views/run/pane)
 qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/scenario engine/simulation/compare common

@@ -22,11 +22,12 @@ namespace qs::shell {
 
 namespace {
 
-/// Returns the moment of the last page before a goal at `moment`. The goal cannot start earlier.
-Cursor endOfPreviousPage(const std::vector<workspaces::DraftPage>& pages, const Cursor& moment) {
-    Cursor out;
+/// Returns the last page before a goal at `moment`, or nullopt. The goal cannot start before the end of that page.
+std::optional<workspaces::DraftPage> previousPage(const std::vector<workspaces::DraftPage>& pages,
+                                                  const Cursor& moment) {
+    std::optional<workspaces::DraftPage> out;
     for (const workspaces::DraftPage& page : pages)
-        if (workspaces::isEarlier(page.start(), moment)) out = page.moment;
+        if (workspaces::isEarlier(page.start(), moment)) out = page;
     return out;
 }
 
@@ -85,8 +86,8 @@ void LessonAuthor::assemble(const workspaces::LessonDraft& draft, QObject& conte
     std::string title = draft.title();
     if (title.empty()) title = workspaces::LessonDialog::defaultTitle().toStdString();
 
-    const auto work = [title, pages = draft.pagesOf(branch())](const backend::RunActions& run) {
-        return workspaces::assembleLesson(run, title, pages);
+    const auto work = [title, recap = draft.recap(), pages = draft.pagesOf(branch())](const backend::RunActions& run) {
+        return workspaces::assembleLesson(run, title, recap, pages);
     };
     withRun<std::string>(context, work, onDone);
 }
@@ -106,16 +107,18 @@ workspaces::PageDialog* LessonAuthor::openPage(const DraftPage& page, Index inde
 workspaces::PageDialog* LessonAuthor::makeGoalDialog(const DraftPage& page, Index index, QWidget& parent) {
     workspaces::LessonDraft others = m_draft;
     if (index) others.remove(*index);
-    const Cursor earliest = endOfPreviousPage(others.pagesOf(branch()), page.moment);
+    const std::optional<DraftPage> previous = previousPage(others.pagesOf(branch()), page.moment);
+    const Cursor earliest = previous ? previous->moment : Cursor();
+    const bool followsQuestion = previous && !previous->goal();
 
     using Starts = std::vector<workspaces::GoalStart>;
     auto* dialog = new workspaces::GoalDialog(page, m_run.index.settings().protocol, &parent);
     const auto find = [earliest, moment = page.moment](const backend::RunActions& run) {
         return workspaces::findGoalStarts(run, earliest, moment);
     };
-    withRun<Starts>(*dialog, find, [dialog](const Result<Starts>& starts) {
+    withRun<Starts>(*dialog, find, [dialog, followsQuestion](const Result<Starts>& starts) {
         if (!starts) return dialog->showProgress(model::translated(starts.error()));
-        dialog->setStarts(*starts);
+        dialog->setStarts(*starts, workspaces::suggestedStart(*starts, followsQuestion));
     });
     return dialog;
 }
@@ -159,6 +162,10 @@ void LessonAuthor::showDraft() {
     });
     connect(dialog, &LessonDialog::titleEdited, this, [this](const QString& title) {
         m_draft.setTitle(title.trimmed().toStdString());
+        reportUnsavedPages();
+    });
+    connect(dialog, &LessonDialog::recapEdited, this, [this](const QString& recap) {
+        m_draft.setRecap(recap.trimmed().toStdString());
         reportUnsavedPages();
     });
     connect(dialog, &LessonDialog::saveRequested, this, &LessonAuthor::save);

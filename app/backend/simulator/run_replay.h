@@ -49,6 +49,8 @@ public:
     /// Returns the earliest point since which there have been only heartbeats and timers, or point() if the last
     /// activity was less than a second ago.
     RunPoint quietPoint() const { return m_quietPoint.value_or(point()); }
+    /// Returns the time of the last action or record, other than a heartbeat or a timer.
+    VirtualTime lastActivityTime() const { return m_lastActivityTime; }
     /// Keeps quietPoint() from returning a point before the current one.
     void markActivity();
 

@@ -9,9 +9,9 @@
 #include <QPlainTextEdit>
 
 #include "app/common/plain_error.h"
-#include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/ui/widgets/builders.h"
+#include "engine/simulation/scenario/scenario_bounds.h"
 
 namespace qs::workspaces {
 
@@ -19,7 +19,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr std::size_t MaxHints = 8;  ///< The limit of `hint` in GRAMMAR.md.
 constexpr int ConditionLines = 8;
 constexpr int MoveColumns = 3;
 
@@ -86,7 +85,7 @@ void GoalDialog::addMoveBoxes() {
     form().addRow(tr("Allowed moves"), grid);
 }
 
-void GoalDialog::setStarts(std::vector<GoalStart> starts) {
+void GoalDialog::setStarts(std::vector<GoalStart> starts, std::size_t suggested) {
     m_starts = std::move(starts);
     if (m_starts.empty())
         return showProgress(
@@ -94,11 +93,12 @@ void GoalDialog::setStarts(std::vector<GoalStart> starts) {
                "Act on the ensemble, let the run show the result, and then add the goal."));
 
     const QSignalBlocker blocker(m_start);
-    for (const GoalStart& each : m_starts) {
-        const QString command = abbreviated(model::toQString(each.command));
-        m_start->addItem(tr("%1 at %2").arg(command, model::toQString(each.moment.time)));
-        if (each.moment == m_initialStart) m_start->setCurrentIndex(m_start->count() - 1);
-    }
+    for (const GoalStart& each : m_starts)
+        m_start->addItem(tr("%1 at %2").arg(each.moveText, model::toQString(each.moment.time)));
+
+    const auto initial = std::ranges::find(m_starts, m_initialStart, &GoalStart::moment);
+    m_start->setCurrentIndex(static_cast<int>(suggested));
+    if (initial != m_starts.end()) m_start->setCurrentIndex(static_cast<int>(initial - m_starts.begin()));
 
     showStart();
     showProblem({});
@@ -161,7 +161,8 @@ Result<PageDialog::Content> GoalDialog::content() const {
 
     for (const QString& line : m_hints->toPlainText().split(u'\n'))
         if (!line.trimmed().isEmpty()) task.options.hints.push_back({line.trimmed().toStdString()});
-    if (task.options.hints.size() > MaxHints) return plainError(tr("Enter at most %1 hints.").arg(MaxHints));
+    if (task.options.hints.size() > scenario::MaxHints)
+        return plainError(tr("Enter at most %1 hints.").arg(scenario::MaxHints));
 
     task.options.isManual = start().isManual;
     task.options.allowedMoves.clear();

@@ -19,7 +19,8 @@ public:
     /// The form is locked until setStarts() is called. Requires: `initial` is a goal.
     GoalDialog(const DraftPage& initial, Protocol protocol, QWidget* parent);
 
-    void setStarts(std::vector<GoalStart> starts);
+    /// Selects the start of the initial goal, or else the one at index `suggested`.
+    void setStarts(std::vector<GoalStart> starts, std::size_t suggested);
 
 protected:
     Result<Content> content() const override;

@@ -5,6 +5,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
+#include "app/workspaces/learn/move_text.h"
 #include "engine/base/utf8.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/zookeeper/tree/tree.h"
@@ -136,6 +137,11 @@ std::size_t beginningOf(const backend::RunActions& run, std::size_t index, std::
     return index;
 }
 
+QString moveTextOf(const command::Command& command, const simulator::Simulator& simulator) {
+    const std::string resolved = command::formatRedacted(scenario::resolveSelectors(command, simulator));
+    return describeMove({.time = simulator.now(), .command = resolved}, simulator.tables());
+}
+
 QString roleConditionText(const scenario::ExpectRole& role) {
     if (role.minCount == 1) return GoalText::tr("at least one node is down");
     if (role.minCount > 1) return GoalText::tr("at least %1 nodes are down").arg(role.minCount);
@@ -174,9 +180,12 @@ std::vector<GoalStart> findGoalStarts(const backend::RunActions& run, const Curs
     const std::vector<GoalCondition> conditions = conditionsOf(atGoal);
 
     std::vector<GoalStart> out;
+    std::optional<VirtualTime> previousMoveTime;
     for (const std::size_t index : movesOf(run, first, end)) {
         atStart.advanceToAction(beginningOf(run, index, first));
-        GoalStart start{atStart.moment(), command::formatRedacted(run.list[index].command)};
+        GoalStart start{atStart.moment(), moveTextOf(run.list[index].command, atStart.simulator())};
+        const bool accompaniesMove = std::exchange(previousMoveTime, start.moment.time) == start.moment.time;
+        start.followsActivity = atStart.lastActivityTime() > earliest.time && !accompaniesMove;
         start.conditions = compareWithStart(conditions, atStart);
         if (start.conditions.empty() || start.conditions.front().holdsAtStart) continue;
 
@@ -188,6 +197,12 @@ std::vector<GoalStart> findGoalStarts(const backend::RunActions& run, const Curs
         out.push_back(std::move(start));
     }
     return out;
+}
+
+std::size_t suggestedStart(const std::vector<GoalStart>& starts, bool followsQuestion) {
+    const auto later = std::ranges::find_if(starts, &GoalStart::followsActivity);
+    if (!followsQuestion || later == starts.end()) return 0;
+    return static_cast<std::size_t>(later - starts.begin());
 }
 
 bool isValidFor(const simulator::SimulatorConfig& config, const GoalCondition& condition) {

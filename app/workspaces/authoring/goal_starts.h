@@ -17,7 +17,9 @@ struct OfferedCondition {
 /// The moment just before one of the author's actions. That action and the later ones are the solution.
 struct GoalStart {
     Cursor moment;
-    std::string command;
+    QString moveText;  ///< Describes the action, as in "crash node 3".
+    /// Something has happened since the previous page, and the action does not just accompany an earlier one.
+    bool followsActivity = false;
     std::set<MoveKind> moves = {};  ///< The kinds of moves that the solution makes.
     bool isManual = false;          ///< The solution delivers messages one by one.
     /// The most remarkable one comes first, and those that hold at the start come last.
@@ -27,6 +29,10 @@ struct GoalStart {
 /// Returns the starts between `earliest` and `moment` since which a condition has become true, oldest first. This
 /// replays the run, so it must not be called on the GUI thread.
 std::vector<GoalStart> findGoalStarts(const backend::RunActions& run, const Cursor& earliest, const Cursor& moment);
+/// Returns the index of the start to suggest, which is the first one. However, a question needs an outcome to explain.
+/// If nothing has happened since a question, the author's first actions show its answer, and a later start is
+/// preferred.
+std::size_t suggestedStart(const std::vector<GoalStart>& starts, bool followsQuestion);
 /// Returns true if a scenario for this ensemble may contain the condition.
 bool isValidFor(const simulator::SimulatorConfig& config, const scenario::GoalCondition& condition);
 /// Describes one of the conditions that findGoalStarts() offers in a lowercase clause, such as "node 2 is the leader".

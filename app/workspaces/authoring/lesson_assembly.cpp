@@ -5,6 +5,8 @@
 #include "app/common/plain_error.h"
 #include "app/model/store/text.h"
 #include "app/workspaces/authoring/goal_starts.h"
+#include "engine/simulation/scenario/record_number.h"
+#include "engine/simulation/scenario/scenario_bounds.h"
 
 namespace qs::workspaces {
 
@@ -17,24 +19,12 @@ struct LessonAssembly {
     Q_DECLARE_TR_FUNCTIONS(LessonAssembly)
 };
 
-/// About an hour of heartbeats. It limits each replay to a few seconds.
-constexpr std::uint64_t MaxRunRecords = 1'000'000;
-/// The default timeout of `expect` and `goal`.
-constexpr VirtualTime GoalTimeout = VirtualTime::ofMs(10'000);
+/// A stale read counts when the server responds. The response then needs a moment to reach the client.
+constexpr VirtualTime ResponseTime = VirtualTime::ofMs(5);
 /// A student may reach a goal while an election is still ending.
 constexpr VirtualTime RoleTimeout = VirtualTime::ofMs(1000);
 /// A goal must not be reached by waiting this long. It exceeds the default timeouts of nodes and sessions.
 constexpr VirtualTime IdleTime = VirtualTime::ofMs(30'000);
-
-/// Makes a command for one message apply to the first such message on its link.
-command::Command withoutRecordNumber(command::Command command) {
-    std::visit(
-        [](auto& each) {
-            if constexpr (requires { each.messages.sentSeq; }) each.messages.sentSeq = 0;
-        },
-        static_cast<command::CommandVariant&>(command));
-    return command;
-}
 
 /// Writes the steps of a lesson while it replays the run.
 class LessonWriter {
@@ -82,7 +72,10 @@ private:
         --m_depth;
 
         const VirtualTime remaining = m_replay.point().time - m_position.time;
-        add(scenario::ReachGoal{goal.conditions, remaining + GoalTimeout});
+        add(scenario::ReachGoal{goal.conditions, remaining + scenario::DefaultTimeout});
+        const auto isStaleRead = [](const auto& each) { return isOneOf<scenario::ExpectStaleRead>(each); };
+        if (std::ranges::any_of(goal.conditions, isStaleRead))
+            add(scenario::DelayStep{.isAbsolute = false, .time = ResponseTime});
         m_isExact = false;
     }
 
@@ -135,7 +128,8 @@ private:
 
         // Without a record number, `deliver` selects only held messages.
         const bool needsNumber = m_isExact || (isOneOf<command::Deliver>(action.command) && !m_hasHeldMessages);
-        const command::Command command = needsNumber ? action.command : withoutRecordNumber(action.command);
+        command::Command command = action.command;
+        if (!needsNumber) scenario::forgetRecordNumber(command);
         add(scenario::RunCommand{command::formatRedacted(command)});
     }
 
@@ -174,7 +168,8 @@ bool isReachedByWaiting(scenario::ScenarioRunner runner) {
 
 Result<void> playAsStudent(const scenario::Scenario& lesson) {
     scenario::ScenarioRunner runner(lesson, scenario::ScenarioRunner::TranscriptMode::Narration);
-    runner.setTraceLimit(2 * MaxRunRecords, "for a lesson");
+    // A student can start at any page, and then skips all earlier ones at once.
+    runner.setTraceLimit(scenario::MaxSkippedRecords, "for a lesson");
     runner.startLesson(1);
 
     while (!runner.finished()) {
@@ -204,14 +199,14 @@ Result<void> playAsStudent(const scenario::Scenario& lesson) {
 
 Result<backend::RunActions> readRun(const std::string& scenarioText) {
     const Result<scenario::Scenario> run = scenario::parse(scenarioText, {});
-    Result<backend::RunActions> actions = run ? backend::actionsOf(*run, MaxRunRecords) : run.error();
+    Result<backend::RunActions> actions = run ? backend::actionsOf(*run, scenario::MaxSkippedRecords) : run.error();
     if (actions) return actions;
 
     return plainError(
         LessonAssembly::tr("This run cannot become a lesson: %1").arg(model::translated(actions.error().text)));
 }
 
-Result<std::string> assembleLesson(const backend::RunActions& run, const std::string& title,
+Result<std::string> assembleLesson(const backend::RunActions& run, const std::string& title, const std::string& recap,
                                    const std::vector<DraftPage>& pages) {
     QS_TRY(checkOrder(pages));
 
@@ -221,6 +216,7 @@ Result<std::string> assembleLesson(const backend::RunActions& run, const std::st
 
     scenario::Scenario lesson;
     lesson.name = {title};
+    lesson.recap.summary = {recap};
     lesson.config = run.config;
     lesson.steps = writer.steps();
     std::string text = scenario::format(lesson);

@@ -18,7 +18,7 @@ Result<backend::RunActions> readRun(const std::string& scenarioText);
 /// Returns the text of the lesson, after playing it as a student who asks for each solution. Fails if the lesson cannot
 /// be finished, or if waiting is enough to reach a goal. Requires: `pages` is a result of LessonDraft::pagesOf(), and
 /// is not empty.
-Result<std::string> assembleLesson(const backend::RunActions& run, const std::string& title,
+Result<std::string> assembleLesson(const backend::RunActions& run, const std::string& title, const std::string& recap,
                                    const std::vector<DraftPage>& pages);
 
 }  // namespace qs::workspaces

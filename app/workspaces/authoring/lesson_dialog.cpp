@@ -53,14 +53,20 @@ LessonDialog::LessonDialog(const LessonDraft& draft, std::size_t branch, QWidget
         ->setToolTip(tr("Save the run and its branches, without the questions and goals"));
     m_save->setDefault(true);
 
+    auto* recap = ui::named(new QLineEdit(model::toQString(draft.recap()), this), u"lessonRecapText"_s);
+    recap->setPlaceholderText(tr("Optional. What the student should remember, shown at the end."));
+    setTabOrder(m_title, recap);
+
     auto* form = new QFormLayout;
     form->addRow(tr("&Title"), m_title);
+    form->addRow(tr("Reca&p"), recap);
     QLayout* pageButtons = ui::vbox(nullptr, {m_edit, m_move, m_remove, ui::Spacer{1}});
     ui::vbox(this, {form, {ui::hbox({{m_pages, 1}, pageButtons}), 1}, m_note, buttons});
     resize(QSize(ui::scaled(LessonDialogWidth), ui::scaled(LessonDialogHeight)).boundedTo(ui::maxSizeOnScreen(*this)));
 
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_title, &QLineEdit::textChanged, this, &LessonDialog::titleEdited);
+    connect(recap, &QLineEdit::textChanged, this, &LessonDialog::recapEdited);
     connect(m_pages, &QListWidget::currentRowChanged, this, &LessonDialog::refreshButtons);
     connect(m_pages, &QListWidget::itemDoubleClicked, m_edit, &QPushButton::click);
     refresh();

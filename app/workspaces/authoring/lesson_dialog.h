@@ -1,5 +1,5 @@
-// The dialog that lists the pages that an author has added to a run, and has the title of the lesson. Its owner changes
-// the draft.
+// The dialog that lists the pages that an author has added to a run, and has the lesson's title and recap. Its owner
+// changes the draft.
 #pragma once
 
 #include <QDialog>
@@ -29,6 +29,7 @@ public:
 
 signals:
     void titleEdited(const QString& title);
+    void recapEdited(const QString& recap);
     /// `index` refers to LessonDraft::entries().
     void editRequested(std::size_t index);
     void moveRequested(std::size_t index);

@@ -17,6 +17,10 @@ void LessonDraft::setTitle(const std::string& title) {
     if (std::exchange(m_title, title) != title) markModified();
 }
 
+void LessonDraft::setRecap(const std::string& recap) {
+    if (std::exchange(m_recap, recap) != recap) markModified();
+}
+
 std::vector<DraftPage> LessonDraft::pagesOf(std::size_t branch) const {
     std::vector<DraftPage> pages;
     for (const Entry& entry : m_entries)

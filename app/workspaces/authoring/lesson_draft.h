@@ -43,6 +43,9 @@ public:
 
     const std::string& title() const { return m_title; }
     void setTitle(const std::string& title);
+    /// Returns the summary that follows the last page. It may be empty.
+    const std::string& recap() const { return m_recap; }
+    void setRecap(const std::string& recap);
     /// Returns the pages of all branches, in the order of their starts.
     const std::vector<Entry>& entries() const { return m_entries; }
     /// Returns the lesson of one branch.
@@ -66,6 +69,7 @@ private:
     void markModified();
 
     std::string m_title;
+    std::string m_recap;
     std::vector<Entry> m_entries;
 };
 

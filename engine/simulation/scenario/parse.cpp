@@ -9,6 +9,7 @@
 #include "engine/simulation/scenario/keywords.h"
 #include "engine/simulation/scenario/line_reader.h"
 #include "engine/simulation/scenario/scenario.h"
+#include "engine/simulation/scenario/scenario_bounds.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::scenario {
@@ -17,12 +18,10 @@ namespace {
 
 using command::Token;
 
-constexpr VirtualTime DefaultTimeout = VirtualTime::ofMs(10000);
 constexpr std::uint64_t MaxEvents = 1'000'000'000;
 constexpr std::uint64_t MaxRepeats = 10000;
 constexpr std::size_t MaxParameters = 100;
 constexpr std::size_t MaxTerms = 8;
-constexpr std::size_t MaxHints = 8;
 constexpr std::string_view ByteOrderMark = "\xef\xbb\xbf";
 
 }  // namespace

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "engine/base/overload.h"
+#include "engine/simulation/scenario/record_number.h"
+#include "engine/simulation/scenario/scenario_bounds.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 #include "engine/trace/stream/stream_writer.h"
 
@@ -22,19 +24,7 @@ client::ResponseWithClientName withoutPayload(client::ResponseWithClientName res
 using Attempt = LessonPosition::Attempt;
 using Stage = LessonPosition::Stage;
 
-constexpr std::uint64_t MaxSkippedRecords = 200'000;
-constexpr std::uint64_t MaxRestoredRecords = 1'000'000;  ///< About an hour of heartbeats.
 constexpr std::string_view SettleMove = "settle";
-
-/// Makes a command for one message apply to the first such message on its link. Returns false if it is not for one.
-bool forgetRecordNumber(command::Command& command) {
-    return std::visit(
-        [](auto& each) {
-            if constexpr (requires { each.messages.sentSeq; }) return std::exchange(each.messages.sentSeq, 0) != 0;
-            return false;
-        },
-        static_cast<command::CommandVariant&>(command));
-}
 
 }  // namespace
 
@@ -529,11 +519,7 @@ void ScenarioRunner::startLesson(std::size_t page) {
 void ScenarioRunner::skipToStudent() {
     const bool isRestoring = !m_movesToPlay.empty();
     TraceLimit outer = m_traceLimit;
-    if (isRestoring) {
-        setTraceLimit(MaxRestoredRecords, "for the earlier moves");
-    } else {
-        setTraceLimit(MaxSkippedRecords, "for the steps before a question");
-    }
+    setTraceLimit(MaxSkippedRecords, isRestoring ? "for the earlier moves" : "for the steps before a question");
 
     runSteps();
     const auto needsStudent = [this] { return lessonPosition().stage != Stage::Playing && m_movesToPlay.empty(); };

@@ -105,6 +105,7 @@ private slots:
         const QString file = folder.filePath(u"mine.scenario"_s);
         emit m_session->window().runFiles().scenarioTextRequested();
         field<QLineEdit>(u"lessonTitle"_s)->setText(u"Two of five"_s);
+        field<QLineEdit>(u"lessonRecapText"_s)->setText(u"Five tolerate two."_s);
         click(u"saveLesson"_s);
         QTRY_VERIFY_WITH_TIMEOUT(QApplication::activeModalWidget() && field<QLineEdit>(u"fileNameEdit"_s), TimeoutMs);
         test::answerFileDialog(file);
@@ -112,6 +113,7 @@ private slots:
 
         open({readScenario(file).value()});
         QCOMPARE(lesson().lesson().name.text, "Two of five");
+        QCOMPARE(lesson().lesson().recap.summary.text, "Five tolerate two.");
         QTRY_VERIFY_WITH_TIMEOUT(isAt(1, Stage::Task), TimeoutMs);
         QVERIFY(lesson().page()->goalOptions->allowedMoves == std::vector{MoveKind::Crash});
         QCOMPARE(lesson().page()->goalOptions->hints.size(), 2U);

@@ -61,7 +61,7 @@ public:
             if (!each.holdsAtStart) out << conditionText(each.condition, m_run.simulator().config().protocol);
         return out;
     }
-    Result<std::string> lesson() { return assembleLesson(actions(), "Title", draft.pagesOf(0)); }
+    Result<std::string> lesson() { return assembleLesson(actions(), "Title", draft.recap(), draft.pagesOf(0)); }
 
     LessonDraft draft;
 
@@ -232,7 +232,7 @@ private slots:
         zab.wait(200);
         QCOMPARE(zab.newConditions().first(), u"a client has read a stale value"_s);
         zab.addGoal("stale read");
-        QVERIFY(zab.lesson().ok());
+        QVERIFY(zab.lesson().value().find("\nwait 5ms\nexplain") != std::string::npos);
 
         Author paxos("paxos");
         paxos.act("propose P1 red");
@@ -288,6 +288,37 @@ private slots:
         playToExplanation(student);
         QVERIFY(student.lessonPosition().stage == Stage::Explanation);
         QCOMPARE(student.simulator().now().us, author.now().time.us);
+    }
+
+    void suggestsStartAfterAnswerToQuestion() {
+        Author author;
+        const Cursor asked = author.now();
+        author.wait(100);
+        author.act("kill leader");
+        author.act("kill 1");
+        author.wait(5000);
+        author.act("kill 2");
+        author.wait(100);
+
+        const std::vector<GoalStart> starts = findGoalStarts(author.actions(), asked, author.now());
+        QCOMPARE(starts.at(suggestedStart(starts, false)).moveText, u"crash node 5"_s);
+        QCOMPARE(starts.at(suggestedStart(starts, true)).moveText, u"crash node 2"_s);
+    }
+
+    /// After a goal, the Learn tab skips from the beginning of the lesson to the next page.
+    void longLessonStartsAtItsLastPage() {
+        Author author;
+        const auto waitForRecords = [&author](std::uint64_t count) {
+            while (author.now().recordSeq < count)
+                author.wait(10'000);
+        };
+        waitForRecords(120'000);
+        author.act("kill 1");
+        author.addGoal("role 1 down");
+        waitForRecords(240'000);
+        author.ask(author.now());
+
+        QVERIFY(startLesson(author.lesson(), 2).lessonPosition() == (LessonPosition{2, Stage::Question}));
     }
 
     void rejectsGoalThatWaitingReaches() {

@@ -260,7 +260,7 @@ private slots:
 
     void limitsTheStepsBeforeAQuestion() {
         const std::string page = Question + "expect leader\nexplain \"E\"\n";
-        const std::string limit = "the run exceeds the limit of 200000 trace records for the steps before a question";
+        const std::string limit = "the run exceeds the limit of 1000000 trace records for the steps before a question";
         const ScenarioRunner first = startLesson("wait 36000s\n" + page);
         QVERIFY(first.lessonPosition().stage == Stage::Failed);
         QCOMPARE(first.failure()->message(), "f:1: " + limit);
@@ -270,6 +270,17 @@ private slots:
         second.continueLesson();
         QVERIFY(second.lessonPosition().stage == Stage::Failed);
         QCOMPARE(second.failure()->message(), "f:6: " + limit);
+    }
+
+    void limitAtLastExplanationOfGoalStaysOnItsPage() {
+        ScenarioRunner r = startLesson(Preamble + "task \"T\"\n  kill 1\ngoal role 1 down\nexplain \"E\"\n");
+        execute(r, "kill 1");
+        QVERIFY(r.lessonPosition().stage == Stage::Explanation);
+
+        r.setTraceLimit(0, "for a lesson");
+        execute(r, "kill 2");
+        QVERIFY(r.lessonPosition().stage == Stage::Failed);
+        QCOMPARE(r.lessonPosition().pageNumber, std::size_t{1});
     }
 
     void startsAtAnyPage() {
