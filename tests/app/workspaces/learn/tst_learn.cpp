@@ -204,7 +204,24 @@ private slots:
                  u"Click the node, then ··· > Write here"_s);
         QVERIFY(hintForTask({"client amy at 1", "client amy: create /hello a"}, {}).node == NodeId{1});
         QVERIFY(hintForTask({"kill 2"}, {}).node == NodeId{2});
+        QCOMPARE(hintForTask({"kill 2"}, {}).textWhenSelected, u"Click Crash"_s);
         QCOMPARE(hintText({"heal all"}), QString());
+    }
+
+    /// The first page may have fewer hints and choices than the page whose replay has failed.
+    void startOverAfterEarlyFailureForgetsLaterPage() {
+        LessonState state(
+            Lesson{u"two.scenario"_s, {"Two"}, {page("first", "T"), page("second", "T")}},
+            {.kind = AttemptStart::Kind::Replay, .selectedChoice = 2, .hintCount = 3, .wasGoalReached = true});
+        std::optional<AttemptStart> next;
+        connect(&state, &LessonState::restartRequested, this,
+                [&](std::size_t, const AttemptStart& start) { next = start; });
+
+        state.setPosition({1, Stage::Failed});
+        state.startOver();
+        QCOMPARE(next.value().hintCount, std::size_t{0});
+        QCOMPARE(next->selectedChoice, -1);
+        QVERIFY(!next->wasGoalReached);
     }
 
     void progressIsKeyedByFileName() {
