@@ -189,7 +189,7 @@ class RaftDurability : public RaftDiskChecker {
 public:
     explicit RaftDurability(const Membership& membership)
         : RaftDiskChecker(
-              "R-06", "Persistent state",
+              "R-06", "Permanent votes and commits",
               "Votes and entries are on disk before they are reported or counted. No server takes back a vote or a "
               "committed entry.",
               trace::EventTypeSet::of<trace::MessageSent, trace::SlotExecuted, trace::Committed, trace::RoleChanged>()),
