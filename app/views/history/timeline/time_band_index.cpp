@@ -141,14 +141,20 @@ LeaderSpan TimeBandIndex::leaderAt(std::uint64_t seq) const {
 
     const NodeId leader = roles.actingLeaderAt(unfrozen, seq);
     if (!leader) return {0, {}, {}};
-    return {0, leader, Epoch{roles.spanAt(leader, seq).term}};
+
+    LeaderSpan out{0, leader, Epoch{roles.spanAt(leader, seq).term}};
+    for (const NodeId id : unfrozen.without(NodeSet::of(leader)).nodes()) {
+        const analysis::NodeSpan& other = roles.spanAt(id, seq);
+        if (other.role == trace::Role::Leading && traitsOf(other.phase).leadsOnceElected) out.otherLeaders.insert(id);
+    }
+    return out;
 }
 
 void TimeBandIndex::trackLeader(const trace::Record& r) {
     LeaderSpan now = leaderAt(r.seq);
     const LeaderSpan& last = m_leaderSpans.back();
     if (last.ballot) return;  // A Paxos ensemble has no leader.
-    if (last.leader == now.leader && last.epoch == now.epoch) return;
+    if (last.leader == now.leader && last.epoch == now.epoch && last.otherLeaders == now.otherLeaders) return;
     add(TimeBandEvent::Kind::LeaderChanged, r);
     now.startEventIndex = m_events.size() - 1;
     m_leaderSpans.push_back(now);

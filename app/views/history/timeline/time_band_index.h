@@ -51,7 +51,7 @@ struct TimeBandEvent {
     bool isMark() const { return kind != Kind::LeaderChanged; }
 };
 
-/// A period during which the leader, or the absence of a leader, does not change. The period lasts until the next span
+/// A period during which the leaders, or the absence of a leader, do not change. The period lasts until the next span
 /// starts. In Paxos, a span is the lifetime of a ballot and may overlap other spans.
 struct LeaderSpan {
     std::size_t startEventIndex = 0;  ///< Index of the event that started the span.
@@ -63,6 +63,8 @@ struct LeaderSpan {
     int lane = 0;                                ///< The row of the bar: 0 or 1.
     VirtualTime endTime = VirtualTime::never();  ///< When the proposer abandoned the ballot or learned the outcome.
     std::uint64_t endSeq = 0;                    ///< Sequence number of the record that ended the ballot.
+
+    NodeSet otherLeaders = {};  ///< In Raft, the nodes other than `leader` that believe that they lead.
 };
 
 /// A period in which a built-in client believed that it held a lock. Spans overlap if a client has lost the lock

@@ -122,7 +122,13 @@ QString TimeBandLabels::markLabel(const TimeBandEvent& event, bool isBrief) cons
 }
 
 QString TimeBandLabels::spanLabel(const LeaderSpan& span) const {
-    return model::presenterOf(m_index).termLabel(span.leader, span.ballot ? span.ballot.round() : span.epoch.value);
+    const std::uint32_t term = span.ballot ? span.ballot.round() : span.epoch.value;
+    const QString label = model::presenterOf(m_index).termLabel(span.leader, term);
+    if (span.otherLeaders.empty()) return label;
+
+    const bool isOne = span.otherLeaders.size() == 1;
+    return (isOne ? tr("%1; node %2 also believes that it leads") : tr("%1; nodes %2 also believe that they lead"))
+        .arg(label, model::nodeListText(span.otherLeaders));
 }
 
 }  // namespace qs::views

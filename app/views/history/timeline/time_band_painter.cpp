@@ -158,7 +158,12 @@ void TimeBandPainter::paintLeaderSpans(QPainter& p, double stripLeft) const {
                                        m_band.events()[span->startEventIndex].startTime;
             labels = {tr("%1, %2").arg(labels.first(), model::toQString(length)), labels.first()};
         }
-        if (span->leader) labels << tr("node %1").arg(span->leader.value) << model::toQString(span->leader);
+        if (!span->otherLeaders.empty()) {
+            const QString leaders = model::nodeListText(span->otherLeaders.unite(NodeSet::of(span->leader)));
+            labels << tr("leaders %1").arg(leaders) << leaders;
+        } else if (span->leader) {
+            labels << tr("node %1").arg(span->leader.value) << model::toQString(span->leader);
+        }
 
         const double split = std::clamp(stripLeft, left, right);
         if (split < right) p.fillRect(QRectF(split, row.bottom() - ui::scaled(2), right - split, ui::scaled(3)), color);

@@ -188,6 +188,23 @@ private slots:
         QVERIFY(!spans[1].endTime.isNever());
     }
 
+    void showsStaleRaftLeaderUntilItStepsDown() {
+        simulator::SimulatorConfig config;
+        config.protocol = Protocol::Raft;
+        config.variant = ProtocolVariant::without({Rule::RaftCheckQuorum});
+        Fixture b(config);
+        const NodeId first = b.simulator.leader();
+        const auto& spans = b.band.bandIndex().leaderSpans();
+
+        b.execute("cut leader<->all");
+        b.runFor(30'000);
+        QVERIFY(spans.back().leader != first && spans.back().otherLeaders == NodeSet::of(first));
+
+        b.execute("heal all");
+        b.runFor(10'000);
+        QVERIFY(spans.back().leader && spans.back().otherLeaders.empty());
+    }
+
     void showsLeadersAndCommits() {
         Fixture b;
         const NodeId first = b.simulator.leader();
