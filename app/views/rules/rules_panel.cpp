@@ -254,7 +254,8 @@ void RulesPanel::scrollToHighlight() {
         const auto found = std::ranges::find(m_rows, rule, &RuleRow::rule);
         if (found == m_rows.end()) continue;
 
-        const QRect bounds = (*found)->geometry();
+        QRect bounds = (*found)->geometry();
+        if (found == m_rows.begin()) bounds.setTop(0);  // Show the first heading as well.
         m_scroll->ensureVisible(0, bounds.center().y(), 0, bounds.height() / 2 + 1);
     }
 }

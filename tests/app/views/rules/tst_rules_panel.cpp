@@ -1,14 +1,16 @@
 // Tests the Rules panel on simulated runs, and checks that the other texts stay true while a rule is off.
 #include <QCheckBox>
+#include <QDir>
 #include <QLabel>
 #include <QTest>
+#include <set>
 
 #include "app/model/text/caption_text.h"
 #include "app/model/text/partition_sides.h"
 #include "app/views/rules/invariant_row.h"
 #include "app/views/rules/rule_row.h"
 #include "app/views/rules/rules_panel.h"
-#include "engine/simulation/simulator/simulator.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 #include "tests/support/batches.h"
 #include "tests/support/recording_sink.h"
 
@@ -90,6 +92,21 @@ struct SimulatedRun {
     }
 };
 
+/// Returns the exercises first, because they are short and apply most rules.
+std::vector<scenario::Scenario> builtInScenarios() {
+    QFileInfoList files = QDir(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios")).entryInfoList({u"*.scenario"_s}) +
+                          QDir(QStringLiteral(QS_SOURCE_DIR "/tests/scenarios")).entryInfoList({u"*.scenario"_s});
+    std::ranges::stable_partition(files, [](const QFileInfo& each) { return each.fileName().startsWith(u"exercise"); });
+
+    std::vector<scenario::Scenario> out;
+    for (const QFileInfo& each : files) {
+        QFile file(each.filePath());
+        QS_CHECK(file.open(QIODevice::ReadOnly));
+        out.push_back(scenario::parse(file.readAll().toStdString(), each.fileName().toStdString()).value());
+    }
+    return out;
+}
+
 }  // namespace
 
 class TstRulesPanel : public QObject {
@@ -110,6 +127,35 @@ private slots:
         QCOMPARE(f.view.stepText(), u"Rule 7: Node 3 proposes 1:2. Its log ended at 1:1."_s);
         QVERIFY(f.view.rulesWith(LatestStep) == std::vector{Rule::ZabPropose});
         QCOMPARE(f.view.row(Rule::ZabStepDown).geometry(), before);
+    }
+
+    void highlightsEveryRuleInSomeScenario() {
+        std::set<Rule> missing;
+        while (toString(static_cast<Rule>(missing.size())) != "?")
+            missing.insert(static_cast<Rule>(missing.size()));
+
+        for (const scenario::Scenario& each : builtInScenarios()) {
+            const std::vector<Rule> listed = listedRules(each.config.protocol, each.config.variant);
+            if (std::ranges::none_of(listed, [&](Rule rule) { return missing.contains(rule); })) continue;
+
+            scenario::ScenarioRunner runner(each, scenario::ScenarioRunner::TranscriptMode::Narration);
+            runner.run();
+            PanelFixture f(runner.simulator().ensembleSettings());
+            f.run.append(runner.takeBatch());
+
+            const RecordStore& records = f.run.index.records();
+            for (std::uint64_t seq = records.firstSeq(); seq <= records.lastSeq(); ++seq) {
+                const auto* applied = trace::as<trace::RuleApplied>(records.at(seq));
+                if (!applied || missing.erase(applied->rule()) == 0) continue;
+
+                const Rule rule = applied->rule();
+                f.run.index.seekToRecord(records.endOfStep(seq));
+                const QString values = u"Rule %1: "_s.arg(numberOf(rule, each.config.variant));
+                QVERIFY2(f.stepText().contains(values), typeOf(rule).text);
+                QVERIFY2(std::ranges::count(f.rulesWith(LatestStep), rule) == 1, typeOf(rule).text);
+            }
+        }
+        QVERIFY2(missing.empty(), missing.empty() ? "" : typeOf(*missing.begin()).text);
     }
 
     void highlightsEveryRuleOfOneStep() {
