@@ -66,8 +66,9 @@ ui::Workspace exploreWorkspace(const model::ViewContext& context, views::QuickWr
                 writer.watchAtNode(node);
                 context.run.viewState.selectNode({});  // The node's buttons would cover the new client's link.
             };
-            const bool isBasic = context.run.index.settings().variant.isBasic();
-            if (!context.run.index.liveState().isLeaderless() && !isBasic) view->topology().setWatchCallback(watch);
+            const model::TraceIndex& index = context.run.index;
+            const bool hasWatches = !index.liveState().isLeaderless() && !index.settings().variant.isBasic();
+            if (hasWatches) view->topology().setWatchCallback(watch);
             view->topology().setClientMenuCallback(
                 [&writer](QMenu& menu, const model::SelectedClient& client) { writer.fillClientMenu(menu, client); });
             return view;

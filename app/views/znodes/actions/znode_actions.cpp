@@ -94,6 +94,11 @@ void ZnodeActions::setSaveEnabled(bool savable) {
     refresh();
 }
 
+void ZnodeActions::disableWatches(const QString& reason) {
+    m_noWatchesReason = reason;
+    refresh();
+}
+
 void ZnodeActions::refresh() {
     SubtreeActions::refresh();
     const tree::Znode* node = znode();
@@ -112,7 +117,9 @@ void ZnodeActions::refresh() {
     updateWriteAction(
         m_acl, exists,
         model::GuiClient::requestPreviewText(model::setAclRequest(path, "ACL", node ? node->aversion : -1)));
-    updateWriteAction(m_watchMenu.menuAction(), exists, tr("Set a watch to be notified of changes"));
+    const bool hasWatches = m_noWatchesReason.isEmpty();
+    updateWriteAction(m_watchMenu.menuAction(), exists && hasWatches,
+                      hasWatches ? tr("Set a watch to be notified of changes") : m_noWatchesReason);
     updateWriteAction(
         m_delete, canDelete(),
         tr("Delete (Del): %1").arg(model::GuiClient::requestPreviewText(model::deleteRequest(path, version))));

@@ -25,6 +25,8 @@ public:
                  std::function<const tree::Tree&()> tree, QWidget* window);
 
     void setSaveEnabled(bool savable);
+    /// Disables the Watch menu permanently, and shows the reason in its tooltip.
+    void disableWatches(const QString& reason);
     /// Returns the create and ACL dialogs that are waiting for a response or for the user.
     PendingDialogTracker& pendingDialogs() { return m_dialogs; }
     /// Takes over the dialogs and signed-in identities of an instance that is about to be deleted.
@@ -67,6 +69,7 @@ private:
     /// session.
     std::string m_signedIn;
     bool m_savable = false;
+    QString m_noWatchesReason;  ///< Empty if the ensemble has watches.
     QMenu m_watchMenu;
     QMenu m_recipeMenu;
     QAction* m_create = nullptr;

@@ -123,6 +123,8 @@ ZnodePanel::ZnodePanel(const model::TraceIndex& index, model::ViewState& state, 
       m_editButton(ui::makeToolButton(u"znodeEdit"_s, tr("Edit"),
                                       tr("Show or hide the data, stat and history of the selected znode (Enter)"),
                                       this)) {
+    if (index.settings().variant.isBasic())
+        m_actions->disableWatches(tr("Basic Raft has no watches. To use them, select Raft in the protocol menu."));
     m_tree->source().setAnnotations(m_annotations);
     m_replicas->addTrailingWidget(m_position);
     auto* column = ui::vbox(this, {16, 0, 16 - ScrollBarWidth, 8},
