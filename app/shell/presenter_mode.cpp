@@ -46,7 +46,13 @@ void PresenterMode::enter() {
     m_largeFont =
         std::make_unique<ui::ScopedFontScale>(std::max(MinScale, m_window.screen()->size().height() / ReferenceHeight));
     m_window.menuBar()->hide();
+
+    // The Rules panel explains the steps to the audience, so it is the only panel that stays open.
+    const QString rules = QStringLiteral("rules");
+    const bool showsRules = m_frame.panelColumn().openPanels().contains(rules);
     m_frame.setPresenterMode(true);
+    if (showsRules) m_frame.panelColumn().setOpenPanels({rules});
+
     m_window.window()->showFullScreen();
     qApp->installEventFilter(this);
 }

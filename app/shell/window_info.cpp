@@ -52,6 +52,9 @@ WindowInfo windowInfoFor(const backend_factory::AnyBackendOptions& backendOption
     out.question = scenario.question;
     if (simulator.lessonPage == 0) return out;
 
+    // The name of an exercise says which rule is off.
+    if (!simulator.attempt.restoredRules.empty()) out.title = scenario.question;
+
     Lesson lesson{QString::fromStdString(scenario.file), titleOf(scenario, false), scenario::lessonPages(scenario),
                   scenario.recap};
     AttemptStart attempt = simulator.attempt;

@@ -10,6 +10,7 @@
 
 #include "app/model/clients/placed_clients.h"
 #include "app/shell/main_window.h"
+#include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
 #include "app/shell/session_switcher.h"
 #include "app/ui/frame/window_frame.h"
@@ -44,7 +45,9 @@ term "Term" means "definition"
 )";
 
 constexpr auto TwoValues =
-    R"(ensemble paxos proposers=2 acceptors=3 learners=1 backoff=none retry=60s without=adopt-value
+    R"(scenario "Paxos without a rule"
+question "Why adopt a value?"
+ensemble paxos proposers=2 acceptors=3 learners=1 backoff=none retry=60s without=adopt-value
 hold all<->all
 task "get two values chosen"
   manual
@@ -249,6 +252,28 @@ private slots:
         QCOMPARE(workspaces::completedPageCount(student.file()), 0);
     }
 
+    void presenterModeKeepsOnlyTheRulesOpen() {
+        Student student("");
+        student.window().frame().open(u"explore"_s);
+        ui::PanelColumn& column = student.window().frame().panelColumn();
+        const QStringList panels{u"rules"_s, u"events"_s};
+        column.setOpenPanels(panels);
+
+        student.window().presenterMode().setPresenting(true);
+        QCOMPARE(column.openPanels(), QStringList{u"rules"_s});
+        student.window().presenterMode().setPresenting(false);
+        QCOMPARE(column.openPanels(), panels);
+    }
+
+    void basicRaftOffersNoWatch() {
+        Student student("ensemble raft basic=on\nfire election 1\nexpect converged\n");
+        student.window().frame().open(u"explore"_s);
+        const auto* button =
+            student.window().frame().panelColumn().panel(u"znodes"_s)->findChild<QWidget*>(u"addWatch"_s);
+        QTRY_VERIFY(button->toolTip().startsWith(u"Basic Raft has no watches"));
+        QVERIFY(!button->isEnabled());
+    }
+
     void replayWithRuleOnMissesGoal() {
         Student student(TwoValues);
         QVERIFY(student.reaches(Attempt::Open));
@@ -266,6 +291,7 @@ private slots:
         QVERIFY(student.index().settings().variant.isComplete());
         QCOMPARE(countMoves(student.position().moves), std::size_t{8});
         QVERIFY(student.text("exerciseRules").endsWith(u"is on"));
+        QCOMPARE(student.window().windowTitle(), u"Why adopt a value? - Quorumscope"_s);
         QCOMPARE(student.text("exerciseDetails"), u"No invariant has been violated in this run."_s);
         QVERIFY(student.find<QWidget>("exerciseNext").isVisibleTo(&student.window()));
 
