@@ -24,6 +24,7 @@ public:
     void setReplaying(bool on);
 
     Protocol protocol() const { return m_index.settings().protocol; }
+    bool hasSessions() const { return !m_index.settings().variant.isBasic(); }
 
     const analysis::ClientIndex& sessions;
     analysis::RequestTracker requests;

@@ -35,6 +35,7 @@ public:
         }
         return brief.toStdString();
     }
+    bool hasSessions() const override { return !m_clients || m_clients->hasSessions(); }
     bool explainsDiskFaultKeywords() const override { return true; }
     std::string txnPhrase(Zxid id) const override { return txnIdPhrase(id, notation()).toStdString(); }
     std::string txnId(Zxid id) const override { return txnIdText(id, notation()).toStdString(); }

@@ -494,6 +494,7 @@ public:
         return {};
     }
     Description operator()(const SessionOpened& e) const {
+        if (!m_presentation.hasSessions()) return tr("accepts requests from %1", session(e.session));
         if (e.resumed) return tr("%1 resumed (timeout %2 ms)", session(e.session), e.timeoutMs);
         return tr("%1 opened (timeout %2 ms)", session(e.session), e.timeoutMs);
     }
@@ -515,6 +516,7 @@ public:
     // --- Recipes ---------------------------------------------------------------------------------------------------
 
     Description operator()(const SessionNamed& e) const {
+        if (!m_presentation.hasSessions()) return tr("client %2 has the ID %1", e.session, text(e.client));
         return tr("session %1 belongs to client %2", e.session, text(e.client));
     }
     Description operator()(const RecipeChanged& e) const {
@@ -640,6 +642,7 @@ private:
     }
     Description session(SessionId id) const {
         const std::string known = m_presentation.clientNameOf(id);
+        if (!m_presentation.hasSessions()) return known.empty() ? tr("client %1", id) : Description(known);
         return known.empty() ? tr("session %1", id) : tr("session of %1", known);
     }
 

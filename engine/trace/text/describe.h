@@ -23,6 +23,8 @@ public:
     virtual std::string txnPhrase(Zxid id) const { return "zxid " + toString(id); }
     /// Like txnPhrase(), but returns only the identifier.
     virtual std::string txnId(Zxid id) const { return toString(id); }
+    /// Returns false if a session ID only identifies a client, as in basic Raft.
+    virtual bool hasSessions() const { return true; }
     /// Returns the text to show for a command.
     virtual std::string commandDisplayText(const std::string& text) const { return text; }
     /// Returns true if the disk faults "nofiles" and "short" should be described in plain language instead of by their
