@@ -1,5 +1,7 @@
 // Presents Raft with the names of figure 2 of its paper.
 
+#include "app/model/text/raft_presenter.h"
+
 #include <QCoreApplication>
 #include <algorithm>
 #include <map>
@@ -7,6 +9,7 @@
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
+#include "app/model/text/caption_election_text.h"
 #include "app/model/text/caption_request_text.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/model/text/rule_text.h"
@@ -39,6 +42,35 @@ NodeSet knownHolders(NodeId leader, std::uint64_t entry, const TraceIndex& index
 
 bool isBasicRaft(const TraceIndex& index) {
     return index.settings().variant.isBasic();
+}
+
+/// Returns the nodes other than `leader` that are in the leader's role.
+NodeSet rivalsOf(NodeId leader, const TraceIndex& index) {
+    NodeSet out;
+    for (const auto& [id, node] : index.shownState().nodes())
+        if (id != leader && node.role == trace::Role::Leading) out.insert(id);
+    return out;
+}
+
+/// Returns the candidate that a node without a leader has granted its vote in its current term, or no node. The vote
+/// may not be on disk yet, and only the rule that the node has reported names it until then.
+NodeId recentlyGrantedVote(NodeId voter, const TraceIndex& index) {
+    constexpr std::uint64_t MaxVoteLookback = 2000;
+    if (index.node(voter).role != trace::Role::Looking) return {};
+
+    const RecordStore& records = index.records();
+    const std::uint64_t last = index.shownState().seq();
+    for (std::uint64_t seq = last; records.contains(seq) && last - seq < MaxVoteLookback; --seq) {
+        const trace::Record& record = records.at(seq);
+        if (record.node != voter) continue;
+        if (trace::as<trace::NodeKilled>(record)) break;
+
+        const auto* applied = trace::as<trace::RuleApplied>(record);
+        if (!applied || applied->ruleCase != RuleCase::RaftSavesVote) continue;
+        if (applied->first != raftStateOf(voter, index).currentTerm()) break;
+        return NodeId::fromByte(static_cast<std::uint8_t>(applied->second));
+    }
+    return {};
 }
 
 /// The voters of each candidate, including the candidate itself.
@@ -84,6 +116,8 @@ public:
 
     /// Says which nodes accept writes.
     static QString statusOf(const TraceIndex& index) {
+        if (const QString leaders = severalLeadersText(index); !leaders.isEmpty()) return leaders;
+
         const ClusterState& state = index.shownState();
         const NodeId leader = state.leader();
         const NodeSet linked = leader ? reachableVoters(leader, state) : NodeSet();
@@ -110,6 +144,8 @@ public:
                 return {{(m_c.nodes.size() == 1 ? tr("Node %1 started") : tr("Nodes %1 started"))
                              .arg(nodeListPhrase(m_c.nodes)),
                          tr("Every voter starts as a follower, and waits for its election timer."), status()}};
+            case CaptionKind::LearnersJoined:
+                return followersJoined();
             case CaptionKind::LeaderFound:
                 return {{tr("Node %1 found a leader").arg(node()),
                          tr("It has heard from node %1.").arg(toQString(m_c.otherNode)), status()}};
@@ -126,6 +162,42 @@ public:
 private:
     QString node() const { return toQString(m_c.node); }
     QString status() const { return statusOf(m_index); }
+
+    /// Returns an empty string unless several nodes are in the leader's role.
+    static QString severalLeadersText(const TraceIndex& index) {
+        const NodeId leader = index.shownState().actingLeader(index.membership().voters);
+        const NodeSet rivals = rivalsOf(leader, index);
+        if (!leader || rivals.empty()) return {};
+
+        const auto term = index.node(leader).term;
+        const QString newest = tr("Node %1 leads term %2.").arg(leader.value).arg(term);
+        if (rivals.size() > 1)
+            return joinSentences({newest, tr("Nodes %1 also believe that they lead.").arg(nodeListPhrase(rivals))});
+
+        const NodeState& rival = index.node(rivals.nodes().front());
+        if (rival.term == term)
+            return tr("Nodes %1 both lead term %2.").arg(nodeListPhrase(rivals.unite(NodeSet::of(leader)))).arg(term);
+        return joinSentences(
+            {newest, tr("Node %1 still believes that it leads term %2.").arg(rival.id.value).arg(rival.term)});
+    }
+
+    /// Returns the explanation of a caption about a new leader.
+    QString leadershipNote() const {
+        const QString leaders = severalLeadersText(m_index);
+        return leaders.isEmpty() ? tr("Its heartbeats reset the election timers of the followers.") : leaders;
+    }
+
+    CaptionText followersJoined() const {
+        CaptionText out = electionCaptionText(m_c, m_index);
+        if (!severalLeadersText(m_index).isEmpty()) {
+            const QString guarantee =
+                tr("A stale leader cannot commit new entries. It steps down when it sees the higher term.");
+            out.explanation = unlessUnsafe(guarantee, m_index.settings().variant);
+        } else if (isBasicRaft(m_index)) {
+            out.explanation = tr("Only the leader accepts requests.");
+        }
+        return out;
+    }
 
     /// Returns the term of the election that the caption concerns, or 0 if it concerns none.
     std::uint32_t electionTerm() const {
@@ -175,14 +247,25 @@ private:
                         .arg(nodeListPhrase(m_c.nodes), toQString(e->voteFor)),
                     tr("It is the first to ask in term %1 with an up-to-date log.").arg(e->term),
                     tr("A node votes once per term, and saves its vote before it replies.")};
-        if (const auto* e = trace::as<trace::EntriesAppended>(m_c.record))
-            return {tr("Node %1 truncates its log").arg(node()),
-                    tr("It removes %n conflicting entry(s) from index %1 on.", nullptr, static_cast<int>(e->removed))
-                        .arg(e->first),
-                    tr("Where two logs differ, the leader's log wins.")};
+        if (const auto* e = trace::as<trace::EntriesAppended>(m_c.record)) return truncated(*e);
         const auto* skipped = trace::as<trace::SlotExecuted>(m_c.record);
         return {tr("Entry %1 is skipped").arg(skipped ? skipped->slot : 0),
                 tr("It is out of date, so it has no effect."), status()};
+    }
+
+    CaptionText truncated(const trace::EntriesAppended& e) const {
+        const SlotProposal* lost = lostEntryAt(e.first, m_index);
+        const bool removesLostEntry =
+            lost && lost->ballot.round() != e.term && lost->progressOn(m_c.node).acceptedSeq != 0;
+        if (removesLostEntry)
+            return {tr("Committed entry %1 is lost").arg(e.first),
+                    tr("Node %1 overwrites it with the leader's entry of term %2.").arg(node()).arg(e.term),
+                    unlessUnsafe(status(), m_index.settings().variant)};
+
+        return {tr("Node %1 truncates its log").arg(node()),
+                tr("It removes %n conflicting entry(s) from index %1 on.", nullptr, static_cast<int>(e.removed))
+                    .arg(e.first),
+                tr("Where two logs differ, the leader's log wins.")};
     }
 
     CaptionText roleChange(const trace::RoleChanged& e) const {
@@ -200,16 +283,14 @@ private:
                     tr("If no candidate gets a majority, another timeout starts a new term.")};
         if (e.role == trace::Role::Leading && isBasicRaft(m_index))
             return {tr("Node %1 wins term %2").arg(node(), term),
-                    tr("A majority has voted for it. It accepts requests at once."),
-                    tr("Its heartbeats reset the election timers of the followers.")};
+                    tr("A majority has voted for it. It accepts requests at once."), leadershipNote()};
         if (e.phase == Elected)
             return {tr("Node %1 wins term %2").arg(node(), term),
                     tr("A majority has voted for it. It appends a no-op."),
                     tr("Committing an entry of its own term also commits all earlier entries.")};
         if (e.role == trace::Role::Leading)
             return {tr("Node %1 leads term %2").arg(node(), term),
-                    tr("Its no-op is committed, and so is every entry before it."),
-                    tr("Its heartbeats reset the election timers of the followers.")};
+                    tr("Its no-op is committed, and so is every entry before it."), leadershipNote()};
         return {tr("Node %1 stepped down").arg(node()), tr("It has seen the higher term %1.").arg(term), status()};
     }
 
@@ -437,12 +518,32 @@ private:
     static QString votedFor(const NodeState& node, const TraceIndex& index) {
         const RaftNodeState& state = raftStateOf(node.id, index);
         if (node.phase == trace::Phase::Candidate) return toQString(node.id);
+        if (const NodeId granted = recentlyGrantedVote(node.id, index)) return toQString(granted);
+
         const auto [term, vote] = state.disk.vote;
         return vote && term == state.currentTerm() ? toQString(vote) : NoFieldValue;
     }
 };
 
 }  // namespace
+
+bool canLoseRaftEntries(const TraceIndex& index) {
+    return !index.violations().empty() && index.violations().front().recordSeq <= index.shownState().seq();
+}
+
+const SlotProposal* lostEntryAt(std::uint64_t logIndex, const TraceIndex& index) {
+    if (!canLoseRaftEntries(index)) return nullptr;
+
+    const SlotInfo& info = index.shownState().slotLog()->slot(logIndex);
+    const auto committed = std::ranges::find(info.proposals, info.executedEntry, &SlotProposal::entry);
+    if (committed == info.proposals.end()) return nullptr;
+
+    const auto hasOverwritten = [&](const SlotProposal::Progress& copy) {
+        const trace::LogTerms& log = index.shownState().raft().node(copy.node).log;
+        return copy.acceptedSeq != 0 && !log.covers(logIndex, committed->ballot.round());
+    };
+    return std::ranges::any_of(committed->voters, hasOverwritten) ? &*committed : nullptr;
+}
 
 const LeaderPresenter& raftPresenter() {
     static const RaftPresenter presenter;

@@ -258,6 +258,9 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
     const int statusX = body.x() +
                         std::min(body.width(), m_grid.offsetOf(m_content.shownColumnCount()) - m_grid.scrollX) +
                         3 * CellPadding;
+    const int statusWidth = m_grid.viewport.width() - statusX;
+    const auto fits = [&](const QString& text) { return QFontMetrics(m_font).horizontalAdvance(text) < statusWidth; };
+    bool showsShortStatus = false;
     for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
         const model::NodeState& node = m_index.node(m_content.replicas()[m_rows[row].front()]);
         const LogFrame::Row& content = m_frame.rows[m_rows[row].front()];
@@ -282,17 +285,28 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
                 ui::drawTextLine(p, box.adjusted(badge.right() + CellPadding + 2, 0, 0, 0), model::roleText(node),
                                  Qt::ElideNone);
         }
-        const QRect status(statusX, cell.y(), m_grid.viewport.width() - statusX, cell.height());
+        const QRect status(statusX, cell.y(), statusWidth, cell.height());
         p.setFont(m_font);
         p.setPen(m_theme.mutedText);
         if (showsEndNote(content))
             p.drawText(QRect(body.x() + CellPadding, cell.y(), body.width(), cell.height()), Qt::AlignVCenter,
                        content.endNote);
-        const auto fits = [&](const QString& text) { return p.fontMetrics().horizontalAdvance(text) < status.width(); };
         const QString& text = fits(content.status) ? content.status : content.shortStatus;
-        if (hasOneStatus && fits(text)) ui::drawTextLine(p, status, text, Qt::ElideNone);
+        if (!hasOneStatus || !fits(text)) continue;
+
+        ui::drawTextLine(p, status, text, Qt::ElideNone);
+        showsShortStatus = showsShortStatus || (text != content.status && content.nextColumn);
     }
     p.setClipping(false);
+
+    if (showsShortStatus) {
+        // The heading is wider than the values, so it may start above the free end of the last column.
+        const int width = p.fontMetrics().horizontalAdvance(m_frame.shortStatusHeading) + 1;
+        const int left = std::min(statusX, m_grid.viewport.width() - width - CellPadding);
+        const QRect heading(left, 0, width, body.y() - 1);
+        p.fillRect(heading, m_theme.surface);
+        ui::drawTextLine(p, heading, m_frame.shortStatusHeading, Qt::ElideNone);
+    }
     if (const int hidden = static_cast<int>(m_rows.size()) - body.height() / m_grid.metrics.rowHeight; hidden > 0)
         ui::drawTextLine(p, QRect(ui::scaled(16), 0, body.x(), body.y()), tr("%n more row(s)", nullptr, hidden),
                          Qt::ElideNone);

@@ -37,6 +37,7 @@ struct LogFrame {
 
     std::vector<Heading> headings;
     std::vector<Row> rows;
+    QString shortStatusHeading = {};  ///< Explains the symbols in Row::shortStatus. May be empty.
 };
 
 /// One event in the history of a cell, and the sequence number of its record.

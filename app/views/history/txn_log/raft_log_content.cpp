@@ -4,6 +4,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
+#include "app/model/text/raft_presenter.h"
 #include "app/model/text/slot_text.h"
 
 namespace qs::views {
@@ -12,26 +13,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A correct run also overwrites copies of a committed entry, if a deposed leader still reaches a minority.
-bool canLoseRaftEntries(const model::TraceIndex& index) {
-    return !index.violations().empty() && index.violations().front().recordSeq <= index.shownState().seq();
-}
-
-/// Returns the committed entry at `logIndex` if a node has overwritten its copy of it, or else null.
-const model::SlotProposal* lostEntryAt(std::uint64_t logIndex, const model::TraceIndex& index) {
-    if (!canLoseRaftEntries(index)) return nullptr;
-
-    const model::SlotInfo& info = index.shownState().slotLog()->slot(logIndex);
-    const auto committed = std::ranges::find(info.proposals, info.executedEntry, &model::SlotProposal::entry);
-    if (committed == info.proposals.end()) return nullptr;
-
-    const auto hasOverwritten = [&](const model::SlotProposal::Progress& copy) {
-        const trace::LogTerms& log = index.shownState().raft().node(copy.node).log;
-        return copy.acceptedSeq != 0 && !log.covers(logIndex, committed->ballot.round());
-    };
-    return std::ranges::any_of(committed->voters, hasOverwritten) ? &*committed : nullptr;
-}
-
 /// Whether the node's row shows the lost entry. The row of the leader that committed it always does, so that the entry
 /// remains visible after its last copy is gone.
 bool showsLostEntry(NodeId node, std::uint64_t logIndex, const model::SlotProposal& lost,
@@ -39,6 +20,15 @@ bool showsLostEntry(NodeId node, std::uint64_t logIndex, const model::SlotPropos
     const std::uint64_t commitSeq = index.shownState().slotLog()->slot(logIndex).firstExecutedSeq;
     const bool hasCommitted = index.records().contains(commitSeq) && index.records().at(commitSeq).node == node;
     return hasCommitted || index.shownState().raft().node(node).log.termAt(logIndex) == lost.ballot.round();
+}
+
+/// Returns the leader whose matchIndex and nextIndex the node's row shows. A node that follows no running leader gets
+/// those of the newest one.
+NodeId leaderOfRow(NodeId node, NodeId newestLeader, const model::TraceIndex& index) {
+    if (index.node(node).role == trace::Role::Leading) return node;
+
+    const NodeId followed = index.node(node).leader;
+    return followed && index.node(followed).role == trace::Role::Leading ? followed : newestLeader;
 }
 
 }  // namespace
@@ -50,7 +40,7 @@ LogLegend RaftLogContent::legend() const {
                   {Absent, u"commitIndex    \u25cf matchIndex    \u25b2 nextIndex"_s},
                   {InFlight, stateName(InFlight)},
                   {Unsynced, stateName(Unsynced)}};
-    if (canLoseRaftEntries(m_index)) out.emplace_back(Truncated, tr("Committed, then lost"));
+    if (model::canLoseRaftEntries(m_index)) out.emplace_back(Truncated, tr("Committed, then lost"));
     return out;
 }
 
@@ -95,13 +85,19 @@ LogFrame RaftLogContent::frame(std::size_t first, std::size_t last, bool hasText
     LogFrame out;
     for (std::size_t column = first; column < std::min(last, shownColumnCount()) && hasText; ++column) {
         const std::uint64_t index = keyOf(column);
-        const QString label = lostEntryAt(index, m_index) ? tr("Index %1: lost") : tr("Index %1");
+        const QString label = model::lostEntryAt(index, m_index) ? tr("Index %1: lost") : tr("Index %1");
         out.headings.push_back({column, column + 1, {label.arg(index), QString::number(index)}});
     }
     for (const NodeId node : replicas()) {
         const std::uint64_t commitIndex = shownLog().node(node).lastExecutedSlot;
         LogFrame::Row& row = out.rows.emplace_back(LogFrame::Row{{}, columnOf(commitIndex), {}, {}});
-        if (const auto p = raft.node(leader).progressOf(node); leader && node != leader && p.nextIndex != 0) {
+        const NodeId ownLeader = leaderOfRow(node, leader, m_index);
+        const trace::FollowerProgressed p = raft.node(ownLeader).progressOf(node);
+        if (ownLeader == node && m_index.node(node).term < m_index.node(leader).term) {
+            row.status = tr("still believes that it leads term %1").arg(m_index.node(node).term);
+            row.shortStatus = tr("stale leader");
+        } else if (ownLeader && ownLeader != node && p.nextIndex != 0) {
+            out.shortStatusHeading = u"\u25cf match  \u25b2 next"_s;
             row.status = u"matchIndex %1, nextIndex %2"_s.arg(p.matchIndex).arg(p.nextIndex);
             row.shortStatus = u"\u25cf %1   \u25b2 %2"_s.arg(p.matchIndex).arg(p.nextIndex);
             row.matchColumn = columnOf(p.matchIndex);
@@ -122,7 +118,7 @@ LogFrame RaftLogContent::frame(std::size_t first, std::size_t last, bool hasText
                 cell.content = tr("session");
             if (entry) cell.term = entry->ballot.round();
 
-            const model::SlotProposal* lost = lostEntryAt(index, m_index);
+            const model::SlotProposal* lost = model::lostEntryAt(index, m_index);
             if (!lost || !showsLostEntry(node, index, *lost, m_index)) continue;
 
             QString terms = model::toQString(lost->ballot);
@@ -156,7 +152,7 @@ LogCellDetails RaftLogContent::details(GridCell cell) const {
     }
     QStringList lines{out.title};
     if (stateAt(node, index) == CellState::Absent) lines << tr("Node %1 has no entry at this index.").arg(node.value);
-    if (const model::SlotProposal* lost = lostEntryAt(index, m_index))
+    if (const model::SlotProposal* lost = model::lostEntryAt(index, m_index))
         lines << tr("The committed entry of term %1 was overwritten: %2")
                      .arg(model::toQString(lost->ballot), model::slotEntrySummary(lost->label, m_index.tables()));
     for (const LogHistoryLine& line : out.history)

@@ -1,8 +1,10 @@
-// Tests what the window says about split votes, and about the clients of basic Raft.
+// Tests what the window says about split votes, stale leaders, lost entries, and the clients of basic Raft.
+#include <QFile>
 #include <QTest>
 
 #include "app/model/run/run.h"
 #include "app/model/text/protocol_presenter.h"
+#include "app/model/text/record_text.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 
 namespace tst_raft_presenter {
@@ -57,6 +59,59 @@ private slots:
         const Fixture f("ensemble raft replicas=5 basic=on\n" + TwoCandidates);
         QVERIFY(!f.lastCaption().title.startsWith(u"Split"));
         QCOMPARE(f.tally().title, u"2 candidates in term 1"_s);
+    }
+
+    void namesTheStaleLeader() {
+        const Fixture f(
+            "ensemble raft basic=on\nfire election 1\nexpect converged\ncut 1<->all\nfire election 2\nwait 200ms\n");
+        QCOMPARE(f.lastCaption().summary, u"Node 2 leads term 2. Node 1 still believes that it leads term 1."_s);
+        QVERIFY(f.lastCaption().explanation.startsWith(u"A stale leader"));
+    }
+
+    void followerOfBasicRaftServesNoReads() {
+        const Fixture f("ensemble raft basic=on\nfire election 1\nwait 200ms\n");
+        QCOMPARE(f.lastCaption().explanation, u"Only the leader accepts requests."_s);
+    }
+
+    void cardShowsTheVoteInTheStepThatGrantsIt() {
+        Fixture f("ensemble raft basic=on\nfire election 1\nwait 200ms\n");
+        TraceIndex& index = f.run.index;
+        int voteCount = 0;
+        for (std::uint64_t seq = 1; seq <= index.records().lastSeq(); ++seq) {
+            const trace::Record record = index.records().at(seq);
+            const auto* applied = trace::as<trace::RuleApplied>(record);
+            if (!applied || applied->ruleCase != RuleCase::RaftGrantsVote) continue;
+
+            index.seekToRecord(index.records().endOfStep(seq));
+            const QStringList lines = presenterOf(index).describeNode(index.node(record.node), index);
+            QCOMPARE(lines.front(), u"currentTerm 1, votedFor 1, commitIndex 0"_s);
+            ++voteCount;
+        }
+        QCOMPARE(voteCount, 2);
+    }
+
+    void onlyTheUnsafeEndingOfFigure8LosesAnEntry() {
+        QFile file(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/raft_figure_8.scenario"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QString text = QString::fromUtf8(file.readAll());
+        QCOMPARE(Fixture(text.toStdString()).lastCaption().title, u"Committed entry 2 is lost"_s);
+
+        text.remove(u" without=current-term"_s).replace(u"\nexpect violation"_s, u"\n#"_s);
+        text.remove(u"view versus raft basic=on"_s);
+        text.replace(u"expect present path=/hello data=b on 1 within 1s"_s, u"wait 100ms"_s);
+        QVERIFY(Fixture(text.toStdString()).lastCaption().title.endsWith(u"truncates its log"));
+    }
+
+    void eventsOfBasicRaftNameNoSession() {
+        const Fixture f(
+            "ensemble raft basic=on\nfire election 1\nexpect converged\nclient cleo at 1\nclient cleo: create /x\nwait "
+            "500ms\n");
+        const RecordStore& records = f.run.index.records();
+        QString all;
+        for (std::uint64_t seq = 1; seq <= records.lastSeq(); ++seq)
+            all += RecordText::describe(records.at(seq), records.tables(), &f.run.clients) + u'\n';
+        QVERIFY(all.contains(u"accepts requests from client cleo"));
+        QVERIFY2(!all.contains(u"session"), qPrintable(all.mid(all.indexOf(u"session"), 200)));
     }
 
     void showsTheRedirectAndTheResponseThatFollows() {

@@ -136,6 +136,22 @@ private slots:
         QCOMPARE(cellOf(0).content, QStringLiteral("/hello=b"));
     }
 
+    void eachRowShowsTheProgressAtItsOwnLeader() {
+        const char* steps =
+            "ensemble raft replicas=5 basic=on\nfire election 1\nexpect converged\nclient amy at 1\n"
+            "cut 1,2<->3,4,5\nclient amy: create /x\nwait 200ms\nfire election 3\nwait 200ms\n";
+        scenario::ScenarioRunner runner(scenario::parse(steps, "two leaders").value());
+        runner.run();
+        TraceIndex index{runner.simulator().ensembleSettings()};
+        index.append(runner.takeBatch());
+
+        const LogFrame frame = RaftLogContent(index).frame(0, 1, true);
+        QCOMPARE(frame.rows[0].status, QStringLiteral("still believes that it leads term 1"));
+        QVERIFY(!frame.rows[0].nextColumn);
+        QCOMPARE(frame.rows[1].status, QStringLiteral("matchIndex 1, nextIndex 2"));
+        QCOMPARE(frame.rows[3].status, QStringLiteral("matchIndex 0, nextIndex 1"));
+    }
+
     void clickSelectsReplicaAndRecord() {
         Fixture f;
         const auto durable = f.write();
