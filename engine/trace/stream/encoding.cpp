@@ -209,11 +209,11 @@ bool isValidFault(const Record& r) {
            r.node == (e->to ? NodeId() : e->from);
 }
 
-/// Whether the record may have no node. This is true for commands, link and client faults, recipe events, the initial
-/// configuration and ResponseReceived.
+/// Whether the record may have no node.
 bool mayOmitNode(const Record& r) {
-    return as<CommandIssued>(r) || as<FaultChanged>(r) || as<ResponseReceived>(r) || as<ConfigurationChanged>(r) ||
-           std::visit([]<class E>(const E&) { return RecipeEvents::Contains<E>; }, r.event);
+    const bool isAboutEnsemble = isOneOf<CommandIssued, FaultChanged, ConfigurationChanged, WallClockChanged>(r.event);
+    const bool isRecipeEvent = std::visit([]<class E>(const E&) { return RecipeEvents::Contains<E>; }, r.event);
+    return isAboutEnsemble || isRecipeEvent || as<ResponseReceived>(r);
 }
 
 /// Returns false for a membership event in a protocol without reconfiguration, or with an impossible configuration.

@@ -403,6 +403,16 @@ private slots:
         }
     }
 
+    void opensAfterJumpOfWallClock() {
+        Trace trace = traceOf(1);
+        std::vector<Record>& records = trace.batches.back().records;
+        records.push_back({records.back().seq + 1, records.back().at, 0, {}, WallClockChanged{1}});
+
+        Result<Recording> recording = openBytes(recordingOf(trace, 60));
+        QVERIFY(recording.ok());
+        QCOMPARE(dump(std::move(recording).value()), dump(trace.batches));
+    }
+
     void goldenFilesStillOpen() {
         checkGoldenFiles({}, "version1.qsrec");
         checkGoldenFiles(ProxyCoverage, "version2.qsrec");
