@@ -70,7 +70,7 @@ qs_module(trace/recording USES base zookeeper/tree zookeeper/codec trace/command
           PkgConfig::libdeflate)
 qs_module(trace/text USES base zookeeper/tree trace/record)
 
-qs_module(invariants USES base zookeeper/tree zookeeper/config trace/record)
+qs_module(invariants USES base zookeeper/tree zookeeper/config trace/command trace/record)
 
 qs_module(analysis USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/recording invariants)
 qs_module(analysis/history USES base zookeeper/codec trace/command trace/record trace/recording analysis)

@@ -30,6 +30,7 @@ enum class MoveKind : std::uint8_t {
     Timer,    ///< Fire or hold timers.
     Request,  ///< Read, write or propose.
     Client,   ///< Crash, freeze or cut off clients, expire their sessions, and release locks.
+    Place,    ///< Move nodes between sites.
     Other,    ///< Anything else, such as faults of disks and clocks, and changes of the membership.
 };
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/trace/command/sites_text.h"
+
 namespace qs::invariants {
 
 bool HealthyCore::observe(const trace::Record& r, const trace::Tables& tables) {
@@ -17,6 +19,8 @@ bool HealthyCore::observe(const trace::Record& r, const trace::Tables& tables) {
         m_faults.apply(r, tables);
         isFault = true;
         trace::as<trace::NodeStarted>(r) ? m_alive.insert(r.node) : m_alive.erase(r.node);
+    } else if (const auto* sites = trace::as<trace::SitesChanged>(r)) {
+        m_sites = command::sitesDefinedBy(tables.text(sites->command));
     } else {
         isFault = m_membership.apply(r);
     }
@@ -28,6 +32,16 @@ bool HealthyCore::observe(const trace::Record& r, const trace::Tables& tables) {
 /// from external clients.
 bool HealthyCore::onCommand(const trace::CommandIssued& command, const trace::Tables& tables) {
     return command.source != trace::CommandSource::ExternalClient && !tables.text(command.text).starts_with("client ");
+}
+
+VirtualTime HealthyCore::longestOneWayTime(NodeSet among) const {
+    VirtualTime out;
+    if (m_sites.empty()) return out;
+
+    for (const NodeId from : among.nodes())
+        for (const NodeId to : among.nodes())
+            out = std::max(out, m_sites.oneWayTime(from, to));
+    return out;
 }
 
 bool HealthyCore::isLinkHealthy(NodeId a, NodeId b) const {

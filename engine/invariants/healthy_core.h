@@ -2,6 +2,7 @@
 // records. The liveness checker considers only this core. Source: verification.md Z-23.
 #pragma once
 
+#include "engine/base/sites.h"
 #include "engine/trace/record/active_faults.h"
 #include "engine/trace/record/membership_tracker.h"
 
@@ -23,6 +24,9 @@ public:
     NodeSet nodes() const;
     /// Returns true if the node runs at full speed with a working disk, clock and timers.
     bool isHealthy(NodeId node) const { return m_alive.contains(node) && m_faults.impactOn(node) == FaultImpact::None; }
+    /// Returns the longest time that a message between these nodes needs to get from one site to another, or 0.
+    /// Distance is not a fault, but the deadlines must allow for it.
+    VirtualTime longestOneWayTime(NodeSet among) const;
 
 private:
     bool onCommand(const trace::CommandIssued& command, const trace::Tables& tables);
@@ -33,6 +37,7 @@ private:
     trace::MembershipTracker m_membership;
     NodeSet m_alive;
     trace::ActiveFaults m_faults;
+    Sites m_sites;
     VirtualTime m_quietSince;
 };
 

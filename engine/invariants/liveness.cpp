@@ -127,6 +127,13 @@ private:
                duration(4, 1) < m_limits.syncTimeout();
     }
 
+    /// Returns true if a round trip between the core's sites is much shorter than the timeouts. Otherwise, votes can
+    /// split again and again (Raft, section 5.6). The sampled messages may all have stayed within one site.
+    bool areSitesClose() const {
+        constexpr std::int64_t RoundTripsPerTimeout = 8;
+        return 2 * m_faults.longestOneWayTime(m_core).us * RoundTripsPerTimeout < m_limits.syncTimeout().us;
+    }
+
     static void onResponse(std::map<ConnectionId, std::deque<VirtualTime>>& pending, ConnectionId connection) {
         const auto it = pending.find(connection);
         if (it == pending.end()) return;
@@ -170,7 +177,7 @@ private:
     std::string coreText() const { return fmt::format("{}", fmt::join(m_core.nodes(), ",")); }
 
     void verify(const trace::Record& r, const trace::Tables& tables) {
-        if (m_core.empty() || !canKeepLeader()) {
+        if (m_core.empty() || !canKeepLeader() || !areSitesClose()) {
             recordEvaluation(false);
             m_done = true;
             m_due = VirtualTime::never();

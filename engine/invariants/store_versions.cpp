@@ -115,7 +115,8 @@ private:
         for (const NodeId node : m_all.nodes())
             maxZnodes = std::max(maxZnodes, m_versions.serverState(node).znodes.size());
         const std::int64_t ticks = 8 + static_cast<std::int64_t>(maxZnodes) / ZnodesPerTick;
-        return VirtualTime{ticks * m_limits.tick.us + 20 * m_limits.connectTimeout.us};
+        const std::int64_t roundTripUs = m_limits.connectTimeout.us + 2 * m_faults.longestOneWayTime(m_all).us;
+        return VirtualTime{ticks * m_limits.tick.us + 20 * roundTripUs};
     }
 
     void verify(const trace::Record& r) {

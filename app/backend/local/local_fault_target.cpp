@@ -8,13 +8,12 @@ namespace qs::backend {
 
 namespace {
 
-/// Returns the control commands that put a fault of a link or disk into effect, each with its server.
+/// Returns the control commands that put a cut or a fault of a disk into effect, each with its server.
 std::vector<std::pair<NodeId, control::ControlCommand>> controlCommandsFor(const Fault& fault) {
     // While a direction is cut, neither server connects to the other, and the receiver does not read from the sender.
     if (fault.kind == FaultKind::Cut)
         return {{fault.to, control::CutLink{fault.from, true, fault.on}},
                 {fault.from, control::CutLink{fault.to, false, fault.on}}};
-    if (fault.kind == FaultKind::Delay) return {{fault.to, control::DelayLink{fault.from, fault.asTime()}}};
     if (fault.type().group() == FaultKind::Disk) return {{fault.from, control::SetDiskFault{fault.kind, fault.amount}}};
     return {};
 }
@@ -85,6 +84,7 @@ std::vector<std::string> LocalFaultTarget::recoveryCommands() {
     std::vector<std::string> out;
     for (const Fault& fault : active.all())
         out.push_back(command::format(command::recoveryFrom(fault)));
+    if (!m_sites.empty()) out.push_back(command::format(command::SetSites{}));
     for (const std::string& name : clientNames()) {
         const executor::ClientInfo info = client(name);
         if (info.startCommand && info.process.state == trace::ClientProcessState::Frozen)
@@ -128,6 +128,7 @@ void LocalFaultTarget::setFault(const Fault& fault) {
     if (fault.kind == FaultKind::Frozen) return fault.on ? m_servers.freeze(fault.from) : m_servers.thaw(fault.from);
     m_faults.apply(fault);
     m_trace.write(fault.to ? NodeId() : fault.from, trace::toEvent(fault));
+    if (fault.kind == FaultKind::Delay) m_servers.send(fault.to, delayOf(fault.from, fault.to));
     for (const auto& [server, command] : controlCommandsFor(fault))
         m_servers.send(server, command);
 }
@@ -137,6 +138,7 @@ void LocalFaultTarget::setFault(const Fault& fault) {
 Result<void> LocalFaultTarget::addServer(NodeId id, bool isObserver) {
     QS_TRY(m_servers.add(id, isObserver));
     m_clients.setServers(m_servers.membership().allMembers().nodes());
+    if (!m_sites.empty()) sendDelaysFrom(id);
     const Result<void> started = start(id);
     if (!started.ok()) membership().remove(id);
     return started;
@@ -151,6 +153,7 @@ void LocalFaultTarget::advanceMembership() {
 
 command::NodeRoles LocalFaultTarget::nodeRoles() const {
     command::NodeRoles out{m_servers.membership(), m_servers.leader(), {}, {}};
+    out.sites = m_sites;
     for (const NodeId id : out.membership.allMembers().nodes()) {
         const ServerProcess& process = m_servers.process(id);
         if (process.status().role == trace::Role::Following) out.followers.insert(id);
@@ -169,6 +172,8 @@ Result<void> LocalFaultTarget::start(NodeId id) {
     for (const Fault& fault : m_faults.all())
         for (const auto& [server, command] : controlCommandsFor(fault))
             if (server == id) faults.push_back(command);
+    for (const NodeId peer : m_servers.membership().allMembers().nodes())
+        if (const control::DelayLink link = delayOf(peer, id); link.delay != VirtualTime()) faults.push_back(link);
     for (const control::ControlCommand& command : m_clientFaults.startupCommands(id))
         faults.push_back(command);
     return m_servers.start(id, faults);
@@ -182,6 +187,23 @@ Result<void> LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) 
 }
 
 // --- Links ---------------------------------------------------------------------------------------------------------
+
+control::DelayLink LocalFaultTarget::delayOf(NodeId from, NodeId to) const {
+    const Fault* fault = m_faults.find(FaultKind::Delay, from, to);
+    return {from, m_sites.oneWayTime(from, to) + (fault ? fault->asTime() : VirtualTime())};
+}
+
+void LocalFaultTarget::sendDelaysFrom(NodeId from) {
+    for (const NodeId to : m_servers.membership().allMembers().nodes())
+        if (to != from) m_servers.send(to, delayOf(from, to));
+}
+
+void LocalFaultTarget::setSites(const Sites& sites) {
+    m_sites = sites;
+    m_trace.write({}, {trace::SitesChanged{}, nullptr, command::format(command::SetSites{sites})});
+    for (const NodeId from : m_servers.membership().allMembers().nodes())
+        sendDelaysFrom(from);
+}
 
 bool LocalFaultTarget::healOtherFaults() {
     bool hadLinkFaults = false;

@@ -42,6 +42,10 @@ private:
     /// Returns why this cluster refuses a command that the executor would accept, or an empty text.
     Text refusalOf(const command::Command& command) const;
     trace::ActiveFaults allFaults() const;
+    /// Returns the delay of a link, which is the time between its sites plus that of its fault.
+    control::DelayLink delayOf(NodeId from, NodeId to) const;
+    /// Tells the other servers the delay of their link from `from`.
+    void sendDelaysFrom(NodeId from);
     command::ClientNameStatus nameStatus(const std::string& name) const;
 
     std::uint64_t record(const std::string& command, trace::CommandSource source) override {
@@ -55,6 +59,7 @@ private:
     void stop(NodeId id) override { m_servers.stop(id); }
     const trace::ActiveFaults& faults(FaultScope) override;
     void setFault(const Fault& fault) override;
+    void setSites(const Sites& sites) override;
     executor::MembershipManager& membership() override { return m_servers.membershipManager(); }
     Text fixedMembershipReason() const override { return m_servers.serverSet().fixedMembershipReason(); }
     Result<void> addServer(NodeId id, bool isObserver) override;
@@ -103,6 +108,7 @@ private:
     ClientAdmission m_admission;
     trace::ActiveFaults m_faults;  ///< The faults of nodes and links.
     LocalClientFaults m_clientFaults;
+    Sites m_sites;
 };
 
 }  // namespace qs::backend

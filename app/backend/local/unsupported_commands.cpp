@@ -27,7 +27,7 @@ Text localUnsupportedReason(const command::Command& given, const trace::Coverage
         return disk->kind == DiskFault::Kind::Wipe ? Text() : Text(noDiskFault, {});
     const bool isSupported =
         isOneOf<Kill, Stop, Restart, AddServer, RemoveServer, DropResponse, Inject, HealAll, StartClient, ClientRequest,
-                ExpireSession, NameClient, RunRecipe, ClientAction>(given);
+                ExpireSession, NameClient, RunRecipe, ClientAction, SetSites>(given);
     return isSupported ? Text() : makeText<Phrase::LocalUnsupported>();
 }
 

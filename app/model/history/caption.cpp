@@ -119,14 +119,13 @@ PaxosStepInfo paxosStepInfo(const trace::Record& r, const ClusterState& before, 
 }
 
 /// The events that never get a caption.
-using UncaptionedEvents =
-    trace::EventFamily<trace::CommandIssued, trace::MessageSent, trace::MessageHeld, trace::MessageReleased,
-                       trace::ConnectionOpened, trace::ConnectionClosed, trace::TimerSet, trace::TimerFired,
-                       trace::TxnLogged, trace::Persisted, trace::EpochProposed, trace::ProposalAcked, trace::Applied,
-                       trace::TreeReset, trace::ServingStopped, trace::ClientCall, trace::UnsupportedOpcode,
-                       trace::WatchSet, trace::WatchRemoved, trace::ResponseReceived, trace::SessionNamed,
-                       trace::RecipeChanged, trace::Notice, trace::DiskRead, trace::SnapshotStarted,
-                       trace::PacketRejected, trace::Authenticated, trace::WatchRestored, trace::WallClockChanged>;
+using UncaptionedEvents = trace::EventFamily<
+    trace::CommandIssued, trace::MessageSent, trace::MessageHeld, trace::MessageReleased, trace::ConnectionOpened,
+    trace::ConnectionClosed, trace::TimerSet, trace::TimerFired, trace::TxnLogged, trace::Persisted,
+    trace::EpochProposed, trace::ProposalAcked, trace::Applied, trace::TreeReset, trace::ServingStopped,
+    trace::ClientCall, trace::UnsupportedOpcode, trace::WatchSet, trace::WatchRemoved, trace::ResponseReceived,
+    trace::SessionNamed, trace::RecipeChanged, trace::Notice, trace::DiskRead, trace::SnapshotStarted,
+    trace::PacketRejected, trace::Authenticated, trace::WatchRestored, trace::WallClockChanged, trace::SitesChanged>;
 
 class CaptionBuilder {
 public:

@@ -18,6 +18,7 @@
 #include "engine/analysis/leadership.h"
 #include "engine/analysis/projection.h"
 #include "engine/base/persistent_map.h"
+#include "engine/base/sites.h"
 #include "engine/trace/record/active_faults.h"
 #include "engine/trace/record/ensemble_settings.h"
 #include "engine/trace/record/membership_tracker.h"
@@ -123,6 +124,8 @@ public:
     /// Returns the nodes that exist. See trace::MembershipTracker::servers().
     const Membership& membership() const { return m_membership.servers(); }
     const trace::MembershipTracker& membershipTracker() const { return m_membership; }
+    /// Returns the sites with the nodes that exist. The result is empty if the ensemble has no sites.
+    Sites sites() const { return m_sites.forMembers(membership().allMembers()); }
     const trace::ActiveFaults& faults() const { return m_faults; }
     const std::set<std::pair<NodeId, NodeId>>& cutLinks() const { return m_faults.cutLinks(); }
     /// Returns the time of the most recent link cut, even if it has since been healed.
@@ -182,6 +185,7 @@ private:
     trace::MembershipTracker m_membership;
     std::map<NodeId, NodeState> m_nodes;
     NodeState m_nullNode;  ///< A placeholder for records that have no node.
+    Sites m_sites;
     trace::ActiveFaults m_faults;
     VirtualTime m_cutAt;
     std::map<std::uint64_t, InFlightMessage> m_inFlightMessages;

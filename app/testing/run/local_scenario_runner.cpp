@@ -167,6 +167,7 @@ public:
     const trace::Tables& tables() const override { return m_model.tables; }
     std::vector<NodeId> nodes(const command::NodeSelection& selection) const override {
         command::NodeRoles roles{m_model.state.membership(), leader(), {}, {}};
+        roles.sites = m_model.state.sites();
         for (const auto& [id, node] : m_model.state.nodes()) {
             if (node.isAlive && node.role == trace::Role::Following) roles.followers.insert(id);
             if (!node.isAlive || node.isFrozen) roles.stopped.insert(id);
@@ -176,6 +177,9 @@ public:
     }
     NodeId leader() const override { return m_model.state.leader(); }
     NodeSet voters() const override { return m_model.state.membership().voters; }
+    bool toleratesSiteFailure() const override {
+        return m_model.state.sites().toleratesSiteFailure(m_model.state.membership());
+    }
     trace::Role role(NodeId node) const override {
         const model::NodeState& view = m_model.state.node(node);
         return view.isAlive ? view.role : trace::Role::Down;

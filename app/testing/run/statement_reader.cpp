@@ -65,6 +65,7 @@ QString commandHelp() {
                "kill|freeze|thaw|restart client NAME, "
                "inject FAULT client NAME [on OPERATION PATH [occurrence=N] [after TIME]] [for TIME], "
                "disk NODES sync|crash N|poweroff N|wipe|rot, fire TIMER NODES, "
+               "sites NAME=NODES... [NAME<->NAME=TIME...], "
                "client NAME at NODES, client NAME: REQUEST, status, help. "
                "NODES is [any] SET [not SET]. SET is a node ID, leader, follower, followers, observers, minority, "
                "majority, "

@@ -68,6 +68,7 @@ void GoalDialog::addMoveBoxes() {
                                                                     {MoveKind::Timer, tr("Fire timers")},
                                                                     {MoveKind::Request, tr("Send requests")},
                                                                     {MoveKind::Client, tr("Disrupt clients")},
+                                                                    {MoveKind::Place, tr("Move nodes between sites")},
                                                                     {MoveKind::Other, tr("Anything else")}};
 
     auto* grid = new QGridLayout;

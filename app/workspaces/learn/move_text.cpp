@@ -73,6 +73,8 @@ public:
                 return tr("send requests");
             case MoveKind::Client:
                 return tr("disrupt clients");
+            case MoveKind::Place:
+                return tr("move nodes between sites");
             case MoveKind::Other:
                 return tr("change disks, clocks or members");
         }

@@ -239,6 +239,22 @@ Response CommandExecutor::run(const command::HealAll&) {
     return cuts.size() == 1 ? makeText<Phrase::HealedOne>() : makeText<Phrase::HealedMany>(cuts.size());
 }
 
+Response CommandExecutor::run(const command::SetSites& c) {
+    NodeSet placed;
+    for (const Site& site : c.sites.list)
+        placed = placed.unite(site.nodes);
+
+    const NodeSet members = m_target.nodeRoles().membership.allMembers();
+    const NodeSet unknown = placed.without(members);
+    if (!unknown.empty()) return reject(makeText<Phrase::NoSuchNode>(unknown.nodes().front()));
+    const NodeSet unplaced = members.without(placed);
+    if (!c.sites.empty() && !unplaced.empty()) return reject(makeText<Phrase::NodeInNoSite>(unplaced.nodes().front()));
+
+    recordCommand();
+    m_target.setSites(c.sites);
+    return c.sites.empty() ? makeText<Phrase::SitesRemoved>() : makeText<Phrase::SitesSet>();
+}
+
 Response CommandExecutor::run(const command::Reset& c) {
     const auto selected = links(c);
     if (!selected) return selected.error();

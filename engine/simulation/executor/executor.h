@@ -31,6 +31,7 @@ protected:
     Response run(const command::SetFault& c);
     Response run(const command::DiskFault& c);
     Response run(const command::HealAll&);
+    Response run(const command::SetSites& c);
     Response run(const command::Reset& c);
     Response run(const command::StartClient& c);
     Response run(const command::ClientRequest& c);

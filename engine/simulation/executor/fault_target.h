@@ -75,6 +75,9 @@ public:
     /// Injects or clears a fault of a node or link, and writes it to the trace.
     virtual void setFault(const Fault& fault) = 0;
 
+    /// Replaces the sites that nodeRoles() reports, and writes them to the trace.
+    virtual void setSites(const Sites& sites) = 0;
+
     virtual MembershipManager& membership() = 0;
     /// Returns why this cluster never allows a membership change, or an empty text if it does.
     virtual Text fixedMembershipReason() const { return {}; }

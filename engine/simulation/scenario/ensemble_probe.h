@@ -21,6 +21,8 @@ public:
     /// Returns the serving leader, or an invalid ID if there is none.
     virtual NodeId leader() const = 0;
     virtual NodeSet voters() const = 0;
+    /// See Sites::toleratesSiteFailure().
+    virtual bool toleratesSiteFailure() const = 0;
     virtual trace::Role role(NodeId node) const = 0;  ///< Down if the node is not running.
     virtual bool serving(NodeId node) const = 0;
     /// Returns the node's tree, or null if the node is down or the protocol has no tree.
@@ -54,6 +56,9 @@ public:
     }
     NodeId leader() const override { return m_simulator.leader(); }
     NodeSet voters() const override { return m_simulator.membership().voters; }
+    bool toleratesSiteFailure() const override {
+        return m_simulator.sites().toleratesSiteFailure(m_simulator.membership());
+    }
     trace::Role role(NodeId node) const override { return m_simulator.role(node); }
     bool serving(NodeId node) const override { return m_simulator.isServing(node); }
     const tree::Tree* treeOf(NodeId node) const override { return m_simulator.treeOf(node); }

@@ -157,6 +157,7 @@ std::string text(const StepAction& action, const std::string& indent) {
             [](const ExpectViolation& s) { return "expect violation " + s.checkId + within(s.timeout); },
             [](const ExpectStaleRead& s) { return "expect stale read" + within(s.timeout); },
             [](const ExpectHolderCount& s) { return "expect holders " + std::to_string(s.count) + within(s.timeout); },
+            [](const ExpectSiteTolerance& s) { return "expect tolerates site failure" + within(s.timeout); },
             [](const ReachGoal& s) { return text(s); },
             [](const WaitForClient& s) { return "wait client " + s.client + within(s.timeout); },
             [](const VerifyInvariants& s) {

@@ -56,13 +56,14 @@ inline constexpr KeywordTable<trace::CommandSource, 4> SourceKeywords{
 inline constexpr KeywordTable<trace::SyncMode, 3> SyncKeywords{
     {{"diff", trace::SyncMode::Diff}, {"trunc", trace::SyncMode::Trunc}, {"snap", trace::SyncMode::Snap}}};
 
-inline constexpr KeywordTable<MoveKind, 8> MoveKeywords{{{"crash", MoveKind::Crash},
+inline constexpr KeywordTable<MoveKind, 9> MoveKeywords{{{"crash", MoveKind::Crash},
                                                          {"cut", MoveKind::Cut},
                                                          {"delay", MoveKind::Delay},
                                                          {"drop", MoveKind::Drop},
                                                          {"timer", MoveKind::Timer},
                                                          {"request", MoveKind::Request},
                                                          {"client", MoveKind::Client},
+                                                         {"place", MoveKind::Place},
                                                          {"other", MoveKind::Other}}};
 
 /// Returns the keyword for `value`, which must be in the table.

@@ -35,6 +35,10 @@ std::string missingNode(const simulator::SimulatorConfig& ensemble, const comman
     if (traitsOf(ensemble.protocol).hasRoles) whole.paxos = ensemble.paxosSettings.rules;
     command::NodeSelection named = nodes;
     named.excluded.clear();  // Ignore exclusions, because a name that is bound at run time may refer to any node.
+    // Sites are also defined at run time.
+    std::erase_if(named.set, [](const auto& each) { return each.kind == command::NodeSelector::Kind::Site; });
+    if (named.set.empty()) return {};
+
     const auto found = command::select(whole, named);
     return found ? std::string() : found.error().text.english;
 }

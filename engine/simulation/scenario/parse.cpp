@@ -419,6 +419,10 @@ private:
             if (!in.consume("read")) return in.failAtNextToken("expected read");
             return add(in, ExpectStaleRead{within(in)});
         }
+        if (what.text == "tolerates") {
+            if (!in.consume("site") || !in.consume("failure")) return in.failAtNextToken("expected site failure");
+            return add(in, ExpectSiteTolerance{within(in)});
+        }
         if (what.text == "holders")
             return add(in, ExpectHolderCount{in.readNumber("a number of clients", 0, MaxRepeats), within(in)});
         if (what.text == "log") return expectLogLine(in);
@@ -440,10 +444,11 @@ private:
         } else if (what.text == "epoch") {
             add(in, ExpectEpoch{static_cast<std::uint32_t>(in.readNumber("an epoch", 1, UINT32_MAX)), within(in)});
         } else {
-            in.failExpected(what,
-                            "leader, no leader, committed, response, responses, role, present, absent, sync, fired, "
-                            "converged, epoch, voters, log, injected, exit, ready, check, final, chosen, "
-                            "nothing chosen, learned, ballots, stale read, holders or violation");
+            in.failExpected(
+                what,
+                "leader, no leader, committed, response, responses, role, present, absent, sync, fired, "
+                "converged, epoch, voters, log, injected, exit, ready, check, final, chosen, "
+                "nothing chosen, learned, ballots, stale read, holders, tolerates site failure or violation");
         }
     }
 

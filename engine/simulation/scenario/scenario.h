@@ -261,10 +261,17 @@ struct ExpectHolderCount {
     bool operator==(const ExpectHolderCount&) const = default;
 };
 
+/// Waits until the voters are placed so that a quorum remains whichever site fails.
+struct ExpectSiteTolerance {
+    VirtualTime timeout;
+    bool operator==(const ExpectSiteTolerance&) const = default;
+};
+
 /// An expectation that depends only on the run so far, and so can be part of a goal. Its timeout is 0.
-using GoalCondition = std::variant<ExpectLeader, ExpectCommitted, ExpectRole, ExpectZnode, ExpectSync, ExpectWatchFired,
-                                   ExpectConverged, ExpectEpoch, ExpectVoterCount, ExpectChosen, ExpectLearned,
-                                   ExpectBallotCount, ExpectViolation, ExpectStaleRead, ExpectHolderCount>;
+using GoalCondition =
+    std::variant<ExpectLeader, ExpectCommitted, ExpectRole, ExpectZnode, ExpectSync, ExpectWatchFired, ExpectConverged,
+                 ExpectEpoch, ExpectVoterCount, ExpectChosen, ExpectLearned, ExpectBallotCount, ExpectViolation,
+                 ExpectStaleRead, ExpectHolderCount, ExpectSiteTolerance>;
 
 /// `goal CONDITION [and CONDITION]...` follows the block of a task, and waits until all conditions hold at once. If one
 /// of them is a violation, no violation fails the run, because a broken rule usually breaks several invariants.
@@ -292,7 +299,7 @@ struct StepAction
                    ShowExplanation, WaitForEvent, ExpectLeader, ExpectCommitted, ExpectResponse, ExpectAllResponses,
                    ExpectRole, ExpectZnode, ExpectSync, ExpectWatchFired, ExpectConverged, ExpectEpoch, ExpectChosen,
                    ExpectLearned, ExpectBallotCount, ExpectViolation, VerifyInvariants, WaitForClient, ExpectVoterCount,
-                   ExpectProgram, ExpectLogLine, ExpectStaleRead, ExpectHolderCount, ReachGoal> {
+                   ExpectProgram, ExpectLogLine, ExpectStaleRead, ExpectHolderCount, ExpectSiteTolerance, ReachGoal> {
     using variant::variant;
     QS_DECLARE_SPECIAL_MEMBERS(StepAction);
 };

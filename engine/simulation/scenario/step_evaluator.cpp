@@ -321,6 +321,8 @@ public:
 
     Result<bool> operator()(const ExpectHolderCount& s) { return m_evaluator.m_observer.holderCount() == s.count; }
 
+    Result<bool> operator()(const ExpectSiteTolerance&) { return m_probe.toleratesSiteFailure(); }
+
     Result<bool> operator()(const ReachGoal& s) {
         // Every condition is evaluated, because a later one may show that the goal can no longer be reached.
         bool isReached = true;
@@ -482,6 +484,7 @@ std::string StepEvaluator::timeoutMessage(const StepAction& action, const Ensemb
         [](const WaitForClient& s) { return fmt::format("client {} is not connected", s.client); },
         [](const ExpectStaleRead&) { return std::string("no read was stale"); },
         [&](const ExpectHolderCount&) { return fmt::format("the number of holders is {}", m_observer.holderCount()); },
+        [](const ExpectSiteTolerance&) { return std::string("the failure of one site can leave no quorum"); },
         [](const ReachGoal&) { return std::string("the task's solution has not reached the goal"); },
         [](const ExpectViolation& s) { return s.checkId + " was not violated"; },
     };

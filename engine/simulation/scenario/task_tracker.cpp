@@ -18,6 +18,20 @@ command::NodeSelection resolve(const command::NodeSelection& nodes, const simula
     return out;
 }
 
+/// Resolves both ends of a link. If one end is a site, the other loses its nodes, as in command::selectLinks().
+template <class Links>
+void resolveEnds(Links& links, const simulator::Simulator& simulator) {
+    const auto excludeSite = [](const command::NodeSelection& end, command::NodeSelection& other) {
+        const bool isSite = end.set.size() == 1 && end.set.front().kind == command::NodeSelector::Kind::Site;
+        if (isSite) other.excluded.push_back(end.set.front());
+    };
+    excludeSite(links.from, links.to);
+    excludeSite(links.to, links.from);
+
+    links.from = resolve(links.from, simulator);
+    links.to = resolve(links.to, simulator);
+}
+
 /// Returns true if the predicate holds for every selected node, or for at least one if the selection is `any`.
 template <class Predicate>
 bool holdsForSelection(const command::NodeSelection& nodes, const simulator::Simulator& simulator,
@@ -114,14 +128,8 @@ command::Command resolveSelectors(command::Command command, const simulator::Sim
     std::visit(
         [&](auto& c) {
             if constexpr (requires { c.nodes.set; }) c.nodes = resolve(c.nodes, simulator);
-            if constexpr (requires { c.from.set; }) {
-                c.from = resolve(c.from, simulator);
-                c.to = resolve(c.to, simulator);
-            }
-            if constexpr (requires { c.messages.from; }) {
-                c.messages.from = resolve(c.messages.from, simulator);
-                c.messages.to = resolve(c.messages.to, simulator);
-            }
+            if constexpr (requires { c.from.set; }) resolveEnds(c, simulator);
+            if constexpr (requires { c.messages.from; }) resolveEnds(c.messages, simulator);
         },
         command);
     auto* act = std::get_if<command::ClientAction>(&command);
@@ -147,6 +155,7 @@ MoveKind moveKindOf(const command::Command& command) {
     if (isOneOf<Deliver, ReleaseAll>(command)) return MoveKind::Delay;
     if (isOneOf<Drop, Duplicate, Reset>(command)) return MoveKind::Drop;
     if (isOneOf<FireTimer>(command)) return MoveKind::Timer;
+    if (isOneOf<SetSites>(command)) return MoveKind::Place;
     if (isOneOf<StartClient, ClientRequest, Propose>(command)) return MoveKind::Request;
     if (isOneOf<ClientAction, ResetClient, ExpireSession, DropResponse>(command)) return MoveKind::Client;
 

@@ -62,6 +62,8 @@ public:
         if (fault.kind == FaultKind::Cut) m_sim.peerConnections.resumeDials(fault.from, fault.to);
     }
 
+    void setSites(const Sites& sites) override { m_sim.network.setSites(sites); }
+
     executor::MembershipManager& membership() override { return m_sim.nodes.membershipManager(); }
     Result<void> addServer(NodeId id, bool isObserver) override {
         m_sim.nodes.add(id, isObserver);

@@ -40,9 +40,10 @@ VirtualTime transmit(const NetworkPayload& payload, std::uint32_t bandwidth, Vir
 
 }  // namespace
 
-VirtualTime Network::drawLatency() {
+VirtualTime Network::drawLatency(NodeId from, NodeId to) {
     const std::int64_t percent = m_rng.uniformBetween(80, 120);
-    return VirtualTime{m_latency.us * percent / 100};
+    const VirtualTime jitter = VirtualTime{m_latency.us * percent / 100} - m_latency;
+    return std::max(m_latency, m_sites.oneWayTime(from, to)) + jitter;
 }
 
 /// Draws an arrival time that is not before that of any earlier message in the same lane. A lane is one direction of a
@@ -52,7 +53,7 @@ VirtualTime Network::arrivalOf(const InFlightMessage& flight) {
     VirtualTime& last = flight.datagramId != 0 ? alone : m_lastArrival[laneOf(flight)];
     VirtualTime sentAt = m_journal->now();
     if (m_bandwidth != 0) sentAt = transmit(flight.payload, m_bandwidth, m_busyUntil[{flight.from, flight.to}], sentAt);
-    const VirtualTime due = sentAt + drawLatency() + drawExtraLatency(flight.from, flight.to);
+    const VirtualTime due = sentAt + drawLatency(flight.from, flight.to) + drawExtraLatency(flight.from, flight.to);
     last = QS_MUTANT(OvertakesInConnection) ? due : std::max(due, last);
     if (const Fault* clog = m_faults.find(FaultKind::Clog, flight.from, flight.to))
         last = std::max(last, clog->asTime());
@@ -314,6 +315,11 @@ int Network::duplicate(const MessagePattern& messages) {
 }
 
 // --- Latency -------------------------------------------------------------------------------------------------------
+
+void Network::setSites(const Sites& sites) {
+    m_sites = sites;
+    m_journal->write({}, trace::SitesChanged{m_journal->internText(command::format(command::SetSites{sites}))});
+}
 
 VirtualTime Network::drawExtraLatency(NodeId from, NodeId to) {
     const Fault* delay = m_faults.find(FaultKind::Delay, from, to);

@@ -85,6 +85,9 @@ public:
     const trace::ActiveFaults& faults();
     /// Injects or clears a fault of a link, and writes it to the trace.
     void setFault(Fault fault);
+    const Sites& sites() const { return m_sites; }
+    /// Replaces the sites, and writes them to the trace. The messages in flight keep their arrival times.
+    void setSites(const Sites& sites);
     bool isCut(NodeId from, NodeId to) const { return cutLinks().contains({from, to}); }
     const std::set<std::pair<NodeId, NodeId>>& cutLinks() const { return m_faults.cutLinks(); }
 
@@ -121,8 +124,9 @@ public:
     ArrivedMessage takeArrivedMessage(const MessageArrival& due);
     /// Discards the ordering state of a closed quorum connection.
     void forgetConnection(std::uint32_t connection);
-    /// Returns a random one-way latency, without the delays that commands add.
-    VirtualTime drawLatency();
+    /// Returns a random one-way latency, without the delays that faults add. Its mean is the configured latency, or
+    /// the time between the nodes' sites if that is longer.
+    VirtualTime drawLatency(NodeId from, NodeId to);
 
     /// The number of messages in the network, including held ones.
     std::size_t inFlightCount() const { return m_flights.size(); }
@@ -162,6 +166,7 @@ private:
     Rng m_faultRng;
     VirtualTime m_latency;
     std::uint32_t m_bandwidth;
+    Sites m_sites;
     std::map<std::pair<NodeId, NodeId>, VirtualTime> m_busyUntil;  ///< When each link will have sent its backlog.
     trace::ActiveFaults m_faults;                                  ///< May include stalls that have ended.
     std::map<std::uint64_t, InFlightMessage> m_flights;

@@ -46,6 +46,7 @@ NodeId NodeManager::leader() const {
 
 command::NodeRoles NodeManager::nodeRoles() const {
     command::NodeRoles out{membership(), leader(), {}, {}};
+    out.sites = m_network->sites();
     if (traitsOf(m_config.protocol).hasRoles) out.paxos = m_config.paxosSettings.rules;
     for (const auto& [id, node] : m_nodes) {
         if (node.process && node.process->status().role == trace::Role::Following) out.followers.insert(id);

@@ -43,7 +43,7 @@ bool PeerConnections::areConnected(NodeId a, NodeId b) const {
 
 void PeerConnections::dial(NodeId from, NodeId to) {
     m_dials.emplace(++m_lastDial, Dial{from, to, (*m_nodes)[from].incarnation, m_journal->cause()});
-    m_scheduler->scheduleAt(m_journal->now() + m_network->drawLatency(), DialArrival{m_lastDial});
+    m_scheduler->scheduleAt(m_journal->now() + m_network->drawLatency(from, to), DialArrival{m_lastDial});
 }
 
 bool PeerConnections::isBlocked(const Dial& dial) const {
@@ -54,7 +54,7 @@ void PeerConnections::resumeDials(NodeId a, NodeId b) {
     for (auto& [id, dial] : m_dials) {
         if (!dial.parked || std::minmax(dial.from, dial.to) != std::minmax(a, b) || isBlocked(dial)) continue;
         dial.parked = false;
-        m_scheduler->scheduleAt(m_journal->now() + m_network->drawLatency(), DialArrival{id});
+        m_scheduler->scheduleAt(m_journal->now() + m_network->drawLatency(dial.from, dial.to), DialArrival{id});
     }
 }
 

@@ -140,6 +140,9 @@ bool Simulator::hasConverged() const {
 bool Simulator::isLinkCut(NodeId from, NodeId to) const {
     return m_simulation->network.isCut(from, to);
 }
+const Sites& Simulator::sites() const {
+    return m_simulation->network.sites();
+}
 std::vector<Fault> Simulator::faults() const {
     std::vector<Fault> out;
     for (const trace::ActiveFaults* each : {&m_simulation->nodes.faults(), &m_simulation->network.faults()})

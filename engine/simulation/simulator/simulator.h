@@ -171,6 +171,7 @@ public:
     /// serving.
     bool hasConverged() const;
     bool isLinkCut(NodeId from, NodeId to) const;
+    const Sites& sites() const;
     /// Returns the active faults of nodes and links. Crashes are not among them.
     std::vector<Fault> faults() const;
     /// Returns true if the last `inject` command has injected its fault.

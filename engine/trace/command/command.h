@@ -29,6 +29,10 @@
 //   inject FAULT client NAME [on OPERATION PATH [occurrence=N] [after TIME]] [for TIME]
 //                         inject one of the faults of engine/base/request_fault.h
 //
+// Sites
+//   sites NAME=NODE,NODE... [NAME<->NAME=TIME...] | sites none
+//                         place all nodes in up to three sites, and set the round-trip times between the sites
+//
 // Disks
 //   disk NODES sync       complete a sync that `disk NODES hold` has blocked
 //   disk NODES crash N    crash the process after N more file operations
@@ -91,9 +95,9 @@
 // ACL    a comma-separated list of SCHEME:ID:PERMS, where PERMS is a subset of cdrwa
 // NODES  [any] SET [not SET]; `any` selects the first node in the set to which the command applies
 // SET    a node number, a name bound by a scenario, leader, followers, follower (the first one), observers, minority
-//        (the leader and as many voters as still leave a quorum), majority (the remaining voters), all or *, or a
-//        comma-separated list of these; for Paxos, also proposers, acceptors, learners, P1, A2 and L1
-// LINK   SET->SET, or SET<->SET for both directions
+//        (the leader and as many voters as still leave a quorum), majority (the remaining voters), site:NAME, all or
+//        *, or a comma-separated list of these; for Paxos, also proposers, acceptors, learners, P1, A2 and L1
+// LINK   SET->SET, or SET<->SET for both directions. The links inside a site that a SET names are left out
 #pragma once
 
 #include <cstdint>
@@ -111,6 +115,7 @@
 #include "engine/base/message_kind.h"
 #include "engine/base/request_fault.h"
 #include "engine/base/result.h"
+#include "engine/base/sites.h"
 #include "engine/base/special_members.h"
 #include "engine/base/timer_kind.h"
 #include "engine/base/virtual_time.h"
@@ -131,11 +136,14 @@ struct NodeSelector {
         Proposer,
         Acceptor,
         Learner,
+        Site,
     };
     Kind kind = Kind::All;
     /// For Kind::Node, the node ID. For a Paxos role, the node's number within that role (2 in "A2"), or None to select
     /// every node with the role.
     NodeId node;
+    std::string site = {};  ///< For Kind::Site, the name of the site.
+    static NodeSelector ofSite(std::string name) { return {Kind::Site, {}, std::move(name)}; }
     static NodeSelector of(NodeId n) { return {Kind::Node, n}; }
     static NodeSelector leader() { return {Kind::Leader, {}}; }
     static NodeSelector all() { return {Kind::All, {}}; }
@@ -185,6 +193,12 @@ struct Restart {
 };
 struct HealAll {
     bool operator==(const HealAll&) const = default;
+};
+
+/// Replaces the sites. They are not a fault, so HealAll keeps them.
+struct SetSites {
+    Sites sites;
+    bool operator==(const SetSites&) const = default;
 };
 
 /// A one-time action on a disk.
@@ -419,7 +433,7 @@ using CommandVariant =
     std::variant<Kill, Restart, SetFault, HealAll, OpenClientConnection, SendClientBytes, CloseClientConnection,
                  StartClient, ClientRequest, DiskFault, ReleaseAll, Deliver, Drop, Reset, ResetClient, ExpireSession,
                  PowerOff, FireTimer, Duplicate, NameClient, Propose, RunRecipe, ClientAction, Stop, AddServer,
-                 RemoveServer, DropResponse, Inject>;
+                 RemoveServer, DropResponse, Inject, SetSites>;
 
 template <class T, class Variant>
 inline constexpr bool IsAlternative = false;

@@ -23,6 +23,22 @@ std::string linkText(const L& l) {
     return fmt::format("{}{}{}", text(l.from), l.bidirectional ? "<->" : "->", text(l.to));
 }
 
+std::string sitesText(const Sites& sites) {
+    if (sites.empty()) return "sites none";
+
+    std::string out = "sites";
+    for (const Site& site : sites.list) {
+        const std::string nodes = fmt::format("{}", fmt::join(site.nodes.nodes(), ","));
+        out += fmt::format(" {}={}", site.name, nodes.empty() ? "none" : nodes);
+    }
+    for (std::size_t first = 0; first < sites.list.size(); ++first) {
+        for (std::size_t second = first + 1; second < sites.list.size(); ++second)
+            out += fmt::format(" {}<->{}={}", sites.list[first].name, sites.list[second].name,
+                               formatDuration(sites.roundTrip(first, second)));
+    }
+    return out;
+}
+
 std::string hex(std::string_view bytes) {
     static constexpr char Digits[] = "0123456789abcdef";
     std::string out;
@@ -236,6 +252,7 @@ std::string format(const Command& command) {
                 return "propose " + text(c.nodes) + ' ' + (c.value == "not" ? quote(c.value) : quoteIfNeeded(c.value));
             },
             [](const RunRecipe& c) { return recipeText(c); },
+            [](const SetSites& c) { return sitesText(c.sites); },
             [](const ClientAction& c) { return actionText(c); },
         },
         command);
@@ -275,6 +292,7 @@ std::string formatRedacted(const Command& command) {
 
 std::string toString(const NodeSelector& s) {
     if (s.kind == NodeSelector::Kind::Node) return toString(s.node);
+    if (s.kind == NodeSelector::Kind::Site) return std::string(SitePrefix) + s.site;
     for (const auto& [letter, kind] : PaxosRolePrefixes)
         if (s.kind == kind && s.node) return letter + toString(s.node);
     for (const auto& [keyword, kind] : RoleKeywords)
@@ -284,6 +302,7 @@ std::string toString(const NodeSelector& s) {
 
 bool NodeSelection::isGroup() const {
     if (firstEligibleOnly || !excluded.empty()) return true;
+    if (std::ranges::count(set, NodeSelector::Kind::Site, &NodeSelector::kind) > 0) return true;
     if (set.size() != 1) return false;
 
     using enum NodeSelector::Kind;

@@ -23,6 +23,8 @@ inline constexpr std::array<std::pair<std::string_view, NodeSelector::Kind>, 10>
 /// The role prefixes in Paxos node names such as A2.
 inline constexpr std::array<std::pair<char, NodeSelector::Kind>, 3> PaxosRolePrefixes{
     {{'P', NodeSelector::Kind::Proposer}, {'A', NodeSelector::Kind::Acceptor}, {'L', NodeSelector::Kind::Learner}}};
+/// Precedes the name of a site in a selection, as in site:East.
+inline constexpr std::string_view SitePrefix = "site:";
 
 inline constexpr std::array<std::pair<std::string_view, ClientVerb>, 15> ClientVerbKeywords{
     {{"create", ClientVerb::Create},

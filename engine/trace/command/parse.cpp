@@ -71,6 +71,7 @@ Command Parser::dispatch(const Token& verb) {
     if (word == "client") return client();
     if (word == "name") return nameClient();
     if (word == "recipe") return recipe();
+    if (word == "sites") return sites();
     fail(verb, makeText<Phrase::ExpectKnownCommand>(faultWords({})));
     return HealAll{};
 }
@@ -104,6 +105,7 @@ std::vector<NodeSelector> Parser::set(std::string_view list, const Token& token)
 
 NodeSelector Parser::selector(std::string_view word, const Token& token) {
     if (word == "*") return NodeSelector::all();
+    if (word.starts_with(SitePrefix)) return NodeSelector::ofSite(siteName(word.substr(SitePrefix.size()), token));
     for (const auto& [text, kind] : RoleKeywords) {
         if (word == text) return {kind, {}};
     }

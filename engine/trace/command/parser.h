@@ -44,6 +44,11 @@ private:
     std::optional<Command> fault(std::string_view verb);
     void faultTarget(SetFault& out);
     void faultArgument(SetFault& out);
+    // The functions that parse sites are defined in parse_sites.cpp.
+    Command sites();
+    std::string siteName(std::string_view word, const Token& token);
+    void site(Sites& out, std::string_view name, std::string_view nodeList, const Token& token);
+    void roundTrip(Sites& out, std::string_view pair, std::string_view timeText, const Token& token);
     // The functions that parse message and connection commands are defined in parse_network.cpp.
     Command messageAction(std::string_view verb);
     Command reset();

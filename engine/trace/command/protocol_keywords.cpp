@@ -20,7 +20,7 @@ struct Row {
 constexpr Row Table[] = {
     {Zab, KeywordKind::CommandVerb, "add-server remove-server"},
     {Zab | MultiPaxos | Raft, KeywordKind::CommandVerb, "reset recipe lock holder expire response inject"},
-    {Zab | MultiPaxos | Raft | Eventual, KeywordKind::CommandVerb, "client conn name skew"},
+    {Zab | MultiPaxos | Raft | Eventual, KeywordKind::CommandVerb, "client conn name skew sites"},
     {Paxos, KeywordKind::CommandVerb, "propose"},
     {Zab | MultiPaxos | Raft, KeywordKind::NodeRoleSelector, "observers"},
     {Zab | MultiPaxos | Raft | Eventual, KeywordKind::NodeRoleSelector, "leader follower followers"},
@@ -33,7 +33,8 @@ constexpr Row Table[] = {
     {Paxos | MultiPaxos, KeywordKind::Event, "promised"},
     {Zab, KeywordKind::Expectation, "epoch sync voters"},
     {Zab | MultiPaxos | Raft, KeywordKind::Expectation, "leader committed fired stale holders"},
-    {Zab | MultiPaxos | Raft | Eventual, KeywordKind::Expectation, "response responses present absent converged"},
+    {Zab | MultiPaxos | Raft | Eventual, KeywordKind::Expectation,
+     "response responses present absent converged tolerates"},
     {Paxos, KeywordKind::Expectation, "chosen learned"},
     {Paxos | MultiPaxos, KeywordKind::Expectation, "ballots"},
     {Zab | MultiPaxos | Raft, KeywordKind::Role, "looking leading observing"},
@@ -113,7 +114,7 @@ public:
                 [](const StartClient&) { return "client"; }, [](const ClientRequest&) { return "client"; },
                 [](const ResetClient&) { return "client"; }, [](const NameClient&) { return "name"; },
                 [](const OpenClientConnection&) { return "conn"; }, [](const SendClientBytes&) { return "conn"; },
-                [](const CloseClientConnection&) { return "conn"; },
+                [](const CloseClientConnection&) { return "conn"; }, [](const SetSites&) { return "sites"; },
                 [](const auto&) { return ""; },  // The remaining commands apply to every protocol.
             },
             command);

@@ -50,8 +50,19 @@ private:
                 return withRole(m_roles.paxos.acceptors, s);
             case Kind::Learner:
                 return withRole(m_roles.paxos.learners, s);
+            case Kind::Site:
+                return inSite(s.site);
         }
         return {};
+    }
+
+    NodeSet inSite(const std::string& name) {
+        const Sites sites = m_roles.sites.forMembers(m_roles.membership.allMembers());
+        const std::optional<std::size_t> site = sites.find(name);
+        if (!site) return fail(makeText<Phrase::NoSuchSite>(name));
+
+        const NodeSet nodes = sites.list[*site].nodes;
+        return nodes.empty() ? fail(makeText<Phrase::SiteIsEmpty>(name)) : nodes;
     }
 
     NodeSet member(NodeId node) {
@@ -100,6 +111,12 @@ private:
     Text m_error;
 };
 
+/// Returns true if both nodes are in the same site, and the selection names that site.
+bool areInNamedSite(const Sites& sites, const NodeSelection& selection, NodeId first, NodeId second) {
+    if (sites.empty() || sites.siteOf(first) != sites.siteOf(second)) return false;
+    return std::ranges::count(selection.set, NodeSelector::ofSite(sites.list[sites.siteOf(first)].name)) > 0;
+}
+
 }  // namespace
 
 Result<std::vector<NodeId>> select(const NodeRoles& roles, const NodeSelection& selection) {
@@ -138,7 +155,9 @@ Result<std::vector<std::pair<NodeId, NodeId>>> selectLinks(const NodeRoles& role
     std::vector<std::pair<NodeId, NodeId>> out;
     for (const NodeId a : *senders) {
         for (const NodeId b : *receivers) {
-            if (a == b) continue;
+            const bool isInsideSite = areInNamedSite(roles.sites, from, a, b) || areInNamedSite(roles.sites, to, a, b);
+            if (a == b || isInsideSite) continue;
+
             out.emplace_back(a, b);
             if (bidirectional) out.emplace_back(b, a);
         }

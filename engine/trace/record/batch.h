@@ -27,7 +27,7 @@ struct Narration {
     BilingualText message;
 };
 
-/// The cumulative result of one checker, shown in the Invariants panel.
+/// The cumulative result of one checker, shown in the Rules panel.
 struct CheckerStatus {
     /// The checker's ID, such as "Z-03". Like `name` and `description`, it points to a string literal.
     std::string_view id;

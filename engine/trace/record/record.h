@@ -527,6 +527,11 @@ struct WallClockChanged {
     std::int64_t startUnixMs;
 };
 QS_FIELDS(WallClockChanged, startUnixMs);
+/// The sites have been replaced. The record has no node.
+struct SitesChanged {
+    TextRef command;  ///< The `sites` command that defines them.
+};
+QS_FIELDS(SitesChanged, command);
 
 // --- Paxos events --------------------------------------------------------------------------------------------------
 
@@ -601,10 +606,10 @@ struct EventFamily {
 };
 
 /// Commands, processes, faults, messages and timers.
-using DriverEvents =
-    EventFamily<CommandIssued, NodeStarted, NodeKilled, FaultChanged, MessageSent, MessageHeld, MessageReleased,
-                MessageReceived, MessageDropped, MessageDuplicated, ConnectionOpened, ConnectionClosed, TimerSet,
-                TimerFired, DiskRead, DiskFailed, DiskLost, DiskDamaged, Notice, TraceGap, WallClockChanged>;
+using DriverEvents = EventFamily<CommandIssued, NodeStarted, NodeKilled, FaultChanged, MessageSent, MessageHeld,
+                                 MessageReleased, MessageReceived, MessageDropped, MessageDuplicated, ConnectionOpened,
+                                 ConnectionClosed, TimerSet, TimerFired, DiskRead, DiskFailed, DiskLost, DiskDamaged,
+                                 Notice, TraceGap, WallClockChanged, SitesChanged>;
 /// The replicated log, its persistence and the resulting tree. Any protocol that replicates a transaction log emits
 /// these events.
 using LogEvents = EventFamily<TxnLogged, Persisted, SnapshotStarted, Proposed, Committed, Applied, TreeReset,

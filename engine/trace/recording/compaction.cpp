@@ -14,10 +14,10 @@ namespace {
 using Records = std::vector<const Record*>;
 
 /// Events that set the state of a node, so that only the latest one of each type and node matters.
-using NodeStateEvents =
-    EventFamily<NodeStarted, DiskLost, DiskDamaged, VoteChanged, ReadOnlyChanged, ServingStarted, ServingStopped,
-                BallotStarted, ValueProposed, BallotAbandoned, BallotPromised, ValueAccepted, ValueLearned, VotesRead,
-                ServerAdded, ServerRemoved, VoteSaved, SnapshotInstalled, EntriesAppended, WallClockChanged>;
+using NodeStateEvents = EventFamily<NodeStarted, DiskLost, DiskDamaged, VoteChanged, ReadOnlyChanged, ServingStarted,
+                                    ServingStopped, BallotStarted, ValueProposed, BallotAbandoned, BallotPromised,
+                                    ValueAccepted, ValueLearned, VotesRead, ServerAdded, ServerRemoved, VoteSaved,
+                                    SnapshotInstalled, EntriesAppended, WallClockChanged, SitesChanged>;
 /// Events that set the state of a recipe client, so that only the latest one of each type and client matters.
 using ClientStateEvents = EventFamily<ClientLearned, ClientChanged>;
 /// Events that a checkpoint does not need, or whose effect is in its log positions.

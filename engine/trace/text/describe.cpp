@@ -96,6 +96,7 @@ public:
     Description operator()(const WallClockChanged&) const {
         return tr("the clock was set, or the computer was suspended");
     }
+    Description operator()(const SitesChanged&) const { return tr("the sites changed"); }
     Description operator()(const TraceGap& e) const {
         return e.on ? tr("stopped tracing its messages and transactions, because the recorder had stalled")
                     : tr("resumed tracing");

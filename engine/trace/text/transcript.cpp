@@ -16,11 +16,11 @@ bool isShownByDefault(const Record& record) {
                                SessionExpired, Notice, DiskFailed, DiskLost, SnapshotStarted, ReadOnlyChanged,
                                DiskDamaged, MessageDuplicated, RequestAbandoned, ClientLockChanged, ClientLearned,
                                ClientChanged, SlotProposed, SnapshotInstalled, TraceGap, WallClockChanged>;
-    using Never =
-        EventFamily<MessageSent, MessageHeld, MessageReleased, MessageReceived, MessageDropped, ConnectionOpened,
-                    ConnectionClosed, TimerSet, TimerFired, TxnLogged, ProposalAcked, Applied, TreeReset,
-                    ServingStarted, ServingStopped, ClientConnected, ResponseReceived, Authenticated, WatchRestored,
-                    SessionNamed, RecipeChanged, SlotAccepted, RequestExecuted, FollowerProgressed, RuleApplied>;
+    using Never = EventFamily<MessageSent, MessageHeld, MessageReleased, MessageReceived, MessageDropped,
+                              ConnectionOpened, ConnectionClosed, TimerSet, TimerFired, TxnLogged, ProposalAcked,
+                              Applied, TreeReset, ServingStarted, ServingStopped, ClientConnected, ResponseReceived,
+                              Authenticated, WatchRestored, SessionNamed, RecipeChanged, SlotAccepted, RequestExecuted,
+                              FollowerProgressed, RuleApplied, SitesChanged>;
     return std::visit(
         overload{
             [](const InFamily<Always> auto&) { return true; },

@@ -119,7 +119,8 @@ void CommandConsole::makeInput() {
            "disk NODES full, failing, slow N, hold, sync, crash N, poweroff N, lying, wipe, rot, ok\n"
            "client NAME at NODES; client NAME: create PATH DATA\n"
            "drop, drop response, expire, cut, heal client NAME; delay client NAME TIME\n"
-           "NODES: a node ID, a comma-separated list, leader, or all\n"
+           "sites East=1,2 West=3 East<->West=60ms\n"
+           "NODES: a node ID, a comma-separated list, leader, site:NAME, or all\n"
            "Press Tab to complete a word, and Up or Down to browse the history."));
     m_line->installEventFilter(this);
     m_completer->setWidget(m_line);

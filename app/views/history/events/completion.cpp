@@ -17,9 +17,9 @@ QStringList nodeSetKeywords() {
 }
 
 QStringList verbs() {
-    QStringList out{u"kill"_s,   u"restart"_s,  u"client"_s,     u"deliver"_s,      u"drop"_s,   u"fire"_s,
-                    u"reset"_s,  u"poweroff"_s, u"duplicate"_s,  u"name"_s,         u"recipe"_s, u"propose"_s,
-                    u"expire"_s, u"stop"_s,     u"add-server"_s, u"remove-server"_s};
+    QStringList out{u"kill"_s,   u"restart"_s,  u"client"_s,     u"deliver"_s,       u"drop"_s,   u"fire"_s,
+                    u"reset"_s,  u"poweroff"_s, u"duplicate"_s,  u"name"_s,          u"recipe"_s, u"propose"_s,
+                    u"expire"_s, u"stop"_s,     u"add-server"_s, u"remove-server"_s, u"sites"_s};
     for (const std::string& usage : command::faultUsages())
         out << model::toQString(usage).section(u' ', 0, 0);
     out.removeDuplicates();

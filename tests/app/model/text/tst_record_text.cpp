@@ -283,6 +283,7 @@ private:
         for (const bool on : {false, true})
             add(trace::TraceGap{on});
         add(trace::WallClockChanged{1});
+        add(trace::SitesChanged{text("sites East=1 West=2")});
     }
     void broadcast() {
         add(trace::Proposed{txn(), At});

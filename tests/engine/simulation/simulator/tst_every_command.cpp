@@ -66,6 +66,8 @@ class TestEveryCommand : public QObject {
         {"hold 3->1\nclient a: create /b", "duplicate 3->1"},
         {"", "delay 3->1 50ms"},
         {"delay 3->1 50ms", "delay 3->1 ok"},
+        {"", "sites East=1,2 West=3,4"},
+        {"sites East=1,2 West=3,4", "sites none"},
         {"", "clog 3->1 1s"},
         {"clog 3->1 1s", "clog 3->1 0ms"},
         {"", "reset 1<->3"},
