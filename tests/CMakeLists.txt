@@ -194,6 +194,8 @@ set_property(TEST tst_random_events APPEND PROPERTY ENVIRONMENT MALLOC_PERTURB_=
 qs_add_test(random_events_full "app;full" test_app_shell tst_random_events ENVIRONMENT MALLOC_PERTURB_=165)
 qs_add_test(random_events_long "app;slow" test_app_shell tst_random_events
             ENVIRONMENT MALLOC_PERTURB_=165 QS_UI_SEED=2 QS_UI_EVENTS=200000)
+qs_add_test(every_placement sim test_engine_simulation tst_deployment everyPlacementMatchesArithmetic
+            ENVIRONMENT QS_MAX_VOTERS=7)
 qs_add_test(saved_runs_long "app;slow" test_app_backend tst_saved_runs ENVIRONMENT QS_RUNS=2000)
 qs_add_test(unsaved_edits_long "app;slow" test_app_views tst_unsaved_edits
             ENVIRONMENT QS_TEXT_SEED=100 QS_TEXT_SEEDS=100 QS_TEXT_STEPS=2000)

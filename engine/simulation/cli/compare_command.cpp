@@ -3,6 +3,7 @@
 
 #include "engine/base/io/output_file.h"
 #include "engine/simulation/cli/compare_report.h"
+#include "engine/simulation/cli/deployment_report.h"
 #include "engine/simulation/cli/input_file.h"
 #include "engine/simulation/cli/subcommand.h"
 #include "engine/simulation/scenario/scenario.h"
@@ -13,6 +14,7 @@ namespace {
 
 struct CompareOptions {
     std::string file;
+    std::vector<std::string> deployments;
     std::string historyPrefix;
     bool printsJson = false;
 };
@@ -44,21 +46,54 @@ Result<int> compareSystems(const CompareOptions& options) {
     return std::ranges::any_of(comparison.systems(), hasViolations) ? ExitViolation : 0;
 }
 
+Result<int> compareDeployments(const CompareOptions& options) {
+    const auto deployments = compare::parseDeployments(options.deployments);
+    if (!deployments) return deployments.error();
+
+    std::vector<compare::DeploymentResult> results;
+    bool hasViolation = false;
+    for (const compare::Deployment& deployment : *deployments) {
+        results.push_back(compare::measure(deployment));
+        for (const compare::OutageResult& each : results.back().outages)
+            hasViolation = hasViolation || each.violation;
+    }
+
+    std::cout << (options.printsJson ? toJson(results) + "\n" : describe(results));
+    return hasViolation ? ExitViolation : 0;
+}
+
+Result<int> runComparison(const CompareOptions& options) {
+    if (!options.deployments.empty()) return compareDeployments(options);
+    if (options.file.empty()) return Error{{}, "compare needs a FILE or --sites; see quorumscope compare --help"};
+    return compareSystems(options);
+}
+
 }  // namespace
 
 Subcommand addCompareCommand(Command program) {
     const auto options = std::make_shared<CompareOptions>();
-    const Command command =
-        program.addCommand("compare", "Compare two to four systems under the same workload and faults",
-                           "Examples:\n"
-                           "  quorumscope compare partition.comparison\n"
-                           "  quorumscope compare partition.comparison --report report.html");
-    command.addOption("FILE", "", "Comparison file", fileName(options->file)).required();
-    command.addOption("--history", "PREFIX",
-                      "Write each system's client history in Jepsen format to files with this prefix",
-                      fileName(options->historyPrefix));
+    const Command command = program.addCommand(
+        "compare", "Compare systems under the same faults, or deployments across data centers",
+        "A DEPLOYMENT places servers in the sites East, West and North:\n"
+        "  [PROTOCOL] N[+N[+N]] [observers=N+N+N] [leader=SITE] [readonly=on] [round-trips=T,T,T]\n"
+        "The first numbers are the voters. The round trips are East-West, East-North and West-North\n"
+        "(default: 60ms,20ms,50ms).\n\n"
+        "Examples:\n"
+        "  quorumscope compare partition.comparison\n"
+        "  quorumscope compare partition.comparison --report report.html\n"
+        "  quorumscope compare --sites 3+2 --sites 2+2+1");
+    const Option file = command.addOption("FILE", "", "Comparison file", fileName(options->file));
+    const Option history = command.addOption(
+        "--history", "PREFIX", "Write each system's client history in Jepsen format to files with this prefix",
+        fileName(options->historyPrefix));
+    command
+        .addOption("--sites", "DEPLOYMENT", "Fail and isolate each site of this deployment; may be given twice",
+                   appendedTo(options->deployments))
+        .repeatable()
+        .excludes(file)
+        .excludes(history);
     command.addFlag("--json", "Print JSON instead of text", options->printsJson);
-    return {command, [options] { return compareSystems(*options); }};
+    return {command, [options] { return runComparison(*options); }};
 }
 
 }  // namespace qs::cli

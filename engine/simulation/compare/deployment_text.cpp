@@ -1,0 +1,150 @@
+#include "engine/simulation/compare/deployment_text.h"
+
+#include <algorithm>
+
+#include "engine/base/phrases.h"
+
+namespace qs::compare {
+
+namespace {
+
+Text labelOf(std::size_t site) {
+    return siteLabel(DefaultSiteNames.at(site));
+}
+
+/// Joins the last site with `lastJoint`, which is Phrase::Conjunction or Phrase::Disjunction.
+Text siteList(const std::vector<std::size_t>& sites, Phrase lastJoint) {
+    Text out = labelOf(sites.front());
+    for (std::size_t i = 1; i < sites.size(); ++i) {
+        const Phrase joint = i + 1 == sites.size() ? lastJoint : Phrase::Enumeration;
+        out = Text(joint, {out, labelOf(sites[i])});
+    }
+    return out;
+}
+
+/// Returns the size of the largest group of running voters that can reach each other.
+int largestVoterGroup(const Deployment& deployment, const Outage& outage) {
+    if (outage.kind == Outage::Kind::None) return deployment.voterCount();
+
+    const int inside = deployment.voters.at(outage.site);
+    const int outside = deployment.voterCount() - inside;
+    return outage.kind == Outage::Kind::Failure ? outside : std::max(inside, outside);
+}
+
+/// Returns the sites whose outage of this kind leaves nobody who can write.
+std::vector<std::size_t> criticalSites(const DeploymentResult& result, Outage::Kind kind) {
+    std::vector<std::size_t> out;
+    for (const OutageResult& each : result.outages)
+        if (each.outage.kind == kind && servedSites(each, &SiteService::writeLatency).empty())
+            out.push_back(each.outage.site);
+    return out;
+}
+
+/// Returns the sites with servers that cannot write even if nothing fails.
+std::vector<std::size_t> unservedSites(const DeploymentResult& result) {
+    std::vector<std::size_t> out;
+    for (std::size_t site = 0; site < Sites::MaxCount; ++site)
+        if (result.deployment.hasServers(site) && !result.find({})->sites[site].writeLatency) out.push_back(site);
+    return out;
+}
+
+Text availabilityConclusion(const std::string& letter, const DeploymentResult& result) {
+    if (const std::vector<std::size_t> unserved = unservedSites(result); !unserved.empty()) {
+        const simulator::SimulatorConfig config = result.deployment.config();
+        return makeText<Phrase::SitesTooFarApart>(letter, siteList(unserved, Phrase::Disjunction),
+                                                  wholeMilliseconds(result.deployment.longestRoundTrip()),
+                                                  config.tickTime.ms() * config.syncLimit);
+    }
+
+    const std::vector<std::size_t> critical = criticalSites(result, Outage::Kind::Failure);
+    if (critical.empty()) return makeText<Phrase::SurvivesAnySite>(letter);
+    return makeText<Phrase::StopsWithoutSite>(letter, siteList(critical, Phrase::Disjunction));
+}
+
+/// Compares the first two deployments in the first site in which both accept writes. Returns nullopt if there is none.
+std::optional<Text> latencyConclusion(std::span<const DeploymentResult> results) {
+    if (results.size() < 2) return std::nullopt;
+
+    for (std::size_t site = 0; site < Sites::MaxCount; ++site) {
+        const std::optional<VirtualTime> first = results[0].find({})->sites[site].writeLatency;
+        const std::optional<VirtualTime> second = results[1].find({})->sites[site].writeLatency;
+        if (!first || !second) continue;
+
+        return makeText<Phrase::WriteLatencies>(labelOf(site), wholeMilliseconds(*first), deploymentLetter(0),
+                                                wholeMilliseconds(*second), deploymentLetter(1));
+    }
+    return std::nullopt;
+}
+
+void addExplanations(const std::string& letter, const DeploymentResult& result, std::vector<Text>& out) {
+    const std::vector<std::size_t> critical = criticalSites(result, Outage::Kind::Isolation);
+    if (!critical.empty() && unservedSites(result).empty())
+        out.push_back(makeText<Phrase::StopsWithoutLink>(letter, siteList(critical, Phrase::Disjunction)));
+
+    const std::optional<std::size_t> leaderSite = result.find({})->leaderSite;
+    if (leaderSite && *leaderSite != result.deployment.leaderSite)
+        out.push_back(makeText<Phrase::LeaderIsElsewhere>(letter, labelOf(*leaderSite)));
+    if (result.lostWriteCount() > 0) out.push_back(makeText<Phrase::LosesWritesAtHeal>(letter));
+
+    for (const OutageResult& each : result.outages) {
+        if (!each.violation) continue;
+
+        out.push_back(makeText<Phrase::ViolatesInvariant>(letter, each.violation->text));
+        break;
+    }
+}
+
+}  // namespace
+
+std::string deploymentLetter(std::size_t index) {
+    return std::string(1, static_cast<char>('A' + index));
+}
+
+Text outageTitle(const Outage& outage) {
+    if (outage.kind == Outage::Kind::None) return makeText<Phrase::NothingFails>();
+    if (outage.kind == Outage::Kind::Failure) return makeText<Phrase::SiteFails>(labelOf(outage.site));
+    return makeText<Phrase::SiteIsCutOff>(labelOf(outage.site));
+}
+
+std::vector<std::size_t> servedSites(const OutageResult& result, Service service) {
+    std::vector<std::size_t> out;
+    for (std::size_t site = 0; site < Sites::MaxCount; ++site)
+        if (result.sites[site].*service) out.push_back(site);
+    return out;
+}
+
+Text servedSitesText(const Deployment& deployment, const OutageResult* result, Service service) {
+    if (!result) return makeText<Phrase::NoServersThere>();
+
+    const std::vector<std::size_t> served = servedSites(*result, service);
+    if (served.empty()) {
+        const int reachable = largestVoterGroup(deployment, result->outage);
+        const bool lacksQuorum = traitsOf(deployment.protocol).hasLeader && 2 * reachable <= deployment.voterCount();
+        if (!lacksQuorum) return makeText<Phrase::NoSiteServes>();
+        return makeText<Phrase::NoSiteHasQuorum>(reachable, deployment.voterCount());
+    }
+
+    std::size_t runningCount = 0;
+    for (std::size_t site = 0; site < Sites::MaxCount; ++site)
+        if (deployment.hasServers(site) && result->outage != Outage{Outage::Kind::Failure, site}) ++runningCount;
+
+    const Text list = siteList(served, Phrase::Conjunction);
+    return served.size() < runningCount ? makeText<Phrase::OnlySite>(list) : list;
+}
+
+std::string wholeMilliseconds(VirtualTime time) {
+    constexpr VirtualTime HalfMillisecond{500};
+    return std::to_string((time + HalfMillisecond).ms());
+}
+
+std::vector<Text> conclusions(std::span<const DeploymentResult> results) {
+    std::vector<Text> out;
+    for (std::size_t i = 0; i < results.size(); ++i)
+        out.push_back(availabilityConclusion(deploymentLetter(i), results[i]));
+    if (std::optional<Text> latency = latencyConclusion(results)) out.push_back(std::move(*latency));
+    for (std::size_t i = 0; i < results.size(); ++i)
+        addExplanations(deploymentLetter(i), results[i], out);
+    return out;
+}
+
+}  // namespace qs::compare
