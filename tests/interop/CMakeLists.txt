@@ -116,6 +116,9 @@ qs_interop_tests("interop;pytest;zookeeper" quorumscope pytest_faults)
 qs_interop_tests(interop quorumscope history_incidents)
 qs_interop_tests("interop;full" quorumscope history_incidents_multipaxos history_incidents_raft history_gaps apache_history)
 
+qs_interop_tests(interop quorumscope sites)
+qs_interop_tests("interop;full" quorumscope sites_raft apache_sites)
+
 # These tests use only subcommands that do not draw.
 set(headless commands diagnostics harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
@@ -123,7 +126,8 @@ set(headless commands diagnostics harness headless kazoo lock recipes faults ora
              apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers
              recorder apache_recorder znode_copy apache_znode_copy changed_files apache_changed_files apache_settings
              history_incidents history_gaps apache_history pytest_shared pytest_ecosystem fault_services fault_software
-             instances instance_answers pytest_faults fault_examples_kazoo fault_examples_curator fault_examples_c)
+             instances instance_answers pytest_faults fault_examples_kazoo fault_examples_curator fault_examples_c
+             sites apache_sites)
 list(JOIN headless "|" headless)
 get_property(tests DIRECTORY PROPERTY TESTS)
 foreach(test ${tests})
