@@ -3319,10 +3319,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>任意两台服务器都不会在同一索引应用不同的日志项。</translation>
     </message>
     <message>
-        <source>Persistent state</source>
-        <translation>持久状态</translation>
-    </message>
-    <message>
         <source>Votes and entries are on disk before they are reported or counted. No server takes back a vote or a committed entry.</source>
         <translation>投票和日志项先落盘，再被报告或计数。服务器不会撤回投票或已提交的日志项。</translation>
     </message>
@@ -3337,6 +3333,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>A session does not expire while its client uses a node that has timely, two-way links to the leader.</source>
         <translation>只要客户端所用的节点与 Leader 之间有及时的双向链路，会话就不会过期。</translation>
+    </message>
+    <message>
+        <source>Permanent votes and commits</source>
+        <translation>投票与提交不可撤销</translation>
     </message>
 </context>
 <context>
@@ -4333,13 +4333,18 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>输入命令，如 kill leader</translation>
     </message>
     <message>
+        <source>Error: %1</source>
+        <translation>错误：%1</translation>
+    </message>
+    <message>
         <source>kill, stop, restart, freeze, thaw NODES; add-server [observer]; remove-server NODE
 cut, heal A-&gt;B or A&lt;-&gt;B; heal all
 hold, release, deliver, drop, duplicate [KIND] A-&gt;B; hold timers NODES; fire TIMER NODES
 disk NODES full, failing, slow N, hold, sync, crash N, poweroff N, lying, wipe, rot, ok
 client NAME at NODES; client NAME: create PATH DATA
 drop, drop response, expire, cut, heal client NAME; delay client NAME TIME
-NODES: a node ID, a comma-separated list, leader, or all
+sites East=1,2 West=3 East&lt;-&gt;West=60ms
+NODES: a node ID, a comma-separated list, leader, site:NAME, or all
 Press Tab to complete a word, and Up or Down to browse the history.</source>
         <translation>kill、stop、restart、freeze、thaw NODES；add-server [observer]；remove-server NODE
 cut、heal A-&gt;B 或 A&lt;-&gt;B；heal all
@@ -4347,12 +4352,9 @@ hold、release、deliver、drop、duplicate [KIND] A-&gt;B；hold timers NODES�
 disk NODES full、failing、slow N、hold、sync、crash N、poweroff N、lying、wipe、rot、ok
 client NAME at NODES；client NAME: create PATH DATA
 drop、drop response、expire、cut、heal client NAME；delay client NAME TIME
-NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
+sites East=1,2 West=3 East&lt;-&gt;West=60ms
+NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
 按 Tab 补全，按上下方向键浏览历史命令。</translation>
-    </message>
-    <message>
-        <source>Error: %1</source>
-        <translation>错误：%1</translation>
     </message>
 </context>
 <context>
@@ -8974,6 +8976,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>Enter at most %1 hints.</source>
         <translation>最多只能输入 %1 条提示。</translation>
     </message>
+    <message>
+        <source>Move nodes between sites</source>
+        <translation>在站点之间移动节点</translation>
+    </message>
 </context>
 <context>
     <name>GoalText</name>
@@ -11006,6 +11012,14 @@ Select one of the last two items in the Partition menu.</source>
         <source>The lesson has only the numbered steps, which are in the current branch. To include another step, go to its new moment, and click Move here.</source>
         <translation>课程只包含带编号的步骤，即当前分支中的步骤。要加入其他步骤，请先转到它的新时刻，再单击“移到此刻”。</translation>
     </message>
+    <message>
+        <source>Optional. What the student should remember, shown at the end.</source>
+        <translation>可选。学生应记住的要点，在课程结束时显示。</translation>
+    </message>
+    <message>
+        <source>Reca&amp;p</source>
+        <translation>小结(&amp;P)</translation>
+    </message>
 </context>
 <context>
     <name>LessonList</name>
@@ -12009,6 +12023,10 @@ token (czxid) %4</source>
     <message>
         <source>, </source>
         <translation>、</translation>
+    </message>
+    <message>
+        <source>move nodes between sites</source>
+        <translation>在站点之间移动节点</translation>
     </message>
 </context>
 <context>
@@ -15488,10 +15506,6 @@ token (czxid) %4</source>
         <translation>该故障未生效</translation>
     </message>
     <message>
-        <source>kill, stop, restart, poweroff, %1, deliver, drop, duplicate, reset, fire, add-server, remove-server, propose, conn, client, name, inject or recipe</source>
-        <translation>kill、stop、restart、poweroff、%1、deliver、drop、duplicate、reset、fire、add-server、remove-server、propose、conn、client、name、inject 或 recipe</translation>
-    </message>
-    <message>
         <source>an operation such as create, delete, exists, getData, setData, getChildren or multi</source>
         <translation>操作，例如 create、delete、exists、getData、setData、getChildren 或 multi</translation>
     </message>
@@ -15746,6 +15760,154 @@ token (czxid) %4</source>
     <message>
         <source>basic Raft serves only built-in clients; use plain Raft</source>
         <translation>基础 Raft 只为内置客户端提供服务，请使用普通 Raft</translation>
+    </message>
+    <message>
+        <source>kill, stop, restart, poweroff, %1, deliver, drop, duplicate, reset, fire, add-server, remove-server, propose, conn, client, name, inject, recipe or sites</source>
+        <translation>kill、stop、restart、poweroff、%1、deliver、drop、duplicate、reset、fire、add-server、remove-server、propose、conn、client、name、inject、recipe 或 sites</translation>
+    </message>
+    <message>
+        <source>East</source>
+        <translation>东区</translation>
+    </message>
+    <message>
+        <source>West</source>
+        <translation>西区</translation>
+    </message>
+    <message>
+        <source>North</source>
+        <translation>北区</translation>
+    </message>
+    <message>
+        <source>a site such as East=1,2, or none</source>
+        <translation>站点（如 East=1,2）或 none</translation>
+    </message>
+    <message>
+        <source>a site name of up to %1 letters, digits, underscores and hyphens that starts with a letter</source>
+        <translation>以字母开头、由最多 %1 个字母、数字、下划线和连字符组成的站点名称</translation>
+    </message>
+    <message>
+        <source>the numbers of the site&apos;s nodes, or none</source>
+        <translation>该站点的节点编号或 none</translation>
+    </message>
+    <message>
+        <source>a round-trip time from 0ms to %1 between two of the listed sites, such as East&lt;-&gt;West=60ms</source>
+        <translation>两个已列出站点之间 0ms 到 %1 的往返时间，如 East&lt;-&gt;West=60ms</translation>
+    </message>
+    <message>
+        <source>an ensemble can have at most %1 sites</source>
+        <translation>一个集群最多只能有 %1 个站点</translation>
+    </message>
+    <message>
+        <source>site %1 is listed twice</source>
+        <translation>站点 %1 出现了两次</translation>
+    </message>
+    <message>
+        <source>node %1 cannot be in both %2 and %3</source>
+        <translation>节点 %1 不能同时位于 %2 和 %3</translation>
+    </message>
+    <message>
+        <source>node %1 is in no site; every node needs one</source>
+        <translation>节点 %1 不在任何站点中；每个节点都需要一个站点</translation>
+    </message>
+    <message>
+        <source>site %1 does not exist; define it with the command sites</source>
+        <translation>站点 %1 不存在；请用 sites 命令定义它</translation>
+    </message>
+    <message>
+        <source>site %1 has no nodes</source>
+        <translation>站点 %1 没有节点</translation>
+    </message>
+    <message>
+        <source>sites changed</source>
+        <translation>站点已更改</translation>
+    </message>
+    <message>
+        <source>sites removed</source>
+        <translation>站点已移除</translation>
+    </message>
+    <message>
+        <source>a deployment needs at least one voter</source>
+        <translation>部署方案至少需要一个投票节点</translation>
+    </message>
+    <message>
+        <source>a deployment can have at most %1 servers</source>
+        <translation>部署方案最多只能有 %1 台服务器</translation>
+    </message>
+    <message>
+        <source>the leader cannot be in %1, because that site has no voter</source>
+        <translation>Leader 不能位于%1，因为该站点没有投票节点</translation>
+    </message>
+    <message>
+        <source>the AP store has no observers</source>
+        <translation>AP 存储没有 Observer</translation>
+    </message>
+    <message>
+        <source>only ZAB has a read-only mode</source>
+        <translation>只有 ZAB 有只读模式</translation>
+    </message>
+    <message>
+        <source>Nothing fails</source>
+        <translation>没有故障</translation>
+    </message>
+    <message>
+        <source>%1 fails</source>
+        <translation>%1故障</translation>
+    </message>
+    <message>
+        <source>%1 is cut off</source>
+        <translation>%1被隔离</translation>
+    </message>
+    <message>
+        <source>No servers there</source>
+        <translation>该站点没有服务器</translation>
+    </message>
+    <message>
+        <source>Nobody</source>
+        <translation>都不能</translation>
+    </message>
+    <message>
+        <source>Nobody: %1 of %2 voters</source>
+        <translation>都不能：%1 票（共 %2）</translation>
+    </message>
+    <message>
+        <source>%1 only</source>
+        <translation>仅%1</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1或%2</translation>
+    </message>
+    <message>
+        <source>%1 keeps accepting writes if any one site fails.</source>
+        <translation>任意一个站点故障时，%1 仍可写入。</translation>
+    </message>
+    <message>
+        <source>%1 stops accepting writes if %2 fails.</source>
+        <translation>%2故障时，%1 无法写入。</translation>
+    </message>
+    <message>
+        <source>%1 also stops if %2 is cut off, although every server is running.</source>
+        <translation>%2被隔离时，即使所有服务器都在运行，%1 也无法写入。</translation>
+    </message>
+    <message>
+        <source>%1 loses acknowledged writes when a partition heals.</source>
+        <translation>分区恢复时，%1 会丢失已确认的写入。</translation>
+    </message>
+    <message>
+        <source>%1 does not accept writes in %2 even if nothing fails. Its longest round trip is %3 ms, and its servers give up on a silent peer after at most %4 ms.</source>
+        <translation>即使没有故障，%1 也无法在%2写入。它最长的往返时间是 %3 ms，而服务器最多等待 %4 ms 就会放弃没有响应的对端。</translation>
+    </message>
+    <message>
+        <source>%1 elected a leader in %2, because the votes for the chosen site arrived too late.</source>
+        <translation>%1 在%2选出了 Leader，因为投给所选站点的选票到得太晚。</translation>
+    </message>
+    <message>
+        <source>%1 violated an invariant: %2</source>
+        <translation>%1 违反了不变式：%2</translation>
+    </message>
+    <message>
+        <source>A write in %1 takes %2 ms with %3, and %4 ms with %5.</source>
+        <translation>在%1写入一次，%3 需要 %2 ms，%5 需要 %4 ms。</translation>
     </message>
 </context>
 <context>
@@ -16452,6 +16614,34 @@ token (czxid) %4</source>
         <source>It is the first to ask in term %1 with an up-to-date log.</source>
         <translation>它是任期 %1 中第一个日志足够新的请求者。</translation>
     </message>
+    <message>
+        <source>Node %1 leads term %2.</source>
+        <translation>节点 %1 是任期 %2 的 Leader。</translation>
+    </message>
+    <message>
+        <source>Nodes %1 also believe that they lead.</source>
+        <translation>节点 %1 也以为自己是 Leader。</translation>
+    </message>
+    <message>
+        <source>Nodes %1 both lead term %2.</source>
+        <translation>节点 %1 都是任期 %2 的 Leader。</translation>
+    </message>
+    <message>
+        <source>Node %1 still believes that it leads term %2.</source>
+        <translation>节点 %1 仍以为自己是任期 %2 的 Leader。</translation>
+    </message>
+    <message>
+        <source>A stale leader cannot commit new entries. It steps down when it sees the higher term.</source>
+        <translation>过期的 Leader 无法提交新的日志项。它看到更高的任期后就会退位。</translation>
+    </message>
+    <message>
+        <source>Committed entry %1 is lost</source>
+        <translation>已提交的第 %1 项丢失</translation>
+    </message>
+    <message>
+        <source>Node %1 overwrites it with the leader&apos;s entry of term %2.</source>
+        <translation>节点 %1 用 Leader 的任期 %2 的日志项覆盖了它。</translation>
+    </message>
 </context>
 <context>
     <name>RaftLogContent</name>
@@ -16510,6 +16700,14 @@ token (czxid) %4</source>
     <message>
         <source>The committed entry of term %1 was overwritten: %2</source>
         <translation>任期 %1 中已提交的日志项被覆盖：%2</translation>
+    </message>
+    <message>
+        <source>still believes that it leads term %1</source>
+        <translation>仍以为自己是任期 %1 的 Leader</translation>
+    </message>
+    <message>
+        <source>stale leader</source>
+        <translation>过期的 Leader</translation>
     </message>
 </context>
 <context>
@@ -20528,6 +20726,14 @@ token (czxid) %4</source>
         <source>Click the node, then ··· &gt; %1</source>
         <translation>单击节点，再选择 ··· &gt; %1</translation>
     </message>
+    <message>
+        <source>Click %1</source>
+        <translation>单击“%1”</translation>
+    </message>
+    <message>
+        <source>Click ··· &gt; %1</source>
+        <translation>单击 ··· &gt; %1</translation>
+    </message>
 </context>
 <context>
     <name>Text</name>
@@ -20739,6 +20945,14 @@ token (czxid) %4</source>
         <source>response dropped</source>
         <translation>响应被丢弃</translation>
     </message>
+    <message>
+        <source>%1; node %2 also believes that it leads</source>
+        <translation>%1；节点 %2 也以为自己是 Leader</translation>
+    </message>
+    <message>
+        <source>%1; nodes %2 also believe that they lead</source>
+        <translation>%1；节点 %2 也以为自己是 Leader</translation>
+    </message>
 </context>
 <context>
     <name>TimeBandPainter</name>
@@ -20749,6 +20963,10 @@ token (czxid) %4</source>
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>leaders %1</source>
+        <translation>Leader %1</translation>
     </message>
 </context>
 <context>
@@ -23475,6 +23693,22 @@ token (czxid) %4</source>
         <source>steps down, because no majority has replied for %1 ms</source>
         <translation>退位，因为已有 %1 ms 没有得到多数派的回复</translation>
     </message>
+    <message>
+        <source>the sites changed</source>
+        <translation>站点已更改</translation>
+    </message>
+    <message>
+        <source>accepts requests from %1</source>
+        <translation>开始接受 %1 的请求</translation>
+    </message>
+    <message>
+        <source>client %2 has the ID %1</source>
+        <translation>客户端 %2 的 ID 是 %1</translation>
+    </message>
+    <message>
+        <source>client %1</source>
+        <translation>客户端 %1</translation>
+    </message>
 </context>
 <context>
     <name>TraceZnodeSource</name>
@@ -24724,6 +24958,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>As of %1.</source>
         <translation>截至 %1。</translation>
+    </message>
+    <message>
+        <source>Basic Raft has no watches. To use them, select Raft in the protocol menu.</source>
+        <translation>基础 Raft 没有 Watch。要使用 Watch，请在协议菜单中选择 Raft。</translation>
     </message>
 </context>
 <context>
