@@ -48,6 +48,7 @@ install(FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/quorumscope
         FILES_MATCHING PATTERN "*.scenario")
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/comparisons ${CMAKE_SOURCE_DIR}/resources/model_check
+                  ${CMAKE_SOURCE_DIR}/resources/examples
         DESTINATION ${CMAKE_INSTALL_DATADIR}/quorumscope)
 install(FILES ${CMAKE_SOURCE_DIR}/resources/docs/reference/GRAMMAR.md copyright DESTINATION ${CMAKE_INSTALL_DOCDIR})
 

@@ -118,6 +118,7 @@ qs_interop_tests("interop;full" quorumscope history_incidents_multipaxos history
 
 qs_interop_tests(interop quorumscope sites)
 qs_interop_tests("interop;full" quorumscope sites_raft apache_sites)
+qs_interop_tests("interop;full" quorumscope workshop)
 
 # These tests use only subcommands that do not draw.
 set(headless commands diagnostics harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
@@ -127,7 +128,7 @@ set(headless commands diagnostics harness headless kazoo lock recipes faults ora
              recorder apache_recorder znode_copy apache_znode_copy changed_files apache_changed_files apache_settings
              history_incidents history_gaps apache_history pytest_shared pytest_ecosystem fault_services fault_software
              instances instance_answers pytest_faults fault_examples_kazoo fault_examples_curator fault_examples_c
-             sites apache_sites)
+             sites apache_sites workshop)
 list(JOIN headless "|" headless)
 get_property(tests DIRECTORY PROPERTY TESTS)
 foreach(test ${tests})

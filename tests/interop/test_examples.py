@@ -81,6 +81,11 @@ EFFECTS = [
     (r"cluster logs demo (2|--follow)", "", "grep 'server 2' out"),
     (r"cluster exec \w+ kill leader", "", "shows ' crashed '"),
     (r"cluster exec demo freeze 2", "", "shows '^2 +frozen'"),
+    (r"cluster exec demo freeze leader", "", "shows ' frozen '"),
+    (r"cluster exec demo thaw all", "q cluster exec demo freeze 2", "! shows ' frozen '"),
+    (r"cluster exec demo kill followers", "until serving 3; do :; done", "[ $(status | grep -Ec '^[0-9] +crashed') = 2 ]"),
+    (r"cluster exec demo restart all", "q cluster exec demo kill 2", "until serving 3; do :; done"),
+    (r"cluster exec demo disk 2,3 slow 500", "", "shows Faults"),
     (r"cluster exec demo 'cut 1<->2'", "", "shows 'cut 1->2' && shows 'cut 2->1'"),
     (r"cluster exec demo disk 2,3 slow 1000", "", "q znode set demo /app x && q cluster logs demo | grep fsync-ing"),
     (r"cluster exec demo disk 2,3 ok", "q cluster exec demo disk 2,3 slow 10", "! shows Faults"),
@@ -116,7 +121,7 @@ EFFECTS = [
     (r"run test.scenario --backend local --apache|run test.scenario --cluster demo", "scenario test.scenario", "grep '^ok: ' out"),
     (r"fault-test (--faults response-lost --junit result.xml )?-- ./my-program",
      "program my-program && sed -i '$s/$/ || true/' my-program", "grep -E '^1 finding in (1 run|6 runs)' out"),
-    (r"fault-test --instances 2 --is-leader .* worker.py", "", "grep 'would take about' out"),
+    (r"fault-test --instances 2 --is-leader .* (worker.py|\S+/lock_holder.py( --corrected)?)", "", "grep 'would take about' out"),
     (r"fault-test --znode .* service.py", "", "grep 'in [0-9]* runs' out"),
     (r"run test.scenario -- ./my-program", "program my-program", "grep 127.0.0.1 hosts"),
     (r"run test.scenario --junit result.xml -- ./my-test", "program my-test", "grep 127.0.0.1 hosts && grep 'failures=.0' *.xml"),
@@ -166,6 +171,8 @@ class Examples(unittest.TestCase):
     def check(self, example):
         example = example.replace("/opt/apache-zookeeper-3.8.0-bin", "/usr/share/zookeeper")
         example = re.sub(r"(exec|--cluster) (ci|real)\b", r"\1 demo", example)
+        example = re.sub(r"(exec|incidents|remove) class\b", r"\1 demo", example)
+        example = example.replace("--observe 500ms ", "")  # A dry run gets its own value below.
         example = re.sub(r"--seeds 1\.\.\d+", "--seeds 1..2", example)
         words = re.search(r"quorumscope (.*)", example).group(1)
         entries = [entry for entry in EFFECTS if re.fullmatch(entry[0], words)]
