@@ -103,12 +103,17 @@ void WindowFrame::addBarAboveControls(QWidget* bar) {
     static_cast<QBoxLayout*>(m_lowerBars->layout())->insertWidget(0, bar);
 }
 
+void WindowFrame::setFooter(QWidget* footer) {
+    m_footer = footer;
+    layout()->addWidget(footer);
+}
+
 /// QWidget::setTabOrder() can split the focus chain into loops if widgets have focus proxies or are created later.
 bool WindowFrame::focusNextPrevChild(bool next) {
     QList<QWidget*> stops;
     for (QWidget* area :
          std::initializer_list<QWidget*>{m_tabs, currentView(), m_buttonArea, m_captionBar, m_playbackControls,
-                                         m_upperBar, m_timeBar, &rail(), &panelColumn()})
+                                         m_upperBar, m_timeBar, &rail(), &panelColumn(), m_footer})
         if (area) stops << inTabOrder(*area);
     if (stops.isEmpty()) return false;
     const qsizetype from = stops.indexOf(window()->focusWidget());
@@ -165,15 +170,17 @@ void WindowFrame::updateBarVisibility() {
     column->removeWidget(m_lowerBars);
     if (m_presenterMode && shown.allowsOverlays) return placeOverlays();
     column->insertWidget(0, m_tabs);
-    column->addWidget(m_lowerBars);
+    column->insertWidget(column->indexOf(m_captionBar) + 1, m_lowerBars);
 }
 
 /// Positions the bars while they are not in the layout. The caption remains visible below them.
 void WindowFrame::placeOverlays() {
     if (layout()->indexOf(m_tabs) >= 0) return;
     const int lowerHeight = m_lowerBars->sizeHint().height();
+    const int footerHeight = m_footer && !m_footer->isHidden() ? m_footer->height() : 0;
+    const int captionTop = height() - footerHeight - m_captionBar->height();
     m_tabs->setGeometry(0, 0, width(), m_tabs->height());
-    m_lowerBars->setGeometry(0, height() - m_captionBar->height() - lowerHeight, width(), lowerHeight);
+    m_lowerBars->setGeometry(0, captionTop - lowerHeight, width(), lowerHeight);
     m_tabs->raise();
     m_lowerBars->raise();
 }

@@ -30,6 +30,8 @@ public:
     void setCornerWidget(QWidget* corner);
     /// Adds a bar that can appear at any time. Above the controls, it never moves a button away from the pointer.
     void addBarAboveControls(QWidget* bar);
+    /// Adds a bar below all others. It is visible on every tab and in presenter mode, unless it hides itself.
+    void setFooter(QWidget* footer);
     /// See TabStrip::showNoticesIn().
     void showNoticesIn(QMenuBar& menuBar);
 
@@ -68,7 +70,7 @@ signals:
 
 protected:
     /// Moves through the tabs, the main view, the large buttons, the caption, the playback controls, the time bar, the
-    /// sidebar and the open panels.
+    /// sidebar, the open panels and the footer.
     bool focusNextPrevChild(bool next) override;
     bool event(QEvent* event) override;
 
@@ -86,6 +88,7 @@ private:
     QWidget* m_playbackControls;
     QWidget* m_timeBar;
     QWidget* m_upperBar = nullptr;
+    QWidget* m_footer = nullptr;
     QWidget* m_lowerBars;  ///< The control bar and the time bar.
     QTimer m_revealTimer;  ///< Hides the revealed bars.
     Qt::Edges m_revealedEdges;
