@@ -14,13 +14,14 @@ class GuideWindow : public QDialog {
     Q_OBJECT
 public:
     explicit GuideWindow(QWidget* parent);
+    /// Returns the resource directory of the pages in the UI language.
+    static QString directory();
     /// Returns every section of the guide, with its text as keywords.
     static QList<workspaces::LessonEntry> sections();
     /// Opens one of sections(), and selects the first word of `search` in it.
     void showSection(const QString& link, const QString& search);
 
 private:
-    static QString directory();
     /// Opens a link. Guide pages open in this window, and other URLs open in an external application. URL fragments are
     /// resolved as GitHub-style heading anchors.
     void openLink(const QUrl& link);

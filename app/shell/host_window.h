@@ -1,6 +1,6 @@
 // The top-level window that hosts the main window. The main window is replaced whenever the user switches ensemble,
 // file or language. This window preserves the geometry, the presenter mode state, the comparison on the Compare tab,
-// the fault test and the connections to remote ensembles.
+// the fault test, the step of a workshop and the connections to remote ensembles.
 #pragma once
 
 #include <QPointer>
@@ -8,6 +8,7 @@
 
 #include "app/shell/desktop_features.h"
 #include "app/workspaces/compare/shared_comparison.h"
+#include "app/workspaces/learn/workshop_position.h"
 
 class QVBoxLayout;
 
@@ -24,6 +25,7 @@ public:
     void saveGeometryToSettings() const;
     const std::shared_ptr<workspaces::SharedComparison>& sharedComparison() const { return m_comparison; }
     const std::shared_ptr<DesktopState>& desktopState() const { return m_desktop; }
+    const std::shared_ptr<workspaces::WorkshopPosition>& workshopPosition() const { return m_workshop; }
     /// Returns whether the previous main window was in presenter mode, so that the next one can restore it.
     bool restoresPresenterMode() const { return m_wasPresenting; }
     void setRestoresPresenterMode(bool restores) { m_wasPresenting = restores; }
@@ -43,6 +45,7 @@ private:
     QString m_previousPage;
     const std::shared_ptr<workspaces::SharedComparison> m_comparison = std::make_shared<workspaces::SharedComparison>();
     const std::shared_ptr<DesktopState> m_desktop = std::make_shared<DesktopState>();
+    const std::shared_ptr<workspaces::WorkshopPosition> m_workshop = std::make_shared<workspaces::WorkshopPosition>();
 };
 
 }  // namespace qs::shell

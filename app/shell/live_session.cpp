@@ -73,6 +73,7 @@ LiveSession::LiveSession(const backend_factory::AnyBackendOptions& backendOption
       m_language(language) {
     m_info.comparison = hostWindow.sharedComparison();
     m_info.desktop = hostWindow.desktopState();
+    m_info.workshop = hostWindow.workshopPosition();
     m_info.history = [this](VirtualTime from, const auto& receive) {
         m_feed.callPager([from, receive](backend::HistoryPager& pager) { receive(pager.copyHistory(from)); });
     };

@@ -17,6 +17,7 @@
 #include "app/shell/start_controller.h"
 #include "app/shell/window_menus.h"
 #include "app/shell/window_panels.h"
+#include "app/shell/workshop_controller.h"
 #include "app/ui/frame/panel_column.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/ui/style/fonts.h"
@@ -230,6 +231,7 @@ void MainWindow::addWorkspaces() {
     learnHooks.toggleRules = [this] { m_panels->toggleRules(); };
     learnHooks.showExercise = [this] { m_frame->open(u"explore"_s); };
     learnHooks.showLearnTab = [this] { m_frame->open(u"learn"_s); };
+    addWorkshops(*this, learnHooks);
     m_frame->addWorkspace(workspaces::learnWorkspace(m_context, m_info.lesson.get(), learnHooks));
 
     workspaces::ExploreExtras extras{.recipes = workspaces::recipesView(m_context, recipeHooks)};

@@ -8,6 +8,7 @@
 #include "app/model/store/text.h"
 #include "app/shell/guide_window.h"
 #include "app/shell/run_files.h"
+#include "app/shell/workshop_controller.h"
 #include "app/ui/style/event_watcher.h"
 #include "app/workspaces/learn/lesson_progress.h"
 #include "app/workspaces/start/start_page.h"
@@ -112,6 +113,11 @@ workspaces::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidg
             out.append({model::translated(each.question), each.file, static_cast<int>(each.pageCount), each.chapter,
                         terms, model::translated(each.name) + u' ' + keywords.value(each.file), each.isExercise});
         }
+        for (const workspaces::Workshop& each : builtInWorkshops())
+            out.append({.question = each.title,
+                        .filePath = each.title,
+                        .chapter = QStringLiteral("workshops"),
+                        .workshopMinutes = each.minutes()});
         return out + GuideWindow::sections();
     };
     const auto open = [&files](const QString& file, int page) {

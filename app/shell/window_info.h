@@ -10,6 +10,7 @@
 #include "app/recording/history_source.h"
 #include "app/shell/desktop_features.h"
 #include "app/workspaces/compare/shared_comparison.h"
+#include "app/workspaces/learn/workshop_position.h"
 
 namespace qs::shell {
 
@@ -27,6 +28,7 @@ struct WindowInfo {
     /// The state of the Compare tab, which outlives this ensemble.
     std::shared_ptr<workspaces::SharedComparison> comparison = std::make_shared<workspaces::SharedComparison>();
     std::shared_ptr<DesktopState> desktop = std::make_shared<DesktopState>();
+    std::shared_ptr<workspaces::WorkshopPosition> workshop = std::make_shared<workspaces::WorkshopPosition>();
     /// Returns the backend type with its seed or name, such as "Simulator - seed 1", in the UI language.
     QString backendSummary() const;
 };

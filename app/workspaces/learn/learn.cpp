@@ -30,6 +30,7 @@ ui::Workspace learnWorkspace(const model::ViewContext& context, LessonState* les
             auto* list = new LessonList(hooks.listLessons());
             QObject::connect(list, &LessonList::lessonSelected, list, hooks.openLesson);
             QObject::connect(list, &LessonList::guideRequested, list, hooks.openGuide);
+            QObject::connect(list, &LessonList::workshopSelected, list, hooks.startWorkshop);
             return list;
         };
     }

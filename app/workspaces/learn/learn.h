@@ -13,7 +13,7 @@ namespace qs::workspaces {
 
 /// Services that the main window provides to the Learn tab.
 struct LearnHooks {
-    std::function<QList<LessonEntry>()> listLessons;                ///< Includes the demos and the guide.
+    std::function<QList<LessonEntry>()> listLessons;                ///< Includes demos, workshops and the guide.
     std::function<void(const QString& file, int page)> openLesson;  ///< Plays a lesson from the start of a page.
     std::function<QWidget*()> createMainView;  ///< Creates the main view of the run, which contains a TopologyCanvas.
     /// The view of a distributed lock. Used by lessons in which clients compete for a lock.
@@ -22,6 +22,7 @@ struct LearnHooks {
     std::function<void()> toggleRules = [] {};  ///< Opens or closes the Rules panel.
     std::function<void()> showExercise = {};    ///< Opens the Explore tab.
     std::function<void()> showLearnTab = {};
+    std::function<void(const QString& title)> startWorkshop = [](const QString&) {};
 };
 
 /// `lesson` is the lesson being played, or null if there is none. It must outlive the workspace.

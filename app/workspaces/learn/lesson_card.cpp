@@ -19,7 +19,7 @@ constexpr int QuestionLines = 3;
 
 ui::Icon lessonKindIcon(const LessonEntry& lesson) {
     if (lesson.isExercise) return ui::Icon::Fault;
-    if (lesson.isLesson()) return ui::Icon::Clock;
+    if (lesson.isLesson() || lesson.isWorkshop()) return ui::Icon::Clock;
     return lesson.isInGuide() ? ui::Icon::File : ui::Icon::Resume;
 }
 
@@ -40,6 +40,7 @@ LessonCard::LessonCard(const LessonEntry& lesson, QWidget* parent)
 /// Estimates a minute and a half for each step.
 QString LessonCard::lengthText() const {
     if (m_lesson.isExercise) return tr("Exercise");
+    if (m_lesson.isWorkshop()) return tr("%1 min").arg(m_lesson.workshopMinutes);
     if (!m_lesson.isLesson()) return m_lesson.isInGuide() ? tr("Guide") : tr("Demo");
     return tr("%1 min").arg((3 * m_lesson.pageCount + 1) / 2);
 }

@@ -73,6 +73,8 @@ ChapterHeading headingOf(const QString& chapter) {
     if (chapter == u"demos")
         return {LessonList::tr("Demos"), LessonList::tr("Runs that play without questions."), u"five_nodes_split"_s,
                 2000};
+    if (chapter == u"workshops")
+        return {LessonList::tr("Workshops"), LessonList::tr("Timed steps for trainers, with notes and answers.")};
     if (chapter == u"guide") return {LessonList::tr("Guide"), LessonList::tr("Sections that match the search.")};
     return {chapter};
 }
@@ -128,10 +130,16 @@ LessonList::LessonList(const QList<LessonEntry>& lessons, const LessonState* cur
     });
     const auto total = std::ranges::count_if(lessons, &LessonEntry::isLesson);
     m_search->setFixedWidth(ui::scaled(LessonSearchWidth));
+    auto* workshops = ui::named(new ui::PageButton(tr("Workshops")), u"showWorkshops"_s);
+    workshops->setCompact(true);
+    connect(workshops, &QPushButton::clicked, this, [this, workshops] {
+        m_search->lineEdit().setText(workshops->plainText());
+        focusSearchField();
+    });
     QHBoxLayout* header = ui::hbox({listLabel(tr("Lessons"), ui::uiFont(ui::FontSize::Heading, true)),
                                     listLabel(tr("%1 of %2 completed").arg(completed).arg(total),
                                               ui::uiFont(ui::FontSize::Table), QPalette::PlaceholderText),
-                                    ui::Spacer{1}, m_search});
+                                    ui::Spacer{1}, workshops, m_search});
     header->setSpacing(ui::scaled(LessonGridGap));
     QVBoxLayout* top = ui::vbox(nullptr, {0, 0, ui::scaled(LessonListMargin), 0}, {header});
     if (QWidget* banner = createBanner(lessons, current)) top->addWidget(banner);
@@ -250,6 +258,7 @@ void LessonList::arrangeCards() {
 
 void LessonList::open(const LessonEntry& lesson) {
     if (lesson.isInGuide()) return emit guideRequested(lesson.filePath, m_search->lineEdit().text());
+    if (lesson.isWorkshop()) return emit workshopSelected(lesson.filePath);
     emit lessonSelected(lesson.filePath, pageToResume(lesson.filePath, lesson.pageCount));
 }
 

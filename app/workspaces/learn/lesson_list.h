@@ -1,5 +1,5 @@
-// The lessons and demos, grouped in chapters. A search also lists sections of the guide. A banner above them continues
-// the lesson that the student opened last.
+// The lessons, demos and workshops, grouped in chapters. A search also lists sections of the guide. A banner above them
+// continues the lesson that the student opened last.
 #pragma once
 
 #include <QWidget>
@@ -32,6 +32,7 @@ signals:
     void lessonSelected(const QString& file, int page);
     /// Emitted to go back to the lesson being played.
     void returnRequested();
+    void workshopSelected(const QString& title);
     void guideRequested(const QString& link, const QString& search);
 
 protected:

@@ -120,6 +120,7 @@ void LessonView::showList() {
         setCurrentWidget(m_player);
     });
     connect(list, &LessonList::guideRequested, this, m_hooks.openGuide);
+    connect(list, &LessonList::workshopSelected, this, m_hooks.startWorkshop);
     addWidget(list);
     setCurrentWidget(list);
     list->setFocus();

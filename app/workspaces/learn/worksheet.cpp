@@ -181,9 +181,7 @@ Result<void> buildWorksheet(const scenario::Scenario& lesson, QTextDocument& doc
         questions += questionHtml(page, number, diagrams->value(number - 1));
         answers += answerHtml(page, number);
     }
-    QFont font = document.defaultFont();
-    font.setPointSize(FontPoints);
-    document.setDefaultFont(font);
+    setPrintFont(document);
     document.setHtml(questions + answers + recapHtml(lesson.recap));
     for (int i = 0; i < images.size(); ++i)
         document.addResource(QTextDocument::ImageResource, QUrl(diagramUrl(i + 1)), images.at(i));
@@ -193,10 +191,20 @@ Result<void> buildWorksheet(const scenario::Scenario& lesson, QTextDocument& doc
 Result<void> saveWorksheet(const scenario::Scenario& lesson, const QString& file) {
     QTextDocument document;
     QS_TRY(buildWorksheet(lesson, document));
+    return savePdf(document, model::translated(lesson.name), file);
+}
+
+void setPrintFont(QTextDocument& document) {
+    QFont font = document.defaultFont();
+    font.setPointSize(FontPoints);
+    document.setDefaultFont(font);
+}
+
+Result<void> savePdf(const QTextDocument& document, const QString& title, const QString& file) {
     return saveFile(file, [&](QIODevice& out) {
         QPdfWriter paper(&out);
         paper.setPageSize(QPageSize(QPageSize::A4));
-        paper.setTitle(model::translated(lesson.name));
+        paper.setTitle(title);
         document.print(&paper);
     });
 }

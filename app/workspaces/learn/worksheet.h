@@ -15,6 +15,11 @@ Result<void> buildWorksheet(const scenario::Scenario& lesson, QTextDocument& doc
 /// Writes the worksheet as an A4 PDF.
 Result<void> saveWorksheet(const scenario::Scenario& lesson, const QString& file);
 
+/// Gives a document the font size for paper. Call it before filling the document.
+void setPrintFont(QTextDocument& document);
+/// Writes a document as an A4 PDF.
+Result<void> savePdf(const QTextDocument& document, const QString& title, const QString& file);
+
 /// Returns the question of a page for a browser. Each choice unfolds its feedback, without a script.
 QString quizHtml(const LessonPage& page);
 QString explanationHtml(const LessonPage& page);

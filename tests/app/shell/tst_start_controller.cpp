@@ -13,6 +13,7 @@
 #include "app/shell/cluster_launcher_linux.h"
 #include "app/shell/run_files.h"
 #include "app/shell/start_controller.h"
+#include "app/shell/workshop_controller.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/page_button.h"
 #include "app/workspaces/learn/lesson_list.h"
@@ -104,7 +105,7 @@ private slots:
         LessonList list(makeLearnHooks(*m_files, {}, {}).listLessons());
         const auto isFound = [](const LessonCard* card) { return !card->isHidden() && !card->lesson().isInGuide(); };
         const QList<LessonCard*> cards = list.findChildren<LessonCard*>();
-        QCOMPARE(std::ranges::count_if(cards, isFound), std::ssize(listBuiltInScenarios()));
+        QCOMPARE(std::ranges::count_if(cards, isFound), std::ssize(listBuiltInScenarios()) + builtInWorkshops().size());
         for (const QString& word : {u"lock"_s, u"\u9501"_s, u"expire"_s, u"session"_s, u"split brain"_s}) {
             list.findChild<QLineEdit*>()->setText(word);
             QVERIFY2(std::ranges::count_if(cards, isFound) >= 2, qPrintable(word));
