@@ -143,8 +143,8 @@ QWidget* twoPanels(SnapshotWindow& scene) {
     return &scene.window();
 }
 
-enum class ComparisonPhase { Partitioned, Healed, Apart };
-/// Shows a comparison during a partition, after healing, or while the nodes move apart.
+enum class ComparisonPhase { Partitioned, Healed };
+/// Shows a comparison during a partition, or after healing.
 Arrange comparison(ComparisonPhase what) {
     return [what](SnapshotWindow& scene) -> QWidget* {
         scene.window().frame().open(u"compare"_s);
@@ -164,13 +164,7 @@ Arrange comparison(ComparisonPhase what) {
         };
         press(nullptr, 0);
         press("compareStart", 5000);
-        if (what == ComparisonPhase::Apart) {
-            page->findChild<QAbstractButton*>(u"comparePlots"_s)->click();
-            page->findChild<QMenu*>(u"compareFaults"_s)->actions().last()->trigger();
-            press(nullptr, 22'000);
-        } else {
-            press("compareCut", 12'000);
-        }
+        press("compareCut", 12'000);
         if (what == ComparisonPhase::Healed) press("compareHeal", 10'000);
         page->comparisonThread().setRunning(false);
         QTimer animation;
@@ -249,9 +243,8 @@ QList<Shot> allVariants(const Shot& shot) {
 /// The Start and Compare tabs, and the Explore tab with each panel.
 QList<Shot> shotsOfPanels() {
     QList<Shot> out = allVariants({u"start"_s, u"zab_overview"_s, 172, startPage});
-    for (const auto& [name, what] : {std::pair(u"cut"_s, ComparisonPhase::Partitioned),
-                                     {u"healed"_s, ComparisonPhase::Healed},
-                                     {u"apart"_s, ComparisonPhase::Apart}})
+    for (const auto& [name, what] :
+         {std::pair(u"cut"_s, ComparisonPhase::Partitioned), {u"healed"_s, ComparisonPhase::Healed}})
         out += allVariants({u"compare-"_s + name, u"zab_overview"_s, 172, comparison(what)});
     for (const PanelShot& each : panelShots()) {
         const QString panelName = each.panel.isEmpty() ? u"alone"_s : each.panel;

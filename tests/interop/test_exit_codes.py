@@ -13,7 +13,7 @@ from servers import Servers
 
 REPLICA = PROGRAM + "-replica"
 RESOURCES = pathlib.Path(__file__).resolve().parents[2] / "resources"
-COMPARISON = RESOURCES / "comparisons/tradeoffs_without_faults.comparison"
+COMPARISON = RESOURCES / "comparisons/one_partition_two_outcomes.comparison"
 LESSON = RESOURCES / "scenarios/stale_read.scenario"
 PREVIOUS_REPORT = '<testsuite tests="1" failures="0"/>\n'
 

@@ -127,10 +127,6 @@ void ComparePage::connectPane(std::size_t system) {
             system,
             m_displayedState && m_displayedState->isViewingHistory() ? m_displayedState->now : VirtualTime::never()));
     });
-    connect(pane, &ComparePane::plotsToggled, this, [this](bool on) {
-        for (ComparePane* each : m_panes)
-            each->setPlotsVisible(on);
-    });
 }
 
 void ComparePage::populateSystemMenu(std::size_t pane) {

@@ -1,16 +1,13 @@
 #include "app/workspaces/compare/compare_pane.h"
 
 #include <QMenu>
-#include <QPushButton>
 #include <QToolButton>
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
-#include "app/ui/widgets/segmented_control.h"
 #include "app/workspaces/compare/compare_text.h"
 #include "app/workspaces/compare/compare_topology_view.h"
-#include "app/workspaces/compare/distance_plots.h"
 
 namespace qs::workspaces {
 
@@ -29,9 +26,7 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     : QWidget(parent),
       m_name(ui::named(new QToolButton(this), u"comparedSystem"_s)),
       m_description(ui::muted(new ui::ElidedLabel(this))),
-      m_views(new ui::SegmentedControl(this)),
       m_topologyView(new CompareTopologyView(system.config.membership(), this)),
-      m_plots(new DistancePlots(this)),
       m_metrics(new MetricTable(this)) {
     m_name->setMenu(new QMenu(m_name));
     m_name->menu()->setToolTipsVisible(true);
@@ -39,15 +34,10 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     m_name->setAutoRaise(true);
     m_name->setFocusPolicy(Qt::TabFocus);
     setSystem(system);
-    m_views->addSegment(u"compareNodes"_s, tr("Nodes"));
-    m_views->addSegment(u"comparePlots"_s, tr("Distance"),
-                        tr("Replace the topology view with plots that show the effect of distance between nodes"));
-    auto* head = ui::hbox({m_name, {m_description, 1}, m_views});
+    auto* head = ui::hbox({m_name, {m_description, 1}});
     head->setSpacing(12);
-    ui::vbox(this, {PaneMargin, 0, PaneMargin, 0}, {head, {m_topologyView, 1}, {m_plots, 1}, m_metrics})->setSpacing(0);
+    ui::vbox(this, {PaneMargin, 0, PaneMargin, 0}, {head, {m_topologyView, 1}, m_metrics})->setSpacing(0);
     connect(m_topologyView, &CompareTopologyView::faultRequested, this, &ComparePane::faultRequested);
-    connect(m_views, &ui::SegmentedControl::activated, this, [this](int view) { emit plotsToggled(view == 1); });
-    setPlotsVisible(false);
     setLayoutMode(false, false);
 }
 
@@ -77,19 +67,8 @@ QWidget* ComparePane::topologyView() const {
     return m_topologyView;
 }
 
-void ComparePane::setPlotsVisible(bool on) {
-    m_views->setCurrentIndex(on);
-    QWidget* shown = on ? static_cast<QWidget*>(m_plots) : m_topologyView;
-    QWidget* hidden = on ? static_cast<QWidget*>(m_topologyView) : m_plots;
-    shown->show();
-    // prevents Qt from moving focus to the next button.
-    if (hidden->hasFocus()) shown->setFocus(Qt::OtherFocusReason);
-    hidden->hide();
-}
-
 void ComparePane::showComparison(const ComparisonState& state, std::size_t system, bool animate) {
     m_topologyView->showSystem(state.systems[system], animate);
-    m_plots->showComparison(state, system);
     m_metrics->setMetrics(metricRowsOf(state.systems[system], state));
 }
 

@@ -22,7 +22,6 @@
 #include "app/workspaces/compare/cap_text.h"
 #include "app/workspaces/compare/compare_text.h"
 #include "app/workspaces/compare/compare_timeline.h"
-#include "app/workspaces/compare/distance_plots.h"
 #include "app/workspaces/compare/indexed_run.h"
 #include "engine/base/check.h"
 #include "engine/base/io/read_file.h"
@@ -39,7 +38,6 @@ constexpr int PageWidth = 900;   ///< Width at which images are rendered, in pix
 constexpr int PaperWidth = 600;  ///< Width of images in the PDF report. The HTML report shows images at full size.
 constexpr qreal TextPoints = 10;
 constexpr int TimelineRowHeight = 30;
-constexpr int PlotHeight = 230;
 
 class Report {
     Q_DECLARE_TR_FUNCTIONS(CompareReport)
@@ -66,8 +64,7 @@ public:
                section(tr("Results by partition"), partitionTable()) +
                section(tr("Availability over time"), timelineImage() + legend()) +
                section(tr("Summary of the run"), perSystem(runSummary)) + section(tr("Metrics"), metricTable()) +
-               section(tr("Evidence"), evidence()) + section(tr("Effect of distance"), plots()) +
-               section(tr("Reproducing this run"), reproductionSteps()) +
+               section(tr("Evidence"), evidence()) + section(tr("Reproducing this run"), reproductionSteps()) +
                section(tr("Metric definitions"), metricDefinitions());
     }
 
@@ -234,19 +231,6 @@ private:
                          lost.mid(std::max<qsizetype>(0, lost.size() - MaxReportedLostWrites)));
         }
         return out;
-    }
-
-    /// Returns the HTML for the latency and staleness plots, or an empty string if the link delays never changed.
-    QString plots() const {
-        QString out;
-        for (std::size_t i = 0; i < m_state->systems.size() && m_state->distances.size() > 1; ++i) {
-            DistancePlots plots;
-            plots.showComparison(*m_state, i);
-            out += u"<p><b>%1</b><br>%2</p>\n"_s.arg(systemName(m_state->systems[i].plan).toHtmlEscaped(),
-                                                     renderImage(plots, PlotHeight));
-        }
-        return out.isEmpty() ? out
-                             : out + paragraph(tr("Each point represents one node at one network latency."), "muted");
     }
 
     QString reproductionSteps() const {

@@ -478,18 +478,6 @@ QString activeFaultText(const ComparisonState& state) {
     if (state.faults.isEmpty()) return {};
     if (const compare::PartitionPeriod* cut = state.activePartition())
         return CompareText::tr("Partition %1", "sizes of the sides").arg(partitionSizesText(*cut));
-    if (hasOnlyDelayFaults(state)) {
-        const std::map<NodeId, VirtualTime>& all = state.currentDistances().roundTripByServer;
-        VirtualTime farthest;
-        for (const auto& [node, distance] : all)
-            farthest = std::max(farthest, distance);
-        NodeSet far;
-        for (const auto& [node, distance] : all)
-            if (distance == farthest) far.insert(node);
-        return far.size() == std::ssize(all)
-                   ? CompareText::tr("%1 quorum round trip", "a time").arg(wholeMillisecondsText(farthest))
-                   : CompareText::tr("Distant: %1", "the nodes").arg(nodesText(far));
-    }
     const views::ActiveFault& first = state.faults.first();
     if (state.faults.size() == 1) return first.shortLabel.isEmpty() ? first.label : first.shortLabel;
     return CompareText::tr("%n fault(s)", nullptr, static_cast<int>(state.faults.size()));

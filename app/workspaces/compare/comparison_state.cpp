@@ -265,10 +265,6 @@ VirtualTime ComparisonState::nextCommandTime() const {
     return next == plan.script.end() ? VirtualTime::never() : next->scheduledTime;
 }
 
-const compare::QuorumDistances& ComparisonState::currentDistances() const {
-    return *(std::ranges::upper_bound(distances, now, {}, &compare::QuorumDistances::startTime) - 1);
-}
-
 SystemState systemStateOf(const compare::ComparedSystem& system, const model::TraceIndex& index, VirtualTime deadline,
                           std::uint32_t key) {
     const VirtualTime now = index.now();
@@ -295,7 +291,6 @@ SystemState systemStateOf(const compare::ComparedSystem& system, const model::Tr
         out.faultActions[id] = views::faultMenuItems(node, index.shownState());
     out.availabilityHistory =
         availabilitySpans(system.history(), system.partitions(), deadline, system.simulator().now());
-    out.distanceMetrics = compare::metricsByDistance(system);
     out.lostWrites = compare::lostWrites(system.history(), system.lineage(), system.partitions());
     std::erase_if(out.lostWrites,
                   [now](const compare::LostWrite& lost) { return lost.isConcurrentOverwrite() || lost.lostAt > now; });

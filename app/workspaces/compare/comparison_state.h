@@ -110,7 +110,6 @@ struct SystemState {
     std::vector<AvailabilitySpan> availabilityHistory;
     /// The operations that rule out a stronger consistency model than the reported one. May be empty.
     compare::OperationHistory counterexample;
-    std::vector<compare::DistanceMetrics> distanceMetrics;  ///< Metrics for each node and link delay.
     /// Writes lost up to the displayed time. The size equals LostWriteCounts::countExcludingConcurrent().
     std::vector<compare::LostWrite> lostWrites;
 };
@@ -121,9 +120,8 @@ struct ComparisonState {
     bool isFinished = false;                           ///< True if the run has reached the plan's end time.
     compare::ComparisonPlan plan;                      ///< The comparison plan, including all commands executed so far.
     std::vector<compare::PartitionPeriod> partitions;  ///< All partitions so far, in chronological order.
-    std::vector<compare::QuorumDistances> distances;
-    QList<views::ActiveFault> faults;       ///< The active faults, which are the same in all systems.
-    std::vector<FaultPeriod> faultHistory;  ///< The faults of the whole run, in chronological order.
+    QList<views::ActiveFault> faults;                  ///< The active faults, which are the same in all systems.
+    std::vector<FaultPeriod> faultHistory;             ///< The faults of the whole run, in chronological order.
     std::vector<SystemState> systems;
 
     bool isViewingHistory() const { return now < liveTime; }
@@ -134,8 +132,6 @@ struct ComparisonState {
     /// Returns the time of the next scheduled command, such as the next failure of a flapping link, or never() if there
     /// is none.
     VirtualTime nextCommandTime() const;
-    /// Returns the quorum round-trip times in effect at the displayed time.
-    const compare::QuorumDistances& currentDistances() const;
 };
 using ComparisonStatePtr = std::shared_ptr<const ComparisonState>;
 

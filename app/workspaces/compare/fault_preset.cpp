@@ -49,8 +49,6 @@ std::vector<NodeSet> sidesOf(FaultPreset preset, const NodeGroups& groups) {
         case FaultPreset::NoMajority:
             return {groups.firstTwoOthers, groups.others.without(groups.firstTwoOthers), groups.leader};
         case FaultPreset::FlappingLink:
-        case FaultPreset::TwoDistantNodes:
-        case FaultPreset::IncreasingDistance:
             break;
     }
     return {};
@@ -83,20 +81,6 @@ std::vector<compare::TimedCommand> flappingCommands(const NodeGroups& groups) {
     return out;
 }
 
-std::string delay(const std::string& link, int oneWayMs) {
-    return "delay " + link + " " + std::to_string(oneWayMs) + "ms";
-}
-
-/// Returns the commands that increase the link delay in steps. Each step lasts long enough for every node to serve
-/// several requests.
-std::vector<compare::TimedCommand> increasingDelayCommands() {
-    constexpr VirtualTime Step = VirtualTime::ofMs(5000);
-    std::vector<compare::TimedCommand> out;
-    for (const int oneWayMs : {20, 50, 100, 150})
-        out.push_back({VirtualTime{Step.us * std::ssize(out)}, delay("all<->all", oneWayMs)});
-    return out;
-}
-
 }  // namespace
 
 NodeId leaderFaultTarget(const ComparisonState& state) {
@@ -111,9 +95,7 @@ std::vector<std::pair<FaultPreset, QString>> presetMenuItems() {
             {FaultPreset::LeaderInMinority, PresetText::tr("3 | 2, leader on the m&inority side")},
             {FaultPreset::LeaderIsolated, PresetText::tr("4 | 1, leader isol&ated")},
             {FaultPreset::NoMajority, PresetText::tr("2 | 2 | 1, &no majority")},
-            {FaultPreset::FlappingLink, PresetText::tr("&Flapping link")},
-            {FaultPreset::TwoDistantNodes, PresetText::tr("No partition: t&wo distant nodes")},
-            {FaultPreset::IncreasingDistance, PresetText::tr("No partition: nodes &move apart")}};
+            {FaultPreset::FlappingLink, PresetText::tr("&Flapping link")}};
 }
 
 std::vector<compare::TimedCommand> faultPresetCommands(FaultPreset preset, const ComparisonState& state) {
@@ -123,12 +105,6 @@ std::vector<compare::TimedCommand> faultPresetCommands(FaultPreset preset, const
     if (cut && std::ranges::is_permutation(sides, cut->sides)) return {};
     std::vector<compare::TimedCommand> out = partitionCommands(sides);
     if (preset == FaultPreset::FlappingLink) out = flappingCommands(groups);
-    if (preset == FaultPreset::TwoDistantNodes)
-        out = {{{},
-                delay(selectionOf(groups.firstTwoOthers) + "<->" +
-                          selectionOf(groups.others.without(groups.firstTwoOthers)) + "," + selectionOf(groups.leader),
-                      100)}};
-    if (preset == FaultPreset::IncreasingDistance) out = increasingDelayCommands();
     if (!state.faults.isEmpty()) out.insert(out.begin(), {{}, "heal all"});
     return out;
 }

@@ -15,8 +15,6 @@ enum class FaultPreset {
     LeaderIsolated,
     NoMajority,
     FlappingLink,  ///< The link between the leader and another node fails and recovers three times.
-    TwoDistantNodes,
-    IncreasingDistance,  ///< The delay between all nodes increases in steps.
 };
 
 /// Returns the node that leader faults target: the leader of the first system that has one, or the highest-numbered

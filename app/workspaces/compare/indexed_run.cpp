@@ -107,7 +107,6 @@ std::vector<FaultPeriod> IndexedRun::faultHistory() {
         ComparisonState partial;
         partial.now = at;
         partial.partitions = system.partitions();
-        partial.distances = system.quorumDistanceHistory();
         m_indices.front().seekToTime(at);
         partial.faults = views::activeFaults(m_indices.front());
         m_indices.front().goLive();
@@ -137,7 +136,6 @@ ComparisonStatePtr IndexedRun::buildState(std::optional<HistoryCursor> cursor) {
     out->isFinished = isFinished();
     out->plan = m_comparison.plan();
     out->partitions = m_comparison.systems().front().partitions();
-    out->distances = m_comparison.systems().front().quorumDistanceHistory();
     out->faultHistory = faultHistory();
     const MetricsSample& sample = *std::ranges::lower_bound(m_samples, out->now, {}, &MetricsSample::time);
     for (std::size_t i = 0; i < m_indices.size(); ++i) {

@@ -54,13 +54,6 @@ nlohmann::json jsonOf(const compare::Operation& op) {
              op.outcome == compare::OperationOutcome::Ok ? nlohmann::json(op.completedAt.us) : nlohmann::json()}};
 }
 
-nlohmann::json jsonOf(const compare::DistanceMetrics& metrics) {
-    return {{"server", toString(metrics.node)},
-            {"roundTripUs", metrics.quorumRoundTrip.us},
-            {"writes", jsonOf(metrics.writeLatency)},
-            {"staleReads", {{"count", metrics.staleReads.count}, {"oldestUs", metrics.staleReads.maxStaleness.us}}}};
-}
-
 nlohmann::json jsonOf(const compare::ComparedSystem& system, const compare::ComparisonPlan& plan) {
     const SystemMetrics f(system, plan);
     nlohmann::json servers = nlohmann::json::object();
@@ -69,9 +62,6 @@ nlohmann::json jsonOf(const compare::ComparedSystem& system, const compare::Comp
     nlohmann::json anomaly = nlohmann::json::array();
     for (const compare::Operation& op : compare::findLinearizabilityAnomaly(system.history()))
         anomaly.push_back(jsonOf(op));
-    nlohmann::json distances = nlohmann::json::array();
-    for (const compare::DistanceMetrics& metrics : compare::metricsByDistance(system))
-        distances.push_back(jsonOf(metrics));
     nlohmann::json rejections = nlohmann::json::array();
     for (const auto& refusal : system.rejections())
         rejections.push_back(
@@ -91,7 +81,6 @@ nlohmann::json jsonOf(const compare::ComparedSystem& system, const compare::Comp
               {"toNothing", f.lost.lostWithoutOverwrite}}},
             {"writes", jsonOf(f.writes)},
             {"reads", jsonOf(f.reads)},
-            {"distances", distances},
             {"violations", f.violations},
             {"refusedCommands", rejections}};
 }
@@ -121,18 +110,6 @@ std::string latencyText(const compare::LatencySummary& latency) {
     return latency.count == 0 ? "none" : millis(latency.median) + " median, p99 " + millis(latency.p99);
 }
 
-/// Returns the latency and staleness metrics as text, with one line per server and quorum round-trip time. Returns an
-/// empty string if the round-trip times never changed.
-std::string distanceText(const compare::ComparedSystem& system) {
-    if (system.quorumDistanceHistory().size() < 2) return {};
-    std::string out = "  by quorum round-trip time:\n";
-    for (const compare::DistanceMetrics& metrics : compare::metricsByDistance(system))
-        out += fmt::format("    node {}, {}: write latency {}, max staleness {}\n", metrics.node,
-                           millis(metrics.quorumRoundTrip), millis(metrics.writeLatency.median),
-                           millis(metrics.staleReads.maxStaleness));
-    return out;
-}
-
 }  // namespace
 
 std::string describe(const compare::Comparison& comparison) {
@@ -146,7 +123,6 @@ std::string describe(const compare::Comparison& comparison) {
         out +=
             fmt::format("\n  writes at risk during the partition: {}\n  lost writes: {}\n", f.atRisk, lostText(f.lost));
         out += fmt::format("  write latency: {}\n  read latency: {}\n", latencyText(f.writes), latencyText(f.reads));
-        out += distanceText(system);
         for (const auto& refusal : system.rejections())
             out += fmt::format("  rejected at {}: {} ({})\n", refusal.at, refusal.command, refusal.reason.english);
         if (const auto& first = system.firstViolation())

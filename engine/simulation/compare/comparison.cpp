@@ -55,8 +55,7 @@ ComparedSystem::ComparedSystem(const SystemPlan& plan)
     : m_plan(plan),
       m_simulator(plan.config),
       m_suite(m_simulator.ensembleSettings()),
-      m_lineage(traitsOf(plan.config.protocol).isLeaderless() && plan.config.eventualSettings.rules.keepsSiblings),
-      m_distances(plan.config.membership(), plan.config.latency) {
+      m_lineage(traitsOf(plan.config.protocol).isLeaderless() && plan.config.eventualSettings.rules.keepsSiblings) {
     collectTrace();
 }
 
@@ -224,7 +223,6 @@ void ComparedSystem::collectTrace() {
     if (batch.records.empty()) return;
     m_suite.observe(batch, m_simulator.tables());
     m_lineage.observe(batch, m_simulator.tables());
-    m_distances.observe(batch);
     for (const trace::Record& record : batch.records)
         m_readOnly.update(record);
     m_checkerStatuses = std::move(batch.checkerStatuses);

@@ -7,7 +7,6 @@
 #include "engine/invariants/checker.h"
 #include "engine/invariants/read_only_servers.h"
 #include "engine/simulation/compare/comparison_plan.h"
-#include "engine/simulation/compare/distance.h"
 #include "engine/simulation/compare/metrics.h"
 #include "engine/simulation/scenario/scenario.h"
 
@@ -34,8 +33,6 @@ public:
     const std::vector<PartitionPeriod>& partitions() const { return m_partitions; }
     /// Returns the time of the last non-client command (usually a fault or a recovery), or 0 if there was none.
     VirtualTime lastFaultChangeTime() const { return m_lastFaultChangeTime; }
-    /// Returns the servers' quorum round-trip times after each change. The first entry is the initial state.
-    const std::vector<QuorumDistances>& quorumDistanceHistory() const { return m_distances.history(); }
     /// Returns the number of acknowledged writes that are or were at risk of being overwritten when a partition heals.
     /// See writesAtRisk().
     std::size_t atRiskWriteCount() const;
@@ -84,16 +81,10 @@ private:
     std::vector<RejectedCommand> m_rejections;
     std::vector<PartitionPeriod> m_partitions;
     VirtualTime m_lastFaultChangeTime;
-    DistanceTracker m_distances;
     /// Writes that were at risk of being overwritten when an earlier partition healed.
     WriteSet m_previouslyAtRisk;
     trace::Batch m_pending;
 };
-
-/// Returns the system's metrics for each server and quorum round-trip time, over the whole run so far.
-inline std::vector<DistanceMetrics> metricsByDistance(const ComparedSystem& system) {
-    return metricsByDistance(system.history(), system.quorumDistanceHistory(), system.partitions());
-}
 
 class Comparison {
 public:

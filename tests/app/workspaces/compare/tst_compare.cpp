@@ -21,7 +21,6 @@
 #include "app/workspaces/compare/compare_page.h"
 #include "app/workspaces/compare/compare_text.h"
 #include "app/workspaces/compare/compare_timeline.h"
-#include "app/workspaces/compare/distance_plots.h"
 #include "app/workspaces/compare/fault_preset.h"
 #include "app/workspaces/compare/indexed_run.h"
 
@@ -216,35 +215,6 @@ private slots:
         QVERIFY(!b.page.findChild<QAbstractButton*>(u"compareHeal"_s)->isEnabled());
         b.press("compareStart");
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.empty(); }, TimeoutMs));
-    }
-
-    /// Link delays increase in steps, and both systems report the cost of each step.
-    void distanceAddsLatencyWithoutPartition() {
-        Fixture b;
-        b.runTo(4000);
-        b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().last()->trigger();
-        QVERIFY(b.waitUntil(VirtualTime::ofMs(30'000)));
-        const ComparisonStatePtr state = b.page.displayedState();
-        QVERIFY(!state->lastPartition());
-        QCOMPARE(state->distances.size(), std::size_t{5});
-        QCOMPARE(activeFaultText(*state), u"320 ms quorum round trip"_s);
-        QVERIFY(state->systems[0].metrics.writeLatency.median >= VirtualTime::ofMs(300));
-        QVERIFY(state->systems[1].metrics.writeLatency.median < VirtualTime::ofMs(20));
-        QVERIFY(state->systems[0].distanceMetrics.size() > 15);
-        b.press("compareHeal");
-        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
-    }
-
-    /// Labels outside the plot would cover the axis titles and tick labels.
-    void markerLabelsStayInsidePlot() {
-        const QRectF plot(44, 26, 300, 200);
-        for (const qreal x : {plot.left(), plot.center().x(), plot.right()}) {
-            for (const qreal y : {plot.top(), plot.top() + 10, plot.center().y(), plot.bottom()}) {
-                const QRectF label = DistancePlots::pointLabelRect({x, y}, plot);
-                QVERIFY(plot.contains(label));
-                QVERIFY(!label.contains(QPointF(x, y)));
-            }
-        }
     }
 
     /// A counterexample has two to four operations. Clicking one jumps to its time and pauses there.
@@ -488,7 +458,7 @@ private slots:
     void concurrentOverwritesAreNotLosses() {
         SharedComparison shared;
         IndexedRun run(shared.session().thread.plan());
-        run.execute(faultPresetCommands(FaultPreset::TwoDistantNodes, *run.buildState()));
+        run.execute({{{}, "delay 1,2<->3,4,5 100ms"}});
         run.runFor(VirtualTime::ofMs(20'000));
         const ComparisonStatePtr state = run.buildState();
         const std::size_t concurrent = state->systems[1].metrics.lostWriteCounts.lostToConcurrentWrite;
@@ -498,7 +468,6 @@ private slots:
         QCOMPARE(line.details, u"overwritten by concurrent writes: %1"_s.arg(concurrent));
         const CaptionContent caption = comparisonCaption(*state, true);
         QVERIFY2(!caption.explanation.contains(u"lost"_s), qPrintable(caption.explanation));
-        QVERIFY2(caption.title.contains(u"nodes 1 and 2"_s), qPrintable(caption.title));
         QVERIFY2(caption.description.contains(u"on nodes 1 and 2); a write to the AP store"_s),
                  qPrintable(caption.description));
     }

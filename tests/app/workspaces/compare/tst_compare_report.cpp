@@ -97,7 +97,7 @@ private slots:
 
     void embeddedPlanReproducesRun() {
         IndexedRun run(
-            *compare::parsePlan(contentOf(BuiltInPath.arg(u"tradeoffs_without_faults"_s)).toStdString(), "f"));
+            *compare::parsePlan(contentOf(BuiltInPath.arg(u"one_partition_two_outcomes"_s)).toStdString(), "f"));
         run.runFor(VirtualTime::ofMs(11'995));  // between two requests
         const QString html = reportHtml(*run.buildState());
         QString lines = lastIn(html, u"pre"_s);
@@ -135,7 +135,7 @@ private slots:
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"report.pdf"_s);
         QCOMPARE(QString::fromStdString(
-                     test::messageOf(runAndWriteReport(BuiltInPath.arg(u"tradeoffs_without_faults"_s), file))),
+                     test::messageOf(runAndWriteReport(BuiltInPath.arg(u"one_partition_two_outcomes"_s), file))),
                  QString());
         QVERIFY(contentOf(file).startsWith("%PDF"));
     }

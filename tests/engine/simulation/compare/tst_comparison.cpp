@@ -215,13 +215,6 @@ private slots:
         QCOMPARE(paragraphs.filter("clock skew"), paragraphs);
     }
 
-    void reportsDistanceForObserver() {
-        const auto plan = parsePlan("system zab replicas=2 observers=1\nsystem eventual replicas=3\nat 4s\n", "f");
-        Comparison comparison(*plan);
-        comparison.runUntil(plan->endTime);
-        QCOMPARE(metricsByDistance(comparison.systems()[0]).size(), 3U);
-    }
-
     void reportsConsistencyOfEachSystem() {
         QVERIFY(classifyConsistency(zab().history(), zab().lineage()) == ConsistencyLevel::Sequential);
         // No client both reads and writes, so the history may still be sequentially consistent.
@@ -278,28 +271,6 @@ private slots:
             };
             QVERIFY(traceOf(again) == traceOf(comparison));
         }
-    }
-
-    /// Two distant servers out of five do not slow down the others. With a third distant server, every write is slow.
-    void writeLatencyDependsOnDistanceToQuorum() {
-        ComparisonPlan plan = loadPlan("tradeoffs_without_faults");
-        plan.script = {{VirtualTime::ofMs(4000), "delay 1,2<->3,4,5 90ms"},
-                       {VirtualTime::ofMs(8000), "delay 3<->4,5 90ms"}};
-        Comparison comparison(plan);
-        comparison.runUntil(VirtualTime::ofMs(12000));
-        const auto writeAt = [&](std::size_t system, int node, int distanceMs) {
-            for (const DistanceMetrics& served : metricsByDistance(comparison.systems()[system]))
-                if (served.node.value == node && served.quorumRoundTrip == VirtualTime::ofMs(distanceMs))
-                    return static_cast<int>(served.writeLatency.median.ms());
-            return -1;
-        };
-        const int leader = comparison.systems()[0].simulator().leader().value;
-        QCOMPARE(leader, 5);
-        QVERIFY(writeAt(0, leader, 20) < 40);
-        QVERIFY(writeAt(0, leader, 200) >= 200);
-        QVERIFY(writeAt(0, 1, 200) >= 200);
-        for (const int node : {1, 5})
-            QVERIFY(writeAt(1, node, 200) < 20);
     }
 
     /// A sync before each read makes the read wait for the leader. No read is stale, every read takes longer, and the
