@@ -60,7 +60,7 @@ void ShortcutsDialog::addAllSections(const QList<QAction*>& actions, const Prese
                 {tr("Shift+Arrow keys"), tr("Pan the view")}});
     addSection(tr("Lessons"),
                {{tr("1 to 4"), tr("Select an answer")}, {tr("Page Down"), tr("Do it for me, or continue")}});
-    addSection(tr("Compare"), {{tr("Page Down"), tr("Start, or go to the next fault or phase")},
+    addSection(tr("Compare"), {{tr("Page Down"), tr("Go to the next fault or phase")},
                                {tr("Page Up"), tr("Go to the previous fault or phase")},
                                {tr("Ctrl+Shift+H"), tr("Heal all faults")}});
     addSection(tr("Sidebar"), {{tr("Up, Down"), tr("Previous or next panel")},

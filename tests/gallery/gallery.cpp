@@ -163,7 +163,7 @@ Arrange comparison(ComparisonPhase what) {
             }
         };
         press(nullptr, 0);
-        press("compareStart", 5000);
+        press(nullptr, 3000);
         press("compareCut", 12'000);
         if (what == ComparisonPhase::Healed) press("compareHeal", 10'000);
         page->comparisonThread().setRunning(false);

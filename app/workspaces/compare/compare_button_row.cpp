@@ -15,9 +15,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Returns why no fault can be injected now, or an empty string.
-QString faultsDisabledReason(const ComparisonState* state, bool hasStarted) {
+QString faultsDisabledReason(const ComparisonState* state) {
     if (!state) return CompareButtonRow::tr("The systems are starting.");
-    if (!hasStarted) return CompareButtonRow::tr("Click Start first.");
     if (state->isViewingHistory()) return CompareButtonRow::tr("You are viewing history. Click \"Go to live\" first.");
     if (state->isFinished)
         return CompareButtonRow::tr("The comparison has finished. Click \"Start over\" to run a new one.");
@@ -30,7 +29,7 @@ CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* paren
     : ui::ButtonRow(parent),
       m_workloadText(
           tr("%1 requests per second per node, %2% reads").arg(load.requestsPerSecond).arg(load.readPercent)),
-      m_start(addLargeButton(ui::Icon::Resume, u"compareStart"_s, tr("Start"))),
+      m_start(addLargeButton(ui::Icon::Resume, u"compareStart"_s, tr("Start over"))),
       m_partition(addLargeButton(ui::Icon::Partition, u"compareCut"_s, tr("Partition 3 | 2"))),
       m_heal(addLargeButton(ui::Icon::Heal, u"compareHeal"_s, tr("Heal"))),
       m_report(addLargeButton(ui::Icon::File, u"compareReport"_s, tr("Save report..."))),
@@ -42,7 +41,6 @@ CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* paren
     m_open->hide();
     connect(m_open, &QPushButton::clicked, this,
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_reportPath)); });
-    m_start->reserveWidthFor(tr("Start over"));
     auto* menu = ui::named(new QMenu(this), u"compareFaults"_s);
     for (const auto& [preset, text] : presetMenuItems()) {
         if (preset == FaultPreset::FlappingLink) menu->addSeparator();
@@ -54,7 +52,7 @@ CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* paren
             [this] { emit presetRequested(FaultPreset::LeaderInMajority); });
     connect(m_heal, &ui::LargeButton::clicked, this, &CompareButtonRow::healRequested);
     connect(m_report, &ui::LargeButton::clicked, this, &CompareButtonRow::reportRequested);
-    refresh(nullptr, false);
+    refresh(nullptr);
 }
 
 bool CompareButtonRow::canInjectFaults() const {
@@ -73,24 +71,23 @@ void CompareButtonRow::setSavedReportPath(const QString& file) {
 }
 
 /// Highlights the button for the suggested next step.
-void CompareButtonRow::refresh(const ComparisonState* state, bool hasStarted) {
+void CompareButtonRow::refresh(const ComparisonState* state) {
     const bool isFinished = state && state->isFinished;
     const bool hasFaults = state && (!state->faults.isEmpty() || !state->nextCommandTime().isNever());
-    const QString disabledReason = faultsDisabledReason(state, hasStarted);
+    const QString disabledReason = faultsDisabledReason(state);
     setStatusText(state && state->activePartition() ? tr("Partitions are inevitable. You choose the trade-off.")
                                                     : m_workloadText);
-    m_start->setText(hasStarted ? tr("Start over") : tr("Start"));
     setButtonState(*m_start, state ? QString() : disabledReason,
                    tr("Start both systems from scratch with the same workload"));
     setButtonState(*m_partition, disabledReason,
                    tr("Partition both systems in the same way. Click the arrow for other faults."));
     setButtonState(*m_heal, !disabledReason.isEmpty() || hasFaults ? disabledReason : tr("There are no active faults."),
                    tr("Clear all faults in both systems"));
-    setButtonState(*m_report, hasStarted ? QString() : disabledReason,
+    setButtonState(*m_report, state ? QString() : disabledReason,
                    tr("Save the results so far as HTML or PDF, with conclusions, metrics and steps to reproduce"));
-    m_start->setPrimary(!hasStarted || isFinished);
-    m_partition->setPrimary(hasStarted && !isFinished && !hasFaults);
-    m_heal->setPrimary(hasStarted && !isFinished && hasFaults);
+    m_start->setPrimary(isFinished);
+    m_partition->setPrimary(!isFinished && !hasFaults);
+    m_heal->setPrimary(!isFinished && hasFaults);
 }
 
 }  // namespace qs::workspaces

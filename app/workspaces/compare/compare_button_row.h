@@ -1,4 +1,4 @@
-// The main buttons of the Compare tab: Start, Partition, Heal and Save report. Each button acts on all systems.
+// The main buttons of a ComparePage: Start over, Partition, Heal and Save report. Each acts on all systems.
 #pragma once
 
 #include "app/ui/frame/button_row.h"
@@ -13,9 +13,8 @@ class CompareButtonRow : public ui::ButtonRow {
 public:
     explicit CompareButtonRow(const compare::Workload& load, QWidget* parent = nullptr);
 
-    /// Updates the buttons and the status text. `state` is null while the systems are starting. `hasStarted` is true
-    /// once the user has clicked Start.
-    void refresh(const ComparisonState* state, bool hasStarted);
+    /// Updates the buttons and the status text. `state` is null while the systems are starting.
+    void refresh(const ComparisonState* state);
     /// Returns true if the state that was last passed to refresh() allows fault injection.
     bool canInjectFaults() const;
     /// Turns presenter mode on or off. Presenter mode hides the report buttons to leave more space for the status text.

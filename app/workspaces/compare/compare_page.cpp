@@ -101,7 +101,7 @@ ComparePage::ComparePage(ComparisonSession& run, model::LiveStatus& live, QWidge
     ui::vbox(this, ui::NoMargins,
              {{panes, 1}, m_conclusion, m_caption, new ui::ControlBar(m_playback, m_row), m_timeBar})
         ->setSpacing(0);
-    connect(m_row, &CompareButtonRow::startRequested, this, &ComparePage::start);
+    connect(m_row, &CompareButtonRow::startRequested, this, &ComparePage::startOver);
     connect(m_row, &CompareButtonRow::presetRequested, this, qOverload<FaultPreset>(&ComparePage::injectFault));
     connect(m_row, &CompareButtonRow::healRequested, this, &ComparePage::heal);
     connect(m_row, &CompareButtonRow::reportRequested, this, &ComparePage::saveReport);
@@ -155,7 +155,7 @@ void ComparePage::selectSystem(std::size_t pane, const compare::SystemPlan& syst
     if (compare::format(plan.systems[pane]) == compare::format(system)) return;
     plan.systems[pane] = system;
     goLive();
-    m_run.thread.startPlan(std::move(plan), m_run.hasStarted ? m_run.thread.latestState() : nullptr);
+    m_run.thread.startPlan(std::move(plan), m_run.thread.latestState());
     updateRunning();
 }
 
@@ -165,13 +165,7 @@ void ComparePage::setUpActions() {
     connect(m_pause, &QAction::triggered, this, [this] { setPaused(!m_run.isPaused); });
     connect(m_why, &QAction::triggered, this, &ComparePage::showWhyMenu);
     connect(m_goLive, &QAction::triggered, this, &ComparePage::goLive);
-    new QShortcut(Qt::Key_PageDown, this, [this] {
-        if (m_run.hasStarted) {
-            goToMoment(true);
-        } else {
-            start();
-        }
-    });
+    new QShortcut(Qt::Key_PageDown, this, [this] { goToMoment(true); });
     new QShortcut(Qt::Key_PageUp, this, [this] { goToMoment(false); });
 }
 
@@ -214,7 +208,7 @@ void ComparePage::setPresenterMode(bool on) {
 
 std::vector<ComparePage::PresenterShortcut> ComparePage::presenterShortcuts() {
     return {
-        {Qt::Key_S, tr("start or start over"), [](ComparePage& page) { page.start(); }},
+        {Qt::Key_S, tr("start over"), [](ComparePage& page) { page.startOver(); }},
         {Qt::Key_Period, tr("pause or resume (also Space)"), [](ComparePage& page) { page.m_pause->trigger(); }},
         {Qt::Key_C, tr("partition 3 | 2"), [](ComparePage& page) { page.injectFault(FaultPreset::LeaderInMajority); }},
         {Qt::Key_M, tr("partition 2 | 2 | 1 (no majority)"),
@@ -246,9 +240,8 @@ void ComparePage::injectFault(const QString& verb, bool leaderOnly) {
         execute({verb + u' ' + (leaderOnly ? QString::number(leaderFaultTarget(*m_displayedState).value) : u"all"_s)});
 }
 
-void ComparePage::start() {
-    if (m_run.hasStarted) m_run.thread.restart();
-    m_run.hasStarted = true;
+void ComparePage::startOver() {
+    m_run.thread.restart();
     setPaused(false);
 }
 
@@ -260,7 +253,7 @@ void ComparePage::setPaused(bool paused) {
 }
 
 void ComparePage::showHistory(const HistoryCursor& moment, const QString& event) {
-    if (!m_run.hasStarted || !m_displayedState || moment.time >= m_displayedState->liveTime) return;
+    if (!m_displayedState || moment.time >= m_displayedState->liveTime) return;
     const bool wasRunning = !m_run.isPaused || m_run.isPausedForHistory;
     setPaused(true);
     m_run.isPausedForHistory = wasRunning;
@@ -351,7 +344,7 @@ void ComparePage::saveReport() {
 }
 
 void ComparePage::updateRunning() {
-    m_run.thread.setRunning(isVisible() && m_run.hasStarted && !m_run.isPaused);
+    m_run.thread.setRunning(isVisible() && !m_run.isPaused);
     refresh();
 }
 
@@ -379,11 +372,10 @@ bool ComparePage::isReplayPending(std::size_t pane, const ComparisonState* momen
 /// Updates everything that depends on the displayed state or on whether the simulation is running.
 void ComparePage::refresh() {
     const bool isPaused = m_run.isPaused;
-    m_row->refresh(m_displayedState.get(), m_run.hasStarted);
-    if (m_timeBar->isHidden() && isPaused && m_run.hasStarted)
-        m_row->setStatusText(tr("Paused. Press Space to resume."));
+    m_row->refresh(m_displayedState.get());
+    if (m_timeBar->isHidden() && isPaused) m_row->setStatusText(tr("Paused. Press Space to resume."));
     m_pause->setState(isPaused ? ui::PauseAction::State::Paused : ui::PauseAction::State::Running);
-    m_pause->setEnabled(isVisible() && m_run.hasStarted && m_displayedState && !m_displayedState->isFinished);
+    m_pause->setEnabled(isVisible() && m_displayedState && !m_displayedState->isFinished);
     m_why->setEnabled(m_latest && std::ranges::any_of(m_latest->systems, [](const SystemState& system) {
                           return !system.counterexample.empty() || !system.lostWrites.empty();
                       }));
@@ -391,15 +383,15 @@ void ComparePage::refresh() {
     if (!m_displayedState) return;
     m_conclusion->setText(latestCapConclusion(*m_displayedState));
     m_conclusion->setToolTip(m_conclusion->text() + u"\n\n"_s + capTheoremExplanation());
-    for (std::size_t i = 0; i < m_panes.size() && m_run.hasStarted; ++i)
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
         if (isReplayPending(i, m_displayedState.get()))
             return m_caption->setCaption(
                 {tr("Please wait."),
                  model::asSentence(tr("%1 is replaying the same run", "a system name")
                                        .arg(systemNameInSentence(m_run.thread.plan().systems[i]))),
                  {}});
-    m_caption->setCaption(comparisonCaption(*m_displayedState, m_run.hasStarted,
-                                            m_displayedState->now == m_eventAt ? m_event : QString()));
+    m_caption->setCaption(
+        comparisonCaption(*m_displayedState, m_displayedState->now == m_eventAt ? m_event : QString()));
     m_playback->showTime(m_displayedState->now.us);
 }
 

@@ -1,6 +1,6 @@
-// The page of the Compare tab. It has one pane per system and shows the CAP conclusion. The caption, button row and
-// timeline are in the same positions as in the other tabs. The comparison is independent of the main ensemble and
-// pauses while the page is hidden.
+// The "During a partition" page of the Compare tab. It has one pane per system and shows the CAP conclusion. The
+// caption, button row and timeline are in the same positions as in the other tabs. The comparison is independent of the
+// main ensemble, and runs only while the page is visible.
 #pragma once
 
 #include <QTimer>
@@ -62,7 +62,7 @@ private:
     QWidget* createTimeBar();
     void setUpActions();
     void updateHeights();
-    void start();
+    void startOver();
     void heal();
     /// Injects the preset fault into all systems. Does nothing while fault injection is disabled, for example when
     /// viewing history.
@@ -70,8 +70,7 @@ private:
     /// Applies the fault command `verb` to the leader, or to all nodes if `leaderOnly` is false.
     void injectFault(const QString& verb, bool leaderOnly);
     void setPaused(bool paused);
-    /// Starts or pauses the simulation. The simulation runs only if the page is visible and the user has clicked Start
-    /// and has not paused.
+    /// Starts or pauses the simulation. The simulation runs only if the page is visible and the user has not paused.
     void updateRunning();
     /// Pauses and shows an earlier point in the run. `event` optionally describes what happened at that point.
     void showHistory(const HistoryCursor& moment, const QString& event = {});

@@ -502,12 +502,7 @@ QString operationText(const compare::Operation& op) {
     return CompareText::tr("%1 to %2 s: %3").arg(second(op.invokedAt), second(op.completedAt), text);
 }
 
-ui::CaptionContent comparisonCaption(const ComparisonState& state, bool hasStarted, const QString& event) {
-    if (!hasStarted)
-        return {CompareText::tr("Ready."), CompareText::tr("Both systems get the same workload and the same faults."),
-                CompareText::tr(
-                    "Click Start. Each node then receives %1 requests per second from its own reader and writer.")
-                    .arg(state.plan.workload.requestsPerSecond)};
+ui::CaptionContent comparisonCaption(const ComparisonState& state, const QString& event) {
     const QString what = recentAvailabilitySentence(state);
     if (state.isViewingHistory())
         return {CompareText::tr("Viewing history at %1.", "a time").arg(secondsText(state.now)),

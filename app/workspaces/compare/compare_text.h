@@ -30,9 +30,9 @@ std::vector<MetricRow> metricRowsOf(const SystemState& system, const ComparisonS
 QString availabilityText(const AvailabilitySpan& span, int servers);
 /// Returns a short form of availabilityText() for narrow timeline bars. The result may be empty.
 QString shortAvailabilityText(const AvailabilitySpan& span, int servers);
-/// Returns the caption that summarizes the comparison. `hasStarted` is true once the workload has started. `event`
+/// Returns the caption that summarizes the comparison. `event`
 /// optionally describes what happened at the displayed point in history.
-ui::CaptionContent comparisonCaption(const ComparisonState& state, bool hasStarted, const QString& event = {});
+ui::CaptionContent comparisonCaption(const ComparisonState& state, const QString& event = {});
 /// Summarizes the system's behavior over the whole run in a few sentences.
 QString runSummary(const SystemState& system);
 /// Returns a short description of the fault active at the displayed time, or an empty string if there is none.

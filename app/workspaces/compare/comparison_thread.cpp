@@ -20,12 +20,14 @@ constexpr milliseconds StateInterval{250};
 /// The ratio of time spent simulating to time spent building ComparisonState snapshots. It bounds the snapshot
 /// overhead, which grows with the history.
 constexpr int RunToBuildRatio = 4;
+/// A new run skips this much of its workload, so that every metric has a value in the first state.
+constexpr VirtualTime WarmUpTime = VirtualTime::ofMs(2000);
 
 std::unique_ptr<IndexedRun> startRun(compare::ComparisonPlan plan, const ComparisonState* previous,
                                      IndexedRun::StopPredicate stopCondition) {
     if (previous) plan.script = previous->plan.script;
     auto out = std::make_unique<IndexedRun>(plan, std::move(stopCondition));
-    if (previous) out->fastForward(previous->liveTime);
+    out->fastForward(previous ? previous->liveTime : plan.workload.startTime + WarmUpTime);
     return out;
 }
 

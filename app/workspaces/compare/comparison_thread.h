@@ -17,7 +17,7 @@ class IndexedRun;
 
 class ComparisonThread {
 public:
-    /// Starts the plan and pauses at the point where the workload begins.
+    /// Starts the plan and pauses shortly after the workload has begun.
     explicit ComparisonThread(compare::ComparisonPlan plan);
     /// Stops the worker thread. May block until the worker finishes building the current ComparisonState.
     ~ComparisonThread();
@@ -26,7 +26,7 @@ public:
     /// Discards the run and starts the plan again.
     void restart();
     /// Discards the run and starts a different plan. If `previous` is not null, the new run replays the commands of
-    /// `previous` and fast-forwards to its time. Otherwise, the new run pauses where the workload begins.
+    /// `previous` and fast-forwards to its time. Otherwise, the new run starts like the first one.
     void startPlan(compare::ComparisonPlan plan, const ComparisonStatePtr& previous);
     /// Resumes or pauses the simulation. Resuming also leaves the history view.
     void setRunning(bool on);

@@ -12,7 +12,6 @@ struct ComparisonSession {
     explicit ComparisonSession(const compare::ComparisonPlan& plan) : thread(plan) {}
 
     ComparisonThread thread;
-    bool hasStarted = false;  ///< The user has clicked Start.
     bool isPaused = false;
     /// True if the run was paused only to view history. Clicking "Go to live" then resumes the run.
     bool isPausedForHistory = false;

@@ -151,7 +151,7 @@ private slots:
             if (language != u"en"_s) problems << test::englishIn(*page);
         };
         inspect(nullptr, {});
-        inspect("compareStart", VirtualTime::ofMs(4000));
+        inspect(nullptr, VirtualTime::ofMs(4000));
         inspect("compareCut", VirtualTime::ofMs(8000));
         inspect("compareHeal", VirtualTime::ofMs(4000));
         QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));

@@ -1,5 +1,5 @@
-// Tests the Compare tab. Driving it with its buttons must produce the same metrics as a headless run of the same
-// comparison.
+// Tests the "During a partition" page of the Compare tab. Driving it with its buttons must produce the same metrics as
+// a headless run of the same comparison.
 #include <QAbstractButton>
 #include <QAction>
 #include <QApplication>
@@ -17,7 +17,6 @@
 #include "app/ui/frame/caption_bar.h"
 #include "app/ui/style/theme.h"
 #include "app/workspaces/compare/cap_text.h"
-#include "app/workspaces/compare/compare.h"
 #include "app/workspaces/compare/compare_page.h"
 #include "app/workspaces/compare/compare_text.h"
 #include "app/workspaces/compare/compare_timeline.h"
@@ -44,7 +43,10 @@ struct Fixture {
     ComparePage& page = static_cast<ComparePage&>(*widget);
 
     QWidget* makePage() {
-        return compareWorkspace(live, shared, [this](const scenario::Scenario& run) { explored = run; }).createView();
+        auto* out = new ComparePage(shared->session(), live);
+        QObject::connect(out, &ComparePage::exploreRequested,
+                         [this](const scenario::Scenario& run) { explored = run; });
+        return out;
     }
     Fixture() {
         page.comparisonThread().setSpeed(20);
@@ -64,12 +66,8 @@ struct Fixture {
     bool waitUntil(VirtualTime time) {
         return QTest::qWaitFor([&] { return page.displayedState() && page.displayedState()->now >= time; }, TimeoutMs);
     }
-    /// Starts the workload and waits until virtual time reaches `ms`.
-    void runTo(int ms) {
-        QVERIFY(waitUntil(page.comparisonThread().plan().workload.startTime));
-        press("compareStart");
-        QVERIFY(waitUntil(VirtualTime::ofMs(ms)));
-    }
+    /// Waits until virtual time reaches `ms`.
+    void runTo(int ms) { QVERIFY(waitUntil(VirtualTime::ofMs(ms))); }
     /// Waits until the comparison thread has applied all earlier requests. The first new state may already have been in
     /// progress, so this waits for a second one.
     void catchUp() {
@@ -117,6 +115,18 @@ signals:
     void opened(const QUrl& url);
 
 private slots:
+    void firstStateHasMetrics() {
+        SharedComparison shared;
+        const ComparisonThread& paused = shared.session().thread;
+        QTRY_VERIFY_WITH_TIMEOUT(paused.latestState(), TimeoutMs);
+
+        const ComparisonStatePtr state = paused.latestState();
+        for (const SystemState& system : state->systems) {
+            QCOMPARE(metricRowsOf(system, *state).front().value, u"100%"_s);
+            QVERIFY(system.metrics.writeLatency.count > 0);
+        }
+    }
+
     void historyWithoutAnomalyIsNoGuarantee() {
         Fixture b;
         b.runTo(6000);
@@ -151,8 +161,6 @@ private slots:
 
     void metricsMatchHeadlessRun() {
         Fixture b;
-        QVERIFY(b.waitUntil(b.page.comparisonThread().plan().workload.startTime));
-        b.press("compareStart");
         QVERIFY(b.waitUntil(VirtualTime::ofMs(6000)));
         b.press("compareCut");
         QVERIFY(b.waitForPartition(true));
@@ -196,8 +204,6 @@ private slots:
     /// Each menu item creates the partition that it describes in both systems, even if another partition is active.
     void partitionPresetsMatchTheirLabels() {
         Fixture b;
-        QVERIFY(b.waitUntil(b.page.comparisonThread().plan().workload.startTime));
-        b.press("compareStart");
         QVERIFY(b.waitUntil(VirtualTime::ofMs(4000)));
         const QList<QAction*> entries = b.page.findChild<QMenu*>(u"compareFaults"_s)->actions();
         for (QAction* entry : entries.first(4)) {
@@ -315,7 +321,6 @@ private slots:
         QVERIFY(
             QTest::qWaitFor([&] { return page.displayedState() && page.displayedState()->now > since; }, TimeoutMs));
         QVERIFY(page.displayedState()->activePartition()->startTime == since);
-        QCOMPARE(page.findChild<QAbstractButton*>(u"compareStart"_s)->text(), u"Start over"_s);
     }
 
     /// After any fault, even a single cut link, the caption ignores requests from before the fault. A node that still
@@ -325,20 +330,20 @@ private slots:
             SharedComparison shared;
             IndexedRun run(shared.session().thread.plan());
             run.runFor(VirtualTime::ofMs(4000));
-            QCOMPARE(comparisonCaption(*run.buildState(), true).description,
+            QCOMPARE(comparisonCaption(*run.buildState()).description,
                      u"In the last two seconds, both systems were fully available."_s);
             for (const QString& command : QString::fromLatin1(fault).split(u"; "_s))
                 run.execute({{{}, command.toStdString()}});
             for (int ms = 0; ms < 1000; ms += 100) {
-                QCOMPARE(comparisonCaption(*run.buildState(), true).description, u"Waiting for responses."_s);
+                QCOMPARE(comparisonCaption(*run.buildState()).description, u"Waiting for responses."_s);
                 run.runFor(VirtualTime::ofMs(100));
             }
             run.runFor(VirtualTime::ofMs(600));
-            const QString soon = comparisonCaption(*run.buildState(), true).description;
+            const QString soon = comparisonCaption(*run.buildState()).description;
             QVERIFY2(soon.startsWith(u"Since then, ZAB accepted no writes"_s), qPrintable(soon));
             QVERIFY2(soon.endsWith(u"the AP store was fully available."_s), qPrintable(soon));
             run.runFor(VirtualTime::ofMs(6000));
-            const QString later = comparisonCaption(*run.buildState(), true).description;
+            const QString later = comparisonCaption(*run.buildState()).description;
             QVERIFY2(later.startsWith(u"In the last two seconds, "_s), qPrintable(later));
         }
     }
@@ -362,7 +367,7 @@ private slots:
                                                 value.endsWith(u' ' + QString::fromStdString(lost.write.value));
                                      }),
                  qPrintable(value));
-        const CaptionContent caption = comparisonCaption(*state, true);
+        const CaptionContent caption = comparisonCaption(*state);
         QVERIFY2(caption.explanation.startsWith(u"For example, "_s + value), qPrintable(caption.explanation));
         QVERIFY2(caption.description.contains(u"the AP store lost %1 acknowledged write"_s.arg(
                      state->systems[1].metrics.lostWriteCounts.countExcludingConcurrent())),
@@ -446,12 +451,12 @@ private slots:
         b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().at(5)->trigger();
         QVERIFY(QTest::qWaitFor([&] { return !b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
-        QCOMPARE(comparisonCaption(*b.page.displayedState(), true).title, u"No faults for now."_s);
+        QCOMPARE(comparisonCaption(*b.page.displayedState()).title, u"No faults for now."_s);
         QVERIFY(!b.page.displayedState()->faultHistory.empty() &&
                 !b.page.displayedState()->faultHistory.back().endTime.isNever());
         b.press("compareHeal");
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->nextCommandTime().isNever(); }, TimeoutMs));
-        QCOMPARE(comparisonCaption(*b.page.displayedState(), true).title, u"No faults."_s);
+        QCOMPARE(comparisonCaption(*b.page.displayedState()).title, u"No faults."_s);
     }
 
     /// Without a partition, writes overwritten by concurrent writes are reported separately and are not shown in red.
@@ -466,7 +471,7 @@ private slots:
         const MetricRow line = metricRowsOf(state->systems[1], *state)[3];
         QVERIFY(line.value == u"0"_s && !line.isError);
         QCOMPARE(line.details, u"overwritten by concurrent writes: %1"_s.arg(concurrent));
-        const CaptionContent caption = comparisonCaption(*state, true);
+        const CaptionContent caption = comparisonCaption(*state);
         QVERIFY2(!caption.explanation.contains(u"lost"_s), qPrintable(caption.explanation));
         QVERIFY2(caption.description.contains(u"on nodes 1 and 2); a write to the AP store"_s),
                  qPrintable(caption.description));
@@ -500,12 +505,12 @@ private slots:
                 QVERIFY2(runSummary(system).contains(u"was available on all running nodes"_s),
                          qPrintable(runSummary(system)));
             }
-            QVERIFY(!comparisonCaption(*some, true).description.contains(u"fully available"_s));
+            QVERIFY(!comparisonCaption(*some).description.contains(u"fully available"_s));
             run.execute({{{}, fault + " 3,4,5"}});
             run.runFor(VirtualTime::ofMs(4000));
             const ComparisonStatePtr all = run.buildState();
             QCOMPARE(metricRowsOf(all->systems[1], *all).front().details, u"no node is running"_s);
-            QVERIFY(comparisonCaption(*all, true).description.contains(u"had no running nodes"_s));
+            QVERIFY(comparisonCaption(*all).description.contains(u"had no running nodes"_s));
         }
     }
 
@@ -562,7 +567,7 @@ private slots:
         const auto cutAndHeal = [&run] {
             run.execute({{{}, "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(5000), "heal all"}});
             run.runFor(VirtualTime::ofMs(8000));
-            return comparisonCaption(*run.buildState(), true).description;
+            return comparisonCaption(*run.buildState()).description;
         };
         QVERIFY(cutAndHeal().endsWith(u"to the partition."_s));
         const QString second = cutAndHeal();
@@ -770,8 +775,6 @@ private slots:
 
     void pausesWhilePageIsHidden() {
         Fixture b;
-        QVERIFY(b.waitUntil(b.page.comparisonThread().plan().workload.startTime));
-        b.press("compareStart");
         QVERIFY(b.waitUntil(VirtualTime::ofMs(4000)));
         b.press("comparePause");
         b.press("comparePause");
