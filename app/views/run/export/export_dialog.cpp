@@ -193,7 +193,7 @@ void ExportDialog::showContent() {
     if (content() == Content::Animation) add(u"GIF"_s, Gif);
     if (content() == Content::WebPage || content() == Content::LessonPage) add(u"HTML"_s, Html);
     if (m_format->count() == 0)
-        for (const ExportFormat format : {Png, Svg, Pdf})
+        for (const ExportFormat format : PictureFormats)
             add(extensionOf(format).toUpper(), format);
     if (content() == Content::SequenceDiagram) add(u"Mermaid"_s, Mermaid);
     for (QWidget* field : std::initializer_list<QWidget*>{m_spanBox, m_from, m_to})

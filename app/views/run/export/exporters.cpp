@@ -297,6 +297,13 @@ std::optional<ExportFormat> exportFormatOf(const QString& file) {
     return static_cast<ExportFormat>(found - Extensions.begin());
 }
 
+QByteArray exportPicture(QWidget& slide, ExportFormat format) {
+    showOffScreen(slide);
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    return paintDocument({.format = format, .title = slide.windowTitle()}, slide.size(), 1,
+                         [&slide](QPainter& p, int) { slide.render(&p); });
+}
+
 Cursor fixedCursorAt(const model::TraceIndex& index, VirtualTime time) {
     const VirtualTime end = index.liveState().now();
     if (time < end) return {time};

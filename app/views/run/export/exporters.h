@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <array>
 #include <functional>
 #include <memory>
 #include <vector>
@@ -13,11 +14,16 @@
 namespace qs::views {
 
 enum class ExportFormat { Png, Svg, Pdf, Mermaid, Gif, Html };
+inline constexpr std::array PictureFormats{ExportFormat::Png, ExportFormat::Svg, ExportFormat::Pdf};
 
 /// Returns the usual extension of the format, without a period.
 QString extensionOf(ExportFormat format);
 /// Returns the format that a file's extension names, or nullopt if there is none.
 std::optional<ExportFormat> exportFormatOf(const QString& file);
+
+/// Returns a file with a picture of a slide that shows no run. The slide's window title is the title of the document.
+/// Requires: `slide` has no parent, and `format` is one of PictureFormats.
+QByteArray exportPicture(QWidget& slide, ExportFormat format);
 
 /// A step of a web page that has its own text instead of a caption.
 struct PageStop {

@@ -12,9 +12,6 @@ namespace qs::views {
 
 namespace {
 
-// A slide is laid out smaller than it is projected, so that its text is legible from a distance.
-constexpr QSize SlideSize(1024, 576);
-constexpr QSize SideBySideSlideSize(1280, 720);
 constexpr qsizetype MaxFailureLength = 240;
 
 /// Returns whether the run is a failed test, and the cursor has reached the failure.
@@ -28,6 +25,13 @@ bool showsFailure(const model::TraceIndex& index) {
 
 }  // namespace
 
+void showOffScreen(QWidget& view) {
+    view.setAttribute(Qt::WA_DontShowOnScreen);
+    view.setAttribute(Qt::WA_QuitOnClose, false);
+    view.setAttribute(Qt::WA_ShowWithoutActivating);
+    view.show();
+}
+
 Slide::Slide(const model::ViewContext& context, QWidget* view)
     : m_context(context), m_view(view), m_captions(context), m_panes(context) {
     context.run.viewState.selectRecord(0);
@@ -39,13 +43,8 @@ Slide::Slide(const model::ViewContext& context, QWidget* view)
         area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
         area->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     }
-    // The views update only while they are visible.
-    for (QWidget* widget : std::initializer_list<QWidget*>{&m_panes, &m_captionBar}) {
-        widget->setAttribute(Qt::WA_DontShowOnScreen);
-        widget->setAttribute(Qt::WA_QuitOnClose, false);
-        widget->setAttribute(Qt::WA_ShowWithoutActivating);
-        widget->show();
-    }
+    showOffScreen(m_panes);
+    showOffScreen(m_captionBar);
 }
 
 Slide::~Slide() {

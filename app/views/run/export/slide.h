@@ -11,6 +11,13 @@
 
 namespace qs::views {
 
+// A slide is laid out smaller than it is projected, so that its text is legible from a distance.
+inline constexpr QSize SlideSize(1024, 576);
+inline constexpr QSize SideBySideSlideSize(1280, 720);
+
+/// Shows a view of a slide without putting it on the screen. Views update only while they are visible.
+void showOffScreen(QWidget& view);
+
 class Slide {
     Q_DECLARE_TR_FUNCTIONS(Slide)
 public:
