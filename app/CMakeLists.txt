@@ -144,7 +144,7 @@ qs_module(workspaces/authoring USES engine/base engine/zookeeper/tree engine/sim
 qs_module(workspaces/explore USES common ui/* model/*
           views/topology views/faults views/playback views/run/pane)
 qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/scenario engine/simulation/compare common
-          ui/* model/* views/topology views/faults views/history/charts)
+          ui/* model/* views/topology views/faults views/history/charts views/run/export LINKS Qt6::Charts)
 qs_module(workspaces/recipes USES engine/base/platform engine/trace/command common ui/* model/*)
 qs_module(workspaces/fault_test USES engine/base engine/base/io common ui/* backend/simulator model/store
           cluster/daemon testing/run testing/campaign views/history/charts)

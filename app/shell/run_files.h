@@ -49,7 +49,7 @@ public:
     /// Returns the ports that the current run releases when it ends. A named cluster keeps its ports.
     std::set<quint16> simulatorPorts() const;
 
-    /// Opens a run from the Compare tab as the current run and resumes it from its last event.
+    /// Opens a run from the Compare tab as the current run. It is shown at its `view`, or else at its last event.
     void continueRun(const scenario::Scenario& run);
 
     /// Sets the callback that lists the znodes with unsaved edits. The callback returns an empty string if there are

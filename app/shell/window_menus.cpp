@@ -28,6 +28,7 @@
 #include "app/views/topology/topology_canvas.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/compare/compare_page.h"
+#include "app/workspaces/compare/compare_tab.h"
 #include "app/workspaces/learn/lesson_list.h"
 #include "app/workspaces/learn/worksheet.h"
 #include "engine/base/platform/platform.h"
@@ -207,16 +208,32 @@ void WindowMenus::addHelpMenu() {
     menu.addAction(tr("&About Quorumscope"), this, &WindowMenus::showAbout);
 }
 
-void WindowMenus::addPresenterKeys() {
-    const auto comparison = [this] { return m_window.findChild<workspaces::ComparePage*>(); };
-    for (const workspaces::ComparePage::PresenterShortcut& key : workspaces::ComparePage::presenterShortcuts())
-        m_targets.presenter.addShortcut(
-            {key.key, key.description, [comparison, key] { key.handler(*comparison()); }, false, u"compare"_s});
-    const auto updateComparison = [this, comparison] {
-        if (workspaces::ComparePage* page = comparison()) page->setPresenterMode(m_targets.presenter.isPresenting());
+void WindowMenus::addComparisonKeys() {
+    using workspaces::ComparisonPage;
+    const auto tab = [this] { return m_window.findChild<workspaces::CompareTab*>(); };
+    const auto switchPage = [tab] {
+        const bool showsPartition = tab()->currentPage() == ComparisonPage::Partition;
+        tab()->showPage(showsPartition ? ComparisonPage::Deployments : ComparisonPage::Partition);
     };
-    connect(&m_targets.presenter, &PresenterMode::toggled, this, updateComparison);
-    connect(&m_targets.frame, &ui::WindowFrame::workspaceOpened, this, updateComparison);
+    m_targets.presenter.addShortcut(
+        {Qt::Key_D, tr("switch between data centers and partitions"), switchPage, false, u"compare"_s});
+
+    for (const workspaces::ComparePage::PresenterShortcut& key : workspaces::ComparePage::presenterShortcuts()) {
+        const auto handle = [tab, key] {
+            if (tab()->currentPage() == ComparisonPage::Partition) key.handler(tab()->partitionPage());
+        };
+        m_targets.presenter.addShortcut({key.key, key.description, handle, false, u"compare"_s});
+    }
+
+    const auto updateTab = [this, tab] {
+        if (tab()) tab()->setPresenterMode(m_targets.presenter.isPresenting());
+    };
+    connect(&m_targets.presenter, &PresenterMode::toggled, this, updateTab);
+    connect(&m_targets.frame, &ui::WindowFrame::workspaceOpened, this, updateTab);
+}
+
+void WindowMenus::addPresenterKeys() {
+    addComparisonKeys();
     m_targets.ensembleActions.addShortcutsTo(m_targets.presenter);
     const std::initializer_list<PresenterMode::Shortcut> keys{
         {Qt::Key_E, tr("Switch between the topology and the sequence diagram"), [this] { toggleSequenceDiagram(); }},

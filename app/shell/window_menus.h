@@ -60,6 +60,7 @@ private:
     void addRecipesTo(QMenu& menu);
     void addPanelsTo(QMenu& menu);
     void addHelpMenu();
+    void addComparisonKeys();
     void addPresenterKeys();
     void updateFor(const ui::Workspace& workspace);
 

@@ -3,7 +3,7 @@
 # the "bench" preset.
 if(QS_BUILD_APP)
   add_compile_options(-O1)  # The other tests are not optimized.
-  foreach(name branch canvas loggrid sequence znodes window)
+  foreach(name branch canvas deployments loggrid sequence znodes window)
     qs_test_program(bench_${name} bench_${name}.cpp LIBRARIES app_shell)
     qs_add_test(bench_${name} "bench;full" bench_${name})
   endforeach()

@@ -28,6 +28,7 @@
 #include "app/workspaces/clusters/new_cluster_dialog.h"
 #include "app/workspaces/compare/compare_page.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
+#include "tests/support/compare_pages.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/temporary_settings.h"
 
@@ -147,8 +148,7 @@ enum class ComparisonPhase { Partitioned, Healed };
 /// Shows a comparison during a partition, or after healing.
 Arrange comparison(ComparisonPhase what) {
     return [what](SnapshotWindow& scene) -> QWidget* {
-        scene.window().frame().open(u"compare"_s);
-        auto* page = static_cast<ComparePage*>(scene.window().frame().currentView());
+        ComparePage* page = &test::openPartitionPage(scene.window());
         // The page lags behind a fast run. Slow down near the end, so that each screenshot shows nearly the same
         // virtual time on every invocation.
         const auto press = [page](const char* name, int forMs) {
@@ -162,7 +162,6 @@ Arrange comparison(ComparisonPhase what) {
                     QApplication::processEvents(QEventLoop::WaitForMoreEvents);
             }
         };
-        press(nullptr, 0);
         press(nullptr, 3000);
         press("compareCut", 12'000);
         if (what == ComparisonPhase::Healed) press("compareHeal", 10'000);
@@ -174,6 +173,11 @@ Arrange comparison(ComparisonPhase what) {
             QApplication::processEvents(QEventLoop::WaitForMoreEvents);
         return &scene.window();
     };
+}
+
+QWidget* dataCenters(SnapshotWindow& scene) {
+    test::openDeploymentsPage(scene.window());
+    return &scene.window();
 }
 
 QWidget* learnSearch(SnapshotWindow& scene) {
@@ -246,6 +250,7 @@ QList<Shot> shotsOfPanels() {
     for (const auto& [name, what] :
          {std::pair(u"cut"_s, ComparisonPhase::Partitioned), {u"healed"_s, ComparisonPhase::Healed}})
         out += allVariants({u"compare-"_s + name, u"zab_overview"_s, 172, comparison(what)});
+    out += allVariants({u"compare-sites"_s, u"zab_overview"_s, 172, dataCenters});
     for (const PanelShot& each : panelShots()) {
         const QString panelName = each.panel.isEmpty() ? u"alone"_s : each.panel;
         Shot shot{u"explore-"_s + (each.name.isEmpty() ? panelName : each.name), each.scenario, each.millis,

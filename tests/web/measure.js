@@ -70,7 +70,7 @@ while (elapsedMinutes() < minutes) {
   await press("3");
   await use("largeWrite", "rail_events", "largeCrash", "showSequence", "rail_charts", "largeHeal", "showTopology", "largeWrite");
   await press("4");
-  await use("compareStart", /^Partition/, /^Heal/);
+  await use("showPartition", "compareStart", /^Partition/, /^Heal/);
   await press("5");
   await use("lockRelease", "lockRelease");
   console.log(`after ${Math.round(elapsedMinutes())} min: ${residentMegabytes()} MB`, ...tab.errors);

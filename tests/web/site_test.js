@@ -159,9 +159,11 @@ test("Compare and Recipes work offline, in Chinese and in the dark theme", async
   await server.stop();
   await tab.open(server.url + "?lang=zh#compare");
   await tab.find(/^文件/);
+  await tab.find(/\bA\b.*\bB\b/);  // The conclusions appear once every cell has been measured.
+  await tab.click("showPartition");
   const before = await tab.pixelsOf("metrics");
   assert.ok(shareOf(before, (red, green) => green < 80) > 0.8);
-  await tab.click("compareStart");
+  await tab.click("compareCut");
   await waitFor("the metrics", async () => differenceOf(await tab.pixelsOf("metrics"), before) > 0.005);
   await tab.open(server.url + "#recipes");
   await tab.click("recipeBegin");

@@ -3,17 +3,18 @@
 #include <utility>
 
 #include "app/workspaces/compare/compare_page.h"
+#include "app/workspaces/compare/compare_tab.h"
 
 namespace qs::workspaces {
 
 ui::Workspace compareWorkspace(model::LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
                                std::function<void(const scenario::Scenario&)> explore) {
-    const auto createPage = [&live, comparison = std::move(comparison), explore = std::move(explore)] {
-        auto* page = new ComparePage(comparison->session(), live);
-        QObject::connect(page, &ComparePage::exploreRequested, page, explore);
-        return page;
+    const auto createTab = [&live, comparison = std::move(comparison), explore = std::move(explore)] {
+        auto* tab = new CompareTab(*comparison, live);
+        QObject::connect(tab, &CompareTab::exploreRequested, tab, explore);
+        return tab;
     };
-    return {QStringLiteral("compare"), ComparePage::tr("Compare"), 4, createPage, {}, false, false};
+    return {QStringLiteral("compare"), ComparePage::tr("Compare"), 4, createTab, {}, false, false};
 }
 
 }  // namespace qs::workspaces

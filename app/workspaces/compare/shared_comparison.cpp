@@ -2,13 +2,14 @@
 
 #include <QFile>
 
+#include "app/workspaces/compare/deployment_comparison.h"
 #include "engine/base/check.h"
 
 namespace qs::workspaces {
 
 namespace {
 
-/// Returns the built-in comparison that the tab opens with.
+/// Returns the built-in comparison that the "During a partition" page opens with.
 compare::ComparisonPlan builtInPlan() {
     const QString name = QStringLiteral(":/comparisons/interactive.comparison");
     QFile file(name);
@@ -18,9 +19,17 @@ compare::ComparisonPlan builtInPlan() {
 
 }  // namespace
 
+SharedComparison::SharedComparison() = default;
+SharedComparison::~SharedComparison() = default;
+
 ComparisonSession& SharedComparison::session() {
     if (!m_run) m_run = std::make_unique<ComparisonSession>(builtInPlan());
     return *m_run;
+}
+
+DeploymentComparison& SharedComparison::deployments() {
+    if (!m_deployments) m_deployments = std::make_unique<DeploymentComparison>();
+    return *m_deployments;
 }
 
 }  // namespace qs::workspaces

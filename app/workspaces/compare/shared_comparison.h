@@ -1,5 +1,5 @@
-// Holds the running comparison for the whole application. It outlives the main window, which is recreated when the
-// language or ensemble changes.
+// Holds the state of the Compare tab for the whole application. It outlives the main window, which is recreated when
+// the language or ensemble changes.
 #pragma once
 
 #include <memory>
@@ -17,13 +17,26 @@ struct ComparisonSession {
     bool isPausedForHistory = false;
 };
 
+class DeploymentComparison;
+
+/// The pages of the Compare tab, from left to right.
+enum class ComparisonPage { Partition, Deployments };
+
 class SharedComparison {
 public:
+    SharedComparison();
+    ~SharedComparison();
+
     /// Returns the comparison session. The first call creates the session and starts the systems.
     ComparisonSession& session();
+    /// Returns the comparison of deployments. The first call starts to measure them.
+    DeploymentComparison& deployments();
+
+    ComparisonPage currentPage = ComparisonPage::Deployments;
 
 private:
     std::unique_ptr<ComparisonSession> m_run;
+    std::unique_ptr<DeploymentComparison> m_deployments;
 };
 
 }  // namespace qs::workspaces

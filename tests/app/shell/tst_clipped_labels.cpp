@@ -23,6 +23,7 @@
 #include "engine/base/phrases.h"
 #include "tests/support/batches.h"
 #include "tests/support/clipped_text.h"
+#include "tests/support/compare_pages.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/misplaced.h"
 #include "tests/support/sliced_work.h"
@@ -135,8 +136,7 @@ private slots:
         QFETCH(QString, language);
         QFETCH(QSize, size);
         const auto scene = openAtFourSeconds(language, u"zab_overview"_s, size);
-        scene->window().frame().open(u"compare"_s);
-        auto* page = static_cast<ComparePage*>(scene->window().frame().currentView());
+        ComparePage* page = &test::openPartitionPage(scene->window());
         page->comparisonThread().setSpeed(20);
         QStringList problems;
         const auto inspect = [&](const char* button, VirtualTime span) {
@@ -166,11 +166,13 @@ private slots:
         window.presenterMode().setPresenting(true);
         window.setWindowState(Qt::WindowNoState);
         window.resize(1280, 720);
-        window.frame().open(u"compare"_s);
-        auto* page = static_cast<ComparePage*>(window.frame().currentView());
+        test::openDeploymentsPage(window);
+        QTest::keyClick(&window, Qt::Key_D);
+        auto* page = window.findChild<ComparePage*>();
+        QVERIFY(page->isVisible());
         page->comparisonThread().setSpeed(20);
         QVERIFY(QTest::qWaitFor([&] { return page->displayedState() != nullptr; }, 60'000));
-        for (const auto& [key, sides] : {std::pair(Qt::Key_S, 0), {Qt::Key_C, 2}, {Qt::Key_H, 0}, {Qt::Key_M, 3}}) {
+        for (const auto& [key, sides] : {std::pair(Qt::Key_C, 2), {Qt::Key_H, 0}, {Qt::Key_M, 3}}) {
             QTest::keyClick(&window, key);
             const auto hasSides = [&, wanted = sides] {
                 return std::ssize(page->displayedState()->systems[0].scene.sides) == wanted;

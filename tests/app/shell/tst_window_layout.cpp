@@ -13,6 +13,7 @@
 #include "app/views/history/txn_log/log_grid.h"
 #include "app/views/topology/topology_canvas.h"
 #include "tests/support/clipped_text.h"
+#include "tests/support/compare_pages.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/painted_text.h"
 #include "tests/support/temporary_settings.h"
@@ -202,6 +203,10 @@ private slots:
             if (workspace.hasRail && !presents) test::eachPage(*scene, [&] { inspect(*scene); });
             window.frame().panelColumn().closeAll();
         }
+        test::openDeploymentsPage(window);
+        inspect(*scene);
+        test::openPartitionPage(window);
+        inspect(*scene);
         test::eachDebugPage(window, [&] { inspect(*scene); });
         window.openPage(u"recipes"_s);
         inspect(*scene);

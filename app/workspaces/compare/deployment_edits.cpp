@@ -1,0 +1,90 @@
+#include "app/workspaces/compare/deployment_edits.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+namespace qs::workspaces {
+
+namespace {
+
+class DeploymentPresetText {
+    Q_DECLARE_TR_FUNCTIONS(DeploymentPreset)
+};
+
+int& countOfKind(compare::Deployment& deployment, PlacedServer server) {
+    if (server.kind == PlacedServer::Kind::Observer) return deployment.observers.at(server.site);
+    return deployment.voters.at(server.site);
+}
+
+}  // namespace
+
+std::vector<PlacedServer> serversOf(const compare::Deployment& deployment) {
+    std::vector<PlacedServer> out;
+    for (std::size_t site = 0; site < Sites::MaxCount; ++site) {
+        const bool hasLeader = traitsOf(deployment.protocol).hasLeader && site == deployment.leaderSite;
+        for (int i = 0; i < deployment.voters[site]; ++i)
+            out.push_back({site, hasLeader && i == 0 ? PlacedServer::Kind::Leader : PlacedServer::Kind::Voter});
+        for (int i = 0; i < deployment.observers[site]; ++i)
+            out.push_back({site, PlacedServer::Kind::Observer});
+    }
+    return out;
+}
+
+compare::Deployment withServer(compare::Deployment deployment, PlacedServer server) {
+    ++countOfKind(deployment, server);
+    if (server.kind == PlacedServer::Kind::Leader) deployment.leaderSite = server.site;
+    return deployment;
+}
+
+compare::Deployment withoutServer(compare::Deployment deployment, PlacedServer server) {
+    --countOfKind(deployment, server);
+    if (deployment.voters.at(deployment.leaderSite) > 0) return deployment;
+
+    const auto* const largest = std::ranges::max_element(deployment.voters);
+    deployment.leaderSite = static_cast<std::size_t>(largest - deployment.voters.data());
+    return deployment;
+}
+
+compare::Deployment withServerMoved(const compare::Deployment& deployment, PlacedServer server, std::size_t site) {
+    return withoutServer(withServer(deployment, {site, server.kind}), server);
+}
+
+compare::Deployment withProtocol(compare::Deployment deployment, Protocol protocol, bool isReadOnlyModeEnabled) {
+    deployment.protocol = protocol;
+    deployment.isReadOnlyModeEnabled = isReadOnlyModeEnabled;
+    if (traitsOf(protocol).hasLeader) return deployment;
+
+    for (std::size_t site = 0; site < Sites::MaxCount; ++site)
+        deployment.voters[site] += std::exchange(deployment.observers[site], 0);
+    return deployment;
+}
+
+std::vector<DeploymentPreset> deploymentPresets() {
+    const auto parsed = [](std::string_view text) { return compare::parseDeployment(text).value(); };
+    return {{.title = DeploymentPresetText::tr("One site: 3"), .deployment = parsed("3")},
+            {.title = DeploymentPresetText::tr("Two sites: %1").arg(u"2 + 1"), .deployment = parsed("2+1")},
+            {.title = DeploymentPresetText::tr("Two sites: %1").arg(u"2 + 2"), .deployment = parsed("2+2")},
+            {.title = DeploymentPresetText::tr("Two sites: %1").arg(u"3 + 2"), .deployment = parsed("3+2")},
+            {.title = DeploymentPresetText::tr("Three sites: %1").arg(u"1 + 1 + 1"), .deployment = parsed("1+1+1")},
+            {.title = DeploymentPresetText::tr("Three sites: %1").arg(u"2 + 2 + 1"), .deployment = parsed("2+2+1")},
+            {.title = DeploymentPresetText::tr("3 voters, with observers elsewhere"),
+             .deployment = parsed("3 observers=0+1+1")},
+            {.title = DeploymentPresetText::tr("3 voters, with observers and read-only mode"),
+             .deployment = parsed("zab 3 observers=0+1+1 readonly=on"),
+             .needsOwnProtocol = true},
+            {.title = DeploymentPresetText::tr("AP store: 2 + 2 + 1"),
+             .deployment = parsed("eventual 2+2+1"),
+             .needsOwnProtocol = true}};
+}
+
+compare::Deployment withPreset(const compare::Deployment& deployment, const DeploymentPreset& preset) {
+    compare::Deployment out = preset.deployment;
+    out.roundTrips = deployment.roundTrips;
+    if (preset.needsOwnProtocol) return out;
+
+    compare::Deployment sameProtocol = out;
+    sameProtocol.protocol = deployment.protocol;
+    return sameProtocol.problem().empty() ? sameProtocol : out;
+}
+
+}  // namespace qs::workspaces

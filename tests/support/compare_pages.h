@@ -1,0 +1,35 @@
+// Opens the pages of the Compare tab.
+#pragma once
+
+#include <QProgressBar>
+#include <QTest>
+
+#include "app/shell/main_window.h"
+#include "app/ui/frame/window_frame.h"
+#include "app/workspaces/compare/compare_page.h"
+#include "app/workspaces/compare/compare_tab.h"
+
+namespace qs::test {
+
+inline workspaces::CompareTab& openCompareTab(shell::MainWindow& window, workspaces::ComparisonPage page) {
+    window.frame().open(QStringLiteral("compare"));
+    auto& tab = static_cast<workspaces::CompareTab&>(*window.frame().currentView());
+    tab.showPage(page);
+    return tab;
+}
+
+/// Opens "During a partition", and waits until it shows the systems.
+inline workspaces::ComparePage& openPartitionPage(shell::MainWindow& window) {
+    workspaces::ComparePage& page = openCompareTab(window, workspaces::ComparisonPage::Partition).partitionPage();
+    if (!QTest::qWaitFor([&page] { return page.displayedState() != nullptr; }, 60'000)) qFatal("no comparison");
+    return page;
+}
+
+/// Opens "Data centers", and waits until its table is full.
+inline void openDeploymentsPage(shell::MainWindow& window) {
+    const QWidget& tab = openCompareTab(window, workspaces::ComparisonPage::Deployments);
+    const auto* progress = tab.findChild<QProgressBar*>(QStringLiteral("deploymentsProgress"));
+    if (!QTest::qWaitFor([progress] { return progress->isHidden(); }, 60'000)) qFatal("no measurements");
+}
+
+}  // namespace qs::test
