@@ -8,7 +8,8 @@ namespace qs::cli {
 
 struct CompareOptions {
     QString comparisonPath;
-    QString reportPath;  ///< The HTML or PDF file to write, or empty to print the result.
+    std::vector<std::string> deployments;  ///< The values of --sites. If there are any, `comparisonPath` is empty.
+    QString reportPath;                    ///< The report or slide to write, or empty to print the result.
     cli::Action printResult;
 };
 
@@ -17,12 +18,12 @@ public:
     CompareParser(cli::Command program, DisplayOptions& display);
     Q_DISABLE_COPY_MOVE(CompareParser)
 
-    cli::Command command() const { return m_text.command; }
+    cli::Command command() const { return m_text.subcommand.command; }
     /// Returns the parsed options, or throws a UsageError.
     CompareOptions finish() const;
 
 private:
-    const cli::Subcommand m_text;
+    const cli::CompareCommand m_text;
     QString m_reportPath;
 };
 

@@ -15,6 +15,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
 #include "app/workspaces/compare/compare_report.h"
+#include "app/workspaces/compare/deployment_slide.h"
 #include "app/workspaces/learn/worksheet.h"
 #include "engine/base/platform/installation.h"
 
@@ -44,6 +45,8 @@ void useBundledFonts() {
 int report(const CompareOptions& options, const DisplayOptions& display) {
     const LanguageManager language(display.language);
     applyTheme(lightTheme());
+    if (!options.deployments.empty())
+        return process::exitCodeOf(measureAndWriteSlide(options.deployments, options.reportPath));
     return process::exitCodeOf(runAndWriteReport(options.comparisonPath, options.reportPath));
 }
 

@@ -132,6 +132,8 @@ EFFECTS = [
      "test -s outcomes.gif"),
     (r"compare \S+ --report report.html", "cp resources/comparisons/one_partition_two_outcomes.comparison partition.comparison",
      "grep -q '<table' report.html"),
+    (r"compare --sites .* --report slide.png", "", "find slide.png -size +10k | grep ."),
+    (r"compare --sites 3\+2 --sites .raft 3 observers=\S+ round-trips=\S+", "", "grep 'B stops accepting writes if East fails' out"),
     (r"(check|trace) (FILE|failover.qsrec)", "scenario in && q run in --fast --trace FILE && cp FILE failover.qsrec",
      "grep -E '^ok: |established' out"),
     (r"compare \S+", "cp resources/comparisons/one_partition_two_outcomes.comparison partition.comparison", "grep -i zab out"),

@@ -70,7 +70,7 @@ Result<int> runComparison(const CompareOptions& options) {
 
 }  // namespace
 
-Subcommand addCompareCommand(Command program) {
+CompareCommand addCompareCommand(Command program) {
     const auto options = std::make_shared<CompareOptions>();
     const Command command = program.addCommand(
         "compare", "Compare systems under the same faults, or deployments across data centers",
@@ -93,7 +93,8 @@ Subcommand addCompareCommand(Command program) {
         .excludes(file)
         .excludes(history);
     command.addFlag("--json", "Print JSON instead of text", options->printsJson);
-    return {command, [options] { return runComparison(*options); }};
+    return {.subcommand = {command, [options] { return runComparison(*options); }},
+            .deployments = {options, &options->deployments}};
 }
 
 }  // namespace qs::cli

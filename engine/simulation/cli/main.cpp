@@ -41,10 +41,11 @@ cli::Subcommand addRunCommand(cli::Command program) {
 int dispatch(int argc, char** argv) {
     cli::CommandLine line(Program, "Runs the simulator's subcommands of quorumscope in tests.");
     const cli::Command program = line.root();
-    const std::vector<cli::Subcommand> subcommands{addRunCommand(program),        cli::addCompareCommand(program),
-                                                   cli::addFuzzCommand(program),  cli::addModelCheckCommand(program),
-                                                   cli::addTraceCommand(program), cli::addCheckCommand(program),
-                                                   cli::addListCommand(program)};
+    const std::vector<cli::Subcommand> subcommands{
+        addRunCommand(program),        cli::addCompareCommand(program).subcommand,
+        cli::addFuzzCommand(program),  cli::addModelCheckCommand(program),
+        cli::addTraceCommand(program), cli::addCheckCommand(program),
+        cli::addListCommand(program)};
     std::string mutant;
     if (!mutants().empty()) {
         for (const cli::Subcommand& each : subcommands)

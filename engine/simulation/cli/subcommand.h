@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,7 +25,12 @@ struct Subcommand {
     Action action;
 };
 
-Subcommand addCompareCommand(Command program);
+struct CompareCommand {
+    Subcommand subcommand;
+    std::shared_ptr<const std::vector<std::string>> deployments;  ///< The values of --sites, once they are parsed.
+};
+
+CompareCommand addCompareCommand(Command program);
 Subcommand addFuzzCommand(Command program);
 Subcommand addModelCheckCommand(Command program);
 Subcommand addTraceCommand(Command program);

@@ -98,6 +98,9 @@ private slots:
         const auto options = optionsOf<CompareOptions>(u"compare a.comparison --report o.pdf --language zh_CN"_s);
         QCOMPARE(options.comparisonPath, u"a.comparison"_s);
         QCOMPARE(options.reportPath, u"o.pdf"_s);
+
+        const auto slide = optionsOf<CompareOptions>(u"compare --sites 3+2 --sites 2+2+1 --report o.png"_s);
+        QCOMPARE(slide.deployments, (std::vector<std::string>{"3+2", "2+2+1"}));
     }
 
     void parsesWorksheet() {
