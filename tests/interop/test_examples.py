@@ -132,6 +132,7 @@ EFFECTS = [
      "test -s outcomes.gif"),
     (r"compare \S+ --report report.html", "cp resources/comparisons/one_partition_two_outcomes.comparison partition.comparison",
      "grep -q '<table' report.html"),
+    (r"compare --sites 3\+2 --sites 2\+2\+1", "", "grep 'B keeps accepting writes' out"),
     (r"compare --sites .* --report slide.png", "", "find slide.png -size +10k | grep ."),
     (r"compare --sites 3\+2 --sites .raft 3 observers=\S+ round-trips=\S+", "", "grep 'B stops accepting writes if East fails' out"),
     (r"(check|trace) (FILE|failover.qsrec)", "scenario in && q run in --fast --trace FILE && cp FILE failover.qsrec",
