@@ -50,11 +50,14 @@ void CompareTab::showPage(ComparisonPage page) {
     QWidget* hidden = m_deploymentsPage;
     if (page == ComparisonPage::Deployments) std::swap(shown, hidden);
 
-    // Hiding the focused widget would act like the Tab key. Showing both pages for a moment could enlarge the window.
-    setFocusProxy(shown);
-    if (hidden->isAncestorOf(QApplication::focusWidget())) shown->setFocus();
+    // Hiding the focused widget would act like the Tab key, and draw a focus ring.
+    const bool hadFocus = hidden->isAncestorOf(QApplication::focusWidget());
+    if (hadFocus) QApplication::focusWidget()->clearFocus();
+
     hidden->hide();
     shown->show();
+    setFocusProxy(shown);
+    if (hadFocus) shown->setFocus();
 }
 
 void CompareTab::setPresenterMode(bool on) {

@@ -141,6 +141,18 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(page.displayedState()->now > first, 60'000);
     }
 
+    void focusFollowsThePage() {
+        Fixture f;
+        f.tab.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&f.tab));
+        f.table.setFocus();
+
+        f.click("showPartition");
+        QVERIFY(f.tab.partitionPage().isAncestorOf(QApplication::focusWidget()));
+        f.click("showDeployments");
+        QCOMPARE(QApplication::focusWidget(), f.tab.findChild<QWidget*>(u"deploymentsPage"_s));
+    }
+
     void editDiscardsOnlyItsOwnResults() {
         Fixture f;
         QVERIFY(f.waitUntilComplete());
