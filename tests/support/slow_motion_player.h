@@ -24,6 +24,7 @@ struct SlowMotionPlayer {
             clock.addBudget(TickUs);
             while (!done()) {
                 const VirtualTime now = simulator.now();
+                clock.setSites(simulator.sites());
                 clock.updateSpeed(simulator.activity(), now);
                 const VirtualTime until = clock.budgetEndTime(now);
                 if (until == now) break;

@@ -17,6 +17,35 @@ void SimulatorClock::setSpeed(const SpeedSettings& speed) {
     updateSpeed(m_activity, m_changedAt);
 }
 
+void SimulatorClock::setSites(const Sites& sites) {
+    m_maxSiteLatency = {};
+    for (std::size_t second = 1; second < sites.list.size(); ++second)
+        for (std::size_t first = 0; first < second; ++first)
+            m_maxSiteLatency = std::max(m_maxSiteLatency, VirtualTime{sites.roundTrip(first, second).us / 2});
+}
+
+void SimulatorClock::trackFlights(std::span<const trace::Record> records) {
+    if (m_maxSiteLatency <= m_latency || !m_speed.autoSlowMotion) return m_flights.clear();
+    if (records.empty()) return;
+
+    for (const trace::Record& r : records) {
+        const auto* sent = trace::as<trace::MessageSent>(r);
+        if (!sent || sent->expectedAt.isNever()) continue;
+        if (!trace::isHeartbeat(sent->kind) && !sent->opensSession) m_flights.push_back({r.at, sent->expectedAt});
+    }
+
+    // A branch can move the time back.
+    const VirtualTime now = records.back().at;
+    std::erase_if(m_flights, [now](const Flight& flight) { return flight.arrivesAt <= now || flight.sentAt > now; });
+}
+
+VirtualTime SimulatorClock::pacingLatencyAt(VirtualTime now) const {
+    VirtualTime shortest = m_maxSiteLatency;
+    for (const Flight& flight : m_flights)
+        if (flight.arrivesAt > now) shortest = std::min(shortest, flight.arrivesAt - flight.sentAt);
+    return std::max(shortest, m_latency);
+}
+
 double SimulatorClock::slowMotionSpeed() const {
     static constexpr double MinSpeed = 1e-5;  // keeps time advancing when the latency is zero
     const auto within = [](VirtualTime latency, double wallUs) {
@@ -30,9 +59,9 @@ double SimulatorClock::slowMotionSpeed() const {
         case simulator::SimulatorActivity::Kind::Persisting:
             return within(m_fsync, FsyncDurationUs);
         case simulator::SimulatorActivity::Kind::Replicating:
-            return within(m_latency, slow_motion::WriteMessageDurationUs);
+            return within(m_pacingLatency, slow_motion::WriteMessageDurationUs);
         case simulator::SimulatorActivity::Kind::Electing:
-            return within(m_latency,
+            return within(m_pacingLatency,
                           slow_motion::ElectionMessageDurationUs / (m_isFirstElection ? FirstElectionSpeedup : 1));
     }
     return 1;
@@ -41,6 +70,7 @@ double SimulatorClock::slowMotionSpeed() const {
 void SimulatorClock::updateSpeed(const simulator::SimulatorActivity& activity, VirtualTime now) {
     if (activity.changeCount != m_activity.changeCount || activity.kind != m_activity.kind) m_changedAt = now;
     m_activity = activity;
+    m_pacingLatency = pacingLatencyAt(now);
     if (m_hasHadLeader && !activity.isActive()) m_isFirstElection = false;
     if (m_speed.paused) {
         m_factor = 0;
@@ -48,13 +78,14 @@ void SimulatorClock::updateSpeed(const simulator::SimulatorActivity& activity, V
         m_factor = m_speed.factor;
     } else {
         // A message takes at most 1.2 times the mean latency, unless a fault delays it.
-        const double usual = 1.2 * static_cast<double>(std::max<std::int64_t>(m_latency.us, 1));
+        const double usual = 1.2 * static_cast<double>(std::max<std::int64_t>(m_pacingLatency.us, 1));
         const double late = static_cast<double>((now - m_changedAt).us) / usual;
         m_factor = std::min(1.0, slowMotionSpeed() * std::max(1.0, late));
     }
 }
 
 void SimulatorClock::observe(std::span<const trace::Record> records) {
+    trackFlights(records);
     for (const trace::Record& r : records) {
         if (trace::as<trace::NodeStarted>(r) && r.at == VirtualTime{}) m_isFirstElection = m_voters > 0;
         if (trace::establishesLeader(r)) m_hasHadLeader = true;

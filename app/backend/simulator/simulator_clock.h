@@ -7,6 +7,9 @@
 // the same clock. A message on a slow link is accelerated gradually, so that its speed on screen never jumps. The clock
 // also pauses before a scenario's next step until the user has had time to read the caption.
 //
+// With sites, the shortest flight in progress sets the speed. A message to another site almost stands still while one
+// within a site travels, and then takes the usual real time itself.
+//
 // An external client's session depends on both real and virtual time. In real time, the gateway responds to the
 // client's pings immediately, unless the replica is frozen. It closes the connection if the client is silent for the
 // negotiated timeout. In virtual time, the gateway pings the replica on the client's behalf whenever the client has
@@ -15,6 +18,7 @@
 #pragma once
 
 #include <span>
+#include <vector>
 
 #include "app/backend/api/backend.h"
 
@@ -44,6 +48,8 @@ public:
 
     void setSpeed(const SpeedSettings& speed);
     const SpeedSettings& speed() const { return m_speed; }
+    /// Sets the current sites. Call this before updateSpeed().
+    void setSites(const Sites& sites);
     /// Updates the speed for the activity at `now`. Call this before budgetEndTime().
     void updateSpeed(const simulator::SimulatorActivity& activity, VirtualTime now);
     /// Virtual time per unit of real time, or 0 while paused.
@@ -77,12 +83,23 @@ public:
     SpeedReport speedReport(qint64 wallUs);
 
 private:
-    /// Returns the slow-motion speed for messages with normal latency.
+    struct Flight {
+        VirtualTime sentAt;
+        VirtualTime arrivesAt;
+    };
+
+    void trackFlights(std::span<const trace::Record> records);
+    /// Returns the latency of the fastest message in flight, within the range that the network has without faults.
+    VirtualTime pacingLatencyAt(VirtualTime now) const;
+    /// Returns the slow-motion speed for messages that take m_pacingLatency.
     double slowMotionSpeed() const;
 
     VirtualTime m_latency;  ///< mean message latency between replicas
     VirtualTime m_fsync;    ///< mean fsync duration
     int m_voters;           ///< number of voters, or 0 for a protocol without a leader
+    VirtualTime m_pacingLatency = m_latency;
+    VirtualTime m_maxSiteLatency;   ///< the longest one-way time between two sites, or 0
+    std::vector<Flight> m_flights;  ///< the visible messages in flight; tracked only in slow motion with sites
     SpeedSettings m_speed;
     double m_factor = 1;
     simulator::SimulatorActivity m_activity;

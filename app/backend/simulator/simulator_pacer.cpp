@@ -249,6 +249,7 @@ bool SimulatorPacer::advanceOnce(const QDeadlineTimer& deadline) {
     }
 
     const VirtualTime now = simulator().now();
+    m_clock.setSites(simulator().sites());
     m_clock.updateSpeed(simulator().activity(), now);
     const bool fullSpeed = m_goal && m_goal->runAtFullSpeed;
     VirtualTime until = fullSpeed || isBetweenMoves() ? now + Stride : m_clock.budgetEndTime(now);

@@ -88,6 +88,39 @@ private slots:
         }
     }
 
+    /// The round trip is 240 times the latency within a site.
+    void showsLocalAndDistantMessagesAtSamePace() {
+        simulator::SimulatorConfig config;
+        config.voterCount = 5;
+        config.latency = VirtualTime{250};
+        simulator::Simulator simulator(config);
+        execute(simulator, "sites East=4,5 West=1,2 North=3 East<->West=60ms East<->North=20ms");
+        simulator.runUntil(VirtualTime::ofMs(5000));
+        execute(simulator, "client you at site:West");
+        simulator.runUntil(VirtualTime::ofMs(6000));
+        simulator.takeBatch();
+
+        test::SlowMotionPlayer player{simulator};
+        std::map<std::uint64_t, qint64> sentAtUs;
+        qint64 shortestUs = std::numeric_limits<qint64>::max();
+        const auto timeProposals = [&](const trace::Batch& batch) {
+            for (const trace::Record& r : batch.records) {
+                const auto* sent = trace::as<trace::MessageSent>(r);
+                if (sent && typeOf(sent->kind).purpose == MessagePurpose::Proposal) sentAtUs[r.seq] = player.wallUs;
+                const auto* received = trace::as<trace::MessageReceived>(r);
+                if (received && sentAtUs.contains(received->sent))
+                    shortestUs = std::min(shortestUs, player.wallUs - sentAtUs.at(received->sent));
+            }
+        };
+        execute(simulator, "client you: create /hello a");
+        const double seconds =
+            player.secondsUntil([&] { return simulator.pendingClientRequestCount() == 0; }, timeProposals);
+
+        QVERIFY2(seconds >= 4 && seconds <= 10, qPrintable(QString::number(seconds)));
+        QCOMPARE(sentAtUs.size(), std::size_t{4});
+        QVERIFY(static_cast<double>(shortestUs) >= slow_motion::WriteMessageDurationUs / 2);
+    }
+
     void firstElectionTakesAtMostFiveSeconds_data() { writeTakesFiveSeconds_data(); }
     void firstElectionTakesAtMostFiveSeconds() {
         QFETCH(int, voters);
