@@ -9,6 +9,7 @@
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"
+#include "app/model/text/site_text.h"
 #include "engine/base/check.h"
 
 namespace qs::model {
@@ -225,7 +226,27 @@ private:
 
     // --- Link faults -----------------------------------------------------------------------------------------------
 
+    /// Returns a title if the caption's links cut off a whole site, otherwise an empty string.
+    QString siteCutTitle() const {
+        std::vector<Site> sites = m_index.shownState().sites().list;
+        std::erase_if(sites, [](const Site& site) { return site.nodes.empty(); });
+        for (const Site& site : sites) {
+            const auto leavesSite = [&site](const Link& link) {
+                return site.nodes.contains(link.first) != site.nodes.contains(link.second);
+            };
+            if (!std::ranges::all_of(m_c.links, leavesSite) || !isCutOff(site, m_index.shownState())) continue;
+
+            if (sites.size() == 2)
+                return tr("%1 and %2 are cut off from each other").arg(siteName(sites[0]), siteName(sites[1]));
+            return tr("%1 is cut off from the other sites").arg(siteName(site));
+        }
+        return {};
+    }
+
     CaptionText linksCut() const {
+        if (const QString title = siteCutTitle(); !title.isEmpty())
+            return {title, tr("No messages can cross the partition."), status()};
+
         const NodeSet side = minoritySide();
         if (side.empty()) {
             const auto reach = isLeaderless() ? std::nullopt : connectivitySummaryOf(m_index.shownState());
