@@ -4,6 +4,8 @@
 #include "app/model/run/view_context.h"
 #include "app/ui/widgets/stable_scroll_area.h"
 
+class QPushButton;
+
 namespace qs::views {
 
 class FaultPalette;
@@ -19,8 +21,10 @@ private:
 
     const model::TraceIndex& m_index;
     const model::LiveStatus& m_live;
+    model::CommandSink& m_sink;
     FaultPalette* m_palette;
     ActiveFaultList* m_active;
+    QPushButton* m_sites;
 };
 
 }  // namespace qs::views
