@@ -13,7 +13,6 @@ namespace {
 
 // The following lengths are in pixels at a font scale of 1.
 constexpr qreal NodeCardWidths[] = {208, 176};  ///< In order of preference.
-constexpr QSizeF QuorumTallySize(172, 58);
 constexpr QSizeF TypicalClientCardSize(190, ClientCardHeight);
 /// Two cards need this horizontal or this vertical distance, so that a message label fits between them.
 constexpr QSizeF MinNodeCardDistance(116, 28);

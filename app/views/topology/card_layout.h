@@ -9,6 +9,7 @@ namespace qs::views {
 // The following lengths are in pixels at a font scale of 1.
 constexpr qreal NodeCardHeight = 84;
 constexpr qreal ClientCardHeight = 60;
+constexpr QSizeF QuorumTallySize(172, 58);
 
 /// Arranges the nodes of each partition side as cards on a ring, and reserves its top right corner for the tally. Falls
 /// back to computeLayout() unless every link has space for a message label, no link passes behind a card, and every

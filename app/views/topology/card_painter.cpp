@@ -264,6 +264,19 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal sc
     paintCardBody(p, card, line(1, 0) | line(2, 0), scale, theme);
 }
 
+/// Returns the area for the card of a client of `node`. A client is in the site of its server.
+QRectF clientAreaOf(NodeId node, const TopologyLayout& layout, QSizeF canvas) {
+    constexpr qreal FrameGap = 4;
+    for (const SiteRegion& site : layout.sites) {
+        if (!site.nodes.contains(node)) continue;
+
+        // The region of the third site is too low for a card, so the card may lie just above it.
+        const qreal above = ClientCardHeight * layout.scale + 4 * FrameGap;
+        return (site.box.adjusted(0, -above, 0, 0) & QRectF({}, canvas)) - (QMarginsF() + FrameGap);
+    }
+    return usableArea(layout.sideOf(node), canvas, layout.scale);
+}
+
 /// Returns the widest card rectangle that covers no link, unless a narrower one is much closer to the node.
 /// Returns nullopt if the card does not fit.
 std::optional<QRectF> findPosition(const ClientCard& card, const TopologyLayout& layout, const QRectF& bounds,
@@ -309,7 +322,7 @@ void placeCards(ClientCardPositions& positions, const std::vector<ClientCard>& c
     for (const ClientCard& card : cards) {
         if (positions.contains(card.node)) continue;
         const std::optional<QRectF> found =
-            findPosition(card, layout, usableArea(layout.sideOf(card.node), canvas, layout.scale), boxes, positions);
+            findPosition(card, layout, clientAreaOf(card.node, layout, canvas), boxes, positions);
         if (!found) continue;
         positions[card.node] = *found;
         boxes.push_back(*found);

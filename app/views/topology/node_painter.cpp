@@ -12,6 +12,7 @@
 #include "app/views/topology/card_layout.h"
 #include "app/views/topology/node_notes.h"
 #include "app/views/topology/scene_painter.h"
+#include "app/views/topology/site_layout.h"
 
 namespace qs::views {
 
@@ -431,7 +432,7 @@ QRectF nodeBox(const NodeItem& node, const TopologyLayout& layout) {
 }
 
 std::vector<QRectF> labelBoxes(const TopologyScene& scene, const TopologyLayout& layout) {
-    std::vector<QRectF> out;
+    std::vector<QRectF> out = siteLabelBoxes(layout);
     for (const NodeItem& node : scene.nodes) {
         if (!node.noteBox.isNull()) out.push_back(node.noteBox);
         if (const QRectF process = processLabelBox(layout, node.id); !process.isNull()) out.push_back(process);

@@ -113,6 +113,8 @@ void paintGap(QPainter& p, const QRectF& gap, qreal scale, const Theme& theme) {
 }  // namespace
 
 void paintPartitionSides(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme) {
+    if (!layout.sites.empty()) return;  // The region of each site shows the status of its side.
+
     p.setRenderHint(QPainter::Antialiasing);
     const qreal scale = layout.scale;
     for (std::size_t i = 0; i < scene.sides.size(); ++i) {
@@ -170,7 +172,17 @@ void paintPartitionAge(QPainter& p, const QString& age, const TopologyLayout& la
         p.drawText(partitionAgeBox(gap, layout.scale), Qt::AlignCenter, age);
 }
 
+QColor sideColor(model::SideStatus status, const Theme& theme) {
+    return styleOf(status, theme).color;
+}
+
+QColor sideBackgroundColor(model::SideStatus status, const Theme& theme) {
+    return styleOf(status, theme).background;
+}
+
 QColor nodeBackgroundColor(const TopologyScene& scene, NodeId node, const Theme& theme) {
+    for (const SiteItem& site : scene.sites)
+        if (site.nodes.contains(node)) return siteBackgroundColor(site, theme);
     for (const PartitionSideItem& side : scene.sides)
         if (side.nodes.contains(node)) return styleOf(side.status, theme).background;
     return theme.surface;

@@ -21,8 +21,10 @@ void SceneCache::paint(QPainter& p, const TopologyScene& scene, const ClientCard
     p.save();
     p.fillRect(whole, theme.surface);
     p.setTransform(camera.transform(), true);
+    paintSites(p, scene, layout, theme);
     paintPartitionSides(p, scene, layout, theme);
     paintLinks(p, scene, layout, theme);
+    paintSiteTitles(p, scene, layout, theme);
     paintForeground(p, scene, cards, layout, theme, camera.toScene(whole).toAlignedRect());
     p.restore();
 }
@@ -39,7 +41,8 @@ const QPixmap& SceneCache::render(const TopologyScene& scene, const ClientCardLa
         m_pixmap.setDevicePixelRatio(device.devicePixelRatioF());
     }
     bool linksChanged = isInvalid || scene.links != m_scene.links || scene.sides != m_scene.sides ||
-                        scene.connectivity != m_scene.connectivity;
+                        scene.connectivity != m_scene.connectivity || scene.sites != m_scene.sites ||
+                        scene.roundTrips != m_scene.roundTrips;
     if (linksChanged || scene != m_scene) {
         // Fault labels and the connectivity note avoid these boxes, so they move only if these do.
         std::vector<QRectF> labels = scene.paxos ? std::vector<QRectF>() : occupiedBoxes(scene, layout);
@@ -52,8 +55,10 @@ const QPixmap& SceneCache::render(const TopologyScene& scene, const ClientCardLa
         m_links.fill(theme.surface);
         QPainter p(&m_links);
         p.setTransform(camera.transform());
+        paintSites(p, scene, layout, theme);
         paintPartitionSides(p, scene, layout, theme);
         paintLinks(p, scene, layout, theme);
+        paintSiteTitles(p, scene, layout, theme);
     }
     if (linksChanged || scene != m_scene) {
         const QRect whole(camera.toScene(QPointF()).toPoint(), (size / camera.scale).toSize());

@@ -22,8 +22,17 @@ QRectF scissorsBox(const QRectF& gap, qreal scale);
 QRectF partitionAgeBox(const QRectF& gap, qreal scale);
 /// Paints the partition's duration in each gap between two sides.
 void paintPartitionAge(QPainter& p, const QString& age, const TopologyLayout& layout, const Theme& theme);
+QColor sideColor(model::SideStatus status, const Theme& theme);
+QColor sideBackgroundColor(model::SideStatus status, const Theme& theme);
 /// Returns the background color behind the node.
 QColor nodeBackgroundColor(const TopologyScene& scene, NodeId node, const Theme& theme);
+
+// --- site_painter.cpp ----------------------------------------------------------------------------------------------
+
+void paintSites(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme);
+/// Paints the names and states of the sites. They cover the links that cross them.
+void paintSiteTitles(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme);
+QColor siteBackgroundColor(const SiteItem& site, const Theme& theme);
 
 // --- link_painter.cpp ----------------------------------------------------------------------------------------------
 
@@ -71,7 +80,7 @@ void paintStatusBadge(QPainter& p, const NodeItem& node, QPointF center, qreal r
 void paintNodeCircle(QPainter& p, const NodeItem& node, const TopologyLayout& layout, const Theme& theme,
                      const QColor& background);
 
-/// Returns the boxes of node labels, crowns, and the text that describes cuts.
+/// Returns the boxes of node labels, crowns, site labels, and the text that describes cuts.
 std::vector<QRectF> labelBoxes(const TopologyScene& scene, const TopologyLayout& layout);
 /// Returns labelBoxes() and the boxes of the client symbols and the quorum tallies.
 std::vector<QRectF> occupiedBoxes(const TopologyScene& scene, const TopologyLayout& layout);

@@ -30,6 +30,11 @@ QRectF titleBoxOf(const PartitionSideRegion& side, qreal scale) {
     return {side.box.topLeft(), QSizeF(side.box.width(), PartitionTitleHeight * scale)};
 }
 
+/// A title selects its site even where a link crosses it.
+bool isOnSiteTitle(const TopologyLayout& layout, QPointF point) {
+    return std::ranges::any_of(layout.sites, [point](const SiteRegion& site) { return site.titleBox.contains(point); });
+}
+
 /// Returns the client whose symbol is at a point of the scene, or null.
 const model::ClientConnectionState* clientAt(const TopologyScene& scene, const TopologyLayout& layout,
                                              const model::TraceIndex& index, QPointF point) {
@@ -64,7 +69,7 @@ TopologyCanvas::TopologyCanvas(const model::TraceIndex& index, model::ViewState&
       m_state(state),
       m_clocks(index, state),
       m_flights(index, state),
-      m_commands(index, state, sink),
+      m_commands(index, state, sink, *this),
       m_input(*this, index, state, m_commands),
       m_controls(*this, index, sink) {
     setFocusPolicy(Qt::StrongFocus);
@@ -87,6 +92,7 @@ TopologyCanvas::TopologyCanvas(const model::TraceIndex& index, model::ViewState&
         invalidateScene();
     });
     connect(&m_controls, &TopologyControls::menuRequested, &m_input, &TopologyInputHandler::openItemMenu);
+    connect(&m_controls, &TopologyControls::moveMenuRequested, &m_input, &TopologyInputHandler::openMoveMenu);
     connect(&m_input, &TopologyInputHandler::changed, this, &TopologyCanvas::invalidateScene);
     connect(&state, &model::ViewState::replayAdvanced, this, &TopologyCanvas::invalidateScene);
     connect(&state, &model::ViewState::messageFilterChanged, this, &TopologyCanvas::invalidateScene);
@@ -201,9 +207,15 @@ void TopologyCanvas::invalidateScene() {
 /// partition forms or heals or the membership changes.
 void TopologyCanvas::refreshScene(bool animate) {
     if (!std::exchange(m_isSceneStale, false)) return;
-    const SceneInteractionState focus{m_input.focusedItem(), m_input.isFocusVisible() && hasFocus(),
-                                      m_input.hoveredItem(), m_pausedByUser && m_index.isLive(),
-                                      m_input.crossedLinks()};
+    const bool isOnScreen = isVisible() && !window()->testAttribute(Qt::WA_DontShowOnScreen);
+    const SceneInteractionState focus{
+        .focusedItem = m_input.focusedItem(),
+        .isKeyboardFocus = m_input.isFocusVisible() && hasFocus(),
+        .hoveredItem = m_input.hoveredItem(),
+        .isPaused = m_pausedByUser && m_index.isLive(),
+        .crossedLinks = m_input.crossedLinks(),
+        .highlightedSite = m_input.dropSite() ? m_input.dropSite() : m_input.selectedSite(),
+        .canMoveNodes = isOnScreen && m_commands.canMoveNodes()};
     m_scene = m_requests ? buildScene(m_index, m_state, focus, *m_requests) : buildScene(m_index, m_state, focus);
     if (nodeLayout().isCompact && m_requests)
         makeCompact(m_scene, model::clientsAt(m_index.shownState(), *m_requests), m_state.selectedClient());
@@ -291,7 +303,7 @@ bool TopologyCanvas::needsControls() const {
     if (showsButtons || isZoomed()) return true;
 
     const bool isPartitioned = !m_scene.sides.empty();
-    if (isPartitioned || m_state.selectedNode()) return true;
+    if (isPartitioned || m_state.selectedNode() || m_input.selectedSite()) return true;
 
     const auto hasButton = [](const LinkItem& link) { return link.hasHalo || link.isCut(); };
     return std::ranges::any_of(m_scene.links, hasButton);
@@ -312,7 +324,7 @@ void TopologyCanvas::updateControls() {
 
     const std::vector<QRectF> before = m_controls.boxes();
     const DirectedLink link = m_input.hoveredItem().second ? m_input.hoveredItem() : focusedItem();
-    m_controls.showFor(m_state.selectedNode(), link, contentBoxes(), std::move(obstacles));
+    m_controls.showFor(m_state.selectedNode(), link, m_input.selectedSite(), contentBoxes(), std::move(obstacles));
     if (m_controls.boxes() != before) update();  // Message labels avoid the buttons.
 }
 
@@ -329,6 +341,7 @@ TopologyCanvas::HitTestResult TopologyCanvas::hitTest(QPointF point) const {
     if ((hit.client = clientAt(m_cache.scene(), m_layout, m_index, scene))) return hit;
     if ((hit.proposal = proposalAt(m_cache.scene(), m_layout, m_index, scene))) return hit;
     if ((hit.node = nodeAt(m_layout, scene))) return hit;
+    if (isOnSiteTitle(m_layout, scene)) return hit;
     hit.link = linkAt(m_layout, scene);
     if (hit.link && !canCommunicate(hit.link->first, hit.link->second, m_index.settings().paxosRules)) hit.link.reset();
     return hit;
@@ -337,6 +350,7 @@ TopologyCanvas::HitTestResult TopologyCanvas::hitTest(QPointF point) const {
 DirectedLink TopologyCanvas::hoverTargetAt(QPointF point) const {
     const HitTestResult hit = hitTest(point);
     if (hit.node) return {*hit.node, {}};
+    if (isOnSiteTitle(m_layout, camera().toScene(point))) return {};
 
     // On its way to the buttons of a link, the pointer may cross other links.
     const QPointF scene = camera().toScene(point);
@@ -388,8 +402,15 @@ QString TopologyCanvas::toolTipFor(QPointF point) const {
     return toolTipFor(*hit.nodeOrLink()) + (hasNote ? u'\n' + note->second : QString());
 }
 
-/// Returns the tooltip for the title of a partition side, or for the gap between two sides.
+/// Returns the tooltip for the title of a site or a partition side, or for the gap between two sides.
 QString TopologyCanvas::backgroundToolTip(QPointF scene) const {
+    for (std::size_t i = 0; i < m_layout.sites.size(); ++i) {
+        const std::optional<model::SideStatus> status = m_scene.sites[i].status;
+        if (status && m_layout.sites[i].titleBox.contains(scene)) return TopologyText::toolTip(*status);
+    }
+    for (std::size_t i = 0; i < m_layout.roundTrips.size(); ++i)
+        if (m_layout.roundTrips[i].labelBox.contains(scene)) return m_scene.roundTrips[i].text;
+
     for (std::size_t i = 0; i < m_cache.scene().sides.size(); ++i) {
         const QRectF title = titleBoxOf(m_layout.sides[i], m_layout.scale);
         if (title.contains(scene)) return TopologyText::toolTip(m_cache.scene().sides[i].status);

@@ -72,7 +72,7 @@ public:
     void hoverAt(QPointF point);
     /// Returns the node or link that a pointer at `point` hovers over. Both ends are null if there is none.
     DirectedLink hoverTargetAt(QPointF point) const;
-    /// Moves the buttons to the selected node and to the hovered or focused link.
+    /// Moves the buttons to the selected node or site and to the hovered or focused link.
     void updateControls();
     /// Returns the labels and dots of the messages in the last frame.
     const std::vector<MessageCardLayer::PlacedCard>& messageCards() const { return m_flights.cards(); }
@@ -110,7 +110,8 @@ private:
     void repaintChanges(bool animate);
     void placeMessages();
     bool needsControls() const;
-    /// Returns the boxes of the labels, tallies, clients and partition titles, in widget coordinates.
+    /// Returns the boxes of the labels, tallies, clients, and titles of sites and partition sides, in widget
+    /// coordinates.
     std::vector<QRectF> contentBoxes() const;
     SpotlightCircle spot() const;
     QString backgroundToolTip(QPointF scene) const;

@@ -7,8 +7,10 @@
 #include "app/model/run/manual_delivery.h"
 #include "app/model/state/role_timers.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/site_text.h"
 #include "app/ui/style/icons.h"
 #include "app/views/common/message_style.h"
+#include "app/views/common/sites_dialog.h"
 #include "app/views/topology/fault_actions.h"
 
 namespace qs::views {
@@ -29,6 +31,18 @@ command::Command cutCommand(DirectedLink item) {
 
 command::Command healCommand(DirectedLink item) {
     return command::clear(FaultKind::Cut, command::selectNode(item.first), peersOf(item), true);
+}
+
+command::NodeSelection selectionOf(const Site& site) {
+    return {NodeSelector::ofSite(site.name)};
+}
+
+command::Command cutOffCommand(const Site& site) {
+    return command::inject(FaultKind::Cut, selectionOf(site), {NodeSelector::all()}, true);
+}
+
+command::Command reconnectCommand(const Site& site) {
+    return command::clear(FaultKind::Cut, selectionOf(site), {NodeSelector::all()}, true);
 }
 
 void TopologyCommands::addShortcuts(QWidget& widget, const std::function<DirectedLink()>& focused) const {
@@ -119,17 +133,71 @@ void TopologyCommands::fillItemMenu(QMenu& menu, DirectedLink item) const {
             m_state.setLogCollapsed(false);
         });
     }
+    addSiteItems(menu, node.id);
     fillMoreFaults(*menu.addMenu(tr("More faults")), node);
     if (!traitsOf(m_index.settings().protocol).hasReconfiguration) return;
     addCommand(menu, tr("Remove from ensemble"), command::RemoveServer{command::selectNode(node.id)}, true);
 }
 
 void TopologyCommands::fillBackgroundMenu(QMenu& menu) const {
-    if (!traitsOf(m_index.settings().protocol).hasReconfiguration) return;
+    if (traitsOf(m_index.settings().protocol).hasRoles) return;
+
     menu.setToolTipsVisible(true);
-    addCommand(menu, tr("Add voter"), command::AddServer{false}, true);
-    addCommand(menu, tr("Add observer"), command::AddServer{true}, true);
+    if (traitsOf(m_index.settings().protocol).hasReconfiguration) {
+        addCommand(menu, tr("Add voter"), command::AddServer{false}, true);
+        addCommand(menu, tr("Add observer"), command::AddServer{true}, true);
+    }
+
+    QAction* sites =
+        menu.addAction(tr("Sites..."), &menu, [this] { editSites(m_index.shownState(), m_sink, &m_canvas); });
+    const QString reason = m_sink.disabledReason(command::SetSites{});
+    sites->setEnabled(reason.isEmpty());
+    sites->setToolTip(reason);
     menu.addSeparator();
+}
+
+/// The submenu makes the site's actions available from the keyboard.
+void TopologyCommands::addSiteItems(QMenu& menu, NodeId node) const {
+    const Sites sites = m_index.shownState().sites();
+    if (sites.empty()) return;
+
+    const Site& site = sites.list[sites.siteOf(node)];
+    fillMoveMenu(menu, node);
+    fillSiteMenu(*menu.addMenu(tr("Site %1").arg(model::siteName(site))), site);
+}
+
+void TopologyCommands::fillSiteMenu(QMenu& menu, const Site& site) const {
+    const std::vector<NodeId> nodes = site.nodes.nodes();
+    const auto isAlive = [this](NodeId node) { return m_index.node(node).isAlive; };
+    menu.setToolTipsVisible(true);
+    addCommand(menu, tr("Fail site"), command::Kill{selectionOf(site)}, std::ranges::any_of(nodes, isAlive));
+    addCommand(menu, tr("Restart site"), command::Restart{selectionOf(site)}, !std::ranges::all_of(nodes, isAlive));
+
+    const bool hasOuterLinks = !nodes.empty() && nodes.size() < m_index.nodes().size();
+    if (model::isCutOff(site, m_index.shownState())) {
+        addCommand(menu, tr("Reconnect site"), reconnectCommand(site), true);
+    } else {
+        addCommand(menu, tr("Cut off site"), cutOffCommand(site), hasOuterLinks);
+    }
+}
+
+void TopologyCommands::fillMoveMenu(QMenu& menu, NodeId node) const {
+    const Sites sites = m_index.shownState().sites();
+    menu.setToolTipsVisible(true);
+    for (std::size_t site = 0; site < sites.list.size(); ++site) {
+        if (site == sites.siteOf(node)) continue;
+
+        addCommand(menu, tr("Move to %1").arg(model::siteName(sites.list[site])),
+                   command::SetSites{sites.withNodeIn(node, site)}, true);
+    }
+}
+
+bool TopologyCommands::canMoveNodes() const {
+    return m_index.shownState().sites().list.size() > 1 && m_sink.disabledReason(command::SetSites{}).isEmpty();
+}
+
+void TopologyCommands::moveNode(NodeId node, std::size_t site) const {
+    m_sink.submit(command::SetSites{m_index.shownState().sites().withNodeIn(node, site)});
 }
 
 void TopologyCommands::fillMessageMenu(QMenu& menu, const model::InFlightMessage& message) const {

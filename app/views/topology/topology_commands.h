@@ -21,19 +21,30 @@ namespace qs::views {
 command::Command cutCommand(DirectedLink item);
 command::Command healCommand(DirectedLink item);
 
+/// Return the command that cuts or heals all links between a site and the other nodes.
+command::Command cutOffCommand(const Site& site);
+command::Command reconnectCommand(const Site& site);
+command::NodeSelection selectionOf(const Site& site);
+
 /// Builds the context menus and shortcuts for canvas items. An item is passed as a DirectedLink. If the second node ID
 /// is null, the item is the first node.
 class TopologyCommands {
     Q_DECLARE_TR_FUNCTIONS(TopologyCommands)
 public:
-    TopologyCommands(const model::TraceIndex& index, model::ViewState& state, model::CommandSink& sink)
-        : m_index(index), m_state(state), m_sink(sink) {}
+    TopologyCommands(const model::TraceIndex& index, model::ViewState& state, model::CommandSink& sink, QWidget& canvas)
+        : m_index(index), m_state(state), m_sink(sink), m_canvas(canvas) {}
 
     /// Adds keyboard shortcuts to `widget` for crashing, restarting, cutting or healing the item returned by `focused`.
     void addShortcuts(QWidget& widget, const std::function<DirectedLink()>& focused) const;
     void fillItemMenu(QMenu& menu, DirectedLink item) const;
-    /// Fills a message's context menu. Used only for Paxos, which tolerates the loss or duplication of any message.
     void fillBackgroundMenu(QMenu& menu) const;
+    void fillSiteMenu(QMenu& menu, const Site& site) const;
+    /// Adds an item for each site to which the node can move.
+    void fillMoveMenu(QMenu& menu, NodeId node) const;
+    /// Returns true if there are several sites, and the backend accepts a change of them.
+    bool canMoveNodes() const;
+    void moveNode(NodeId node, std::size_t site) const;
+    /// Fills a message's context menu. Used only for Paxos, which tolerates the loss or duplication of any message.
     void fillMessageMenu(QMenu& menu, const model::InFlightMessage& message) const;
     /// Fills a client's context menu. `clientMenuCallback` must be set.
     void fillClientMenu(QMenu& menu, const model::SelectedClient& client) const;
@@ -46,6 +57,7 @@ public:
     std::function<void(QMenu&, const model::SelectedClient&)> clientMenuCallback;  ///< Fills a client's menu. Optional.
 
 private:
+    void addSiteItems(QMenu& menu, NodeId node) const;
     void fillMoreFaults(QMenu& menu, const model::NodeState& node) const;
     void fillLinkMenu(QMenu& menu, DirectedLink link) const;
     void addCutsAndDelays(QMenu& menu, DirectedLink link) const;
@@ -55,6 +67,7 @@ private:
     const model::TraceIndex& m_index;
     model::ViewState& m_state;
     model::CommandSink& m_sink;
+    QWidget& m_canvas;  ///< The parent of dialogs.
 };
 
 }  // namespace qs::views

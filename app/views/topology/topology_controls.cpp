@@ -2,10 +2,13 @@
 
 #include <QCursor>
 #include <QPushButton>
+#include <QtMath>
 
+#include "app/model/text/site_text.h"
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
+#include "app/views/common/sites_dialog.h"
 #include "app/views/topology/card_layout.h"
 #include "app/views/topology/fault_actions.h"
 #include "app/views/topology/scene_painter.h"
@@ -92,6 +95,40 @@ QRectF partitionButtonBox(const TopologyView& view, const QRectF& gap, QSizeF si
     return boxWithMinOverlap({usual, atBottom, atTop}, view.rect(), obstacles);
 }
 
+/// Disables the button and shows `reason` as its tooltip, or enables the button if `reason` is empty.
+void enableUnless(QPushButton* button, const QString& reason) {
+    button->setEnabled(reason.isEmpty());
+    button->setToolTip(reason);
+}
+
+/// Returns a box that overlaps the region of a site, is near its title, and covers no node or title. If possible, it
+/// also covers nothing of `content` and no other region.
+QRectF freeBoxAtSite(const TopologyView& view, std::size_t site, QSizeF size, std::vector<QRectF> content) {
+    constexpr int CandidateStep = 8;
+    const TopologyLayout& layout = view.nodeLayout();
+    const QRectF title = view.camera().transform().mapRect(layout.sites[site].titleBox);
+    std::vector<QRectF> forbidden{title};
+    for (const auto& [id, center] : layout.nodeCenters)
+        forbidden.push_back(outerNodeBounds(view, id));
+    for (std::size_t other = 0; other < layout.sites.size(); ++other)
+        if (other != site) content.push_back(view.siteBounds(other));
+
+    // The center of the box stays within the width of the region. The box may also lie just above a low region.
+    const QRect region = view.siteBounds(site).toRect() & view.rect();
+    std::vector<QRectF> candidates;
+    for (int y = region.top() - qCeil(size.height() / 2) - 2; y < region.bottom(); y += CandidateStep) {
+        for (int x = region.left(); x <= region.right(); x += CandidateStep) {
+            const QRectF box = boxWithMinOverlap({boxCenteredAt(QPointF(x, y), size)}, view.rect(), {});
+            if (!overlapsAny(box, forbidden)) candidates.push_back(box);
+        }
+    }
+    if (candidates.empty()) return nearestFreeBoxes(title, size, view.rect(), forbidden, content).front();
+
+    std::ranges::stable_sort(candidates, {},
+                             [&title](const QRectF& box) { return QLineF(box.center(), title.center()).length(); });
+    return boxWithMinOverlap(candidates, view.rect(), content);
+}
+
 command::NodeSelection selectionOfSide(const PartitionSideRegion& side) {
     command::NodeSelection out;
     for (const NodeId node : side.nodes.nodes())
@@ -110,7 +147,13 @@ TopologyControls::TopologyControls(TopologyView& view, const model::TraceIndex& 
       m_isolate(addButton(u"isolateNode"_s, ui::lineIcon(ui::Icon::Partition), tr("Isolate"))),
       m_reconnect(addButton(u"reconnectNode"_s, ui::lineIcon(ui::Icon::Heal), tr("Reconnect"))),
       m_watch(addButton(u"watchNode"_s, ui::lineIcon(ui::Icon::Watch), tr("Watch"))),
+      m_move(addButton(u"moveNode"_s, ui::lineIcon(ui::Icon::Forward), tr("Move to..."))),
       m_nodeMenu(addMenuButton(u"nodeMenu"_s, {}, tr("More actions for this node"), m_nodeRow)),
+      m_failSite(addButton(u"failSite"_s, ui::lineIcon(ui::Icon::Fault), tr("Fail site"))),
+      m_restartSite(addButton(u"restartSite"_s, ui::lineIcon(ui::Icon::Resume), tr("Restart site"))),
+      m_cutOffSite(addButton(u"cutOffSite"_s, ui::lineIcon(ui::Icon::Partition), tr("Cut off site"))),
+      m_reconnectSite(addButton(u"reconnectSite"_s, ui::lineIcon(ui::Icon::Heal), tr("Reconnect site"))),
+      m_editSites(addButton(u"editSites"_s, ui::lineIcon(ui::Icon::Servers), tr("Sites..."))),
       m_cut(addButton(u"cutLink"_s, ui::lineIcon(ui::Icon::Partition), tr("Cut link"))),
       m_heals{addButton(u"healLink"_s, ui::lineIcon(ui::Icon::Heal), tr("Heal link"))},
       m_linkMenu(addMenuButton(u"linkMenu"_s, ui::lineIcon(ui::Icon::DropDown),
@@ -120,6 +163,9 @@ TopologyControls::TopologyControls(TopologyView& view, const model::TraceIndex& 
     m_nodeMenu->setText(u"···"_s);
     m_linkMenu->setProperty(ui::JoinedEdgesProperty, QVariant::fromValue(Qt::Edges(Qt::LeftEdge)));
     connect(m_watch, &QPushButton::clicked, this, [this] { watchCallback(m_nodeRow.item.first); });
+    connect(m_move, &QPushButton::clicked, this,
+            [this] { emit moveMenuRequested(m_nodeRow.item.first, m_move->mapToGlobal(m_move->rect().bottomLeft())); });
+    connect(m_editSites, &QPushButton::clicked, this, [this] { editSites(m_index.shownState(), m_sink, &m_view); });
     connect(m_resetZoom, &QPushButton::clicked, &view, &TopologyView::resetZoom);
 }
 
@@ -155,14 +201,12 @@ QPushButton* TopologyControls::unusedButton(QList<QPushButton*>& pool) {
 }
 
 void TopologyControls::setCommand(QPushButton* button, const command::Command& command) {
-    const QString reason = m_sink.disabledReason(command);
-    button->setEnabled(reason.isEmpty());
-    button->setToolTip(reason);
+    enableUnless(button, m_sink.disabledReason(command));
     m_commands.insert_or_assign(button, command);
 }
 
-void TopologyControls::showFor(NodeId node, DirectedLink link, const std::vector<QRectF>& content,
-                               std::vector<QRectF> obstacles) {
+void TopologyControls::showFor(NodeId node, DirectedLink link, std::optional<std::size_t> site,
+                               const std::vector<QRectF>& content, std::vector<QRectF> obstacles) {
     m_placed.clear();
     m_boxes.clear();
 
@@ -172,6 +216,7 @@ void TopologyControls::showFor(NodeId node, DirectedLink link, const std::vector
         for (const QRectF& gap : partitionGaps(m_view.nodeLayout()))
             obstacles.push_back(m_view.camera().transform().mapRect(gap));
         placeNodeButtons(node, content, obstacles);
+        placeSiteButtons(site, content);
         obstacles.insert(obstacles.end(), content.begin(), content.end());
         obstacles.insert(obstacles.end(), m_boxes.begin(), m_boxes.end());
         placeLinkButtons(link, obstacles);
@@ -217,6 +262,10 @@ void TopologyControls::placeNodeButtons(NodeId node, const std::vector<QRectF>& 
     QList<QPushButton*> buttons{m_crash};
     if (m_index.nodes().size() > 1) buttons << (isIsolated(node, m_index.shownState()) ? m_reconnect : m_isolate);
     if (watchCallback) buttons << m_watch;
+    if (m_view.nodeLayout().sites.size() > 1) {
+        enableUnless(m_move, m_sink.disabledReason(command::SetSites{}));
+        buttons << m_move;
+    }
     buttons << m_nodeMenu;
 
     // Reserve space for both states, so that Restart appears where Crash was.
@@ -240,7 +289,44 @@ void TopologyControls::placeNodeButtons(NodeId node, const std::vector<QRectF>& 
         m_nodeRow = {item, anchor, boxWithMinOverlap(candidates, m_view.rect(), avoided)};
     }
 
-    QPointF corner = m_nodeRow.box.topLeft();
+    placeRow(buttons, m_nodeRow.box.topLeft());
+}
+
+void TopologyControls::placeSiteButtons(std::optional<std::size_t> site, const std::vector<QRectF>& content) {
+    const bool isDrawn = site && *site < m_view.nodeLayout().sites.size();
+    if (!isDrawn || !m_view.siteBounds(*site).intersects(m_view.rect())) {
+        m_siteRow = {};
+        return;
+    }
+
+    const Site shown = m_index.shownState().sites().list.at(*site);
+    setCommand(m_failSite, command::Kill{selectionOf(shown)});
+    setCommand(m_restartSite, command::Restart{selectionOf(shown)});
+    setCommand(m_cutOffSite, cutOffCommand(shown));
+    setCommand(m_reconnectSite, reconnectCommand(shown));
+    enableUnless(m_editSites, m_sink.disabledReason(command::SetSites{}));
+
+    const std::vector<NodeId> nodes = shown.nodes.nodes();
+    const auto isAlive = [this](NodeId node) { return m_index.node(node).isAlive; };
+    QList<QPushButton*> buttons;
+    if (std::ranges::any_of(nodes, isAlive)) buttons << m_failSite;
+    if (!std::ranges::all_of(nodes, isAlive)) buttons << m_restartSite;
+    if (!nodes.empty() && nodes.size() < m_index.nodes().size())
+        buttons << (model::isCutOff(shown, m_index.shownState()) ? m_reconnectSite : m_cutOffSite);
+    buttons << m_editSites;
+
+    // Reserve space for the longer texts, so that Restart site appears where Fail site was.
+    QSizeF size = buttonRowSize(buttons);
+    if (!nodes.empty()) size = size.expandedTo(buttonRowSize({m_restartSite, m_reconnectSite, m_editSites}));
+
+    const QRectF anchor = m_view.siteBounds(*site);
+    const bool isPlaced = m_siteRow.anchor == anchor && m_siteRow.box.width() >= size.width();
+    if (!isPlaced || overlapsAnyNode(m_view.nodeLayout(), m_view.camera().toScene(m_siteRow.box)))
+        m_siteRow = {{}, anchor, freeBoxAtSite(m_view, *site, size, content)};
+    placeRow(buttons, m_siteRow.box.topLeft());
+}
+
+void TopologyControls::placeRow(const QList<QPushButton*>& buttons, QPointF corner) {
     for (QPushButton* button : buttons) {
         place(button, {corner, canvasButtonSize(button)});
         corner.rx() += button->width() + ui::scaled(CanvasButtonGap);

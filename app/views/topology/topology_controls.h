@@ -1,4 +1,5 @@
-// The buttons on the topology canvas: the faults of the selected node, Cut link, Heal link, Heal and Reset zoom.
+// The buttons on the topology canvas: the faults of the selected node or site, Cut link, Heal link, Heal and Reset
+// zoom.
 #pragma once
 
 #include <QObject>
@@ -19,10 +20,11 @@ public:
     /// Creates the buttons as hidden children of `view`.
     TopologyControls(TopologyView& view, const model::TraceIndex& index, model::CommandSink& sink);
 
-    /// Shows the buttons of `node`, of `link`, of the cut links and of a partition, and hides all others. `node` and
-    /// `link` may be null. Buttons avoid `content` and, less strictly, `obstacles` when they appear. They then stay in
-    /// place until their node or link moves, or until content appears under the buttons of a node.
-    void showFor(NodeId node, DirectedLink link, const std::vector<QRectF>& content, std::vector<QRectF> obstacles);
+    /// Shows the buttons of `node`, `link` and `site`, of the cut links and of a partition, and hides all others. The
+    /// first three may be null. Buttons avoid `content` and, less strictly, `obstacles` when they appear. They then
+    /// stay in place until their node or link moves, or until content appears under the buttons of a node.
+    void showFor(NodeId node, DirectedLink link, std::optional<std::size_t> site, const std::vector<QRectF>& content,
+                 std::vector<QRectF> obstacles);
     /// Returns the boxes of the visible buttons.
     const std::vector<QRectF>& boxes() const { return m_boxes; }
     /// Returns the box of the buttons of the link that was passed to showFor(), or a null box.
@@ -33,9 +35,10 @@ public:
 signals:
     /// `item` is a link, or a node if its second node ID is null.
     void menuRequested(qs::views::DirectedLink item, QPoint globalPosition);
+    void moveMenuRequested(qs::NodeId node, QPoint globalPosition);
 
 private:
-    /// The place of the buttons of a node or link.
+    /// The place of the buttons of a node, link or site.
     struct Row {
         DirectedLink item;
         QRectF anchor;  ///< Where the item was when `box` was chosen.
@@ -50,6 +53,8 @@ private:
     void setCommand(QPushButton* button, const command::Command& command);
     void place(QPushButton* button, const QRectF& box);
     void placeNodeButtons(NodeId node, const std::vector<QRectF>& content, const std::vector<QRectF>& obstacles);
+    void placeRow(const QList<QPushButton*>& buttons, QPointF corner);
+    void placeSiteButtons(std::optional<std::size_t> site, const std::vector<QRectF>& content);
     void placeLinkButtons(DirectedLink link, const std::vector<QRectF>& obstacles);
     void placeOtherHealButtons();
     void placePartitionButtons();
@@ -61,6 +66,7 @@ private:
     model::CommandSink& m_sink;
     Row m_nodeRow;
     Row m_linkRow;
+    Row m_siteRow;
     QList<QPushButton*> m_buttons;
     QList<QPushButton*> m_placed;  ///< The buttons that the last call of showFor() has shown.
     std::vector<QRectF> m_boxes;
@@ -72,7 +78,13 @@ private:
     QPushButton* m_isolate;
     QPushButton* m_reconnect;
     QPushButton* m_watch;
+    QPushButton* m_move;
     QPushButton* m_nodeMenu;
+    QPushButton* m_failSite;
+    QPushButton* m_restartSite;
+    QPushButton* m_cutOffSite;
+    QPushButton* m_reconnectSite;
+    QPushButton* m_editSites;
     QPushButton* m_cut;
     QList<QPushButton*> m_heals;  ///< Grows with the number of cut links.
     QPushButton* m_linkMenu;

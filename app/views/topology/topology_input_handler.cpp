@@ -7,6 +7,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/model/text/site_text.h"
+#include "app/views/topology/fault_actions.h"
+#include "app/views/topology/site_layout.h"
 #include "app/views/topology/topology_canvas.h"
 
 namespace qs::views {
@@ -37,8 +40,10 @@ TopologyInputHandler::TopologyInputHandler(TopologyCanvas& canvas, const model::
     connect(&m_tipTimer, &QTimer::timeout, this, &TopologyInputHandler::refreshTip);
     // When another view selects a node, make that node the target of keyboard commands.
     connect(&state, &model::ViewState::selectionChanged, this, [this] {
-        if (const NodeId selected = m_state.selectedNode(); m_index.nodes().contains(selected))
+        if (const NodeId selected = m_state.selectedNode(); m_index.nodes().contains(selected)) {
             m_focused = {selected, {}};
+            m_selectedSite.reset();
+        }
         emit changed();
     });
 }
@@ -54,8 +59,7 @@ bool TopologyInputHandler::eventFilter(QObject*, QEvent* event) {
             mouseMove(static_cast<QMouseEvent*>(event)->position());
             return true;
         case QEvent::MouseButtonRelease:
-            m_commands.cutLinks(crossedLinks());
-            endDrag();
+            mouseRelease();
             return true;
         case QEvent::Leave:
             setHovered({});
@@ -92,6 +96,7 @@ bool TopologyInputHandler::eventFilter(QObject*, QEvent* event) {
 
 void TopologyInputHandler::setFocused(DirectedLink item) {
     m_focused = item;
+    m_selectedSite.reset();
     m_state.selectNode(item.second ? NodeId{} : item.first);
     m_canvas.setAccessibleDescription(m_canvas.toolTipFor(item));
     emit changed();
@@ -107,6 +112,7 @@ void TopologyInputHandler::setHovered(DirectedLink item) {
 
 void TopologyInputHandler::clearSelection() {
     m_focused.second = {};
+    m_selectedSite.reset();
     m_state.selectNode({});
     m_state.selectRecord(0);
     emit changed();
@@ -118,7 +124,7 @@ void TopologyInputHandler::mousePress(const QMouseEvent& event) {
     m_isFocusVisible = false;
     emit changed();
     endDrag();
-    const Drag drag{event.position(), m_canvas.camera().offset};
+    Drag drag{event.position(), m_canvas.camera().offset};
     if (event.button() == Qt::MiddleButton) {
         if (m_canvas.isZoomed()) m_drag = drag;
         return;
@@ -135,6 +141,8 @@ void TopologyInputHandler::mousePress(const QMouseEvent& event) {
         setFocused({hit.client->node, {}});
     } else if (const auto item = hit.nodeOrLink()) {
         setFocused(*item);
+        drag.node = item->first;
+        if (isLeft && hit.node && !hit.card && m_commands.canMoveNodes()) m_drag = drag;
     } else {
         clearSelection();
         if (isLeft) m_drag = drag;
@@ -149,7 +157,9 @@ void TopologyInputHandler::mouseMove(QPointF position) {
     m_drag->moved = m_drag->moved || offset.manhattanLength() >= QApplication::startDragDistance();
     if (!m_drag->moved) return;
 
-    if (m_canvas.isZoomed()) {
+    if (m_drag->node) {
+        dragNodeTo(position);
+    } else if (m_canvas.isZoomed()) {
         m_canvas.setCamera({m_canvas.camera().scale, m_drag->shift + offset});
     } else if (!m_canvas.nodeLayout().isCompact) {
         m_stroke = {m_drag->origin, position};
@@ -157,8 +167,39 @@ void TopologyInputHandler::mouseMove(QPointF position) {
     }
 }
 
+void TopologyInputHandler::dragNodeTo(QPointF position) {
+    std::optional<std::size_t> site = siteAt(m_canvas.nodeLayout(), m_canvas.camera().toScene(position));
+    if (site && m_canvas.nodeLayout().sites[*site].nodes.contains(m_drag->node)) site.reset();
+
+    m_canvas.setCursor(Qt::ClosedHandCursor);
+    if (std::exchange(m_dropSite, site) != site) emit changed();
+}
+
+/// A drag cuts links or moves a node. A click on the background of a region selects its site.
+void TopologyInputHandler::mouseRelease() {
+    if (!m_drag) return;
+
+    const Drag drag = *m_drag;
+    const std::vector<DirectedLink> links = crossedLinks();
+    const std::optional<std::size_t> target = m_dropSite;
+    endDrag();
+
+    m_commands.cutLinks(links);
+    const bool canDrop = target && *target < m_index.shownState().sites().list.size();
+    if (canDrop && m_index.nodes().contains(drag.node)) m_commands.moveNode(drag.node, *target);
+    if (drag.moved || drag.node) return;
+
+    m_selectedSite = siteAt(m_canvas.nodeLayout(), m_canvas.camera().toScene(drag.origin));
+    if (!m_selectedSite) return;
+
+    emit changed();
+    m_canvas.updateControls();
+}
+
 void TopologyInputHandler::endDrag() {
+    if (m_drag && m_drag->node) m_canvas.unsetCursor();
     m_drag.reset();
+    if (std::exchange(m_dropSite, std::nullopt)) emit changed();
     if (!std::exchange(m_stroke, {}).isNull()) emit changed();
 }
 
@@ -241,6 +282,13 @@ void TopologyInputHandler::openItemMenu(DirectedLink item, QPoint globalPosition
     menu->popup(globalPosition);
 }
 
+void TopologyInputHandler::openMoveMenu(NodeId node, QPoint globalPosition) {
+    auto* menu = new QMenu(&m_canvas);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    m_commands.fillMoveMenu(*menu, node);
+    menu->popup(globalPosition);
+}
+
 void TopologyInputHandler::openMenu(const QContextMenuEvent& event) {
     if (event.reason() == QContextMenuEvent::Keyboard)
         return openItemMenu(m_focused, m_canvas.mapToGlobal(m_canvas.nodePosition(m_focused.first).toPoint()));
@@ -256,6 +304,13 @@ void TopologyInputHandler::openMenu(const QContextMenuEvent& event) {
         setFocused(*item);
         m_commands.fillItemMenu(*menu, m_focused);
     } else {
+        const Sites sites = m_index.shownState().sites();
+        const std::optional<std::size_t> site = siteAt(m_canvas.nodeLayout(), m_canvas.camera().toScene(event.pos()));
+        if (site && *site < sites.list.size()) {
+            addMenuTitle(*menu, TopologyCommands::tr("Site %1").arg(model::siteName(sites.list[*site])));
+            m_commands.fillSiteMenu(*menu, sites.list[*site]);
+            menu->addSeparator();
+        }
         m_commands.fillBackgroundMenu(*menu);
         menu->addActions(m_canvas.viewActions());
     }

@@ -35,6 +35,12 @@ public:
     QLineF cuttingStroke() const { return m_stroke; }
     /// Returns the links that are cut if the drag ends now.
     std::vector<DirectedLink> crossedLinks() const;
+    /// Returns the site whose region the user has clicked, or nullopt if anything else has been selected since.
+    std::optional<std::size_t> selectedSite() const { return m_selectedSite; }
+    /// Returns the site to which a node moves if the drag ends now, or nullopt if there is none.
+    std::optional<std::size_t> dropSite() const { return m_dropSite; }
+    /// Opens the menu of the sites to which the node can move.
+    void openMoveMenu(NodeId node, QPoint globalPosition);
     /// Focuses the item and opens its menu.
     void openItemMenu(DirectedLink item, QPoint globalPosition);
 
@@ -50,6 +56,7 @@ private:
         QPointF origin;  ///< The mouse position when the button was pressed.
         QPointF shift;   ///< The camera offset when the button was pressed.
         bool moved = false;
+        NodeId node = {};  ///< The node that is being dragged to another site, if any.
     };
     /// The tooltip that the Enter key opens.
     struct KeyboardTip {
@@ -60,6 +67,8 @@ private:
 
     void mousePress(const QMouseEvent& event);
     void mouseMove(QPointF position);
+    void dragNodeTo(QPointF position);
+    void mouseRelease();
     void endDrag();
     /// Returns whether the key was handled.
     bool keyPress(const QKeyEvent& event);
@@ -80,6 +89,8 @@ private:
     DirectedLink m_hovered;
     bool m_isFocusVisible = false;
     std::optional<Drag> m_drag;
+    std::optional<std::size_t> m_selectedSite;
+    std::optional<std::size_t> m_dropSite;
     QLineF m_stroke;
     KeyboardTip m_tip;
     QTimer m_tipTimer;  ///< Runs while the tooltip opened with the Enter key is visible.

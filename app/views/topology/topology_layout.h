@@ -2,6 +2,7 @@
 // no nodes. All lengths are in device-independent pixels.
 #pragma once
 
+#include <QLineF>
 #include <QPointF>
 #include <QRectF>
 #include <map>
@@ -17,9 +18,21 @@ enum class LabelSide { Right, Left, Below, Above };
 /// The region of a group of nodes that can reach each other.
 struct PartitionSideRegion {
     NodeSet nodes;
-    QRectF box;            ///< The frame drawn around this side of the partition. Null if there is no partition.
+    QRectF box;            ///< The frame around this side. Null without a partition, or with sites.
     QPointF center;        ///< The point between the voters.
     QRectF tallyBox = {};  ///< Where the side's quorum tally is drawn. Null if there is no space.
+};
+
+struct SiteRegion {
+    NodeSet nodes;
+    QRectF box;
+    QRectF titleBox;  ///< The row at the top of `box` that shows the name and the status.
+};
+
+/// The line between the regions of two sites.
+struct RoundTripLine {
+    QLineF line;
+    QRectF labelBox;
 };
 
 struct TopologyLayout {
@@ -28,6 +41,8 @@ struct TopologyLayout {
     std::map<NodeId, LabelSide> labelSides;
     /// The partition sides from left to right, or a single region if there is no partition.
     std::vector<PartitionSideRegion> sides;
+    std::vector<SiteRegion> sites;          ///< Empty unless this is a layout of site_layout.h.
+    std::vector<RoundTripLine> roundTrips;  ///< One for each pair of sites, in the order of Sites::pairOf().
     std::map<NodeId, QSizeF> nodeBoxSizes;  ///< Sizes of the nodes that are drawn as boxes. All other nodes are discs.
     QSizeF cardSize;                        ///< The size of every node if nodes are drawn as cards. Otherwise empty.
     QRectF headlineArea;                    ///< Area for the Paxos status headline. Null if the view has no headline.

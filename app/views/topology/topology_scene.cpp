@@ -7,6 +7,7 @@
 #include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/role_text.h"
+#include "app/model/text/site_text.h"
 #include "app/views/topology/topology_text.h"
 #include "engine/trace/command/keywords.h"
 
@@ -149,6 +150,58 @@ bool hasHalo(NodeId a, NodeId b, const SceneInteractionState& focus) {
            std::ranges::any_of(focus.crossedLinks, isThisLink);
 }
 
+SiteItem siteItem(const Site& site, const std::vector<model::PartitionSide>& sides, const model::TraceIndex& index) {
+    SiteItem out;
+    out.nodes = site.nodes;
+    out.name = model::siteName(site);
+    if (site.nodes.empty()) return out;
+
+    const auto isDown = [&index](NodeId id) { return index.node(id).hasStarted && !index.node(id).isAlive; };
+    if (std::ranges::all_of(site.nodes.nodes(), isDown)) {
+        out.statusText = out.shortStatusText = TopologyText::tr("down", "a site");
+        return out;
+    }
+
+    for (const model::PartitionSide& side : sides) {
+        if (!site.nodes.without(side.nodes).empty()) continue;
+
+        out.status = side.status;
+        out.statusText = model::partitionSideTitle(side, index.membership());
+        out.shortStatusText = model::sideStatusText(side);
+    }
+    return out;
+}
+
+void addSites(TopologyScene& s, const std::vector<model::PartitionSide>& sides, const model::TraceIndex& index,
+              const SceneInteractionState& focus) {
+    const Sites sites = index.shownState().sites();
+    for (std::size_t i = 0; i < sites.list.size(); ++i) {
+        SiteItem& item = s.sites.emplace_back(siteItem(sites.list[i], sides, index));
+        item.isHighlighted = focus.highlightedSite == i;
+        if (item.nodes.empty())
+            item.placeholderText =
+                focus.canMoveNodes ? TopologyText::tr("Drag a node here") : TopologyText::tr("No nodes");
+
+        for (std::size_t other = 0; other < i; ++other) {
+            const QString ms = model::millisecondsText(sites.roundTrip(other, i));
+            s.roundTrips.push_back({TopologyText::tr("%1 ms round trip").arg(ms), TopologyText::tr("%1 ms").arg(ms),
+                                    model::areSeparated(sites.list[other].nodes, item.nodes, index.shownState())});
+        }
+    }
+}
+
+/// Returns true if the scene shows the cut of this link as a gap between partition sides, or as a cut between sites.
+bool isCutShownAsWhole(const TopologyScene& s, NodeId a, NodeId b) {
+    if (s.sites.empty()) return !s.sides.empty();
+
+    const auto siteOf = [&s](NodeId node) {
+        const auto site =
+            std::ranges::find_if(s.sites, [node](const SiteItem& each) { return each.nodes.contains(node); });
+        return static_cast<std::size_t>(site - s.sites.begin());
+    };
+    return siteOf(a) != siteOf(b) && s.roundTrips.at(Sites::pairOf(siteOf(a), siteOf(b))).isCut;
+}
+
 /// Adds the links to draw. A large ensemble shows only those with messages or faults, and those of the selected or
 /// hovered item.
 void addLinks(TopologyScene& s, const model::TraceIndex& index, const model::ViewState& state,
@@ -159,13 +212,12 @@ void addLinks(TopologyScene& s, const model::TraceIndex& index, const model::Vie
         busy[std::min(flight.from, flight.message.to).value].insert(std::max(flight.from, flight.message.to));
     }
     const bool showsIdleLinks = index.nodes().size() <= MaxNodesWithIdleLinks;
-    const bool isUnpartitioned = s.sides.empty();
     const DirectedLink item = selectedItem(focus, state);
     for (const auto& [a, one] : index.nodes()) {
         for (const auto& [b, other] : index.nodes()) {
             if (b <= a || !canCommunicate(a, b, index.settings().paxosRules)) continue;
             const bool isRequested = touches(focus.hoveredItem, a, b) || touches(item, a, b);
-            const bool crossesPartition = !isUnpartitioned && index.isLinkCut(a, b);
+            const bool crossesPartition = index.isLinkCut(a, b) && isCutShownAsWhole(s, a, b);
             if (crossesPartition && !(item.second && touches(item, a, b))) continue;
             LinkItem link{a, b, false, index.isLinkCut(a, b), index.isLinkCut(b, a), faultsOf({a, b}, index)};
             for (LinkFault& fault : faultsOf({b, a}, index))
@@ -244,6 +296,7 @@ TopologyScene buildScene(const model::TraceIndex& index, const model::ViewState&
     }
     const model::ProtocolPresenter& presenter = model::presenterOf(index);
     if (traitsOf(index.settings().protocol).hasRoles) s.paxos = buildPaxosScene(index);
+    if (!s.paxos) addSites(s, sides, index, focus);
     s.visibleLinks = MessageVisibilityFilter(index, !s.sides.empty());
     if (focus.isKeyboardFocus && !focus.focusedItem.second) s.focusedNode = focus.focusedItem.first;
     const NodeSet voting = electorate(sides, index);
@@ -290,6 +343,9 @@ TopologyScene buildScene(const model::TraceIndex& index, const model::ViewState&
 
 void makeCompact(TopologyScene& scene, const std::vector<model::PlacedClient>& clients,
                  const std::string& selectedClient) {
+    scene.sites.clear();
+    scene.roundTrips.clear();
+    if (!scene.sides.empty()) std::erase_if(scene.links, std::mem_fn(&LinkItem::isCut));
     scene.visibleLinks = {};
     scene.proposals.clear();
     scene.election.reset();

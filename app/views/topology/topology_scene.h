@@ -76,8 +76,30 @@ struct PartitionSideItem {
     bool operator==(const PartitionSideItem&) const = default;
 };
 
+struct SiteItem {
+    NodeSet nodes;
+    QString name;
+    /// The status of the partition side that contains all of the site's nodes, if there is one and any of them runs.
+    std::optional<model::SideStatus> status;
+    QString statusText;          ///< The title of that side, or that all nodes are down. Usually empty.
+    QString shortStatusText;     ///< Replaces `statusText` in a narrow region.
+    QString placeholderText;     ///< Shown in a site without nodes.
+    bool isHighlighted = false;  ///< The site is selected, or a node is being dragged into it.
+    bool operator==(const SiteItem&) const = default;
+};
+
+/// The distance between two sites.
+struct RoundTripItem {
+    QString text;        ///< For example, "60 ms round trip".
+    QString shortText;   ///< For example, "60 ms".
+    bool isCut = false;  ///< All links between the two sites are cut. They are not drawn one by one.
+    bool operator==(const RoundTripItem&) const = default;
+};
+
 struct TopologyScene {
-    std::vector<PartitionSideItem> sides;  ///< The sides of the partition. Empty if there is no partition.
+    std::vector<SiteItem> sites;            ///< Empty if the ensemble has no sites or runs Paxos.
+    std::vector<RoundTripItem> roundTrips;  ///< One for each pair of sites, in the order of Sites::pairOf().
+    std::vector<PartitionSideItem> sides;   ///< The sides of the partition. Empty if there is no partition.
     /// Describes the network if links are cut but do not form a partition. Only views without captions set it.
     std::optional<model::ConnectivitySummary> connectivity;
     std::vector<LinkItem> links;
@@ -107,13 +129,15 @@ struct SceneInteractionState {
     DirectedLink hoveredItem;  ///< The link or node under the mouse. Both ends are null if there is none.
     bool isPaused = false;     ///< Whether virtual time is paused.
     std::vector<DirectedLink> crossedLinks = {};  ///< The links that the current drag would cut, lower node ID first.
+    std::optional<std::size_t> highlightedSite = {};
+    bool canMoveNodes = false;  ///< Whether the user can drag nodes into other sites.
 };
 /// Builds the scene at the displayed time. `requests` provides the contents of the client cards.
 TopologyScene buildScene(const model::TraceIndex& index, const model::ViewState& state,
                          const SceneInteractionState& focus, const analysis::RequestTracker& requests = {});
 
-/// Removes the tallies and the client cards, for which a compact view has no space. Replaces the symbols of each node's
-/// clients with a name or a count, and prefers the name `selectedClient`.
+/// Removes the sites, the tallies and the client cards, for which a compact view has no space. Replaces the symbols of
+/// each node's clients with a name or a count, and prefers the name `selectedClient`.
 void makeCompact(TopologyScene& scene, const std::vector<model::PlacedClient>& clients,
                  const std::string& selectedClient);
 

@@ -9,6 +9,7 @@
 #include "app/model/text/protocol_presenter.h"
 #include "app/model/text/record_text.h"
 #include "app/views/topology/timer_arcs.h"
+#include "engine/trace/command/command.h"
 
 namespace qs::views {
 
@@ -160,6 +161,8 @@ QString TopologyText::toolTip(DirectedLink link, const model::TraceIndex& index)
 
 QString TopologyText::describeTopology(const model::TraceIndex& index, const analysis::RequestTracker& requests) {
     QStringList parts{tr("At %1:").arg(model::toQString(index.now()))};
+    if (const Sites sites = index.shownState().sites(); !sites.empty())
+        parts << model::toQString(command::format(command::SetSites{sites}));
     for (const auto& [id, node] : index.nodes())
         parts << toolTip(node, index, index.now());
     for (const auto& [from, a] : index.nodes())

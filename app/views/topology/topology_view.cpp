@@ -9,6 +9,7 @@
 #include "app/views/topology/card_layout.h"
 #include "app/views/topology/compact_layout.h"
 #include "app/views/topology/paxos_layout.h"
+#include "app/views/topology/site_layout.h"
 
 namespace qs::views {
 
@@ -22,8 +23,9 @@ constexpr QSizeF CompactBaseSize(610, 320);
 constexpr qreal MinEnlargedScale = 1.5;
 constexpr int AnimationMs = 300;
 
-QSizeF minSceneSize(int nodeCount, bool hasRoles) {
+QSizeF minSceneSize(int nodeCount, bool hasRoles, bool hasSites) {
     if (hasRoles) return {760, 400};
+    if (hasSites) return {840, 300};
     if (nodeCount <= 3) return {420, 250};
     if (nodeCount <= 6) return {560, 300};
     return {840, 330};
@@ -85,7 +87,7 @@ void TopologyView::relayout() {
     const auto scaleToFit = [area = QSizeF(contentsRect().size())](QSizeF scene) {
         return std::floor(std::min(area.width() / scene.width(), area.height() / scene.height()) * Steps) / Steps;
     };
-    const QSizeF minSize = minSceneSize(m_members.allMembers().size(), hasRoles());
+    const QSizeF minSize = minSceneSize(m_members.allMembers().size(), hasRoles(), !m_sites.empty());
     const QSizeF baseSize = hasRoles() ? PaxosBaseSize : BaseSize;
     const qreal wanted = m_isEnlarged ? std::max(MinEnlargedScale, scaleToFit(EnlargedBaseSize))
                                       : std::max(ui::fontScale(), scaleToFit(baseSize));
@@ -102,9 +104,16 @@ void TopologyView::updateLayout(const Membership& members, bool animate) {
     sides.reserve(m_scene.sides.size());
     for (const PartitionSideItem& side : m_scene.sides)
         sides.push_back(side.nodes);
-    if (sides == m_sides && members == m_members) return;
+    std::vector<NodeSet> sites;
+    std::ranges::transform(m_scene.sites, std::back_inserter(sites), &SiteItem::nodes);
+    if (sides == m_sides && sites == m_sites && members == m_members) return;
+
+    const bool changesMinSize = sites.empty() != m_sites.empty();
     m_members = members;
     m_sides = std::move(sides);
+    m_sites = std::move(sites);
+    if (changesMinSize) return relayout();
+
     placeNodes(animate && std::ranges::any_of(m_cache.scene().nodes, &NodeItem::alive));
 }
 
@@ -117,6 +126,8 @@ void TopologyView::placeNodes(bool animate) {
         m_to = computePaxosLayout(m_roles, sceneSize(), ui::fontScale());
     } else if (m_isCompact) {
         m_to = computeCompactLayout(m_members, m_sides, sceneSize(), labelHeight, ui::fontScale());
+    } else if (!m_sites.empty()) {
+        m_to = computeSiteLayout(m_sites, m_sides, sceneSize(), ui::fontScale());
     } else {
         m_to = computeCardLayout(m_members, m_sides, sceneSize(), ui::fontScale(), m_hasProcessLabels);
     }

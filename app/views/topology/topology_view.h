@@ -36,6 +36,8 @@ public:
     QPointF nodePosition(NodeId node) const { return m_camera.toView(m_layout.nodeCenters.at(node)); }
     /// Returns the card of the node, or the bounding square of its circle, in widget coordinates.
     QRectF nodeBounds(NodeId node) const { return m_camera.transform().mapRect(nodeRect(m_layout, node)); }
+    /// Returns the region of a site of nodeLayout(), in widget coordinates.
+    QRectF siteBounds(std::size_t site) const { return m_camera.transform().mapRect(m_to.sites.at(site).box); }
     /// Returns the point at fraction `t` (0 to 1) along the link, in widget coordinates.
     QPointF pointOnLink(DirectedLink link, qreal t) const {
         return m_camera.toView(linkLine(m_layout, link).pointAt(t));
@@ -51,7 +53,7 @@ protected:
 
     /// Fits the scene to the size of the widget.
     virtual void relayout();
-    /// Moves the nodes if the partition sides of m_scene or the members have changed.
+    /// Moves the nodes if the sites or the partition sides of m_scene or the members have changed.
     void updateLayout(const Membership& members, bool animate);
     /// Leaves space beside the nodes for NodeItem::processText from now on.
     void reserveProcessLabels();
@@ -71,6 +73,7 @@ private:
     const PaxosRules m_roles;
     Membership m_members;          ///< The nodes of the current layout.
     std::vector<NodeSet> m_sides;  ///< The partition sides for which the target layout, m_to, was computed.
+    std::vector<NodeSet> m_sites;  ///< The sites for which m_to was computed.
     TopologyLayout m_from;
     TopologyLayout m_to;
     QVariantAnimation m_animation;

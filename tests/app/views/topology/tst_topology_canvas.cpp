@@ -132,7 +132,8 @@ private slots:
         index.append(batches.take());
         ViewState state;
         Recorder sink;
-        const TopologyCommands commands(index, state, sink);
+        QWidget canvas;
+        const TopologyCommands commands(index, state, sink, canvas);
         QMenu menu;
         commands.fillItemMenu(menu, {NodeId{1}, NodeId{}});
         for (QAction* action : menu.actions())
