@@ -234,6 +234,9 @@ void CommandConsole::complete() {
     vocabulary.protocol = m_index.settings().protocol;
     for (const auto& [id, node] : m_index.nodes())
         vocabulary.nodes.append(QString::fromStdString(toString(id)));
+    const Sites sites = m_index.shownState().sites();
+    for (const Site& site : sites.list)
+        vocabulary.nodes.append(QString::fromStdString("site:" + site.name));
     for (const QString& line : m_history) {
         const QStringList parts = line.split(u' ', Qt::SkipEmptyParts);
         if (parts.size() < 2 || parts.first() != u"client") continue;
