@@ -91,7 +91,9 @@ void LessonView::onLessonChanged() {
 
 void LessonView::showHint() {
     const model::TraceIndex& index = m_context.run.index;
-    m_hint->setHint(index.isLive() ? hintForTask(m_lesson.position().taskCommands, index.tables()) : TaskHintContent{});
+    if (!index.isLive()) return m_hint->setHint({});
+
+    m_hint->setHint(hintForTask(m_lesson.position().taskCommands, index.tables(), index.liveState().sites()));
 }
 
 void LessonView::showLock() {

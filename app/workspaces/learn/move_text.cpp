@@ -5,6 +5,7 @@
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/site_text.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::workspaces {
@@ -53,6 +54,16 @@ public:
         if (move.verb == command::ClientVerb::Get) return tr("read %1 as %2").arg(path, client);
         if (move.verb != command::ClientVerb::Set && move.verb != command::ClientVerb::Create) return {};
         return tr("write \"%1\" to %2 as %3").arg(abbreviated(model::toQString(move.data)), path, client);
+    }
+
+    QString operator()(const command::SetSites& move) const {
+        if (move.sites.empty()) return tr("remove the sites");
+
+        QStringList parts;
+        for (const Site& site : move.sites.list)
+            if (!site.nodes.empty())
+                parts << tr("%1 in %2").arg(model::nodesPhrase(site.nodes, m_tables), model::siteName(site));
+        return tr("place %1").arg(parts.join(tr("; ")));
     }
 
     QString operator()(const auto&) const { return {}; }

@@ -5,6 +5,7 @@
 
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/site_text.h"
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/painting.h"
@@ -60,13 +61,43 @@ NodeId nodeFor(const command::Command& command) {
         command);
 }
 
+/// Returns the hint for a command that one button of a site issues, or nullopt for any other command.
+std::optional<TaskHintContent> siteHintFor(const command::Command& command, const Sites& sites) {
+    QString button;
+    command::NodeSelection target;
+    if (const auto* kill = std::get_if<command::Kill>(&command)) {
+        button = views::TopologyControls::tr("Fail site");
+        target = kill->nodes;
+    } else if (const auto* restart = std::get_if<command::Restart>(&command)) {
+        button = views::TopologyControls::tr("Restart site");
+        target = restart->nodes;
+    } else if (const auto* cut = std::get_if<command::SetFault>(&command); cut && cut->fault.kind == FaultKind::Cut) {
+        button =
+            cut->fault.on ? views::TopologyControls::tr("Cut off site") : views::TopologyControls::tr("Reconnect site");
+        target = cut->from;
+    }
+
+    NodeSet nodes;
+    for (const command::NodeSelector& each : target.set)
+        if (each.node) nodes.insert(each.node);
+    const auto site = std::ranges::find(sites.list, nodes, &Site::nodes);
+    if (nodes.empty() || site == sites.list.end()) return std::nullopt;
+
+    return TaskHintContent{.node = nodes.nodes().front(),
+                           .text = TaskHintOverlay::tr("Click %1, then %2").arg(model::siteName(*site), button),
+                           .textWhenSelected = TaskHintOverlay::tr("Click %1").arg(button),
+                           .site = sites.find(site->name)};
+}
+
 }  // namespace
 
-TaskHintContent hintForTask(const std::vector<std::string>& task, const trace::Tables& tables) {
+TaskHintContent hintForTask(const std::vector<std::string>& task, const trace::Tables& tables, const Sites& sites) {
     TaskHintContent hint;
     for (const std::string& text : task) {
         const auto command = command::parse(text);
         if (!command) continue;
+        if (const auto siteHint = siteHintFor(*command, sites); siteHint && !hint.node) return *siteHint;
+
         if (!hint.node) hint.node = nodeFor(*command);
         if (const auto* deliver = std::get_if<command::Deliver>(&*command);
             deliver && deliver->messages.kind && hint.text.isEmpty())
@@ -113,7 +144,14 @@ bool TaskHintOverlay::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
+bool TaskHintOverlay::pointsAtSite() const {
+    return m_hint.site && *m_hint.site < m_topologyView.nodeLayout().sites.size();
+}
+
 QRectF TaskHintOverlay::ringRect() const {
+    if (pointsAtSite())
+        return m_topologyView.camera().transform().mapRect(m_topologyView.nodeLayout().sites[*m_hint.site].titleBox);
+
     const qreal gap = ui::scaled(RingGap);
     return m_topologyView.nodeBounds(m_hint.node).adjusted(-gap, -gap, gap, gap);
 }
@@ -121,7 +159,8 @@ QRectF TaskHintOverlay::ringRect() const {
 QString TaskHintOverlay::labelText() const {
     const std::vector<views::NodeItem>& nodes = m_topologyView.scene().nodes;
     const auto node = std::ranges::find(nodes, m_hint.node, &views::NodeItem::id);
-    const bool isSelected = node != nodes.end() && node->isSelected;
+    bool isSelected = node != nodes.end() && node->isSelected;
+    if (pointsAtSite()) isSelected = m_topologyView.scene().sites[*m_hint.site].isHighlighted;
     return isSelected && !m_hint.textWhenSelected.isEmpty() ? m_hint.textWhenSelected : m_hint.text;
 }
 

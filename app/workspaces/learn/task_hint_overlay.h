@@ -1,5 +1,5 @@
-// An overlay on the topology view that highlights the node to act on and names the context menu item to use. It is
-// transparent to mouse events.
+// An overlay on the topology view that highlights the node or site to act on and names the button or menu item to use.
+// It is transparent to mouse events.
 #pragma once
 
 #include <QWidget>
@@ -17,13 +17,14 @@ namespace qs::workspaces {
 
 /// The node and context menu item that complete a task.
 struct TaskHintContent {
-    NodeId node;                    ///< Null if the task cannot be done from a single node's menu.
-    QString text;                   ///< For example, "Click the node, then Crash".
-    QString textWhenSelected = {};  ///< Replaces `text` beside the node's buttons. For example, "Click Crash".
+    NodeId node;                           ///< Null if the task cannot be done from a single node's menu.
+    QString text;                          ///< For example, "Click the node, then Crash".
+    QString textWhenSelected = {};         ///< Replaces `text` beside the node's buttons. For example, "Click Crash".
+    std::optional<std::size_t> site = {};  ///< If set, the hint points at this site instead of at `node`.
 };
 /// Returns the hint for a lesson task. `task` lists the commands that complete the task, with nodes identified by
 /// number.
-TaskHintContent hintForTask(const std::vector<std::string>& task, const trace::Tables& tables);
+TaskHintContent hintForTask(const std::vector<std::string>& task, const trace::Tables& tables, const Sites& sites = {});
 
 class TaskHintOverlay : public QWidget {
     Q_OBJECT
@@ -38,6 +39,8 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    /// Returns true if the hint points at a site, and the view draws that site.
+    bool pointsAtSite() const;
     QRectF ringRect() const;
     QString labelText() const;
     QRect labelRect() const;

@@ -10,6 +10,7 @@
 #include "app/workspaces/learn/lesson_list.h"
 #include "app/workspaces/learn/lesson_panel.h"
 #include "app/workspaces/learn/lesson_progress.h"
+#include "app/workspaces/learn/move_text.h"
 #include "app/workspaces/learn/quorum_diagram.h"
 #include "app/workspaces/learn/task_hint_overlay.h"
 #include "app/workspaces/learn/worksheet.h"
@@ -206,6 +207,16 @@ private slots:
         QVERIFY(hintForTask({"kill 2"}, {}).node == NodeId{2});
         QCOMPARE(hintForTask({"kill 2"}, {}).textWhenSelected, u"Click Crash"_s);
         QCOMPARE(hintText({"heal all"}), QString());
+    }
+
+    void hintAndMoveNameSites() {
+        const std::string placement = "sites East=3,4,5 West=1,2 North=none";
+        const Sites sites = std::get<command::SetSites>(command::parse(placement).value()).sites;
+        QCOMPARE(hintForTask({"kill 1,2"}, {}, sites).text, u"Click West, then Fail site"_s);
+        QVERIFY(hintForTask({"kill 1,2"}, {}, sites).site == std::size_t{1});
+        QVERIFY(!hintForTask({"kill 2"}, {}, sites).site);
+        QCOMPARE(describeMove({.time = {}, .command = placement}, {}),
+                 u"place nodes 3, 4 and 5 in East; nodes 1 and 2 in West"_s);
     }
 
     /// The first page may have fewer hints and choices than the page whose replay has failed.
