@@ -73,14 +73,20 @@ public:
         return m_hasSpace;
     }
 
-    /// Returns the layout. The tallies are stacked between the left and the right site.
+    /// Returns the layout. The tallies are stacked between the left and the right site, each near its own nodes.
     TopologyLayout layoutFor(const std::vector<NodeSet>& sides) const {
         TopologyLayout out = m_out;
         const qreal bottom = hasBottomSite() ? out.sites[BottomSite].box.top() : m_area.bottom();
         QRectF tally = firstTallyBox();
         for (const NodeSet nodes : sides) {
             const bool hasSpace = tally.left() >= m_middle.left() && tally.bottom() <= bottom;
-            out.sides.push_back({nodes, {}, m_middle.center(), hasSpace ? tally : QRectF()});
+            const bool isOnLeft =
+                out.sites.size() > 1 && sides.size() > 1 && nodes.intersect(out.sites[1].nodes).empty();
+            const QRectF box = isOnLeft ? mirrored(tally) : tally;
+            // The first tally shares its row with a round-trip label.
+            if (isOnLeft && out.sides.empty()) out.roundTrips[0].labelBox = mirrored(out.roundTrips[0].labelBox);
+
+            out.sides.push_back({nodes, {}, m_middle.center(), hasSpace ? box : QRectF()});
             tally.translate(0, tally.height() + SiteMargin / 2);
         }
         return out;
@@ -91,6 +97,11 @@ private:
     qreal labelWidth() const { return m_out.hasLabels ? NodeLabelWidth * m_scale : SitePadding; }
     /// Returns the distance from the top of a region to its highest node centers. It leaves space for a crown.
     qreal headroom() const { return SiteTitleHeight * m_scale + 1.45 * m_radius + 6; }
+
+    /// Returns the box at the same distance from the other edge of the middle column.
+    QRectF mirrored(const QRectF& box) const {
+        return box.translated(2 * (m_middle.center().x() - box.center().x()), 0);
+    }
 
     QRectF firstTallyBox() const {
         QRectF box({}, QuorumTallySize * m_scale);

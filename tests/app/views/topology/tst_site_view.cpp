@@ -108,6 +108,14 @@ private slots:
             QVERIFY(computeSiteLayout(sitesOf(counts), {}, {900, 250}).hasLabels);
     }
 
+    void tallyIsNearItsPartitionSide() {
+        const std::vector<NodeSet> sites = sitesOf({3, 2});
+        const TopologyLayout layout = computeSiteLayout(sites, sites, {900, 300});
+        QVERIFY(layout.sides[0].tallyBox.left() < layout.sides[1].tallyBox.left());
+        QCOMPARE(defectOf(layout), QString());
+        QVERIFY(!overlapsAny(layout.sides[0].tallyBox, siteLabelBoxes(layout)));
+    }
+
     void distanceIsNoFault() {
         const Fixture f;
         const TopologyScene& scene = f.canvas.scene();
