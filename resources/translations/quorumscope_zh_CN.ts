@@ -2409,6 +2409,14 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>A network can delay any message.</source>
         <translation>网络可能延迟任何消息。</translation>
     </message>
+    <message>
+        <source>%1 and %2 are cut off from each other</source>
+        <translation>%1与%2之间的连接已中断</translation>
+    </message>
+    <message>
+        <source>%1 is cut off from the other sites</source>
+        <translation>%1已与其他站点隔离</translation>
+    </message>
 </context>
 <context>
     <name>CardText</name>
@@ -4364,10 +4372,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>每个节点每秒 %1 个请求，读请求占 %2%</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>开始</translation>
-    </message>
-    <message>
         <source>Partition 3 | 2</source>
         <translation>分区 3 | 2</translation>
     </message>
@@ -4390,10 +4394,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>The systems are starting.</source>
         <translation>两个系统正在启动。</translation>
-    </message>
-    <message>
-        <source>Click Start first.</source>
-        <translation>请先单击“开始”。</translation>
     </message>
     <message>
         <source>You are viewing history. Click &quot;Go to live&quot; first.</source>
@@ -4457,10 +4457,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Virtual time, shared by both systems</source>
         <translation>两个系统共用的虚拟时间</translation>
-    </message>
-    <message>
-        <source>start or start over</source>
-        <translation>开始或重新开始</translation>
     </message>
     <message>
         <source>pause or resume (also Space)</source>
@@ -4536,6 +4532,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <comment>a system name</comment>
         <translation>正在用 %1 重放本次运行</translation>
     </message>
+    <message>
+        <source>start over</source>
+        <translation>重新开始</translation>
+    </message>
 </context>
 <context>
     <name>ComparePane</name>
@@ -4544,20 +4544,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>在“探索”中打开</translation>
     </message>
     <message>
-        <source>Distance</source>
-        <translation>距离</translation>
-    </message>
-    <message>
-        <source>Replace the topology view with plots that show the effect of distance between nodes</source>
-        <translation>隐藏拓扑图，改用图表显示节点间距离的影响</translation>
-    </message>
-    <message>
         <source>Click to replay the same run on a different system.</source>
         <translation>单击可换用其他系统重放本次运行。</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>节点</translation>
     </message>
 </context>
 <context>
@@ -4593,10 +4581,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Evidence</source>
         <translation>依据</translation>
-    </message>
-    <message>
-        <source>Effect of distance</source>
-        <translation>距离的影响</translation>
     </message>
     <message>
         <source>Reproducing this run</source>
@@ -4679,10 +4663,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>%1：最近丢失的写入</translation>
     </message>
     <message>
-        <source>Each point represents one node at one network latency.</source>
-        <translation>每个数据点对应一个节点在某种距离设置下的测量结果。</translation>
-    </message>
-    <message>
         <source>To get exactly the same results, save these lines to a file and run %1.</source>
         <translation>将以下内容保存为文件并运行 %1，即可得到完全相同的结果。</translation>
     </message>
@@ -4697,6 +4677,25 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Red: at least one running node does not respond, or no node is running.</source>
         <translation>红色：至少一个运行中的节点无响应，或没有节点在运行。</translation>
+    </message>
+</context>
+<context>
+    <name>CompareTab</name>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>Copy or save this page as a slide</source>
+        <translation>将此页面复制或保存为幻灯片</translation>
+    </message>
+    <message>
+        <source>During a partition</source>
+        <translation>分区期间</translation>
+    </message>
+    <message>
+        <source>Data centers</source>
+        <translation>数据中心</translation>
     </message>
 </context>
 <context>
@@ -5134,16 +5133,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <comment>sizes of the sides</comment>
         <translation>分区 %1</translation>
     </message>
-    <message>
-        <source>%1 quorum round trip</source>
-        <comment>a time</comment>
-        <translation>多数派往返延迟 %1</translation>
-    </message>
-    <message>
-        <source>Distant: %1</source>
-        <comment>the nodes</comment>
-        <translation>远距离：%1</translation>
-    </message>
     <message numerus="yes">
         <source>%n fault(s)</source>
         <translation>
@@ -5186,18 +5175,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>%1 to %2 s: %3</source>
         <translation>%1 到 %2 s：%3</translation>
-    </message>
-    <message>
-        <source>Ready.</source>
-        <translation>准备就绪。</translation>
-    </message>
-    <message>
-        <source>Both systems get the same workload and the same faults.</source>
-        <translation>两个系统将运行相同的负载，并注入相同的故障。</translation>
-    </message>
-    <message>
-        <source>Click Start. Each node then receives %1 requests per second from its own reader and writer.</source>
-        <translation>单击“开始”。每个节点每秒将收到 %1 个请求，来自只连接该节点的读客户端和写客户端。</translation>
     </message>
     <message>
         <source>Viewing history at %1.</source>
@@ -6373,6 +6350,146 @@ is running</source>
     </message>
 </context>
 <context>
+    <name>DeploymentEditor</name>
+    <message>
+        <source>Select the protocol</source>
+        <translation>选择协议</translation>
+    </message>
+    <message>
+        <source>Select a common placement of the servers</source>
+        <translation>选择一种常见的服务器布局</translation>
+    </message>
+    <message>
+        <source>Add observer</source>
+        <translation>添加 Observer</translation>
+    </message>
+    <message>
+        <source>Deployment %1</source>
+        <translation>部署 %1</translation>
+    </message>
+    <message>
+        <source>Add voter</source>
+        <translation>添加投票节点</translation>
+    </message>
+    <message>
+        <source>Add server</source>
+        <translation>添加服务器</translation>
+    </message>
+</context>
+<context>
+    <name>DeploymentPreset</name>
+    <message>
+        <source>One site: 3</source>
+        <translation>单站点：3</translation>
+    </message>
+    <message>
+        <source>Two sites: %1</source>
+        <translation>两个站点：%1</translation>
+    </message>
+    <message>
+        <source>Three sites: %1</source>
+        <translation>三个站点：%1</translation>
+    </message>
+    <message>
+        <source>3 voters, with observers elsewhere</source>
+        <translation>3 个投票节点，其他站点放置 Observer</translation>
+    </message>
+    <message>
+        <source>3 voters, with observers and read-only mode</source>
+        <translation>3 个投票节点，加 Observer 和只读模式</translation>
+    </message>
+    <message>
+        <source>AP store: 2 + 2 + 1</source>
+        <translation>AP 存储：2 + 2 + 1</translation>
+    </message>
+</context>
+<context>
+    <name>DeploymentSlide</name>
+    <message>
+        <source>Data centers</source>
+        <translation>数据中心</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Who can still write and read?</source>
+        <translation>谁还能写入和读取？</translation>
+    </message>
+</context>
+<context>
+    <name>DeploymentsPage</name>
+    <message>
+        <source>Click a cell to watch that run.</source>
+        <translation>单击单元格可查看对应的运行。</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>Measured runs</source>
+        <translation>已测量的运行</translation>
+    </message>
+    <message>
+        <source>&amp;Copy the slide</source>
+        <translation>复制幻灯片(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Save as %1...</source>
+        <translation>另存为 %1...</translation>
+    </message>
+    <message>
+        <source>Deployment %1: %2</source>
+        <translation>部署 %1：%2</translation>
+    </message>
+    <message>
+        <source>Copied to the clipboard.</source>
+        <translation>已复制到剪贴板。</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>已保存：%1</translation>
+    </message>
+    <message>
+        <source>Export failed: %1</source>
+        <translation>导出失败：%1</translation>
+    </message>
+    <message>
+        <source>Who can still write?</source>
+        <translation>谁还能写入？</translation>
+    </message>
+    <message>
+        <source>Who can still read?</source>
+        <translation>谁还能读取？</translation>
+    </message>
+    <message>
+        <source>Canceled after %1 of %2 runs.</source>
+        <translation>已取消，完成了 %2 次运行中的 %1 次。</translation>
+    </message>
+    <message>
+        <source>Measured %1 of %2 runs...</source>
+        <translation>已测量 %2 次运行中的 %1 次...</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+</context>
+<context>
     <name>DiffView</name>
     <message>
         <source>▲ Previous</source>
@@ -6419,39 +6536,6 @@ is running</source>
     <message>
         <source>Keep editing</source>
         <translation>继续编辑</translation>
-    </message>
-</context>
-<context>
-    <name>DistancePlots</name>
-    <message>
-        <source>Effect of distance</source>
-        <translation>距离的影响</translation>
-    </message>
-    <message>
-        <source>write latency (ms)</source>
-        <translation>写延迟（ms）</translation>
-    </message>
-    <message>
-        <source>quorum round trip (ms)</source>
-        <translation>多数派往返延迟（ms）</translation>
-    </message>
-    <message>
-        <source>max staleness, no partition (ms)</source>
-        <translation>无分区时读取的最大滞后（ms）</translation>
-    </message>
-    <message>
-        <source>Node %1: quorum round trip %2 ms, write latency %3 ms, reads up to %4 ms stale</source>
-        <translation>节点 %1：多数派往返延迟 %2 ms，写延迟 %3 ms，读取最多滞后 %4 ms</translation>
-    </message>
-    <message>
-        <source>node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>The distances have not changed yet.
-Select one of the last two items in the Partition menu.</source>
-        <translation>节点间的距离尚未改变。
-请选择“分区 3 | 2”菜单中的最后两项之一。</translation>
     </message>
 </context>
 <context>
@@ -8738,6 +8822,17 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>There is no leader.</source>
         <translation>当前没有 Leader。</translation>
+    </message>
+</context>
+<context>
+    <name>FaultsPanel</name>
+    <message>
+        <source>Sites...</source>
+        <translation>站点...</translation>
+    </message>
+    <message>
+        <source>Place the nodes in data centers</source>
+        <translation>将节点放置到各数据中心</translation>
     </message>
 </context>
 <context>
@@ -11147,6 +11242,14 @@ Select one of the last two items in the Partition menu.</source>
         <source>Reach a goal with the correct protocol.</source>
         <translation>在正确的协议下达成目标。</translation>
     </message>
+    <message>
+        <source>Workshops</source>
+        <translation>工作坊</translation>
+    </message>
+    <message>
+        <source>Timed steps for trainers, with notes and answers.</source>
+        <translation>供教师使用的分步日程，附讲稿和答案。</translation>
+    </message>
 </context>
 <context>
     <name>LessonPanel</name>
@@ -12028,6 +12131,22 @@ token (czxid) %4</source>
         <source>move nodes between sites</source>
         <translation>在站点之间移动节点</translation>
     </message>
+    <message>
+        <source>remove the sites</source>
+        <translation>移除站点</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation>%1 位于%2</translation>
+    </message>
+    <message>
+        <source>place %1</source>
+        <translation>调整放置：%1</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <translation>；</translation>
+    </message>
 </context>
 <context>
     <name>MultiPaxosPresenter</name>
@@ -12443,6 +12562,29 @@ token (czxid) %4</source>
     <message>
         <source>Dismiss notice</source>
         <translation>关闭提示</translation>
+    </message>
+</context>
+<context>
+    <name>OutageTable</name>
+    <message>
+        <source>Results of each outage</source>
+        <translation>各种故障的结果</translation>
+    </message>
+    <message>
+        <source>%1: writes</source>
+        <translation>%1：写入</translation>
+    </message>
+    <message>
+        <source>%1: reads</source>
+        <translation>%1：读取</translation>
+    </message>
+    <message>
+        <source>Acknowledged writes lost</source>
+        <translation>丢失的已确认写入</translation>
+    </message>
+    <message>
+        <source>Not measured yet</source>
+        <translation>尚未测量</translation>
     </message>
 </context>
 <context>
@@ -16108,14 +16250,6 @@ token (czxid) %4</source>
     <message>
         <source>&amp;Flapping link</source>
         <translation>链路抖动(&amp;F)</translation>
-    </message>
-    <message>
-        <source>No partition: t&amp;wo distant nodes</source>
-        <translation>无分区：两个节点距离较远(&amp;W)</translation>
-    </message>
-    <message>
-        <source>No partition: nodes &amp;move apart</source>
-        <translation>无分区：节点间距离逐渐增大(&amp;M)</translation>
     </message>
 </context>
 <context>
@@ -19802,10 +19936,6 @@ token (czxid) %4</source>
         <translation>对比</translation>
     </message>
     <message>
-        <source>Start, or go to the next fault or phase</source>
-        <translation>开始，或转到下一个故障或阶段</translation>
-    </message>
-    <message>
         <source>Page Up</source>
         <translation>Page Up</translation>
     </message>
@@ -19820,6 +19950,10 @@ token (czxid) %4</source>
     <message>
         <source>Heal all faults</source>
         <translation>清除所有故障</translation>
+    </message>
+    <message>
+        <source>Go to the next fault or phase</source>
+        <translation>跳到下一个故障或阶段</translation>
     </message>
 </context>
 <context>
@@ -19929,6 +20063,138 @@ token (czxid) %4</source>
     <message>
         <source>Open the cluster &quot;%1&quot;</source>
         <translation>打开集群“%1”</translation>
+    </message>
+</context>
+<context>
+    <name>SiteLatencyChart</name>
+    <message>
+        <source>Write latency in ms, by the client&apos;s site</source>
+        <translation>各站点客户端的写延迟（ms）</translation>
+    </message>
+    <message>
+        <source>Read latency in ms, by the client&apos;s site</source>
+        <translation>各站点客户端的读延迟（ms）</translation>
+    </message>
+</context>
+<context>
+    <name>SiteMap</name>
+    <message>
+        <source>Sites and their servers</source>
+        <translation>站点及其服务器</translation>
+    </message>
+    <message>
+        <source>1 server</source>
+        <translation>1 台服务器</translation>
+    </message>
+    <message>
+        <source>%1 servers</source>
+        <translation>%1 台服务器</translation>
+    </message>
+    <message>
+        <source>1 voter</source>
+        <translation>1 个投票节点</translation>
+    </message>
+    <message>
+        <source>%1 voters</source>
+        <translation>%1 个投票节点</translation>
+    </message>
+    <message>
+        <source>1 observer</source>
+        <translation>1 个 Observer</translation>
+    </message>
+    <message>
+        <source>%1 observers</source>
+        <translation>%1 个 Observer</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>round trip</source>
+        <translation>往返时间</translation>
+    </message>
+    <message>
+        <source>No servers</source>
+        <translation>没有服务器</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+</context>
+<context>
+    <name>SiteMapEditor</name>
+    <message>
+        <source>Drag a server to another site, or click it to move it, remove it or make it the leader. With the keyboard, select a server with the arrow keys and press Enter.</source>
+        <translation>将服务器拖到其他站点，或单击它以移动、移除或设为 Leader。使用键盘时，用方向键选择服务器，然后按 Enter。</translation>
+    </message>
+    <message>
+        <source> ms</source>
+        <translation> ms</translation>
+    </message>
+    <message>
+        <source>Round-trip time between %1 and %2</source>
+        <translation>%1与%2之间的往返时间</translation>
+    </message>
+    <message>
+        <source>Move to %1</source>
+        <translation>移到%1</translation>
+    </message>
+    <message>
+        <source>Make leader</source>
+        <translation>设为 Leader</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>Drag a server here</source>
+        <translation>将服务器拖到此处</translation>
+    </message>
+</context>
+<context>
+    <name>SitesDialog</name>
+    <message>
+        <source>Sites</source>
+        <translation>站点</translation>
+    </message>
+    <message>
+        <source>No sites</source>
+        <translation>无站点</translation>
+    </message>
+    <message>
+        <source>One site</source>
+        <translation>一个站点</translation>
+    </message>
+    <message>
+        <source>Two sites</source>
+        <translation>两个站点</translation>
+    </message>
+    <message>
+        <source>Three sites</source>
+        <translation>三个站点</translation>
+    </message>
+    <message>
+        <source>&amp;Data centers</source>
+        <translation>数据中心(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Node %1 in %2</source>
+        <translation>节点 %1 位于%2</translation>
+    </message>
+    <message>
+        <source> ms</source>
+        <translation> ms</translation>
+    </message>
+    <message>
+        <source>Round trip %1 ↔ %2</source>
+        <translation>往返时间 %1 ↔ %2</translation>
     </message>
 </context>
 <context>
@@ -20734,6 +21000,10 @@ token (czxid) %4</source>
         <source>Click ··· &gt; %1</source>
         <translation>单击 ··· &gt; %1</translation>
     </message>
+    <message>
+        <source>Click %1, then %2</source>
+        <translation>单击%1，再单击“%2”</translation>
+    </message>
 </context>
 <context>
     <name>Text</name>
@@ -21275,6 +21545,34 @@ token (czxid) %4</source>
         <source>Delay %1 → %2 by 200 ms</source>
         <translation>将 %1 → %2 延迟 200 ms</translation>
     </message>
+    <message>
+        <source>Sites...</source>
+        <translation>站点...</translation>
+    </message>
+    <message>
+        <source>Site %1</source>
+        <translation>站点 %1</translation>
+    </message>
+    <message>
+        <source>Fail site</source>
+        <translation>使站点故障</translation>
+    </message>
+    <message>
+        <source>Restart site</source>
+        <translation>重启站点</translation>
+    </message>
+    <message>
+        <source>Reconnect site</source>
+        <translation>重新连接站点</translation>
+    </message>
+    <message>
+        <source>Cut off site</source>
+        <translation>隔离站点</translation>
+    </message>
+    <message>
+        <source>Move to %1</source>
+        <translation>移到%1</translation>
+    </message>
 </context>
 <context>
     <name>TopologyControls</name>
@@ -21325,6 +21623,30 @@ token (czxid) %4</source>
     <message>
         <source>Heal</source>
         <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Move to...</source>
+        <translation>移动到...</translation>
+    </message>
+    <message>
+        <source>Fail site</source>
+        <translation>使站点故障</translation>
+    </message>
+    <message>
+        <source>Restart site</source>
+        <translation>重启站点</translation>
+    </message>
+    <message>
+        <source>Cut off site</source>
+        <translation>隔离站点</translation>
+    </message>
+    <message>
+        <source>Reconnect site</source>
+        <translation>重新连接站点</translation>
+    </message>
+    <message>
+        <source>Sites...</source>
+        <translation>站点...</translation>
     </message>
 </context>
 <context>
@@ -21518,6 +21840,27 @@ token (czxid) %4</source>
     <message>
         <source>This side has no quorum, but its leader still commits writes, because a rule is off.</source>
         <translation>这一侧没有多数派，但由于某条规则已关闭，其 Leader 仍在提交写入。</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <comment>a site</comment>
+        <translation>已停机</translation>
+    </message>
+    <message>
+        <source>Drag a node here</source>
+        <translation>将节点拖到此处</translation>
+    </message>
+    <message>
+        <source>No nodes</source>
+        <translation>没有节点</translation>
+    </message>
+    <message>
+        <source>%1 ms round trip</source>
+        <translation>往返 %1 ms</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
     </message>
 </context>
 <context>
@@ -24200,6 +24543,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <source>Show or hide the rules</source>
         <translation>显示或隐藏规则</translation>
     </message>
+    <message>
+        <source>switch between data centers and partitions</source>
+        <translation>在“数据中心”和“分区期间”之间切换</translation>
+    </message>
 </context>
 <context>
     <name>WindowPanels</name>
@@ -24258,6 +24605,92 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>The rules of the protocol, and what they guarantee</source>
         <translation>协议的规则，以及它们保证的性质</translation>
+    </message>
+</context>
+<context>
+    <name>WorkshopBar</name>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation>上一步</translation>
+    </message>
+    <message>
+        <source>Go to the previous step of the workshop</source>
+        <translation>转到工作坊的上一步</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Go to the next step of the workshop</source>
+        <translation>转到工作坊的下一步</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>Open the lesson or the tab of this step</source>
+        <translation>打开此步骤的课程或标签页</translation>
+    </message>
+    <message>
+        <source>Questions and notes</source>
+        <translation>讨论题和讲稿</translation>
+    </message>
+    <message>
+        <source>Show the questions, answers and speaker notes in a separate window</source>
+        <translation>在单独的窗口中显示讨论题、答案和讲稿</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Hide the steps of the workshop</source>
+        <translation>隐藏工作坊的步骤</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2, %3</source>
+        <translation>第 %1 步（共 %2 步），%3</translation>
+    </message>
+</context>
+<context>
+    <name>WorkshopNotes</name>
+    <message>
+        <source>Questions</source>
+        <translation>讨论题</translation>
+    </message>
+    <message>
+        <source>Answers</source>
+        <translation>答案</translation>
+    </message>
+    <message>
+        <source>Speaker notes</source>
+        <translation>讲稿</translation>
+    </message>
+    <message>
+        <source>Save all notes as PDF...</source>
+        <translation>将全部讲稿保存为 PDF...</translation>
+    </message>
+    <message>
+        <source>This step has no discussion questions.</source>
+        <translation>此步骤没有讨论题。</translation>
+    </message>
+    <message>
+        <source>Save workshop notes</source>
+        <translation>保存工作坊讲稿</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf)</source>
+        <translation>PDF (*.pdf)</translation>
+    </message>
+    <message>
+        <source>Not saved</source>
+        <translation>未保存</translation>
     </message>
 </context>
 <context>
@@ -25291,6 +25724,22 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Reconnect</source>
         <translation>恢复连接</translation>
+    </message>
+    <message>
+        <source>Fail site</source>
+        <translation>使站点故障</translation>
+    </message>
+    <message>
+        <source>Restart site</source>
+        <translation>重启站点</translation>
+    </message>
+    <message>
+        <source>Cut off site</source>
+        <translation>隔离站点</translation>
+    </message>
+    <message>
+        <source>Reconnect site</source>
+        <translation>重新连接站点</translation>
     </message>
 </context>
 </TS>
