@@ -84,7 +84,6 @@ std::vector<std::string> LocalFaultTarget::recoveryCommands() {
     std::vector<std::string> out;
     for (const Fault& fault : active.all())
         out.push_back(command::format(command::recoveryFrom(fault)));
-    if (!m_sites.empty()) out.push_back(command::format(command::SetSites{}));
     for (const std::string& name : clientNames()) {
         const executor::ClientInfo info = client(name);
         if (info.startCommand && info.process.state == trace::ClientProcessState::Frozen)
@@ -190,7 +189,8 @@ Result<void> LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) 
 
 control::DelayLink LocalFaultTarget::delayOf(NodeId from, NodeId to) const {
     const Fault* fault = m_faults.find(FaultKind::Delay, from, to);
-    return {from, m_sites.oneWayTime(from, to) + (fault ? fault->asTime() : VirtualTime())};
+    const VirtualTime total = m_sites.oneWayTime(from, to) + (fault ? fault->asTime() : VirtualTime());
+    return {from, std::min(total, control::MaxDelay)};
 }
 
 void LocalFaultTarget::sendDelaysFrom(NodeId from) {

@@ -19,6 +19,8 @@ public:
     Result<Text> execute(const command::Command& command, trace::CommandSource source) override;
     /// See executor::FaultInjector::cancel().
     bool cancelInjection() { return m_injector.cancel(*this); }
+    /// Returns the sites with the servers that exist.
+    Sites sites() const { return m_sites.forMembers(m_servers.membership().allMembers()); }
     /// Returns the faults of links, disks and clients, each as the command that injects it.
     QStringList activeFaults() const;
     /// Returns the commands that would clear all faults and start all servers, in the order in which they must run.

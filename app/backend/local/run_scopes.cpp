@@ -58,6 +58,7 @@ Result<Text> RunScopes::execute(const ScopedCommand& scoped) {
         return Error{
             {}, fmt::format("client {} connected before this run started; use \"quorumscope cluster exec\"", client)};
     const std::vector<std::string> before = m_target.recoveryCommands();
+    if (isOneOf<command::SetSites>(scoped.command) && !run.earlierSites) run.earlierSites = m_target.sites();
     const std::set<std::string> clientsBefore = m_clients.names();
     // A test recognizes its own faults by their source.
     const bool isBystander = !run.scope.isTest && isTestRunning();
@@ -79,6 +80,10 @@ Text RunScopes::end(qint64 id) {
         for (const std::string& each : m_target.recoveryCommands())
             if (run->second.recoveries.contains(each))
                 (void)m_target.execute(*command::parse(each), trace::CommandSource::User);
+        if (const std::optional<Sites>& sites = run->second.earlierSites) {
+            const command::SetSites restore{sites->forMembers(m_servers.membership().allMembers())};
+            (void)m_target.execute(restore, trace::CommandSource::User);
+        }
         for (const std::string& name : run->second.builtInClients)
             run->second.sessionsToExpire.insert(m_clients.remove(name));
         advance();

@@ -36,7 +36,8 @@ private:
         std::set<SessionId> sessionsToExpire = {};
         std::optional<QDeadlineTimer> cleanupDeadline = {};  ///< Set once the run has ended.
         QDeadlineTimer nextExpiry = {};
-        bool hasInjected = false;  ///< The run has used the FaultInjector.
+        std::optional<Sites> earlierSites = {};  ///< Set once the run has changed the sites.
+        bool hasInjected = false;                ///< The run has used the FaultInjector.
     };
 
     NodeSet servingServers() const;

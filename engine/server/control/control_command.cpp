@@ -10,8 +10,6 @@ namespace qs::control {
 
 namespace {
 
-constexpr std::int64_t MaxDelayUs = 3'600'000'000;
-
 struct CommandReader {
     explicit CommandReader(std::string_view line) : in(std::string(line)) {}
 
@@ -28,7 +26,7 @@ struct CommandReader {
         return min;
     }
     NodeId peer() { return NodeId{static_cast<std::uint8_t>(number("a server ID", 1, NodeId::MaxTraceableId))}; }
-    VirtualTime delay() { return VirtualTime{number("a delay in microseconds", 0, MaxDelayUs)}; }
+    VirtualTime delay() { return VirtualTime{number("a delay in microseconds", 0, MaxDelay.us)}; }
 
     /// Reads the next word, which must be `first` or `second`, and returns it.
     std::string either(const char* first, const char* second) {

@@ -26,6 +26,7 @@ struct CutLink {
     bool isCut = false;  ///< true to cut the link, false to heal it
     bool operator==(const CutLink&) const = default;
 };
+inline constexpr VirtualTime MaxDelay = VirtualTime::ofMs(3'600'000);
 /// Delays everything that arrives from `peer`.
 struct DelayLink {
     NodeId peer;
