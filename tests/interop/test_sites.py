@@ -62,12 +62,18 @@ class Sites(ClusterCase):
         self.cluster.ok("exec", "sites none")
         self.assertGreater(distant, 3 * min(write_times(zk, 20)))
 
-    def test_run_removes_its_sites(self):
-        done = subprocess.run([PROGRAM, "run", "-", "--cluster", self.cluster.name], text=True, capture_output=True,
-                              input="sites A=1 B=2 C=3\nexpect tolerates site failure\n",
-                              env=self.cluster.environment, timeout=DEADLINE, check=False)
+    def play(self, text):
+        return subprocess.run([PROGRAM, "run", "-", "--cluster", self.cluster.name], input=text, text=True,
+                              capture_output=True, env=self.cluster.environment, timeout=DEADLINE, check=False)
+
+    def test_run_restores_the_sites(self):
+        self.cluster.ok("exec", "sites Main=1,2,3")
+        done = self.play("sites A=1 B=2 C=3\nexpect tolerates site failure\n")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        self.assertIn("site A does not exist", self.cluster("exec", "kill site:A").stderr)
+        self.assertEqual(self.play("expect role site:Main leading count=1\n").returncode, 0)
+
+        done = self.play("expect role site:A following\n")
+        self.assertIn("site:A selects no node", done.stdout + done.stderr)
 
 
 if __name__ == "__main__":

@@ -11,6 +11,7 @@
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/scenario/keywords.h"
+#include "engine/trace/command/keywords.h"
 #include "engine/zookeeper/tree/path_pattern.h"
 
 namespace qs::scenario {
@@ -27,6 +28,16 @@ std::string resultName(const client::ResponseWithClientName& a) {
 template <class S>
 concept ActionStep = OneOf<S, DelayStep, RunCommand, HandleEvents, SetCommandSource, ShowCaption, AskQuestion,
                            AssignTask, ShowExplanation>;
+
+/// Returns the selection of the nodes that the step waits for, or an empty string.
+std::string_view nodeSelectorOf(const StepAction& action) {
+    return std::visit(
+        [](const auto& step) -> std::string_view {
+            if constexpr (requires { step.nodeSelector; }) return step.nodeSelector;
+            return {};
+        },
+        action);
+}
 
 std::string responseText(const client::ResponseWithClientName& a) {
     return fmt::format("client {} received {} for request {}", a.client, resultName(a), a.requestNumber);
@@ -381,6 +392,11 @@ private:
 
 Result<bool> StepEvaluator::isDone(const StepAction& action, const EnsembleProbe& probe,
                                    const std::vector<trace::CheckerStatus>& checks) {
+    const std::string_view selector = nodeSelectorOf(action);
+    const bool namesSite = selector.find(command::SitePrefix) != std::string_view::npos;
+    if (namesSite && nodesOf(std::string(selector), probe).empty())
+        return Error{{}, fmt::format("{} selects no node; check the name of the site, and its nodes", selector)};
+
     if (awaitsExpiry(action, probe)) return false;
     if (const auto* committed = std::get_if<ExpectCommitted>(&action)) m_observer.onPathChecked(committed->path);
     if (const auto* znode = std::get_if<ExpectZnode>(&action)) m_observer.onPathChecked(znode->path);

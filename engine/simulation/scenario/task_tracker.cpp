@@ -18,12 +18,12 @@ command::NodeSelection resolve(const command::NodeSelection& nodes, const simula
     return out;
 }
 
-/// Resolves both ends of a link. If one end is a site, the other loses its nodes, as in command::selectLinks().
+/// Resolves both ends of a link. A group opposite a site loses that site's nodes, as in command::selectLinks().
 template <class Links>
 void resolveEnds(Links& links, const simulator::Simulator& simulator) {
     const auto excludeSite = [](const command::NodeSelection& end, command::NodeSelection& other) {
         const bool isSite = end.set.size() == 1 && end.set.front().kind == command::NodeSelector::Kind::Site;
-        if (isSite) other.excluded.push_back(end.set.front());
+        if (isSite && other.isGroup() && other.set != end.set) other.excluded.push_back(end.set.front());
     };
     excludeSite(links.from, links.to);
     excludeSite(links.to, links.from);

@@ -97,7 +97,7 @@
 // SET    a node number, a name bound by a scenario, leader, followers, follower (the first one), observers, minority
 //        (the leader and as many voters as still leave a quorum), majority (the remaining voters), site:NAME, all or
 //        *, or a comma-separated list of these; for Paxos, also proposers, acceptors, learners, P1, A2 and L1
-// LINK   SET->SET, or SET<->SET for both directions. The links inside a site that a SET names are left out
+// LINK   SET->SET, or SET<->SET for both directions. Between a site and a group, it leaves out the site's inner links
 #pragma once
 
 #include <cstdint>

@@ -111,10 +111,14 @@ private:
     Text m_error;
 };
 
-/// Returns true if both nodes are in the same site, and the selection names that site.
-bool areInNamedSite(const Sites& sites, const NodeSelection& selection, NodeId first, NodeId second) {
+/// Returns true if a link between two nodes is inside a site, and the two ends select that site and its surroundings.
+bool isInnerLink(const Sites& sites, const NodeSelection& from, const NodeSelection& to, NodeId first, NodeId second) {
     if (sites.empty() || sites.siteOf(first) != sites.siteOf(second)) return false;
-    return std::ranges::count(selection.set, NodeSelector::ofSite(sites.list[sites.siteOf(first)].name)) > 0;
+
+    const NodeSelector site = NodeSelector::ofSite(sites.list[sites.siteOf(first)].name);
+    const bool isNamedByFrom = std::ranges::count(from.set, site) > 0;
+    const bool isNamedByTo = std::ranges::count(to.set, site) > 0;
+    return isNamedByFrom != isNamedByTo && from.isGroup() && to.isGroup();
 }
 
 }  // namespace
@@ -155,8 +159,7 @@ Result<std::vector<std::pair<NodeId, NodeId>>> selectLinks(const NodeRoles& role
     std::vector<std::pair<NodeId, NodeId>> out;
     for (const NodeId a : *senders) {
         for (const NodeId b : *receivers) {
-            const bool isInsideSite = areInNamedSite(roles.sites, from, a, b) || areInNamedSite(roles.sites, to, a, b);
-            if (a == b || isInsideSite) continue;
+            if (a == b || isInnerLink(roles.sites, from, to, a, b)) continue;
 
             out.emplace_back(a, b);
             if (bidirectional) out.emplace_back(b, a);

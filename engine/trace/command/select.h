@@ -33,8 +33,8 @@ Result<std::vector<NodeId>> select(const NodeRoles& roles, const NodeSelection& 
 Result<std::vector<NodeId>> selectEligible(const NodeRoles& roles, const NodeSelection& selection,
                                            const std::function<bool(NodeId)>& isEligible, Phrase reason);
 /// Returns the (sender, receiver) pairs for a link such as 1->2. Fails if select() fails or if the link does not
-/// connect two different nodes. Leaves out the links inside a site that `from` or `to` names, so that
-/// site:East<->all separates the site from the other nodes and keeps it intact.
+/// connect two different nodes. If only one end names a site, and the other end is a group, the links inside that
+/// site are left out. Thus, site:East<->all separates the site from the other nodes and keeps it intact.
 Result<std::vector<std::pair<NodeId, NodeId>>> selectLinks(const NodeRoles& roles, const NodeSelection& from,
                                                            const NodeSelection& to, bool bidirectional);
 

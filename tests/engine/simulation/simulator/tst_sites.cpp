@@ -67,6 +67,15 @@ private slots:
         }
     }
 
+    void linksInsideSiteCanBeNamed() {
+        for (const char* text : {"cut 2<->site:East", "cut site:East<->site:East"}) {
+            Simulator simulator{SimulatorConfig()};
+            QCOMPARE(errorOf(simulator, TwoSites), "");
+            QCOMPARE(errorOf(simulator, text), "");
+            QVERIFY(simulator.isLinkCut(NodeId{2}, NodeId{3}));
+        }
+    }
+
     void failingSiteSkipsNodesThatAreDown() {
         Simulator simulator{SimulatorConfig()};
         for (const char* text : {TwoSites, "kill 2", "kill site:East"})
