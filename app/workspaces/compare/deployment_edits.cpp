@@ -80,7 +80,8 @@ std::vector<DeploymentPreset> deploymentPresets() {
 compare::Deployment withPreset(const compare::Deployment& deployment, const DeploymentPreset& preset) {
     compare::Deployment out = preset.deployment;
     out.roundTrips = deployment.roundTrips;
-    if (preset.needsOwnProtocol) return out;
+    // The other presets place voters, which the AP store does not have.
+    if (preset.needsOwnProtocol || traitsOf(deployment.protocol).isLeaderless()) return out;
 
     compare::Deployment sameProtocol = out;
     sameProtocol.protocol = deployment.protocol;

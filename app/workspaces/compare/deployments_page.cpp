@@ -178,6 +178,7 @@ void DeploymentsPage::refresh() {
     for (QAction* action : m_exportMenu->actions())
         action->setEnabled(m_comparison.isComplete());
     refreshFooter();
+    update();  // The lines between the sections move with the height of the footer.
 }
 
 void DeploymentsPage::refreshFooter() {

@@ -31,6 +31,10 @@ int largestVoterGroup(const Deployment& deployment, const Outage& outage) {
     return outage.kind == Outage::Kind::Failure ? outside : std::max(inside, outside);
 }
 
+bool keepsQuorum(const Deployment& deployment, const Outage& outage) {
+    return 2 * largestVoterGroup(deployment, outage) > deployment.voterCount();
+}
+
 /// Returns the sites whose outage of this kind leaves nobody who can write.
 std::vector<std::size_t> criticalSites(const DeploymentResult& result, Outage::Kind kind) {
     std::vector<std::size_t> out;
@@ -49,16 +53,28 @@ std::vector<std::size_t> unservedSites(const DeploymentResult& result) {
 }
 
 Text availabilityConclusion(const std::string& letter, const DeploymentResult& result) {
-    if (const std::vector<std::size_t> unserved = unservedSites(result); !unserved.empty()) {
-        const simulator::SimulatorConfig config = result.deployment.config();
+    if (const std::vector<std::size_t> unserved = unservedSites(result); !unserved.empty())
         return makeText<Phrase::SitesTooFarApart>(letter, siteList(unserved, Phrase::Disjunction),
-                                                  wholeMilliseconds(result.deployment.longestRoundTrip()),
-                                                  config.tickTime.ms() * config.syncLimit);
-    }
+                                                  wholeMilliseconds(result.deployment.longestRoundTrip()));
 
     const std::vector<std::size_t> critical = criticalSites(result, Outage::Kind::Failure);
-    if (critical.empty()) return makeText<Phrase::SurvivesAnySite>(letter);
-    return makeText<Phrase::StopsWithoutSite>(letter, siteList(critical, Phrase::Disjunction));
+    if (!critical.empty()) return makeText<Phrase::StopsWithoutSite>(letter, siteList(critical, Phrase::Disjunction));
+
+    const bool isLeaderless = traitsOf(result.deployment.protocol).isLeaderless();
+    if (isLeaderless && result.lostWriteCount() > 0) return makeText<Phrase::LosesWritesAtHeal>(letter);
+    return makeText<Phrase::SurvivesAnySite>(letter);
+}
+
+/// Compares how many voters may fail. Returns nullopt unless two deployments with a quorum differ in size.
+std::optional<Text> toleranceConclusion(std::span<const DeploymentResult> results) {
+    const auto hasQuorum = [](const DeploymentResult& each) { return traitsOf(each.deployment.protocol).hasLeader; };
+    if (results.size() < 2 || !std::ranges::all_of(results, hasQuorum)) return std::nullopt;
+
+    const int first = results[0].deployment.voterCount();
+    const int second = results[1].deployment.voterCount();
+    if (first == second) return std::nullopt;
+    return makeText<Phrase::VoterTolerances>(deploymentLetter(0), (first - 1) / 2, first, deploymentLetter(1),
+                                             (second - 1) / 2, second);
 }
 
 /// Compares the first two deployments in the first site in which both accept writes. Returns nullopt if there is none.
@@ -76,15 +92,33 @@ std::optional<Text> latencyConclusion(std::span<const DeploymentResult> results)
     return std::nullopt;
 }
 
-void addExplanations(const std::string& letter, const DeploymentResult& result, std::vector<Text>& out) {
+/// Requires: every site can write while nothing fails.
+void addOutageExplanations(const std::string& letter, const DeploymentResult& result, std::vector<Text>& out) {
     const std::vector<std::size_t> critical = criticalSites(result, Outage::Kind::Isolation);
-    if (!critical.empty() && unservedSites(result).empty())
+    if (!critical.empty())
         out.push_back(makeText<Phrase::StopsWithoutLink>(letter, siteList(critical, Phrase::Disjunction)));
+
+    std::vector<std::size_t> relays;
+    bool readsWithoutQuorum = false;
+    for (const OutageResult& each : result.outages) {
+        const std::vector<std::size_t> writers = servedSites(each, &SiteService::writeLatency);
+        const bool isStuck = writers.empty() && keepsQuorum(result.deployment, each.outage);
+        if (isStuck && std::ranges::count(relays, each.outage.site) == 0) relays.push_back(each.outage.site);
+        if (servedSites(each, &SiteService::readLatency).size() > writers.size()) readsWithoutQuorum = true;
+    }
+
+    if (!relays.empty())
+        out.push_back(makeText<Phrase::QuorumTooFarApart>(letter, siteList(relays, Phrase::Disjunction)));
+    if (readsWithoutQuorum && result.deployment.isReadOnlyModeEnabled)
+        out.push_back(makeText<Phrase::ReadsWithoutQuorum>(letter));
+}
+
+void addExplanations(const std::string& letter, const DeploymentResult& result, std::vector<Text>& out) {
+    if (unservedSites(result).empty()) addOutageExplanations(letter, result, out);
 
     const std::optional<std::size_t> leaderSite = result.find({})->leaderSite;
     if (leaderSite && *leaderSite != result.deployment.leaderSite)
         out.push_back(makeText<Phrase::LeaderIsElsewhere>(letter, labelOf(*leaderSite)));
-    if (result.lostWriteCount() > 0) out.push_back(makeText<Phrase::LosesWritesAtHeal>(letter));
 
     for (const OutageResult& each : result.outages) {
         if (!each.violation) continue;
@@ -118,10 +152,10 @@ Text servedSitesText(const Deployment& deployment, const OutageResult* result, S
 
     const std::vector<std::size_t> served = servedSites(*result, service);
     if (served.empty()) {
-        const int reachable = largestVoterGroup(deployment, result->outage);
-        const bool lacksQuorum = traitsOf(deployment.protocol).hasLeader && 2 * reachable <= deployment.voterCount();
+        const bool lacksQuorum = traitsOf(deployment.protocol).hasLeader && !keepsQuorum(deployment, result->outage);
         if (!lacksQuorum) return makeText<Phrase::NoSiteServes>();
-        return makeText<Phrase::NoSiteHasQuorum>(reachable, deployment.voterCount());
+        return makeText<Phrase::NoSiteHasQuorum>(largestVoterGroup(deployment, result->outage),
+                                                 deployment.voterCount());
     }
 
     std::size_t runningCount = 0;
@@ -142,6 +176,7 @@ std::vector<Text> conclusions(std::span<const DeploymentResult> results) {
     for (std::size_t i = 0; i < results.size(); ++i)
         out.push_back(availabilityConclusion(deploymentLetter(i), results[i]));
     if (std::optional<Text> latency = latencyConclusion(results)) out.push_back(std::move(*latency));
+    if (std::optional<Text> tolerance = toleranceConclusion(results)) out.push_back(std::move(*tolerance));
     for (std::size_t i = 0; i < results.size(); ++i)
         addExplanations(deploymentLetter(i), results[i], out);
     return out;

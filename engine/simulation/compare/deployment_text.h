@@ -24,8 +24,9 @@ Text servedSitesText(const Deployment& deployment, const OutageResult* result, S
 /// Formats a time as a whole number of milliseconds, without the unit.
 std::string wholeMilliseconds(VirtualTime time);
 
-/// Returns sentences about the availability of each deployment, one about their latency, and then any about a result
-/// that needs an explanation. The first sentences match the deployments by index. Requires: all results are complete.
+/// Returns sentences about the availability of each deployment, then about their latency and size, and then about any
+/// result that needs an explanation. The first sentences match the deployments by index. Requires: all results are
+/// complete.
 std::vector<Text> conclusions(std::span<const DeploymentResult> results);
 
 }  // namespace qs::compare

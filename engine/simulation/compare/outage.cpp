@@ -104,10 +104,17 @@ private:
                                                       mode, formatDuration(m_schedule.loadStart))});
         }
 
-        const auto besideLeader = std::ranges::find(m_clients, m_deployment.leader(), &SiteClient::server);
-        for (std::uint32_t key = 0; key < RegisterCount; ++key)
-            m_commands.push_back({m_schedule.clientsStart, fmt::format("client {}: create {} {}", besideLeader->name,
-                                                                       registerPath(key), InitialRegisterValue)});
+        // Every client tries to create the registers, because any site may be too far from the quorum.
+        for (const SiteClient& client : m_clients) {
+            for (std::uint32_t key = 0; key < RegisterCount; ++key)
+                m_commands.push_back(
+                    {m_schedule.clientsStart + turnOffsetOf(client),
+                     fmt::format("client {}: create {} {}", client.name, registerPath(key), InitialRegisterValue)});
+        }
+    }
+
+    VirtualTime turnOffsetOf(const SiteClient& client) const {
+        return VirtualTime{m_schedule.turn.us * static_cast<int>(client.site)};
     }
 
     void addOutage(const Outage& outage) {
@@ -125,16 +132,16 @@ private:
     }
 
     void addLoad() {
-        const VirtualTime halfTurn{m_schedule.turn.us / 2};
+        constexpr VirtualTime ReadTime = VirtualTime::ofMs(20);
         std::uint32_t roundCount = 0;
         int lastValue = 0;
 
         for (VirtualTime start = m_schedule.loadStart; start < m_schedule.loadEnd; start = start + m_schedule.round) {
             const std::uint32_t key = roundCount++ % RegisterCount;
             for (const SiteClient& client : m_clients) {
-                const VirtualTime turnStart = start + VirtualTime{m_schedule.turn.us * static_cast<int>(client.site)};
+                const VirtualTime turnStart = start + turnOffsetOf(client);
                 addRequest(client, key, turnStart, {});
-                addRequest(client, key, turnStart + halfTurn, std::to_string(++lastValue));
+                addRequest(client, key, turnStart + ReadTime, std::to_string(++lastValue));
             }
         }
     }
@@ -185,7 +192,7 @@ const OutageResult* DeploymentResult::find(const Outage& outage) const {
 std::size_t DeploymentResult::lostWriteCount() const {
     std::size_t out = 0;
     for (const OutageResult& each : outages)
-        out += each.lostWriteCount;
+        out = std::max(out, each.lostWriteCount);
     return out;
 }
 

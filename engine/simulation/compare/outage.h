@@ -61,6 +61,7 @@ struct DeploymentResult {
 
     /// Returns the result of the outage, or null if it does not apply or has not been measured.
     const OutageResult* find(const Outage& outage) const;
+    /// Returns the highest number of writes that one outage has lost.
     std::size_t lostWriteCount() const;
 };
 

@@ -158,11 +158,23 @@ private slots:
     void explainsRoundTripThatExceedsTimeouts() {
         for (const char* protocol : {"zab", "multipaxos", "raft"}) {
             const DeploymentResult result = measured(fmt::format("{} 2+2+1 round-trips=5s,5s,5s", protocol).c_str());
-            QVERIFY2(
-                conclusionsOf(result).starts_with("A does not accept writes in East, West or North even if nothing "
-                                                  "fails. Its longest round trip is 5000 ms"),
-                conclusionsOf(result).c_str());
+            QVERIFY2(conclusionsOf(result).starts_with("A completes no writes in East, West or North even if nothing "
+                                                       "fails, because round trips of up to 5000 ms"),
+                     conclusionsOf(result).c_str());
         }
+
+        const std::string relayed = conclusionsOf(measured("1+1+1 round-trips=20ms,20ms,3s"));
+        QVERIFY2(relayed.find("A has a quorum without East, but") != std::string::npos, relayed.c_str());
+    }
+
+    void siteWithQuorumWritesIfChosenLeaderIsTooFarAway() {
+        QCOMPARE(cellOf(measured("3+2 leader=West round-trips=3s"), {}), "East only");
+    }
+
+    void comparesThreeVotersWithFive() {
+        const std::vector results{measured("1+1+1"), measured("2+2+1")};
+        QCOMPARE(conclusions(results).back().english,
+                 "Apart from whole sites, A can lose 1 of its 3 voters, and B can lose 2 of its 5.");
     }
 
     void distanceViolatesNoInvariant() {
