@@ -364,10 +364,15 @@ void LiveSession::stopAt(quint64 record) {
     if (m_savedView) m_saver.restoreView(*m_savedView);
     const bool needsNoClientHint =
         m_run.clients.requests.clients().empty() || !m_run.index.liveState().recipes().clients().empty();
-    emit m_live.noticePosted(needsNoClientHint
-                                 ? MainWindow::tr("The run is paused where it was saved. Press Space to continue.")
-                                 : MainWindow::tr("The run is paused where it was saved. Press Space to continue. From "
-                                                  "now on, clients send only the requests that you issue."));
+    if (m_savedView && m_savedView->time) {
+        emit m_live.noticePosted(MainWindow::tr("The run is paused. Press Space to play it from here."));
+    } else if (needsNoClientHint) {
+        emit m_live.noticePosted(MainWindow::tr("The run is paused where it was saved. Press Space to continue."));
+    } else {
+        emit m_live.noticePosted(
+            MainWindow::tr("The run is paused where it was saved. Press Space to continue. From "
+                           "now on, clients send only the requests that you issue."));
+    }
     m_awaitsPresentation = true;
     startPresentation();
 }
