@@ -62,6 +62,7 @@ public:
 
     /// Returns the target of keyboard commands. The result is a link, or a single node if the second node ID is null.
     DirectedLink focusedItem() const { return m_input.focusedItem(); }
+    void deselectSite() { m_input.deselectSite(); }
     /// Returns a box near `anchor` that covers no node or button and, if possible, no client, tally or label. Both
     /// boxes are in widget coordinates.
     QRectF freeBoxNear(const QRectF& anchor, QSizeF size) const;

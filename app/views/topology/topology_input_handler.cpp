@@ -196,6 +196,10 @@ void TopologyInputHandler::mouseRelease() {
     m_canvas.updateControls();
 }
 
+void TopologyInputHandler::deselectSite() {
+    if (std::exchange(m_selectedSite, std::nullopt)) emit changed();
+}
+
 void TopologyInputHandler::endDrag() {
     if (m_drag && m_drag->node) m_canvas.unsetCursor();
     m_drag.reset();

@@ -37,6 +37,7 @@ public:
     std::vector<DirectedLink> crossedLinks() const;
     /// Returns the site whose region the user has clicked, or nullopt if anything else has been selected since.
     std::optional<std::size_t> selectedSite() const { return m_selectedSite; }
+    void deselectSite();
     /// Returns the site to which a node moves if the drag ends now, or nullopt if there is none.
     std::optional<std::size_t> dropSite() const { return m_dropSite; }
     /// Opens the menu of the sites to which the node can move.

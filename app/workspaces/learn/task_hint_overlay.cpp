@@ -128,6 +128,9 @@ TaskHintOverlay::TaskHintOverlay(views::TopologyCanvas& topologyView)
 }
 
 void TaskHintOverlay::setHint(const TaskHintContent& hint) {
+    // The buttons of an earlier task's site have the same names as those that the new hint asks for.
+    if (hint.site && hint.site != m_hint.site) m_topologyView.deselectSite();
+
     m_hint = hint;
     setVisible(hint.node && !hint.text.isEmpty());
     if (isHidden()) m_topologyView.setOverlayRect({});

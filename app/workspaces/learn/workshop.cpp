@@ -131,7 +131,11 @@ void setWorkshopText(QTextDocument& document, const QString& markdown) {
 }
 
 QString printedNotes(const Workshop& workshop) {
-    QString out = u"# %1\n\n%2\n\n%3\n\n"_s.arg(workshop.title, workshop.agenda, workshop.preparation);
+    // The last column of the agenda tells the window what to open.
+    static const QRegularExpression lastCell(uR"([^|\n]*\|$)"_s, QRegularExpression::MultilineOption);
+    const QString agenda = QString(workshop.agenda).remove(lastCell);
+
+    QString out = u"# %1\n\n%2\n\n%3\n\n"_s.arg(workshop.title, agenda, workshop.preparation);
     for (const WorkshopStep& step : workshop.steps)
         out += u"## %1 (%2)\n\n%3%4"_s.arg(step.title, step.timeText(), step.notes, step.answersText());
 

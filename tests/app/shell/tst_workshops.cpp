@@ -193,6 +193,7 @@ private slots:
                 QVERIFY2(text.contains(each.answer.remove(u'`')), qPrintable(each.answer));
         }
         QVERIFY(text.contains(u"quorumscope cluster exec class restart all"_s));
+        QVERIFY(!text.contains(u"two_of_three"_s));
 
         const QTemporaryDir directory;
         QFile pdf(directory.filePath(u"notes.pdf"_s));
