@@ -11954,6 +11954,10 @@ token (czxid) %4</source>
         <source>The lesson continues from its own solution of the previous step.</source>
         <translation>课程将从上一步自带的解法继续。</translation>
     </message>
+    <message>
+        <source>The run is paused. Press Space to play it from here.</source>
+        <translation>运行已暂停。按空格键从这里开始播放。</translation>
+    </message>
 </context>
 <context>
     <name>MessageCardLayer</name>
@@ -16032,14 +16036,6 @@ token (czxid) %4</source>
         <translation>%2被隔离时，即使所有服务器都在运行，%1 也无法写入。</translation>
     </message>
     <message>
-        <source>%1 loses acknowledged writes when a partition heals.</source>
-        <translation>分区恢复时，%1 会丢失已确认的写入。</translation>
-    </message>
-    <message>
-        <source>%1 does not accept writes in %2 even if nothing fails. Its longest round trip is %3 ms, and its servers give up on a silent peer after at most %4 ms.</source>
-        <translation>即使没有故障，%1 也无法在%2写入。它最长的往返时间是 %3 ms，而服务器最多等待 %4 ms 就会放弃没有响应的对端。</translation>
-    </message>
-    <message>
         <source>%1 elected a leader in %2, because the votes for the chosen site arrived too late.</source>
         <translation>%1 在%2选出了 Leader，因为投给所选站点的选票到得太晚。</translation>
     </message>
@@ -16050,6 +16046,26 @@ token (czxid) %4</source>
     <message>
         <source>A write in %1 takes %2 ms with %3, and %4 ms with %5.</source>
         <translation>在%1写入一次，%3 需要 %2 ms，%5 需要 %4 ms。</translation>
+    </message>
+    <message>
+        <source>%1 accepts writes in every running site, but loses some when a partition heals.</source>
+        <translation>%1 在每个运行中的站点都可写入，但分区恢复时会丢失部分写入。</translation>
+    </message>
+    <message>
+        <source>%1 completes no writes in %2 even if nothing fails, because round trips of up to %3 ms are too long for its timeouts.</source>
+        <translation>即使没有故障，%1 也无法在%2完成写入，因为长达 %3 ms 的往返时间对它的超时设置来说太长了。</translation>
+    </message>
+    <message>
+        <source>%1 has a quorum without %2, but its other sites are too far apart for its timeouts.</source>
+        <translation>没有%2时 %1 仍有多数派，但其余站点之间的距离对它的超时设置来说太远了。</translation>
+    </message>
+    <message>
+        <source>%1 still serves reads without a quorum, and they can be stale.</source>
+        <translation>没有多数派时 %1 仍可读取，但可能读到旧数据。</translation>
+    </message>
+    <message>
+        <source>Apart from whole sites, %1 can lose %2 of its %3 voters, and %4 can lose %5 of its %6.</source>
+        <translation>不考虑整个站点的故障，%1 可以失去 %2 个投票节点（共 %3），%4 可以失去 %5 个（共 %6）。</translation>
     </message>
 </context>
 <context>
