@@ -111,7 +111,7 @@ private:
     Text m_error;
 };
 
-/// Returns true if a link between two nodes is inside a site, and the two ends select that site and its surroundings.
+/// Returns true if a link between two nodes is inside a site, and the two ends select that site and a group.
 bool isInnerLink(const Sites& sites, const NodeSelection& from, const NodeSelection& to, NodeId first, NodeId second) {
     if (sites.empty() || sites.siteOf(first) != sites.siteOf(second)) return false;
 
