@@ -364,7 +364,8 @@ void LiveSession::stopAt(quint64 record) {
     if (m_savedView) m_saver.restoreView(*m_savedView);
     const bool needsNoClientHint =
         m_run.clients.requests.clients().empty() || !m_run.index.liveState().recipes().clients().empty();
-    if (m_savedView && m_savedView->time) {
+    const bool opensInHistory = m_savedView && m_savedView->time;
+    if (opensInHistory) {
         emit m_live.noticePosted(MainWindow::tr("The run is paused. Press Space to play it from here."));
     } else if (needsNoClientHint) {
         emit m_live.noticePosted(MainWindow::tr("The run is paused where it was saved. Press Space to continue."));
@@ -373,7 +374,9 @@ void LiveSession::stopAt(quint64 record) {
             MainWindow::tr("The run is paused where it was saved. Press Space to continue. From "
                            "now on, clients send only the requests that you issue."));
     }
-    m_awaitsPresentation = true;
+
+    // Without captions, the moment at which the run opens is what it is meant to show.
+    m_awaitsPresentation = !opensInHistory || m_run.index.captions().nextNarrationCursor(0);
     startPresentation();
 }
 

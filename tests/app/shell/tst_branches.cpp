@@ -389,6 +389,15 @@ private slots:
         press(Qt::Key_Escape);
     }
 
+    void runWithoutCaptionsIsPresentedWhereItOpens() {
+        open("at 1s kill 1\nat 5s kill 2\nat 9s\nview at 4s\n");
+        m_host.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&m_host));
+        QTest::keyClick(m_host.windowHandle(), Qt::Key_F5);
+        QCOMPARE(index().now().ms(), 4000);
+        QTest::keyClick(m_host.windowHandle(), Qt::Key_Escape);
+    }
+
     /// The majority elects a leader while the old one still believes that it leads.
     void offersElectionThatOverlapsOldLeader() {
         open("at 2s cut 3<->all\nreset 3<->1,2\nat 8s\n");
