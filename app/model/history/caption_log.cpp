@@ -163,7 +163,11 @@ bool CaptionLog::isNotable(const Caption& caption) const {
     const auto supersedes = [&](CaptionKind kind) {
         return !m_captions.empty() && m_captions.back().kind == kind && m_captions.back().nodes.contains(caption.node);
     };
-    if (caption.kind == CaptionKind::LeaderFound) return supersedes(CaptionKind::ElectionStarted);
+    if (caption.kind == CaptionKind::LeaderFound) {
+        const bool dropsVote =
+            supersedes(CaptionKind::VotesChanged) && m_captions.back().otherNode != caption.otherNode;
+        return dropsVote || supersedes(CaptionKind::ElectionStarted);
+    }
     if (caption.kind == CaptionKind::VotesChanged && caption.otherNode == caption.node)
         return supersedes(CaptionKind::VotesChanged);
     // A restarted node always enters LOOKING, and the restart caption already says so.
