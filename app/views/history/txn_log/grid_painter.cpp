@@ -138,8 +138,13 @@ std::vector<ColumnHeader> GridPainter::headers() const {
     std::vector<ColumnHeader> out;
     for (const auto& [begin, end, labels] : m_frame.headings) {
         ColumnHeader head{m_grid.headerRect(begin, end), {}};
-        const int available =
-            end >= m_content.shownColumnCount() ? m_grid.viewport.width() - head.rect.x() : head.rect.width();
+        int available = head.rect.width();
+        if (end >= m_content.shownColumnCount()) {
+            // The last label may extend to the heading of the status column.
+            const int statusWidth = metrics.horizontalAdvance(m_frame.shortStatusHeading);
+            const int untilEdge = m_grid.viewport.width() - head.rect.x();
+            available = std::max(std::min(available, untilEdge), untilEdge - statusWidth);
+        }
         const auto label = std::ranges::find_if(labels, [&](const QString& each) {
             return metrics.horizontalAdvance(each) + 2 * CellPadding <= available;
         });
