@@ -277,8 +277,8 @@ private slots:
         row("unknown verb", "wait 1s\nkil 3\n",
             "f.scenario:2:1: expected kill, stop, restart, poweroff, freeze, thaw, cut, heal, delay, disk, hold, "
             "release, slow, skew, drift, clog, deliver, drop, duplicate, reset, fire, add-server, remove-server, "
-            "propose, conn, client, name, inject or "
-            "recipe, found \"kil\"");
+            "propose, conn, client, name, inject, "
+            "recipe or sites, found \"kil\"");
         row("bad node", "kill x\n",
             "f.scenario:1:6: expected a node (1 to 63, leader, followers, follower, observers, minority, "
             "majority, all or a bound name), found \"x\"");
@@ -333,7 +333,7 @@ private slots:
             "f.scenario:1:8: expected leader, no leader, committed, response, responses, role, present, absent, sync, "
             "fired, converged, epoch, voters, log, injected, exit, ready, check, final, chosen, nothing chosen, "
             "learned, "
-            "ballots, stale read, holders or violation, found \"rain\"");
+            "ballots, stale read, holders, tolerates site failure or violation, found \"rain\"");
         row("relative path", "expect committed path=x\n", "f.scenario:1:18: expected path=/..., found \"path=x\"");
         row("unknown result", "expect response c NoNod\n",
             "f.scenario:1:19: expected ok, ConnectionLoss, refused or an error name such as NoNode, found \"NoNod\"");
