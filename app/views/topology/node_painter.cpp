@@ -76,12 +76,15 @@ public:
 
         place(node, layout);
 
-        // Any neighbor may become the leader, so leave space for its crown if possible.
+        // Any neighbor may become the leader, so leave space for its crown if possible. In a larger ring, that would
+        // push the label into the next one.
+        constexpr std::size_t MaxNodesWithCrownSpace = 5;
         const std::vector<QRectF> neighbors = labelsOfInnerNeighbors(node.id, layout);
         std::vector<QRectF> withCrowns = neighbors;
         for (const auto& [other, center] : layout.nodeCenters)
             if (other != node.id) withCrowns.push_back(crownBox(center, layout.nodeRadius));
-        if (moveClearOfNeighbors(node, layout, withCrowns)) return;
+        const bool hasSpace = layout.nodeCenters.size() <= MaxNodesWithCrownSpace;
+        if (hasSpace && moveClearOfNeighbors(node, layout, withCrowns)) return;
 
         // In a crowded ring, drop the details rather than let a neighbor cover them.
         while (!moveClearOfNeighbors(node, layout, neighbors)) {
