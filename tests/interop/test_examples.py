@@ -195,7 +195,7 @@ class Examples(unittest.TestCase):
             example = example.replace("python3", sys.executable) + " || [ $? = 1 ]"  # It may have findings.
         if "--follow" in example or words.startswith(("connect ", "znode watch ")):  # These run until they are stopped.
             example = "QT_QPA_PLATFORM=offscreen timeout 1 %s || [ $? = 124 ]" % example
-        if "ignore-accepted" in example:
+        if "without=report-vote" in example:
             example += " || [ $? = 3 ]"  # It shows a violation.
         self.shell("{ %s\n} > out" % example)
         self.shell(effect)
