@@ -113,11 +113,12 @@ workspaces::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidg
             out.append({model::translated(each.question), each.file, static_cast<int>(each.pageCount), each.chapter,
                         terms, model::translated(each.name) + u' ' + keywords.value(each.file), each.isExercise});
         }
-        for (const workspaces::Workshop& each : builtInWorkshops())
-            out.append({.question = each.title,
-                        .filePath = each.title,
+        const QList<workspaces::Workshop> workshops = builtInWorkshops();
+        for (qsizetype index = 0; index < workshops.size(); ++index)
+            out.append({.question = workshops[index].title,
                         .chapter = QStringLiteral("workshops"),
-                        .workshopMinutes = each.minutes()});
+                        .workshopMinutes = workshops[index].minutes(),
+                        .workshop = index});
         return out + GuideWindow::sections();
     };
     const auto open = [&files](const QString& file, int page) {

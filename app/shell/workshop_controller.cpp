@@ -2,7 +2,6 @@
 
 #include <QAbstractButton>
 #include <QFile>
-#include <algorithm>
 
 #include "app/common/built_in_scenarios.h"
 #include "app/shell/guide_window.h"
@@ -53,17 +52,14 @@ QList<workspaces::Workshop> builtInWorkshops() {
 }
 
 void addWorkshops(MainWindow& window, workspaces::LearnHooks& hooks) {
-    const QList<workspaces::Workshop> workshops = builtInWorkshops();
     const std::shared_ptr<workspaces::WorkshopPosition> position = window.info().workshop;
 
-    auto* bar = new workspaces::WorkshopBar(workshops, position, &window.frame());
+    auto* bar = new workspaces::WorkshopBar(builtInWorkshops(), position, &window.frame());
     window.frame().setFooter(bar);
     QObject::connect(bar, &workspaces::WorkshopBar::openRequested, &window,
                      [&window](const QString& target) { openWorkshopTarget(window, target); });
 
-    hooks.startWorkshop = [workshops, position](const QString& title) {
-        position->start(std::ranges::find(workshops, title, &workspaces::Workshop::title) - workshops.begin());
-    };
+    hooks.startWorkshop = [position](qsizetype workshop) { position->start(workshop); };
 }
 
 }  // namespace qs::shell

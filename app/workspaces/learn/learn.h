@@ -22,7 +22,7 @@ struct LearnHooks {
     std::function<void()> toggleRules = [] {};  ///< Opens or closes the Rules panel.
     std::function<void()> showExercise = {};    ///< Opens the Explore tab.
     std::function<void()> showLearnTab = {};
-    std::function<void(const QString& title)> startWorkshop = [](const QString&) {};
+    std::function<void(qsizetype workshop)> startWorkshop = [](qsizetype) {};
 };
 
 /// `lesson` is the lesson being played, or null if there is none. It must outlive the workspace.

@@ -8,13 +8,14 @@ namespace qs::workspaces {
 /// A built-in lesson, a demo, a workshop or a section of the guide, in the UI language.
 struct LessonEntry {
     QString question;
-    QString filePath;         ///< For the guide, a link to the section. For a workshop, its title.
+    QString filePath = {};    ///< For the guide, a link to the section. Empty for a workshop.
     int pageCount = 0;        ///< 0 unless the entry is a lesson.
     QString chapter = {};     ///< The name of its section in order.txt, "workshops" or "guide".
     QStringList terms = {};   ///< The terms that the lesson teaches. The card shows the first one.
     QString keywords = {};    ///< Additional search keywords, separated by spaces.
     bool isExercise = false;  ///< The entry is a lesson without questions.
     int workshopMinutes = 0;  ///< 0 unless the entry is a workshop.
+    qsizetype workshop = 0;   ///< The index of the workshop, which is the same in every language.
 
     bool isLesson() const { return pageCount > 0; }
     bool isWorkshop() const { return workshopMinutes > 0; }

@@ -258,7 +258,7 @@ void LessonList::arrangeCards() {
 
 void LessonList::open(const LessonEntry& lesson) {
     if (lesson.isInGuide()) return emit guideRequested(lesson.filePath, m_search->lineEdit().text());
-    if (lesson.isWorkshop()) return emit workshopSelected(lesson.filePath);
+    if (lesson.isWorkshop()) return emit workshopSelected(lesson.workshop);
     emit lessonSelected(lesson.filePath, pageToResume(lesson.filePath, lesson.pageCount));
 }
 

@@ -32,7 +32,7 @@ signals:
     void lessonSelected(const QString& file, int page);
     /// Emitted to go back to the lesson being played.
     void returnRequested();
-    void workshopSelected(const QString& title);
+    void workshopSelected(qsizetype workshop);
     void guideRequested(const QString& link, const QString& search);
 
 protected:

@@ -85,13 +85,13 @@ public:
         return QTest::qWaitFor([&] { return before.isNull(); }, TimeoutMs) && window().lesson();
     }
 
-private:
     static backend::SimulatorBackendOptions options() {
         backend::SimulatorBackendOptions out;
         out.clientPort = 0;
         return out;
     }
 
+private:
     UiSettings m_ui;
     SessionSwitcher m_sessions;
     const Workshop m_workshop;
@@ -164,6 +164,21 @@ private slots:
         QCOMPARE(trainer.title(), trainer.workshop().steps.crbegin()[1].title);
         trainer.click(u"workshopClose"_s);
         QVERIFY(!trainer.find(u"workshopBar"_s)->isVisible());
+    }
+
+    /// A change of the language replaces the window only later. Until then, its list can be in the new language.
+    void startsWorkshopFromListInOtherLanguage() {
+        UiSettings ui(u"en"_s);
+        SessionSwitcher sessions(ui, Trainer::options());
+        sessions.start(Trainer::options(), LiveSession::StartMode::Immediately);
+        MainWindow& window = sessions.session().window();
+        const QString firstStep = builtInWorkshops().first().steps.first().title;
+
+        const LanguageManager chinese(u"zh_CN"_s);
+        window.openPage(u"learn"_s);
+        for (LessonCard* card : window.findChildren<LessonCard*>())
+            if (card->lesson().isWorkshop() && card->lesson().workshop == 0) card->click();
+        QCOMPARE(window.findChild<QLabel*>(u"workshopTitle"_s)->text(), firstStep);
     }
 
     void showsAnswersOnlyOnRequest() {
