@@ -16,16 +16,7 @@ namespace {
 
 using command::Token;
 using scenario::LineReader;
-
-std::vector<std::string_view> splitAt(char separator, std::string_view text) {
-    std::vector<std::string_view> out;
-    for (std::size_t end = text.find(separator); end != std::string_view::npos; end = text.find(separator)) {
-        out.push_back(text.substr(0, end));
-        text.remove_prefix(end + 1);
-    }
-    out.push_back(text);
-    return out;
-}
+using scenario::splitAt;
 
 std::optional<Deployment::Counts> parseCounts(std::string_view text) {
     const std::vector<std::string_view> parts = splitAt('+', text);

@@ -21,17 +21,6 @@ std::optional<NodeId> nodeOf(std::string_view text) {
     return n ? std::optional(NodeId{static_cast<std::uint8_t>(*n)}) : std::nullopt;
 }
 
-/// Calls `visit` for each part of a list such as "a,b,c". Stops and returns false as soon as `visit` returns false.
-template <class Visitor>
-bool forEachPart(std::string_view text, char separator, Visitor visit) {
-    for (;;) {
-        const auto end = text.find(separator);
-        if (!visit(text.substr(0, end))) return false;
-        if (end == std::string_view::npos) return true;
-        text.remove_prefix(end + 1);
-    }
-}
-
 class EnsembleReader {
 public:
     EnsembleReader(LineReader& in, simulator::SimulatorConfig& config) : m_in(in), m_config(config) {}
@@ -224,14 +213,16 @@ private:
 
 std::optional<VoterWeights> parseWeights(std::string_view text) {
     VoterWeights out;
-    const bool good = forEachPart(text, ',', [&](std::string_view part) {
+    for (const std::string_view part : splitAt(',', text)) {
         const auto colon = part.find(':');
-        if (colon == std::string_view::npos) return false;
+        if (colon == std::string_view::npos) return std::nullopt;
+
         const auto node = nodeOf(part.substr(0, colon));
         const auto weight = parseNumber(part.substr(colon + 1), 0, bounds::MaxVoterWeight);
-        return node && weight && out.emplace(*node, static_cast<std::uint32_t>(*weight)).second;
-    });
-    return good ? std::optional(out) : std::nullopt;
+        if (!node || !weight || out.contains(*node)) return std::nullopt;
+        out.emplace(*node, static_cast<std::uint32_t>(*weight));
+    }
+    return out;
 }
 
 std::string formatWeights(const VoterWeights& weights) {
@@ -243,15 +234,15 @@ std::string formatWeights(const VoterWeights& weights) {
 
 std::optional<VoterGroups> parseGroups(std::string_view text) {
     VoterGroups out;
-    const bool good = forEachPart(text, '|', [&](std::string_view group) {
+    for (const std::string_view group : splitAt('|', text)) {
         out.emplace_back();
-        return forEachPart(group, ',', [&](std::string_view part) {
+        for (const std::string_view part : splitAt(',', group)) {
             const auto node = nodeOf(part);
-            if (node) out.back().insert(*node);
-            return node.has_value();
-        });
-    });
-    return good ? std::optional(out) : std::nullopt;
+            if (!node) return std::nullopt;
+            out.back().insert(*node);
+        }
+    }
+    return out;
 }
 
 std::string formatGroups(const VoterGroups& groups) {
@@ -272,13 +263,15 @@ bool readVariantOption(LineReader& in, const Token& token, Protocol protocol, Pr
 
     if (value == "none") return true;  // A parameter needs a value for the complete protocol.
 
-    const bool areKnown = forEachPart(value, ',', [&](std::string_view name) {
+    for (const std::string_view name : splitAt(',', value)) {
         const std::optional<Rule> rule = parseRule(protocol, name);
-        if (rule) variant.setOff(*rule);
-        return rule.has_value();
-    });
-    if (!areKnown)
-        in.failInvalidValue(token, "without", fmt::format("rules among {}", fmt::join(optionalRules(protocol), ", ")));
+        if (!rule) {
+            in.failInvalidValue(token, "without",
+                                fmt::format("rules among {}", fmt::join(optionalRules(protocol), ", ")));
+            break;
+        }
+        variant.setOff(*rule);
+    }
     return true;
 }
 

@@ -50,6 +50,16 @@ std::optional<std::uint64_t> parseNumber(std::string_view text, std::uint64_t mi
     return n && *n >= min && *n <= max ? n : std::nullopt;
 }
 
+std::vector<std::string_view> splitAt(char separator, std::string_view text) {
+    std::vector<std::string_view> out;
+    for (std::size_t end = text.find(separator); end != std::string_view::npos; end = text.find(separator)) {
+        out.push_back(text.substr(0, end));
+        text.remove_prefix(end + 1);
+    }
+    out.push_back(text);
+    return out;
+}
+
 bool isParameterChar(char c) {
     return isLetter(c) || (c >= '0' && c <= '9');
 }

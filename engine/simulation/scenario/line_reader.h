@@ -19,6 +19,9 @@ bool isParameterChar(char c);
 /// Parses a decimal number. Returns nullopt if the text contains anything else or the number is out of range.
 std::optional<std::uint64_t> parseNumber(std::string_view text, std::uint64_t min = 0, std::uint64_t max = UINT64_MAX);
 
+/// Returns the parts of a list such as "a,b,c". An empty text has one empty part.
+std::vector<std::string_view> splitAt(char separator, std::string_view text);
+
 /// The maximum number of bytes by which parameter substitution, `repeat` and branches may expand one scenario file.
 inline constexpr std::size_t MaxExpansionBytes = std::size_t{16} << 20U;
 
