@@ -54,9 +54,11 @@ bool Sites::toleratesSiteFailure(const Membership& membership) const {
 }
 
 bool isValidSiteName(std::string_view name) {
-    const auto isLetter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
-    const auto isAllowed = [&](char c) { return isLetter(c) || (c >= '0' && c <= '9') || c == '_' || c == '-'; };
     if (name.empty() || name.size() > Sites::MaxNameLength) return false;
+
+    const auto isLetter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
+    const auto isDigit = [](char c) { return c >= '0' && c <= '9'; };
+    const auto isAllowed = [&](char c) { return isLetter(c) || isDigit(c) || c == '_' || c == '-'; };
     return isLetter(name.front()) && std::ranges::all_of(name, isAllowed);
 }
 

@@ -98,17 +98,18 @@ void addOutageExplanations(const std::string& letter, const DeploymentResult& re
     if (!critical.empty())
         out.push_back(makeText<Phrase::StopsWithoutLink>(letter, siteList(critical, Phrase::Disjunction)));
 
-    std::vector<std::size_t> relays;
+    std::vector<std::size_t> neededDespiteQuorum;  // Without one of these sites, a quorum remains but cannot write.
     bool readsWithoutQuorum = false;
     for (const OutageResult& each : result.outages) {
         const std::vector<std::size_t> writers = servedSites(each, &SiteService::writeLatency);
         const bool isStuck = writers.empty() && keepsQuorum(result.deployment, each.outage);
-        if (isStuck && std::ranges::count(relays, each.outage.site) == 0) relays.push_back(each.outage.site);
+        const bool isListed = std::ranges::count(neededDespiteQuorum, each.outage.site) > 0;
+        if (isStuck && !isListed) neededDespiteQuorum.push_back(each.outage.site);
         if (servedSites(each, &SiteService::readLatency).size() > writers.size()) readsWithoutQuorum = true;
     }
 
-    if (!relays.empty())
-        out.push_back(makeText<Phrase::QuorumTooFarApart>(letter, siteList(relays, Phrase::Disjunction)));
+    if (!neededDespiteQuorum.empty())
+        out.push_back(makeText<Phrase::QuorumTooFarApart>(letter, siteList(neededDespiteQuorum, Phrase::Disjunction)));
     if (readsWithoutQuorum && result.deployment.isReadOnlyModeEnabled)
         out.push_back(makeText<Phrase::ReadsWithoutQuorum>(letter));
 }

@@ -12,7 +12,8 @@ namespace qs::compare {
 namespace {
 
 constexpr std::uint32_t RegisterCount = 4;
-/// In each round, every client reads one register and writes it.
+
+// The load consists of rounds. In a round, the clients take turns to read one register and then write it.
 constexpr std::int64_t RoundsBeforeOutage = 4;
 constexpr std::int64_t MeasuredRounds = 8;
 
@@ -161,7 +162,7 @@ private:
     std::vector<TimedCommand> m_commands;
 };
 
-/// See SiteService::writeLatency. A request that is answered only after the outage has failed.
+/// See SiteService::writeLatency. A request counts as failed unless it is answered before the outage ends.
 std::optional<VirtualTime> latencyDuringOutage(const OperationHistory& history, const OutageSchedule& schedule,
                                                NodeId server, bool forWrites) {
     std::size_t requestCount = 0;
@@ -220,6 +221,7 @@ std::optional<OutageResult> measure(const Deployment& deployment, const Outage& 
         system.execute(each);
     }
     if (!advanceTo(schedule.end)) return std::nullopt;
+    QS_CHECK(system.rejections().empty());  // A rejected fault or request would falsify the result.
 
     for (const SiteClient& client : clientsOf(deployment))
         out.sites[client.site] = {latencyDuringOutage(system.history(), schedule, client.server, true),
