@@ -14637,7 +14637,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 and %2</source>
-        <translation>%1 和 %2</translation>
+        <translation>%1、%2</translation>
     </message>
     <message>
         <source>the AP store</source>

@@ -57,6 +57,19 @@ std::size_t firstSiteWithVoters(const Deployment& deployment) {
     return 0;
 }
 
+/// Joins the tokens of a sum that is written with spaces, as the window shows it: "2 + 2 + 1".
+std::vector<Token> joinSums(const std::vector<Token>& tokens) {
+    std::vector<Token> out;
+    for (const Token& token : tokens) {
+        const bool continuesSum = !out.empty() && (out.back().text.ends_with('+') || token.text.starts_with('+'));
+        if (continuesSum)
+            out.back().text += token.text;
+        else
+            out.push_back(token);
+    }
+    return out;
+}
+
 Error unexpected(const Token& token, const std::string& expected) {
     return command::errorAtColumn(token.column, makeText<Phrase::ExpectedFound>(expected, command::quote(token.text)));
 }
@@ -152,7 +165,8 @@ Result<Deployment> parseDeployment(std::string_view text) {
     if (!tokens) return tokens.error();
 
     Deployment out;
-    std::span<const Token> rest = *tokens;
+    const std::vector<Token> words = joinSums(*tokens);
+    std::span<const Token> rest = words;
     const std::optional<Protocol> protocol = rest.empty() ? std::nullopt : parseProtocol(rest.front().text);
     const bool hasProtocol = protocol && traitsOf(*protocol).hasZnodes;
     if (hasProtocol) {

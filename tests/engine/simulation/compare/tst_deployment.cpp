@@ -211,6 +211,10 @@ private slots:
             QCOMPARE(format(parseDeployment(text).value()), text);
     }
 
+    void acceptsSpacesInSums() {
+        QCOMPARE(format(parseDeployment("raft 2 + 2 +1 observers=0+ 1").value()), "raft 2+2+1 observers=0+1");
+    }
+
     void rejectsBadDeployment() {
         const std::pair<const char*, const char*> cases[] = {
             {"", "column 1: expected the voters in up to three sites"},
