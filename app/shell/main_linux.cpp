@@ -45,9 +45,15 @@ void useBundledFonts() {
 int report(const CompareOptions& options, const DisplayOptions& display) {
     const LanguageManager language(display.language);
     applyTheme(lightTheme());
-    if (!options.deployments.empty())
-        return process::exitCodeOf(measureAndWriteSlide(options.deployments, options.reportPath));
-    return process::exitCodeOf(runAndWriteReport(options.comparisonPath, options.reportPath));
+
+    const Result<bool> hasViolation = options.deployments.empty()
+                                          ? runAndWriteReport(options.comparisonPath, options.reportPath)
+                                          : measureAndWriteSlide(options.deployments, options.reportPath);
+    if (!hasViolation.ok()) return process::failWith(hasViolation.error().message());
+    if (*hasViolation)
+        return process::failWith("an invariant was violated; for details, run the command without --report",
+                                 process::ExitViolation);
+    return 0;
 }
 
 /// Renders the main window at one virtual time of a scenario to a PNG file. No display, clock or thread is involved, so

@@ -6,7 +6,8 @@
 namespace qs::test {
 
 /// Returns the error message, or an empty string on success, so that a failed comparison prints the message.
-inline std::string messageOf(const Result<void>& result) {
+template <class T>
+std::string messageOf(const Result<T>& result) {
     return result.ok() ? std::string() : result.error().message();
 }
 

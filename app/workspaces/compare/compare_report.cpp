@@ -346,7 +346,7 @@ Result<void> writeReport(const QString& file, const ComparisonState& state) {
     });
 }
 
-Result<void> runAndWriteReport(const QString& comparison, const QString& report) {
+Result<bool> runAndWriteReport(const QString& comparison, const QString& report) {
     const auto text = io::readFile(comparison.toStdString(), scenario::MaxScenarioBytes, io::PipePolicy::Allow);
     const auto plan = text ? compare::parsePlan(*text, comparison.toStdString()) : text.error();
     QS_TRY(plan);
@@ -358,7 +358,8 @@ Result<void> runAndWriteReport(const QString& comparison, const QString& report)
     if (run.isStopped())
         return Error{comparison.toStdString(),
                      "the run exceeds the limit of " + std::to_string(MaxRecords) + " trace records for a report"};
-    return writeReport(report, *run.buildState());
+    QS_TRY(writeReport(report, *run.buildState()));
+    return run.hasViolation();
 }
 
 }  // namespace qs::workspaces

@@ -10,7 +10,7 @@ namespace qs::workspaces {
 QString reportHtml(const ComparisonState& state);
 /// Writes the report, as PDF if the file name ends in ".pdf".
 Result<void> writeReport(const QString& file, const ComparisonState& state);
-/// Runs a comparison file to the end and writes its report.
-Result<void> runAndWriteReport(const QString& comparison, const QString& report);
+/// Runs a comparison file to the end and writes its report. Returns whether an invariant was violated.
+Result<bool> runAndWriteReport(const QString& comparison, const QString& report);
 
 }  // namespace qs::workspaces

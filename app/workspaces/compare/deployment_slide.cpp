@@ -69,7 +69,7 @@ QByteArray deploymentSlide(std::span<const compare::DeploymentResult> results, v
     return views::exportPicture(slide, format);
 }
 
-Result<void> measureAndWriteSlide(const std::vector<std::string>& deployments, const QString& file) {
+Result<bool> measureAndWriteSlide(const std::vector<std::string>& deployments, const QString& file) {
     const std::optional<views::ExportFormat> format = views::exportFormatOf(file);
     const bool isPicture = format && std::ranges::count(views::PictureFormats, *format) > 0;
     if (!isPicture) return Error{file.toStdString(), "the report of --sites is a slide; use .png, .svg or .pdf"};
@@ -80,7 +80,8 @@ Result<void> measureAndWriteSlide(const std::vector<std::string>& deployments, c
     std::vector<compare::DeploymentResult> results;
     for (const compare::Deployment& deployment : *parsed)
         results.push_back(compare::measure(deployment));
-    return saveFile(file, deploymentSlide(results, *format));
+    QS_TRY(saveFile(file, deploymentSlide(results, *format)));
+    return std::ranges::any_of(results, &compare::DeploymentResult::hasViolation);
 }
 
 }  // namespace qs::workspaces

@@ -12,6 +12,7 @@ namespace qs::workspaces {
 QByteArray deploymentSlide(std::span<const compare::DeploymentResult> results, views::ExportFormat format);
 
 /// Parses and measures the deployments, and writes their slide in the format that the file's extension names.
-Result<void> measureAndWriteSlide(const std::vector<std::string>& deployments, const QString& file);
+/// Returns whether an invariant was violated.
+Result<bool> measureAndWriteSlide(const std::vector<std::string>& deployments, const QString& file);
 
 }  // namespace qs::workspaces

@@ -23,6 +23,7 @@ public:
     /// longer advances.
     bool isStopped() const { return m_isStopped; }
     std::optional<std::string> exceededLimit() const { return m_comparison.exceededLimit(); }
+    bool hasViolation() const { return m_comparison.hasViolation(); }
     bool isFinished() const { return m_comparison.now() >= m_comparison.plan().endTime; }
     void runFor(VirtualTime span) { runUntil(m_comparison.now() + span); }
     /// Runs up to the given time, recording metrics along the way so that the history can be displayed.

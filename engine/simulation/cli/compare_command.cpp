@@ -19,10 +19,6 @@ struct CompareOptions {
     bool printsJson = false;
 };
 
-bool hasViolations(const compare::ComparedSystem& system) {
-    return std::ranges::any_of(system.checkerStatuses(), [](const auto& check) { return check.violationCount > 0; });
-}
-
 Result<int> compareSystems(const CompareOptions& options) {
     const auto text = InputFile::open(options.file, "comparison", scenario::MaxScenarioBytes);
     if (!text) return text.error();
@@ -43,7 +39,7 @@ Result<int> compareSystems(const CompareOptions& options) {
         for (const compare::ComparedSystem& system : comparison.systems())
             QS_TRY(io::saveFile(options.historyPrefix + "-" + std::to_string(++number), historyJsonLines(system)));
     }
-    return std::ranges::any_of(comparison.systems(), hasViolations) ? ExitViolation : 0;
+    return comparison.hasViolation() ? ExitViolation : 0;
 }
 
 Result<int> compareDeployments(const CompareOptions& options) {
@@ -51,15 +47,11 @@ Result<int> compareDeployments(const CompareOptions& options) {
     if (!deployments) return deployments.error();
 
     std::vector<compare::DeploymentResult> results;
-    bool hasViolation = false;
-    for (const compare::Deployment& deployment : *deployments) {
+    for (const compare::Deployment& deployment : *deployments)
         results.push_back(compare::measure(deployment));
-        for (const compare::OutageResult& each : results.back().outages)
-            hasViolation = hasViolation || each.violation;
-    }
 
     std::cout << (options.printsJson ? toJson(results) + "\n" : describe(results));
-    return hasViolation ? ExitViolation : 0;
+    return std::ranges::any_of(results, &compare::DeploymentResult::hasViolation) ? ExitViolation : 0;
 }
 
 Result<int> runComparison(const CompareOptions& options) {

@@ -290,6 +290,10 @@ std::optional<std::string> Comparison::exceededLimit() const {
     return fmt::format("the run exceeds the limit of {} messages in flight", Limit);
 }
 
+bool Comparison::hasViolation() const {
+    return std::ranges::any_of(m_systems, [](const ComparedSystem& each) { return each.firstViolation().has_value(); });
+}
+
 void Comparison::dropFutureCommands() {
     const auto isLater = [this](const TimedCommand& entry) { return entry.scheduledTime > m_now && !entry.operation; };
     std::erase_if(m_plan.script, isLater);

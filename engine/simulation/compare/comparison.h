@@ -98,6 +98,8 @@ public:
     /// Describes the memory limit that a system has exceeded, or returns nullopt if all systems are within their
     /// limits. Call this between calls to runSlice().
     std::optional<std::string> exceededLimit() const;
+    /// Returns whether any system has violated an invariant.
+    bool hasViolation() const;
     /// Adds a command for all systems to the plan, and executes the command if it is due. Precondition: the command is
     /// not scheduled before now().
     void addCommand(const TimedCommand& entry);

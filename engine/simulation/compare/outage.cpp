@@ -197,6 +197,10 @@ std::size_t DeploymentResult::lostWriteCount() const {
     return out;
 }
 
+bool DeploymentResult::hasViolation() const {
+    return std::ranges::any_of(outages, [](const OutageResult& each) { return each.violation.has_value(); });
+}
+
 std::optional<OutageResult> measure(const Deployment& deployment, const Outage& outage,
                                     const std::function<bool()>& isCanceled) {
     QS_CHECK(deployment.problem().empty() && appliesTo(deployment, outage));

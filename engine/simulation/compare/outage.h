@@ -63,6 +63,7 @@ struct DeploymentResult {
     const OutageResult* find(const Outage& outage) const;
     /// Returns the highest number of writes that one outage has lost.
     std::size_t lostWriteCount() const;
+    bool hasViolation() const;
 };
 
 /// Runs one outage. Calls `isCanceled` at least once per simulated second, and returns nullopt as soon as it returns

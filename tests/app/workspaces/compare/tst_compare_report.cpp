@@ -140,6 +140,21 @@ private slots:
         QVERIFY(contentOf(file).startsWith("%PDF"));
     }
 
+    void reportsViolation() {
+        const QTemporaryDir folder;
+        QFile wiped(folder.filePath(u"wiped.comparison"_s));
+        QVERIFY(wiped.open(QIODevice::WriteOnly));
+        wiped.write(
+            "scenario \"Wiped disks\"\nsystem zab replicas=3\nsystem raft replicas=3\n"
+            "load rate=20/s reads=50% keys=4 deadline=1s from=3s until=8s\n"
+            "at 5s kill all\nat 5100ms disk all wipe\nat 5200ms restart all\nat 10s\n");
+        wiped.close();
+
+        const QString report = folder.filePath(u"r.html"_s);
+        QVERIFY(runAndWriteReport(wiped.fileName(), report).value());
+        QVERIFY(!runAndWriteReport(BuiltInPath.arg(u"one_partition_two_outcomes"_s), report).value());
+    }
+
     void reportsFileErrors() {
         const QTemporaryDir folder;
         QVERIFY(QString::fromStdString(
