@@ -3,6 +3,7 @@
 #include <QApplication>
 #include <QMenu>
 #include <QMouseEvent>
+#include <QRegularExpression>
 #include <QSpinBox>
 #include <algorithm>
 
@@ -15,6 +16,38 @@
 namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A field for a time in milliseconds. The unit is part of the text, so that the user can also type "1.5 s".
+class RoundTripField : public QSpinBox {
+public:
+    using QSpinBox::QSpinBox;
+
+protected:
+    QString textFromValue(int timeMs) const override { return u"%1 ms"_s.arg(timeMs); }
+    int valueFromText(const QString& text) const override { return millisecondsIn(text).value_or(value()); }
+
+    /// No keystroke is rejected or removed, because the remaining ones would mean another time.
+    QValidator::State validate(QString& text, int&) const override {
+        return millisecondsIn(text) ? QValidator::Acceptable : QValidator::Intermediate;
+    }
+    void fixup(QString&) const override {}
+
+private:
+    /// Returns nullopt if the text is not a time within the field's range.
+    std::optional<int> millisecondsIn(const QString& text) const {
+        static const QRegularExpression pattern(uR"(^(\d+(?:\.\d+)?) *(ms|s)?$)"_s);
+        const QRegularExpressionMatch match = pattern.match(text.trimmed());
+        if (!match.hasMatch()) return std::nullopt;
+
+        const double timeMs = match.captured(1).toDouble() * (match.captured(2) == u"s" ? 1000 : 1);
+        if (timeMs < minimum() || timeMs > maximum()) return std::nullopt;
+        return qRound(timeMs);
+    }
+};
+
+}  // namespace
 
 SiteMapEditor::SiteMapEditor(QWidget* parent) : SiteMap(parent) {
     setObjectName(u"siteMap"_s);
@@ -33,10 +66,9 @@ SiteMapEditor::SiteMapEditor(QWidget* parent) : SiteMap(parent) {
 
 void SiteMapEditor::addRoundTripField(std::size_t first, std::size_t second) {
     const std::size_t pair = Sites::pairOf(first, second);
-    auto* field = ui::named(new QSpinBox(this), u"roundTrip%1"_s.arg(pair));
+    auto* field = ui::named(new RoundTripField(this), u"roundTrip%1"_s.arg(pair));
     field->setRange(1, static_cast<int>(Sites::MaxRoundTrip.ms()));
     field->setSingleStep(10);
-    field->setSuffix(tr(" ms"));
     field->setButtonSymbols(QAbstractSpinBox::NoButtons);
     field->setAlignment(Qt::AlignCenter);
     field->setKeyboardTracking(false);

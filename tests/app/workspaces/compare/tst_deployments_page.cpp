@@ -294,6 +294,23 @@ private slots:
         QCOMPARE(f.edited(), u"raft 2+2 round-trips=60ms,35ms,50ms"_s);
     }
 
+    void roundTripFieldReadsUnits() {
+        Fixture f;
+        QSpinBox* field = f.map.findChild<QSpinBox*>(u"roundTrip0"_s);
+        const auto enter = [field](const QString& text) {
+            field->selectAll();
+            QTest::keyClicks(field, text);
+            QTest::keyClick(field, Qt::Key_Return);
+            return field->text();
+        };
+        QCOMPARE(enter(u"3 s"_s), u"3000 ms"_s);
+        QCOMPARE(enter(u"0.5s"_s), u"500 ms"_s);
+        QCOMPARE(enter(u"40"_s), u"40 ms"_s);
+        for (const QString& invalid : {u"3 min"_s, u"0,5 s"_s, u"11 s"_s, u"0"_s})
+            QCOMPARE(enter(invalid), u"40 ms"_s);
+        QCOMPARE(f.edited(), u"zab 3+2 round-trips=40ms,20ms,50ms"_s);
+    }
+
     void everyPresetWorksWithEveryProtocol() {
         for (const DeploymentPreset& preset : deploymentPresets()) {
             for (const Protocol protocol : protocolsWith(&ProtocolTraits::hasZnodes)) {
