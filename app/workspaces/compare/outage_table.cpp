@@ -27,6 +27,18 @@ const compare::Outage& outageOfRow(int row) {
     return compare::AllOutages.at(static_cast<std::size_t>(row));
 }
 
+/// Returns true if a site lacks the service although it is running and no site is cut off.
+bool leavesConnectedSiteUnserved(const compare::Deployment& deployment, const compare::OutageResult& run,
+                                 compare::Service service) {
+    if (run.outage.kind == compare::Outage::Kind::Isolation) return false;
+
+    for (std::size_t site = 0; site < Sites::MaxCount; ++site) {
+        const bool hasFailed = run.outage == compare::Outage{compare::Outage::Kind::Failure, site};
+        if (deployment.hasServers(site) && !hasFailed && !(run.sites[site].*service)) return true;
+    }
+    return false;
+}
+
 }  // namespace
 
 OutageTable::OutageTable(QWidget* parent) : QTableWidget(LostWritesRow + 1, 1, parent) {
@@ -102,6 +114,8 @@ void OutageTable::fillColumn(int column) {
             setCell(row, column, tr("Not measured yet"), Tone::Muted);
         } else if (compare::servedSites(*run, service).empty()) {
             setCell(row, column, u"✗ "_s + text, Tone::Bad);
+        } else if (leavesConnectedSiteUnserved(result.deployment, *run, service)) {
+            setCell(row, column, text, Tone::Degraded);
         } else {
             setCell(row, column, u"✓ "_s + text, Tone::Good);
         }
@@ -126,6 +140,9 @@ void OutageTable::setCell(int row, int column, const QString& text, Tone tone) {
     if (tone == Tone::Good) {
         foreground = theme.statusOk;
         background = theme.okTint;
+    } else if (tone == Tone::Degraded) {
+        foreground = theme.statusWarning;
+        background = theme.warningTint;
     } else if (tone == Tone::Bad) {
         foreground = theme.statusError;
         background = theme.errorTint;

@@ -30,7 +30,7 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    enum class Tone { Plain, Muted, Good, Bad };
+    enum class Tone { Plain, Muted, Good, Degraded, Bad };
 
     void fill();
     void fillColumn(int column);

@@ -169,6 +169,14 @@ private slots:
         QVERIFY(!f.explored);
     }
 
+    void warnsIfDistantSiteCannotWrite() {
+        Fixture f;
+        f.set("3+2 round-trips=10s,20ms,50ms");
+        QVERIFY(f.waitUntilComplete());
+        QCOMPARE(f.cell(0, ColumnA), u"Only East"_s);
+        QCOMPARE(f.table.item(0, ColumnA)->background().color(), lightTheme().warningTint);
+    }
+
     void ignoresRunThatEndedBeforeAnEdit() {
         Fixture f;
         QVERIFY(f.waitUntilComplete());
