@@ -74,7 +74,7 @@ ChapterHeading headingOf(const QString& chapter) {
         return {LessonList::tr("Demos"), LessonList::tr("Runs that play without questions."), u"five_nodes_split"_s,
                 2000};
     if (chapter == u"workshops")
-        return {LessonList::tr("Workshops"), LessonList::tr("Timed steps for trainers, with notes and answers.")};
+        return {LessonList::tr("Workshops"), LessonList::tr("Timed agendas for trainers, with notes and answers.")};
     if (chapter == u"guide") return {LessonList::tr("Guide"), LessonList::tr("Sections that match the search.")};
     return {chapter};
 }

@@ -33,19 +33,19 @@ WorkshopBar::WorkshopBar(const QList<Workshop>& workshops, std::shared_ptr<Works
     : QWidget(parent),
       m_workshops(workshops),
       m_position(std::move(position)),
-      m_previous(makeWorkshopButton(u"workshopPrevious"_s, ui::Icon::Back, tr("Previous"),
-                                    tr("Go to the previous step of the workshop"))),
-      m_next(makeWorkshopButton(u"workshopNext"_s, ui::Icon::Forward, tr("Next"),
-                                tr("Go to the next step of the workshop"))),
+      m_previous(makeWorkshopButton(u"workshopPrevious"_s, ui::Icon::Back, tr("Previous part"),
+                                    tr("Go to the previous part of the workshop"))),
+      m_next(makeWorkshopButton(u"workshopNext"_s, ui::Icon::Forward, tr("Next part"),
+                                tr("Go to the next part of the workshop"))),
       m_open(makeWorkshopButton(u"workshopOpen"_s, ui::Icon::Resume, tr("Open"),
-                                tr("Open the lesson or the tab of this step"))),
+                                tr("Open the lesson or the tab of this part"))),
       m_time(ui::muted(ui::named(new ui::Label, u"workshopTime"_s))),
       m_title(ui::named(new ui::ElidedLabel, u"workshopTitle"_s)) {
     setObjectName(u"workshopBar"_s);
     QToolButton* notes = makeWorkshopButton(u"workshopShowNotes"_s, ui::Icon::Question, tr("Questions and notes"),
                                             tr("Show the questions, answers and speaker notes in a separate window"));
     QToolButton* close =
-        makeWorkshopButton(u"workshopClose"_s, ui::Icon::Close, tr("Close"), tr("Hide the steps of the workshop"));
+        makeWorkshopButton(u"workshopClose"_s, ui::Icon::Close, tr("Close"), tr("Hide the workshop bar"));
     ui::hbox(this, {8, 1, 8, 0}, {m_previous, m_next, m_open, m_time, {m_title, 1}, notes, close})->setSpacing(8);
 
     setFixedHeight(ui::scaled(WorkshopBarHeight));
@@ -70,7 +70,7 @@ void WorkshopBar::refresh() {
     m_previous->setEnabled(number > 1);
     m_next->setEnabled(number < count);
     m_open->setEnabled(!step().target.isEmpty());
-    m_time->setText(tr("Step %1 of %2, %3").arg(number).arg(count).arg(step().timeText()));
+    m_time->setText(tr("Part %1 of %2, %3").arg(number).arg(count).arg(step().timeText()));
     m_title->setText(step().title);
 }
 

@@ -1,5 +1,6 @@
 // One line at the bottom of every tab, with which a trainer steps through a workshop. It is hidden while no workshop is
-// being given. The screen is projected, so the bar shows neither notes nor answers.
+// being given. The screen is projected, so the bar shows neither notes nor answers. The interface calls
+// a WorkshopStep a "part", because a lesson above the bar has steps of its own.
 #pragma once
 
 #include <QWidget>

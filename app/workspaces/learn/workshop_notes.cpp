@@ -59,7 +59,7 @@ void WorkshopNotes::refresh() {
 
     const QStringList parts{step.questionsText(), step.answersText(), step.notes};
     QString text = parts.at(m_parts->currentIndex());
-    if (text.isEmpty()) text = tr("This step has no discussion questions.");
+    if (text.isEmpty()) text = tr("This part has no discussion questions.");
 
     m_text->setAccessibleName(step.title);
     setWorkshopText(*m_text->document(), u"## %1\n\n%2"_s.arg(step.title, text));
