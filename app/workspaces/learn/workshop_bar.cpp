@@ -16,8 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// In pixels at font scale 1. The bar does not grow in presenter mode, because it is not meant for the audience.
-constexpr int WorkshopBarHeight = 28;
+constexpr int WorkshopBarHeight = 28;  ///< In pixels at font scale 1.
 
 QToolButton* makeWorkshopButton(const QString& name, ui::Icon icon, const QString& text, const QString& toolTip) {
     QToolButton* button = ui::makeToolButton(name, text, toolTip, nullptr);
@@ -48,9 +47,13 @@ WorkshopBar::WorkshopBar(const QList<Workshop>& workshops, std::shared_ptr<Works
         makeWorkshopButton(u"workshopClose"_s, ui::Icon::Close, tr("Close"), tr("Hide the workshop bar"));
     ui::hbox(this, {8, 1, 8, 0}, {m_previous, m_next, m_open, m_time, {m_title, 1}, notes, close})->setSpacing(8);
 
-    setFixedHeight(ui::scaled(WorkshopBarHeight));
-    for (QWidget* each : findChildren<QWidget*>())
-        each->setFont(ui::uiFont(ui::FontSize::Table, each == m_title));
+    const auto applyStyle = [this] {
+        setFixedHeight(ui::scaled(WorkshopBarHeight));
+        for (QWidget* each : findChildren<QWidget*>())
+            each->setFont(ui::uiFont(ui::FontSize::Body, each == m_title));
+    };
+    ui::onFontChange(this, applyStyle);
+    applyStyle();
 
     connect(m_previous, &QToolButton::clicked, this, [this] { m_position->goToStep(m_position->step() - 1); });
     connect(m_next, &QToolButton::clicked, this, [this] { m_position->goToStep(m_position->step() + 1); });

@@ -16,6 +16,12 @@ namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+constexpr qreal ProjectedTextFactor = 1.5;
+
+}  // namespace
+
 WorkshopNotes::WorkshopNotes(const QList<Workshop>& workshops, std::shared_ptr<WorkshopPosition> position,
                              QWidget* parent)
     : QDialog(parent),
@@ -28,20 +34,20 @@ WorkshopNotes::WorkshopNotes(const QList<Workshop>& workshops, std::shared_ptr<W
     m_parts->addSegment(u"workshopAnswers"_s, tr("Answers"))->setAutoDefault(false);
     m_parts->addSegment(u"workshopSpeakerNotes"_s, tr("Speaker notes"))->setAutoDefault(false);
     m_text->setOpenLinks(false);
-    m_text->setFont(ui::uiFont(ui::FontSize::Caption));
     m_text->document()->setDocumentMargin(ui::scaled(12));
 
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     QPushButton* save = buttons->addButton(tr("Save all notes as PDF..."), QDialogButtonBox::ActionRole);
     save->setObjectName(u"workshopSavePdf"_s);
     ui::vbox(this, {ui::hbox({m_parts, ui::Spacer{1}}), {m_text, 1}, buttons});
-    resize(QSize(ui::scaled(680), ui::scaled(460)).boundedTo(ui::maxSizeOnScreen(*this)));
+    resize(QSize(ui::scaled(820), ui::scaled(520)).boundedTo(ui::maxSizeOnScreen(*this)));
 
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(save, &QPushButton::clicked, this, &WorkshopNotes::promptForPdf);
     connect(m_parts, &ui::SegmentedControl::activated, this, &WorkshopNotes::refresh);
     connect(m_position.get(), &WorkshopPosition::changed, this, &WorkshopNotes::followPosition);
     ui::onEvent(this, QEvent::LanguageChange, [this] { reject(); });  // The workshops are in the previous language.
+    ui::onFontChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -61,6 +67,9 @@ void WorkshopNotes::refresh() {
     QString text = parts.at(m_parts->currentIndex());
     if (text.isEmpty()) text = tr("This part has no discussion questions.");
 
+    // The class reads the questions and answers from the projector.
+    const bool isForClass = m_parts->currentIndex() == Questions || m_parts->currentIndex() == Answers;
+    m_text->setFont(ui::scaledFont(ui::uiFont(ui::FontSize::Caption), isForClass ? ProjectedTextFactor : 1));
     m_text->setAccessibleName(step.title);
     setWorkshopText(*m_text->document(), u"## %1\n\n%2"_s.arg(step.title, text));
     m_text->moveCursor(QTextCursor::Start);

@@ -232,7 +232,7 @@ private slots:
                 trainer.window().presenterMode().setPresenting(isPresenting);
                 QTRY_COMPARE(bar->geometry().bottom(), trainer.window().frame().rect().bottom());
                 QTRY_COMPARE(test::clippedTexts(*bar).join(u'\n'), QString());
-                QCOMPARE(bar->height(), height);
+                QCOMPARE(bar->height() > height, isPresenting);
             }
         }
     }
