@@ -147,6 +147,15 @@ Result<void> saveWorkshopNotes(const Workshop& workshop, const QString& file) {
     QTextDocument document;
     setPrintFont(document);
     setWorkshopText(document, printedNotes(workshop));
+
+    // Each step gets its own sheet, because QTextDocument cannot keep a heading with the text below it.
+    for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
+        QTextBlockFormat format = block.blockFormat();
+        if (format.headingLevel() != 2) continue;
+
+        format.setPageBreakPolicy(QTextFormat::PageBreak_AlwaysBefore);
+        QTextCursor(block).setBlockFormat(format);
+    }
     return savePdf(document, workshop.title, file);
 }
 

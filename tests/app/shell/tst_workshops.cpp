@@ -217,7 +217,7 @@ private slots:
         test::answerFileDialog(pdf.fileName());
         QTRY_VERIFY(pdf.exists());
         QVERIFY(pdf.open(QIODevice::ReadOnly));
-        QVERIFY(pdf.readAll().count("/Type /Page\n") > 3);
+        QVERIFY(pdf.readAll().count("/Type /Page\n") > trainer.workshop().steps.size());
     }
 
     void barFitsBelowLesson() {
