@@ -30,4 +30,7 @@ struct DesktopState {
 /// clusters, each tab says what the desktop application adds.
 void addDesktopFeatures(MainWindow& window, WindowPanels& panels);
 
+/// Returns true if a local cluster with this name exists, even if it is stopped.
+bool hasLocalCluster(const QString& name);
+
 }  // namespace qs::shell

@@ -144,4 +144,8 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
     QObject::connect(&window, &MainWindow::closeRequested, launcher, confirmClose);
 }
 
+bool hasLocalCluster(const QString& name) {
+    return cluster::Cluster::names().contains(name);
+}
+
 }  // namespace qs::shell

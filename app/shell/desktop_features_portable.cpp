@@ -31,4 +31,8 @@ void addDesktopFeatures(MainWindow& window, WindowPanels&) {
     QObject::connect(&window, &MainWindow::closeRequested, &window.runFiles(), &RunFiles::confirmEndRun);
 }
 
+bool hasLocalCluster(const QString&) {
+    return false;
+}
+
 }  // namespace qs::shell

@@ -19,6 +19,7 @@ namespace {
 
 /// The cluster that the labs of the workshops create.
 const QString LabCluster = u"class"_s;
+const QString CreateLabCluster = u"quorumscope cluster create class --listen 0.0.0.0 --start"_s;
 
 /// Opens a tab, and selects one of its pages. Without local clusters, the Debug tab has no pages.
 void openPageOfTab(MainWindow& window, const QString& tab, const QString& segment) {
@@ -28,6 +29,10 @@ void openPageOfTab(MainWindow& window, const QString& tab, const QString& segmen
 
 void openLabCluster(MainWindow& window, const QString& tab) {
     if (!platform::HasLocalClusters) return window.openPage(u"debug"_s);
+    if (!hasLocalCluster(LabCluster)) {
+        const QString notice = workspaces::WorkshopBar::tr("Create the lab's cluster first: %1").arg(CreateLabCluster);
+        return emit window.runFiles().noticePosted(notice);
+    }
     if (window.info().clusterName != LabCluster) return emit window.runFiles().clusterRequested(LabCluster, tab);
 
     openPageOfTab(window, tab, u"showIncidents"_s);

@@ -1,6 +1,7 @@
 // Tests the agendas of the built-in workshops, and stepping through them in a live window.
 #include <QAbstractButton>
 #include <QLabel>
+#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTextBrowser>
@@ -179,6 +180,18 @@ private slots:
         for (LessonCard* card : window.findChildren<LessonCard*>())
             if (card->lesson().isWorkshop() && card->lesson().workshop == 0) card->click();
         QCOMPARE(window.findChild<QLabel*>(u"workshopTitle"_s)->text(), firstStep);
+    }
+
+    void labWithoutClusterSuggestsCommandOfNotes() {
+        Trainer trainer(0);
+        const QList<WorkshopStep>& steps = trainer.workshop().steps;
+        const auto lab = std::ranges::find(steps, u"cluster"_s, &WorkshopStep::target);
+        trainer.window().info().workshop->goToStep(lab - steps.begin());
+
+        QSignalSpy notices(&trainer.window().context().live, &model::LiveStatus::noticePosted);
+        trainer.click(u"workshopOpen"_s);
+        const QString command = notices.value(0).value(0).toString().section(u": "_s, 1);
+        QVERIFY2(command.contains(u"--listen"_s) && lab->notes.contains(command), qPrintable(command));
     }
 
     void showsAnswersOnlyOnRequest() {
