@@ -247,7 +247,9 @@ private:
         if (const QString title = siteCutTitle(); !title.isEmpty())
             return {title, tr("No messages can cross the partition."), status()};
 
-        const NodeSet side = minoritySide();
+        // The caption's links may also complete a partition that earlier cuts have begun.
+        NodeSet side = minoritySide({m_c.links.begin(), m_c.links.end()});
+        if (side.empty()) side = minoritySide(m_index.shownState().cutLinks());
         if (side.empty()) {
             const auto reach = isLeaderless() ? std::nullopt : connectivitySummaryOf(m_index.shownState());
             if (reach) return {reach->title, reach->quorumSummary, status()};
@@ -261,10 +263,8 @@ private:
                 status()};
     }
 
-    /// Returns the smaller side if the caption's links split the ensemble into exactly two sides, otherwise an empty
-    /// set.
-    NodeSet minoritySide() const {
-        const std::set<Link> links(m_c.links.begin(), m_c.links.end());
+    /// Returns the smaller side if `links` split the ensemble into exactly two sides, otherwise an empty set.
+    NodeSet minoritySide(const std::set<Link>& links) const {
         const NodeSet all = m_index.membership().allMembers();
         const NodeId first = all.nodes().front();
         NodeSet other;

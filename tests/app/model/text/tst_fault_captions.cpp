@@ -71,6 +71,13 @@ private slots:
         QCOMPARE(b.execute("slow leader 5ms").explanation, u"It is the leader, so every write is delayed."_s);
     }
 
+    void secondCutCompletesPartition() {
+        Fixture b;
+        QCOMPARE(b.title("cut 1<->2"), u"Nodes 1 and 2 cannot reach each other"_s);
+        b.pass(100);
+        QCOMPARE(b.title("cut 1<->3"), u"Node 1 is isolated from 2 and 3"_s);
+    }
+
     void healedLinkMayStillBeHeld() {
         Fixture b;
         b.execute("hold 1->3");
