@@ -127,7 +127,24 @@ private:
 
     // --- Node faults -----------------------------------------------------------------------------------------------
 
+    /// Returns the site of the caption's node if all of its nodes are down, or else nullopt.
+    std::optional<Site> failedSite() const {
+        const Sites sites = m_index.shownState().sites();
+        if (sites.empty()) return std::nullopt;
+
+        const Site& site = sites.list.at(sites.siteOf(m_c.node));
+        const auto isAlive = [this](NodeId id) { return m_index.node(id).isAlive; };
+        if (!site.nodes.contains(m_c.node) || std::ranges::any_of(site.nodes.nodes(), isAlive)) return std::nullopt;
+        return site;
+    }
+
     CaptionText killed() const {
+        if (const std::optional<Site> site = failedSite()) {
+            const QString nodes =
+                site->nodes.size() == 1 ? tr("Its only node, %1, is not running.") : tr("Nodes %1 are not running.");
+            return {tr("Site %1 is down").arg(siteName(*site)), nodes.arg(nodeListPhrase(site->nodes)), status()};
+        }
+
         const trace::ExitKind how = m_c.event<trace::NodeKilled>().how;
         const bool power = how == trace::ExitKind::PowerFailure;
         QString title = m_c.previousRole == Role::Leading ? tr("The leader, node %1, crashed") : tr("Node %1 crashed");

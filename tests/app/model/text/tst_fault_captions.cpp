@@ -78,6 +78,15 @@ private slots:
         QCOMPARE(b.title("cut 1<->3"), u"Node 1 is isolated from 2 and 3"_s);
     }
 
+    void crashOfLastNodeNamesItsSite() {
+        Fixture b;
+        b.execute("sites East=1,2 West=3");
+        QCOMPARE(b.title("kill 1"), u"Node 1 crashed"_s);
+        const CaptionText site = b.execute("kill 2");
+        QCOMPARE(site.title, u"Site East is down"_s);
+        QCOMPARE(site.summary, u"Nodes 1 and 2 are not running."_s);
+    }
+
     void healedLinkMayStillBeHeld() {
         Fixture b;
         b.execute("hold 1->3");
