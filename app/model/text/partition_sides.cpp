@@ -36,29 +36,30 @@ std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, co
         for (const NodeId to : nodes)
             if (from != to && cuts.contains({from, to}) == side->contains(to)) return {};
     }
-    std::stable_sort(sides.begin(), sides.end(),
-                     [](const NodeSet& a, const NodeSet& b) { return a.size() > b.size(); });
     return sides;
 }
 
-/// Returns the sides of the ensemble. If only crashed or frozen nodes bridge the sides, those nodes form a separate
-/// group.
+/// Adds a node to the first side with which it has no cut link, or else to a new side.
+void addToReachableSide(NodeId node, const std::set<Link>& cuts, std::vector<NodeSet>& sides) {
+    const auto isCut = [&](NodeId other) { return cuts.contains({node, other}) || cuts.contains({other, node}); };
+    auto side = std::ranges::find_if(sides, [&](NodeSet each) { return std::ranges::none_of(each.nodes(), isCut); });
+    if (side == sides.end()) side = sides.emplace(side);
+    side->insert(node);
+}
+
+/// Returns the sides of the ensemble. A crashed or frozen node does not bridge two sides, and joins one of them.
 std::vector<NodeSet> sidesOf(const ClusterState& state) {
     const std::vector<NodeId> all = state.membership().allMembers().nodes();
     std::vector<NodeSet> sides = sidesOf(state.cutLinks(), all);
     if (!sides.empty()) return sides;
-    std::vector<NodeId> running;
-    NodeSet others;
-    for (const NodeId node : all) {
-        if (isRunning(state.node(node))) {
-            running.push_back(node);
-        } else {
-            others.insert(node);
-        }
-    }
+
+    std::vector<NodeId> running = all;
+    std::erase_if(running, [&state](NodeId node) { return !isRunning(state.node(node)); });
     sides = sidesOf(state.cutLinks(), running);
     if (sides.size() < 2) return {};
-    sides.push_back(others);
+
+    for (const NodeId node : all)
+        if (!isRunning(state.node(node))) addToReachableSide(node, state.cutLinks(), sides);
     return sides;
 }
 
@@ -205,6 +206,7 @@ std::vector<PartitionSide> partitionSides(const ClusterState& state) {
         });
         sides.push_back(side);
     }
+    std::ranges::stable_sort(sides, std::greater(), [](const PartitionSide& side) { return side.nodes.size(); });
     return sides;
 }
 

@@ -31,8 +31,8 @@ struct PartitionSide {
 };
 
 /// Returns the sides of the network partition, largest first. Nodes can communicate within a side but not across sides.
-/// Crashed and frozen nodes that belong to no side form a final group. The result is empty if no link is cut or the
-/// ensemble runs Paxos. It is also empty for a partial or one-way partition.
+/// A crashed or frozen node that is connected to several sides is put in one of them. The result is empty if no link is
+/// cut or the ensemble runs Paxos. It is also empty for a partial or one-way partition.
 std::vector<PartitionSide> partitionSides(const ClusterState& state);
 
 /// Returns the side's share of the votes, such as "3 of 5". By default it counts voters. With weights, it sums the

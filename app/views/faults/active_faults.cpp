@@ -2,6 +2,7 @@
 #include "app/model/text/fault_text.h"
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/site_text.h"
 #include "app/views/faults/active_fault_list.h"
 #include "app/views/faults/network_shapes.h"
 #include "app/views/messages/inbox.h"
@@ -89,12 +90,21 @@ ActiveFault partitionFault(const std::vector<model::PartitionSide>& sides, const
             ActiveFaultList::tr("Heal"), command::clear(FaultKind::Cut, all, all, true), brief};
 }
 
+/// Returns false if a node that is not running is still connected to another side.
+bool areAllSeparated(const std::vector<model::PartitionSide>& sides, const model::ClusterState& state) {
+    const NodeSet all = state.membership().allMembers();
+    return std::ranges::all_of(sides, [&](const model::PartitionSide& side) {
+        return model::areSeparated(side.nodes, all.without(side.nodes), state);
+    });
+}
+
 void addCuts(const model::TraceIndex& index, QList<ActiveFault>& faults) {
     const std::vector<model::PartitionSide> sides = model::partitionSides(index.shownState());
-    if (!sides.empty()) {
+    if (!sides.empty() && areAllSeparated(sides, index.shownState())) {
         faults.append(partitionFault(sides, index));
         return;
     }
+
     std::set<std::pair<NodeId, NodeId>> links;
     std::set<std::pair<NodeId, NodeId>> oneWayLinks;  // links that are cut in one direction only
     for (const auto& [from, to] : index.cutLinks())

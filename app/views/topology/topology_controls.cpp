@@ -400,12 +400,6 @@ void TopologyControls::placePartitionButtons() {
             return side.box.topRight() == gap.topLeft();
         };
         const auto left = std::ranges::find_if(layout.sides, isLeftOfGap);
-        const auto joinsSides = [&left](const DirectedLink& cut) {
-            return left->nodes.contains(cut.first) && std::next(left)->nodes.contains(cut.second);
-        };
-        if (std::ranges::none_of(m_index.cutLinks(), joinsSides))
-            continue;  // Stopped nodes can form a group of their own.
-
         const command::Command heal =
             command::clear(FaultKind::Cut, selectionOfSide(*left), selectionOfSide(*std::next(left)), true);
         if (!m_sink.disabledReason(heal).isEmpty()) continue;

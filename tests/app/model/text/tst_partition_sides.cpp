@@ -163,7 +163,8 @@ private slots:
         QStringList titles;
         for (const PartitionSide& side : partitionSides(index.shownState()))
             titles << partitionSideTitle(side, index.membership());
-        QCOMPARE(titles, QStringList({u"2 of 5: no quorum"_s, u"2 of 5: no quorum"_s, u"0 of 5: no quorum"_s}));
+        QCOMPARE(titles, QStringList({u"2 of 5: no quorum"_s, u"2 of 5: no quorum"_s}));
+        QCOMPARE(nodeListText(partitionSides(index.shownState()).front().nodes), u"1, 2, 3"_s);
     }
 
     /// Links are cut in both directions unless prefixed with ">". Nodes prefixed with "x" have crashed.
