@@ -51,7 +51,7 @@ QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) con
     const bool begins = event.kind == TimeBandEvent::Kind::Fault;
     if (event.fault == FaultKind::Cut && event.sideSizes.size() >= 2) {
         const QStringList sizes = model::toStringList(event.sideSizes, [](int size) { return QString::number(size); });
-        return tr("partition %1").arg(sizes.join(QStringLiteral(" | ")));
+        return (isBrief ? tr("%1 nodes") : tr("partition into %1 nodes")).arg(sizes.join(QStringLiteral(" + ")));
     }
     if (begins && event.fault == FaultKind::Cut && event.nodes.size() > 2) return tr("links cut");
     if (begins && event.fault == FaultKind::Dead && event.isShutdown) return tr("%1 stopped").arg(nodes);
