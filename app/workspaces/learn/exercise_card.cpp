@@ -9,6 +9,7 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/store/text.h"
 #include "app/model/text/rule_text.h"
+#include "app/model/text/site_text.h"
 #include "app/ui/style/event_watcher.h"
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
@@ -31,6 +32,25 @@ constexpr QMargins ExerciseCardPadding(12, 6, 8, 6);
 
 int countedMoves(const std::vector<LessonMove>& moves) {
     return static_cast<int>(countMoves(moves));
+}
+
+bool allowsPlacing(const LessonPage& page) {
+    return std::ranges::count(page.goalOptions->allowedMoves, MoveKind::Place) > 0;
+}
+
+/// Names a site whose failure leaves no quorum. Returns an empty string if there is none.
+QString criticalSiteText(const model::ClusterState& state) {
+    const Membership& members = state.membership();
+    for (const Site& site : state.sites().list) {
+        const NodeSet remaining = members.voters.without(site.nodes);
+        if (members.isQuorum(remaining)) continue;
+
+        return ExerciseCard::tr("If %1 fails, %2 of %3 voters remain, which is no quorum.")
+            .arg(model::siteName(site))
+            .arg(remaining.size())
+            .arg(members.voters.size());
+    }
+    return {};
 }
 
 }  // namespace
@@ -63,10 +83,12 @@ ExerciseCard::ExerciseCard(LessonState& lesson, const model::TraceIndex& index, 
     ui::onFontChange(this, [this] { applyStyle(); });
     ui::onEvent(this, QEvent::PaletteChange, [this] { applyStyle(); });
     connect(&lesson, &LessonState::changed, this, &ExerciseCard::refresh);
-    // The names of the nodes and the verdicts of the checkers can arrive after the lesson's position.
+    // The names of the nodes, their sites and the verdicts of the checkers can arrive after the lesson's position.
     connect(&index, &model::TraceIndex::updated, this, [this] {
         const Attempt attempt = m_lesson.position().attempt;
-        if (attempt == Attempt::Playing || attempt == Attempt::Missed) refresh();
+        const bool isPlacing = attempt == Attempt::Open && allowsPlacing(*m_lesson.page());
+        const bool hasNewStatus = isPlacing && m_status->text() != statusText();
+        if (attempt == Attempt::Playing || attempt == Attempt::Missed || hasNewStatus) refresh();
     });
     applyStyle();
     refresh();
@@ -207,7 +229,12 @@ void ExerciseCard::refreshButtons() {
 
 QString ExerciseCard::statusText() const {
     const int moves = countedMoves(m_lesson.position().moves);
-    return joinSentences({tr("Moves so far: %1.").arg(moves), describeAllowedMoves(*m_lesson.page()->goalOptions)});
+    const LessonPage& page = *m_lesson.page();
+    QString advice = describeAllowedMoves(*page.goalOptions);
+    if (moves > 0 && allowsPlacing(page)) {
+        if (const QString critical = criticalSiteText(m_index.liveState()); !critical.isEmpty()) advice = critical;
+    }
+    return joinSentences({tr("Moves so far: %1.").arg(moves), advice});
 }
 
 QString ExerciseCard::playbackText() const {

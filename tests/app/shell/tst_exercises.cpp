@@ -44,6 +44,16 @@ recap "summary"
 term "Term" means "definition"
 )";
 
+constexpr auto PlaceVoters = R"(ensemble zab replicas=5 seed=1
+sites East=1,2,3,4,5 West=none North=none
+expect converged
+task "place the voters"
+  allow place
+  sites East=1,2 West=3,4 North=5
+goal tolerates site failure
+explain "explanation"
+)";
+
 constexpr auto TwoValues =
     R"(scenario "Paxos without a rule"
 question "Why adopt a value?"
@@ -158,6 +168,15 @@ class TestExercises : public QObject {
 
 private slots:
     void init() { QSettings().clear(); }
+
+    void placementNamesCriticalSite() {
+        Student student(PlaceVoters);
+        QVERIFY(student.reaches(Attempt::Open));
+        QVERIFY(student.move("sites East=1,2,3 West=4 North=5"));
+        QTRY_COMPARE_WITH_TIMEOUT(student.text("exerciseStatus"),
+                                  u"Moves so far: 1. If East fails, 2 of 5 voters remain, which is no quorum."_s,
+                                  TimeoutMs);
+    }
 
     void ownSolutionCompletesExercise() {
         Student student(TwoCrashes);
