@@ -1,6 +1,7 @@
 #include "app/workspaces/learn/task_hint_overlay.h"
 
 #include <QEvent>
+#include <QPushButton>
 #include <algorithm>
 
 #include "app/model/store/text.h"
@@ -86,7 +87,8 @@ std::optional<TaskHintContent> siteHintFor(const command::Command& command, cons
     return TaskHintContent{.node = nodes.nodes().front(),
                            .text = TaskHintOverlay::tr("Click %1, then %2").arg(model::siteName(*site), button),
                            .textWhenSelected = TaskHintOverlay::tr("Click %1").arg(button),
-                           .site = sites.find(site->name)};
+                           .site = sites.find(site->name),
+                           .siteButton = button};
 }
 
 }  // namespace
@@ -159,6 +161,14 @@ QRectF TaskHintOverlay::ringRect() const {
     return m_topologyView.nodeBounds(m_hint.node).adjusted(-gap, -gap, gap, gap);
 }
 
+QRectF TaskHintOverlay::labelAnchor() const {
+    if (!pointsAtSite() || labelText() != m_hint.textWhenSelected) return ringRect();
+
+    for (const QPushButton* button : m_topologyView.findChildren<QPushButton*>())
+        if (button->isVisible() && button->text() == m_hint.siteButton) return button->geometry();
+    return ringRect();
+}
+
 QString TaskHintOverlay::labelText() const {
     const std::vector<views::NodeItem>& nodes = m_topologyView.scene().nodes;
     const auto node = std::ranges::find(nodes, m_hint.node, &views::NodeItem::id);
@@ -170,7 +180,7 @@ QString TaskHintOverlay::labelText() const {
 QRect TaskHintOverlay::labelRect() const {
     const int textWidth = QFontMetrics(ui::uiFont(ui::FontSize::Body, true)).horizontalAdvance(labelText());
     const QSize size(textWidth + 2 * ui::scaled(HintPadding), ui::scaled(HintHeight));
-    return {m_topologyView.freeBoxNear(ringRect(), size).topLeft().toPoint(), size};
+    return {m_topologyView.freeBoxNear(labelAnchor(), size).topLeft().toPoint(), size};
 }
 
 void TaskHintOverlay::paintEvent(QPaintEvent*) {

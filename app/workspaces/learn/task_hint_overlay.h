@@ -21,6 +21,7 @@ struct TaskHintContent {
     QString text;                          ///< For example, "Click the node, then Crash".
     QString textWhenSelected = {};         ///< Replaces `text` beside the node's buttons. For example, "Click Crash".
     std::optional<std::size_t> site = {};  ///< If set, the hint points at this site instead of at `node`.
+    QString siteButton = {};  ///< The text of the site's button. The hint moves next to that button when it appears.
 };
 /// Returns the hint for a lesson task. `task` lists the commands that complete the task, with nodes identified by
 /// number.
@@ -42,6 +43,8 @@ private:
     /// Returns true if the hint points at a site, and the view draws that site.
     bool pointsAtSite() const;
     QRectF ringRect() const;
+    /// Returns the box next to which the label is placed.
+    QRectF labelAnchor() const;
     QString labelText() const;
     QRect labelRect() const;
 
