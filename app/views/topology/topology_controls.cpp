@@ -24,6 +24,7 @@ namespace {
 constexpr int CanvasButtonHeight = 26;
 constexpr int CanvasButtonGap = 4;
 constexpr qreal NodeHaloReach = 8;
+constexpr QSizeF ClientSymbolSize(16, 16);
 
 /// After Crash, Restart appears in the same place. The second click of a double-click must not undo the fault.
 class SingleClickButton : public QPushButton {
@@ -75,8 +76,8 @@ std::vector<QRectF> freeBoxesAtNode(const TopologyView& view, NodeId node, QSize
     return nearestFreeBoxes(anchor, size, view.rect(), nodes, content);
 }
 
-/// Returns a box on the scissors in `gap`. The box is wider than the gap, so it moves to an end if a node is in the
-/// way.
+/// Returns a box on the scissors in `gap`. The box is wider than the gap, so it moves to an end if a node or a client
+/// is in the way.
 QRectF partitionButtonBox(const TopologyView& view, const QRectF& gap, QSizeF size) {
     const TopologyLayout& layout = view.nodeLayout();
     std::vector<QRectF> obstacles;
@@ -85,6 +86,9 @@ QRectF partitionButtonBox(const TopologyView& view, const QRectF& gap, QSizeF si
         for (const QRectF& part : nodeObstacles(layout, side.nodes))
             obstacles.push_back(part - (QMarginsF() + CanvasButtonGap));
     }
+    for (const NodeItem& node : view.scene().nodes)
+        for (std::size_t i = 0; i < std::min(node.clients.size(), MaxClientSymbols); ++i)
+            obstacles.push_back(boxCenteredAt(clientSymbolCenter(layout, node, i), ClientSymbolSize));
     for (QRectF& box : obstacles)
         box = view.camera().transform().mapRect(box);
 
