@@ -24,6 +24,7 @@ struct DesktopState {
     QStringList shownRemotes = {};      ///< The addresses of the remote ensembles that have been shown.
     /// How many built-in clients were connected to each cluster when the window left it.
     std::map<QString, int> builtInConnections = {};
+    std::shared_ptr<int> debugPage = std::make_shared<int>();  ///< See DebugTabHooks::lastPage.
 };
 
 /// Adds the Debug and Clusters tabs, and handles the requests that RunFiles emits for them. In a build without local

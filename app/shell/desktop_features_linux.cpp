@@ -83,7 +83,8 @@ void addDebugTab(MainWindow& window, WindowPanels& panels, ClusterLauncher& laun
                            .openFile = [&files](const QString& file) { files.openScenarioFile(file, false); },
                            .replayFrom = replayFrom,
                            .startZab = [&files] { files.startSimulator({}); },
-                           .setEnsembleShown = std::bind_front(&ui::WindowFrame::setEnsembleShown, &frame)}));
+                           .setEnsembleShown = std::bind_front(&ui::WindowFrame::setEnsembleShown, &frame),
+                           .lastPage = window.info().desktop->debugPage}));
 
     using Page = workspaces::DebugTab::Page;
     QObject::connect(&files, &RunFiles::faultTestRequested, &frame, [&frame] {

@@ -60,7 +60,10 @@ DebugTab::DebugTab(const model::ViewContext& context, DebugTabHooks hooks)
     connect(m_verdict, &VerdictBar::exportRequested, this, &DebugTab::exportFailure);
     connect(m_verdict, &VerdictBar::failureShown, this, [this] { showPage(Page::Programs); });
     connect(&context.run.index, &model::TraceIndex::updated, this, &DebugTab::followVerdict);
-    showPage(Page::Incidents);
+
+    // A lesson replaces the window, but not what the user was doing here. A cluster or a recording is a new subject.
+    if (context.live.capabilities().isInMemory) m_page = static_cast<Page>(*m_hooks.lastPage);
+    showPage(m_page);
     followVerdict();
 }
 
@@ -151,6 +154,7 @@ void DebugTab::showPage(Page page) {
     }
 
     const Page previous = std::exchange(m_page, page);
+    *m_hooks.lastPage = static_cast<int>(page);
     m_switch->setCurrentIndex(static_cast<int>(page));
     applyFilter();
 

@@ -40,6 +40,8 @@ struct DebugTabHooks {
     std::function<void()> startZab;
     /// See WindowFrame::setEnsembleShown().
     std::function<void(bool shown, bool hasTimeBar)> setEnsembleShown;
+    /// The DebugTab::Page that was last shown, which outlives the window.
+    std::shared_ptr<int> lastPage = std::make_shared<int>();
 };
 
 class DebugTab : public QWidget, public ui::Searchable {

@@ -194,6 +194,17 @@ private slots:
         QVERIFY2(command.contains(u"--listen"_s) && lab->notes.contains(command), qPrintable(command));
     }
 
+    void debugTabKeepsItsPageAfterLesson() {
+        Trainer trainer(0);
+        trainer.window().openPage(u"debug"_s);
+        trainer.click(u"showFaultTest"_s);
+        trainer.click(u"workshopNext"_s);
+        QVERIFY(trainer.opensLesson());
+
+        trainer.window().openPage(u"debug"_s);
+        QVERIFY(trainer.find<QAbstractButton>(u"showFaultTest"_s)->isChecked());
+    }
+
     void showsAnswersOnlyOnRequest() {
         Trainer trainer(0);
         const QList<WorkshopStep>& steps = trainer.workshop().steps;
