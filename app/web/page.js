@@ -19,6 +19,8 @@ const Texts = {
   crashed: ["Quorumscope has stopped, because it ran out of memory or encountered an internal error. Your lesson progress is saved.",
             "Quorumscope 因内存不足或内部错误已停止。课程进度已保存。"],
   largeFile: ["This file is larger than 128 MB. Open it in the desktop application.", "此文件大于 128 MB。请在桌面版中打开。"],
+  notCopied: ["The browser has blocked the clipboard, so nothing was copied. Copy this text yourself:",
+              "浏览器阻止了对剪贴板的访问，因此没有复制任何内容。请手动复制以下文本："],
   newTab: ["Open it in a new tab", "在新标签页中打开"],
   restart: ["Start again", "重新开始"],
 };
@@ -159,6 +161,19 @@ globalThis.page = {
     input.click();
   },
 };
+
+// Qt does not wait for the clipboard, so the application reports a copy even if the browser then refuses it.
+function offerUncopiedText(method, textOf) {
+  const write = navigator.clipboard?.[method]?.bind(navigator.clipboard);
+  if (!write) return;
+  navigator.clipboard[method] = data => write(data).catch(async error => {
+    const text = await textOf(data);
+    if (text) prompt(translated(Texts.notCopied), text);
+    throw error;
+  });
+}
+offerUncopiedText("writeText", text => text);
+offerUncopiedText("write", async ([item]) => item.types.includes("text/plain") && (await item.getType("text/plain")).text());
 
 // Reloading, zooming and the browser's own function keys work as on any page.
 addEventListener("keydown", event => {
