@@ -88,8 +88,9 @@ std::vector<LinkFault> faultsOf(DirectedLink link, const model::TraceIndex& inde
 
 /// Returns true if a scenario holds messages between the two nodes to present them one at a time.
 bool isScenarioHold(NodeId a, NodeId b, const model::TraceIndex& index) {
-    return std::ranges::any_of(index.shownState().faults().all(), [&](const trace::ActiveFault& h) {
-        return model::isForPresentation(h) && ((h.from == a && h.to == b) || (h.from == b && h.to == a));
+    return std::ranges::any_of(index.shownState().faults().all(), [&](const trace::ActiveFault& fault) {
+        const bool isOnLink = std::minmax(fault.from, fault.to) == std::minmax(a, b);
+        return isOnLink && model::isForPresentation(fault);
     });
 }
 
