@@ -177,18 +177,24 @@ private:
 
     int execute() const {
         if (m_options.command == u"help") return succeed(testing::commandHelp());
+
         const bool isStatus = m_options.command == u"status";
         const auto command = command::parse(m_options.command.toStdString());
         if (!command && !isStatus) return report(command.error(), process::ExitBadInput);
+
         const auto daemon = cluster::DaemonConnection::open(m_cluster);
-        const auto result =
-            daemon ? (*daemon)->execute(cluster::daemon_protocol::Request{isStatus ? QString() : m_options.command})
-                   : daemon.error();
+        if (!daemon) return report(daemon.error(), process::ExitRefused);
+
+        const cluster::daemon_protocol::Request request{isStatus ? QString() : m_options.command};
+        const auto result = (*daemon)->execute(request);
         if (!result) return report(result.error(), process::ExitRefused);
-        if (!command || !std::holds_alternative<command::ClientRequest>(*command))
-            return succeed(model::translated(*result));
+
+        const bool awaitsResponse = command && std::holds_alternative<command::ClientRequest>(*command);
+        if (!awaitsResponse) return succeed(model::translated(*result));
+
         const auto response = (*daemon)->receive<cluster::daemon_protocol::ClientResponse>();
         if (!response) return refuse(tr("the request was submitted, but has no response yet"));
+
         const bool isOk = response->error == tree::ErrorCode::Ok && !response->connectionLoss && !response->withdrawn;
         return isOk ? succeed(model::translated(response->summary)) : refuse(model::translated(response->summary));
     }
