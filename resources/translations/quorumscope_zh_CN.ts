@@ -2417,6 +2417,18 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>%1 is cut off from the other sites</source>
         <translation>%1已与其他站点隔离</translation>
     </message>
+    <message>
+        <source>Its only node, %1, is not running.</source>
+        <translation>该站点唯一的节点 %1 没有运行。</translation>
+    </message>
+    <message>
+        <source>Nodes %1 are not running.</source>
+        <translation>节点 %1 没有运行。</translation>
+    </message>
+    <message>
+        <source>Site %1 is down</source>
+        <translation>站点 %1 已宕机</translation>
+    </message>
 </context>
 <context>
     <name>CardText</name>
@@ -7405,6 +7417,10 @@ is running</source>
         <source>Which moves reach the goal? The next steps show one solution.</source>
         <translation>哪些操作能达成目标？接下来的步骤会展示一种解法。</translation>
     </message>
+    <message>
+        <source>If %1 fails, %2 of %3 voters remain, which is not a quorum.</source>
+        <translation>如果%1发生故障，%3 个投票节点中只剩 %2 个，无法构成多数派。</translation>
+    </message>
 </context>
 <context>
     <name>Explainer</name>
@@ -11247,8 +11263,8 @@ is running</source>
         <translation>工作坊</translation>
     </message>
     <message>
-        <source>Timed steps for trainers, with notes and answers.</source>
-        <translation>供教师使用的分步日程，附讲稿和答案。</translation>
+        <source>Timed agendas for trainers, with notes and answers.</source>
+        <translation>供教师使用的日程，附时间安排、讲稿和答案。</translation>
     </message>
 </context>
 <context>
@@ -20146,10 +20162,6 @@ token (czxid) %4</source>
         <translation>将服务器拖到其他站点，或单击它以移动、移除或设为 Leader。使用键盘时，用方向键选择服务器，然后按 Enter。</translation>
     </message>
     <message>
-        <source> ms</source>
-        <translation> ms</translation>
-    </message>
-    <message>
         <source>Round-trip time between %1 and %2</source>
         <translation>%1与%2之间的往返时间</translation>
     </message>
@@ -21147,10 +21159,6 @@ token (czxid) %4</source>
         <translation>多条链路断开</translation>
     </message>
     <message>
-        <source>partition %1</source>
-        <translation>网络分区 %1</translation>
-    </message>
-    <message>
         <source>%1 crashed</source>
         <translation>%1 已崩溃</translation>
     </message>
@@ -21238,6 +21246,14 @@ token (czxid) %4</source>
     <message>
         <source>%1; nodes %2 also believe that they lead</source>
         <translation>%1；节点 %2 也以为自己是 Leader</translation>
+    </message>
+    <message>
+        <source>%1 nodes</source>
+        <translation>%1 个节点</translation>
+    </message>
+    <message>
+        <source>partition into %1 nodes</source>
+        <translation>网络分区：%1 个节点</translation>
     </message>
 </context>
 <context>
@@ -24630,28 +24646,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>%1 至 %2</translation>
     </message>
     <message>
-        <source>Previous</source>
-        <translation>上一步</translation>
-    </message>
-    <message>
-        <source>Go to the previous step of the workshop</source>
-        <translation>转到工作坊的上一步</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>下一步</translation>
-    </message>
-    <message>
-        <source>Go to the next step of the workshop</source>
-        <translation>转到工作坊的下一步</translation>
-    </message>
-    <message>
         <source>Open</source>
         <translation>打开</translation>
-    </message>
-    <message>
-        <source>Open the lesson or the tab of this step</source>
-        <translation>打开此步骤的课程或标签页</translation>
     </message>
     <message>
         <source>Questions and notes</source>
@@ -24666,12 +24662,32 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>关闭</translation>
     </message>
     <message>
-        <source>Hide the steps of the workshop</source>
-        <translation>隐藏工作坊的步骤</translation>
+        <source>Previous part</source>
+        <translation>上一环节</translation>
     </message>
     <message>
-        <source>Step %1 of %2, %3</source>
-        <translation>第 %1 步（共 %2 步），%3</translation>
+        <source>Go to the previous part of the workshop</source>
+        <translation>转到工作坊的上一环节</translation>
+    </message>
+    <message>
+        <source>Next part</source>
+        <translation>下一环节</translation>
+    </message>
+    <message>
+        <source>Go to the next part of the workshop</source>
+        <translation>转到工作坊的下一环节</translation>
+    </message>
+    <message>
+        <source>Open the lesson or the tab of this part</source>
+        <translation>打开此环节的课程或标签页</translation>
+    </message>
+    <message>
+        <source>Hide the workshop bar</source>
+        <translation>隐藏工作坊栏</translation>
+    </message>
+    <message>
+        <source>Part %1 of %2, %3</source>
+        <translation>第 %1 个环节（共 %2 个），%3</translation>
     </message>
 </context>
 <context>
@@ -24693,10 +24709,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>将全部讲稿保存为 PDF...</translation>
     </message>
     <message>
-        <source>This step has no discussion questions.</source>
-        <translation>此步骤没有讨论题。</translation>
-    </message>
-    <message>
         <source>Save workshop notes</source>
         <translation>保存工作坊讲稿</translation>
     </message>
@@ -24707,6 +24719,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Not saved</source>
         <translation>未保存</translation>
+    </message>
+    <message>
+        <source>This part has no discussion questions.</source>
+        <translation>此环节没有讨论题。</translation>
     </message>
 </context>
 <context>
@@ -25756,6 +25772,13 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Reconnect site</source>
         <translation>重新连接站点</translation>
+    </message>
+</context>
+<context>
+    <name>workspaces::WorkshopBar</name>
+    <message>
+        <source>Create the lab&apos;s cluster first: %1</source>
+        <translation>请先创建实验所用的集群：%1</translation>
     </message>
 </context>
 </TS>
