@@ -94,8 +94,8 @@ public:
 private:
     void addSetup() {
         m_commands.push_back({{}, command::format(command::SetSites{m_deployment.sites()})});
-        // With a request log, the first candidate wins. See Deployment::sites() for ZAB.
-        if (traitsOf(m_deployment.protocol).hasRequestLog && m_deployment.voterCount() > 1)
+        // Among passive followers, the first to time out wins. The other protocols prefer the highest node number.
+        if (traitsOf(m_deployment.protocol).hasPassiveFollowers && m_deployment.voterCount() > 1)
             m_commands.push_back({{}, fmt::format("fire election {}", m_deployment.leader())});
 
         for (const SiteClient& client : m_clients) {
