@@ -254,9 +254,9 @@ private slots:
 
             for (const bool isPresenting : {false, true}) {
                 trainer.window().presenterMode().setPresenting(isPresenting);
+                QTRY_COMPARE(bar->height() > height, isPresenting);
                 QTRY_COMPARE(bar->geometry().bottom(), trainer.window().frame().rect().bottom());
                 QTRY_COMPARE(test::clippedTexts(*bar).join(u'\n'), QString());
-                QCOMPARE(bar->height() > height, isPresenting);
             }
         }
     }

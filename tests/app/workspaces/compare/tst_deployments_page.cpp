@@ -173,7 +173,7 @@ private slots:
         Fixture f;
         f.set("3+2 round-trips=10s,20ms,50ms");
         QVERIFY(f.waitUntilComplete());
-        QCOMPARE(f.cell(0, ColumnA), u"Only East"_s);
+        QCOMPARE(f.cell(0, ColumnA), u"East only"_s);
         QCOMPARE(f.table.item(0, ColumnA)->background().color(), lightTheme().warningTint);
     }
 
