@@ -254,6 +254,8 @@ private slots:
 
             for (const bool isPresenting : {false, true}) {
                 trainer.window().presenterMode().setPresenting(isPresenting);
+                bar->window()->showNormal();  // The offscreen platform's screen is smaller than a projector's.
+                bar->window()->resize(1280, 720);
                 QTRY_COMPARE(bar->height() > height, isPresenting);
                 QTRY_COMPARE(bar->geometry().bottom(), trainer.window().frame().rect().bottom());
                 QTRY_COMPARE(test::clippedTexts(*bar).join(u'\n'), QString());
