@@ -6,8 +6,9 @@ import os
 import pathlib
 import re
 import signal
+import subprocess
 
-from harness import PROGRAM, main, require
+from harness import DEADLINE, PROGRAM, main, require
 from kazoo_clients import fresh, wait_for_quorum
 from test_cluster_history import MIB, HistoryCase, run
 
@@ -94,6 +95,9 @@ class Recorder(HistoryCase):
 
     def test_long_stall_leaves_a_gap(self):
         self.start()
+        witness = self.enterContext(subprocess.Popen([PROGRAM, "run", "-", "--cluster", "demo", "--json"], text=True,
+                                                     stdin=subprocess.PIPE, stdout=subprocess.PIPE, env=self.cluster.environment))
+        self.assertEqual(json.loads(witness.stdout.readline())["type"], "serving")
         with self.stopped_daemon():
             require(lambda: self.write(5) or self.count_in_server_logs("a gap in the trace begins") == 3, "the gaps begin")
             self.client(self.address).create("/in-gap")
@@ -102,6 +106,8 @@ class Recorder(HistoryCase):
         self.assert_undisturbed()
         self.assert_checked(False)
         self.assertIn("left a gap in the trace", self.cluster.ok("status"))
+        verdict = json.loads(witness.communicate(timeout=DEADLINE)[0].splitlines()[-1])
+        self.assertEqual((witness.returncode, verdict["kind"]), (2, "trace-incomplete"))
 
         # The trace has the whole tree again, and follows later changes.
         self.play("expect present path=/in-gap on all", "client a at 1", "client a: create /after",
@@ -109,6 +115,7 @@ class Recorder(HistoryCase):
         done = run(PROGRAM, "run", "-", "--cluster", "demo", "--json", input="wait 100ms\n", env=self.cluster.environment)
         self.assertIn("the invariants were not checked", done.stderr)
         self.assertFalse(json.loads(done.stdout.splitlines()[-1])["invariantsChecked"])
+        self.assertEqual(done.returncode, 0, done.stderr)
         saved = self.record()
         self.assertRegex(self.simulator("trace", saved), r"stopped tracing[\s\S]*resumed tracing[\s\S]*/after")
         self.assertNotIn("\nok: ", run(PROGRAM, "check", saved).stdout)

@@ -411,8 +411,8 @@ std::optional<RunResult::Ending> endingOf(const RunOutcome& outcome) {
     const std::optional<scenario::StepAction>& step = outcome.failedStep;
     const bool lacksLeader = step && isOneOf<scenario::ExpectLeader>(*step);
     const VerdictKind kind = outcome.verdict.kind;
-    if (kind == VerdictKind::InvariantViolated || kind == VerdictKind::ProbeUnusable || lacksLeader)
-        return std::nullopt;
+    const bool isUndecided = kind == VerdictKind::ProbeUnusable || kind == VerdictKind::TraceIncomplete;
+    if (kind == VerdictKind::InvariantViolated || isUndecided || lacksLeader) return std::nullopt;
 
     if (kind == VerdictKind::TwoLeaders) return TwoLeaders;
     if (kind == VerdictKind::InvariantFailed) return InvariantFailed;

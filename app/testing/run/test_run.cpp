@@ -274,6 +274,8 @@ void TestRun::onTraceGrown() {
 
     if (m_audit) {
         const auto observe = [this](const trace::Record& record, const trace::SegmentTables& tables) {
+            if (trace::as<trace::TraceGap>(record)) m_hasTraceGap = true;
+
             const auto command = m_options.hasProgram() ? m_instances.observe(record, tables) : std::nullopt;
             if (!command) return;
             if (const auto done = m_program.carryOut(*command); !done.ok()) abort(process::exitCodeOf(done));
@@ -545,6 +547,7 @@ RunState TestRun::state() const {
             .outlivesFailure = m_scenario && hasLaterChecks,
             .isOver = m_stage > Stage::Playing,
             .hasUnexpectedViolation = isViolated,
+            .hasTraceGap = m_hasTraceGap,
             .firstViolation = m_trace.firstViolation(),
             .monitorFailure = m_monitor.failure(),
             .program = m_program.state(),

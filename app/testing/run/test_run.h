@@ -113,6 +113,7 @@ private:
     command::NodeBindings m_nodeNames;      ///< The names that the steps bind. Their values are arbitrary.
     std::optional<scenario::ScenarioResult> m_result;
     bool m_hasEnsembleFailed = false;
+    bool m_hasTraceGap = false;
     int m_exitCode = 0;
 };
 

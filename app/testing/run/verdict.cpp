@@ -26,6 +26,7 @@ VerdictKind decide(const RunState& run, const analysis::FaultAudit& audit) {
     if (run.program.hasWorkloadFailed && !run.allowsErrors) return WorkloadFailed;
 
     // Nothing has failed, but a pass means that something was tested.
+    if (run.hasTraceGap) return TraceIncomplete;
     if (audit.awaitsFirstSession()) return NeverConnected;
     if (!run.steps.unawaitedFault.empty() && run.program.hasProcesses) return FaultNotAwaited;
     if (audit.missedFault(run.now)) return FaultMissed;
@@ -80,6 +81,9 @@ trace::Verdict explain(VerdictKind kind, const RunState& run, const analysis::Fa
             return explainFailedStep(run, audit);
         case WorkloadFailed:
             return {run.now, "the --workload command failed"};
+        case TraceIncomplete:
+            return {run.now,
+                    "the result is unknown: the trace has a gap, so the invariants and the faults were not checked"};
         case NeverConnected:
             return {run.now, explainMissingConnection(run)};
         case FaultNotAwaited:
@@ -101,14 +105,15 @@ trace::Verdict explain(VerdictKind kind, const RunState& run, const analysis::Fa
 }  // namespace
 
 std::string_view toString(VerdictKind kind) {
-    return enumName(kind, {"passed", "stopped", "invariant-violated", "two-leaders", "invariant-failed",
-                           "probe-unusable", "program-failed", "step-failed", "workload-failed", "never-connected",
-                           "fault-not-awaited", "fault-missed", "service-exited", "service-vanished"});
+    return enumName(kind,
+                    {"passed", "stopped", "invariant-violated", "two-leaders", "invariant-failed", "probe-unusable",
+                     "program-failed", "step-failed", "workload-failed", "trace-incomplete", "never-connected",
+                     "fault-not-awaited", "fault-missed", "service-exited", "service-vanished"});
 }
 
 int exitCodeOf(VerdictKind kind) {
     if (kind == VerdictKind::Passed) return 0;
-    if (kind == VerdictKind::ProbeUnusable) return process::ExitBadInput;
+    if (kind == VerdictKind::ProbeUnusable || kind == VerdictKind::TraceIncomplete) return process::ExitBadInput;
     return kind == VerdictKind::InvariantViolated ? process::ExitViolation : process::ExitRefused;
 }
 

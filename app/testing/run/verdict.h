@@ -20,6 +20,7 @@ enum class VerdictKind : std::uint8_t {
     ProgramFailed,
     StepFailed,       ///< A step or a statement has failed, or a `fail` statement has marked the run as failed.
     WorkloadFailed,   ///< The command of --workload has exited with an error.
+    TraceIncomplete,  ///< The trace of the run has a gap, which can hide a failure.
     NeverConnected,   ///< The program has opened no session, so nothing was tested.
     FaultNotAwaited,  ///< --terminate would stop the program right after the last fault.
     FaultMissed,      ///< A fault has not reached the program.
@@ -73,6 +74,7 @@ struct RunState {
     bool isOver = false;           ///< The run has ended. Otherwise, the program still has time to reconnect.
     bool wasStopped = false;
     bool hasUnexpectedViolation = false;
+    bool hasTraceGap = false;                           ///< The trace has had a gap since the start of the run.
     std::optional<trace::Verdict> firstViolation = {};  ///< Unset if the violation precedes the trace.
     std::optional<Verdict> monitorFailure = {};         ///< See SafetyMonitor::failure().
     ProgramState program = {};

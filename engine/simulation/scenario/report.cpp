@@ -1,7 +1,10 @@
 #include "engine/simulation/scenario/report.h"
 
+#include <algorithm>
+
 #include "engine/base/format.h"
 #include "engine/base/junit_xml.h"
+#include "engine/base/phrases.h"
 #include "engine/base/printable.h"
 #include "engine/simulation/scenario/step_evaluator.h"
 
@@ -39,6 +42,13 @@ junit::TestSuite toJunitSuite(const Scenario& scenario, const ScenarioReport& re
         suite.cases.push_back(
             failedCase(fmt::format("{} {}", check.id, check.name), fmt::format("{} violations", check.violationCount)));
     }
+
+    const std::vector<trace::CheckerStatus>& checks = report.checkerStatuses;
+    if (!checks.empty() && std::ranges::none_of(checks, &trace::CheckerStatus::isObservable)) {
+        suite.cases.push_back({.name = "invariants",
+                               .outcome = junit::Outcome::Skipped,
+                               .message = makeText<Phrase::NotChecked>().english});
+    }
     return suite;
 }
 
@@ -52,7 +62,8 @@ std::string withoutPassword(const std::string& command) {
 
 std::string statusText(const trace::CheckerStatus& c) {
     if (!c.isObservable) return "not observable";
-    return c.violationCount > 0 ? "VIOLATED" : c.exercisedCount == 0 ? "not exercised" : "holds";
+    if (c.violationCount > 0) return "VIOLATED";
+    return c.exercisedCount == 0 ? "not exercised" : "holds";
 }
 
 std::string formatCheckStatus(const trace::CheckerStatus& c) {
@@ -66,8 +77,10 @@ std::string toText(const Scenario& scenario, const ScenarioReport& report) {
     if (report.failure) out += toPrintable(report.failure->message()) + "\n";
     for (const trace::CheckerStatus& check : report.checkerStatuses)
         if (!report.failure || check.violationCount > 0) out += formatCheckStatus(check) + "\n";
+
     const std::string name = toPrintable(scenario.name.text);
-    const char* verdict = report.exitCode() == 0 ? "ok" : report.unexpectedViolationCount > 0 ? "violated" : "failed";
+    const char* verdict = report.failure ? "failed" : "ok";
+    if (report.unexpectedViolationCount > 0) verdict = "violated";
     return fmt::format("{}{}: {}{}{}{}\n", out, verdict, name, name.empty() ? "" : ", ", report.endTime,
                        report.isRealTime ? "" : " of virtual time");
 }

@@ -95,6 +95,17 @@ private slots:
         QVERIFY(f.verdict() == StepFailed);
     }
 
+    void gapInTraceIsNoPass() {
+        Fixture f;
+        f.open(1);
+        f.state.hasTraceGap = true;
+        QVERIFY(f.verdict() == TraceIncomplete);
+        QCOMPARE(exitCodeOf(TraceIncomplete), int{ExitBadInput});
+
+        f.state.program.failure = ExitCodeOne;
+        QVERIFY(f.verdict() == ProgramFailed);
+    }
+
     void runWithoutProgramPasses() {
         Fixture f(FaultAudit::Options{});
         f.issue("kill 1");

@@ -310,6 +310,18 @@ private slots:
         QVERIFY(good.back().startsWith("ok: "));
     }
 
+    void junitReportSkipsUncheckedInvariants() {
+        const Scenario scenario = read("expect leader\n");
+        ScenarioRunner r(scenario);
+        r.run();
+        ScenarioReport report = r.report();
+        QVERIFY(toJunitXml({{scenario, report}}).find("<skipped") == std::string::npos);
+
+        for (trace::CheckerStatus& check : report.checkerStatuses)
+            check.isObservable = false;
+        QVERIFY(toJunitXml({{scenario, report}}).find("<skipped message=\"not checked") != std::string::npos);
+    }
+
     void reportOmitsPassword() {
         const Scenario scenario = read("client nobody: auth digest u:secret\n");
         ScenarioRunner r(scenario);
