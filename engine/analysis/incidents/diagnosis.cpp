@@ -56,6 +56,14 @@ Cause causeDuring(CauseKind kind, Period period) {
     return {.kind = kind, .start = period.start, .end = period.end};
 }
 
+/// Removes the stalls that `isIncidental` accepts, if the other causes alone leave no quorum. See leavesQuorum().
+void removeIncidentalStalls(std::vector<Cause>& causes, const FaultHistory::Filter& isIncidental,
+                            const FaultHistory& faults, NodeSet voters, NodeId leader = {}) {
+    std::vector<Cause> others = causes;
+    std::erase_if(others, [&](const Cause& each) { return each.kind == CauseKind::Stalled && isIncidental(each); });
+    if (!faults.leavesQuorum(others, voters, leader)) causes = std::move(others);
+}
+
 }  // namespace
 
 VirtualTime reactionTimeOf(const trace::EnsembleSettings& settings) {
@@ -140,11 +148,14 @@ Effect Diagnosis::explainOutage(const Symptom& symptom) const {
 
     // An election takes moments. If it has taken longer, look for what kept it from succeeding.
     const VirtualTime middle = symptom.start + VirtualTime{periodOf(symptom).length().us / 2};
-    const std::vector<Cause> blockers = m_faults.during({middle, middle}, [&](const Cause& fault) {
+    std::vector<Cause> blockers = m_faults.during({middle, middle}, [&](const Cause& fault) {
         if (fault.kind == CauseKind::FailedLink)
             return outage.voters.contains(fault.node) && outage.voters.contains(fault.peer);
         return (isExit(fault) || fault.kind == CauseKind::Stalled) && outage.voters.contains(fault.node);
     });
+    const auto isBrief = [&](const Cause& stall) { return !periodOf(symptom).isMostlyWithin(stall); };
+    removeIncidentalStalls(blockers, isBrief, m_faults, outage.voters);
+
     outage.lacksQuorum = !m_faults.leavesQuorum(blockers, outage.voters);
     if (outage.lacksQuorum) addNew(out.causes, blockers);
     return out;
@@ -162,6 +173,8 @@ std::vector<Cause> Diagnosis::causesOfLostLeadership(const Symptom& symptom) con
     if (!causes.empty()) return causes;
 
     causes = obstaclesOfFollowers(leader, outage.voters, lostAt);
+    const auto wasOver = [lostAt](const Cause& stall) { return stall.end < lostAt; };
+    removeIncidentalStalls(causes, wasOver, m_faults, outage.voters, leader);
     if (!m_faults.leavesQuorum(causes, outage.voters, leader)) return causes;
 
     // The followers can replace a leader before the supervisor has reported its exit.

@@ -72,6 +72,16 @@ struct Script : test::ScriptedEnsemble {
     IncidentLog log;
 };
 
+std::vector<CauseKind> causesOfNoQuorum(const std::vector<Incident>& incidents) {
+    std::vector<CauseKind> out;
+    for (const Incident& incident : incidents) {
+        if (incident.kind() != IncidentKind::NoQuorum) continue;
+        for (const Cause& cause : incident.mainEffect().causes)
+            out.push_back(cause.kind);
+    }
+    return out;
+}
+
 /// Copies a recording through the bytes of its file.
 trace::Recording reopen(const trace::Recording& recording) {
     std::string bytes;
@@ -245,6 +255,30 @@ private slots:
 
         e.pass(60'000);
         QVERIFY(e.onlyIncident().kind() == IncidentKind::NoQuorum && e.onlyIncident().isOngoing());
+    }
+
+    void endedStallDoesNotExplainLostQuorum() {
+        Ensemble e;
+        e.run("freeze 1");
+        e.pass(1200);
+        e.run("thaw 1");
+        e.pass(300);
+        e.run("kill 1,2");
+        e.pass(20'000);
+        QCOMPARE(causesOfNoQuorum(e.incidents()), (std::vector{CauseKind::Crashed, CauseKind::Crashed}));
+    }
+
+    void stallOfTheSurvivorDoesNotExplainLostQuorum() {
+        simulator::SimulatorConfig config;
+        config.protocol = Protocol::Raft;  // Its timers reveal a short stall even without a leader.
+        Ensemble e(config);
+        e.run("kill 1,2");
+        e.pass(30'000);
+        e.run("freeze 3");
+        e.pass(6000);
+        e.run("thaw 3");
+        e.pass(30'000);
+        QCOMPARE(causesOfNoQuorum(e.incidents()), (std::vector{CauseKind::Crashed, CauseKind::Crashed}));
     }
 
     void crashedServerIsNotRestartedByAShutdown() {
