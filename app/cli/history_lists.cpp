@@ -83,10 +83,14 @@ private:
     }
 
     static QStringList cellsOf(const analysis::Incident& incident, const HistoryRun& run) {
-        QString duration = HistoryText::duration(std::min(incident.end, run.context().now) - incident.start);
-        if (incident.isOngoing()) duration = run.isLive() ? tr("ongoing") : u">"_s + duration;
-
         const diagnostics::IncidentText text(incident, run.context());
+        QString duration = HistoryText::duration(std::min(incident.end, run.context().now) - incident.start);
+        if (incident.isOngoing()) {
+            duration = run.isLive() ? tr("ongoing") : u">"_s + duration;
+        } else if (!text.hasKnownDuration()) {
+            duration = u"-"_s;
+        }
+
         return {toQString(incident.id), HistoryText::time(incident.start, run.context().clock), duration,
                 toQString(incident.kind()), tr("%1. %2").arg(text.title(), text.summary())};
     }

@@ -54,6 +54,13 @@ bool restatesCause(const Effect& effect, const Effect& main) {
     return lag && !lag->leader && std::ranges::any_of(main.causes, isItsDisk);
 }
 
+/// Whether the recording shows the end of the outage, but not when the writes stopped.
+bool isUntimedElection(const Effect& effect) {
+    const Symptom& symptom = effect.symptom;
+    if (!symptom.as<Outage>() || symptom.isOngoing()) return false;
+    return effect.isInGap || symptom.start == symptom.end;
+}
+
 QString programOrClient(const ClientProcess& client, const QString& unknown) {
     const QString program = HistoryText::program(client);
     return program.isEmpty() ? unknown : program;
@@ -104,6 +111,10 @@ std::vector<const Effect*> IncidentText::effectsLike(const Effect& effect) const
     return out;
 }
 
+bool IncidentText::hasKnownDuration() const {
+    return !isUntimedElection(m_incident.mainEffect());
+}
+
 const TracedRequest* IncidentText::slowestRequest() const {
     const TracedRequest* out = nullptr;
     for (const Effect& effect : m_incident.effects) {
@@ -120,7 +131,7 @@ QString IncidentText::title() const {
     const QString duration = durationOf(symptom.start, symptom.end);
     if (symptom.as<Outage>()) {
         const std::size_t count = effectsLike(m_incident.mainEffect()).size();
-        if (m_incident.mainEffect().isInGap && !symptom.isOngoing()) return tr("There was an election");
+        if (!hasKnownDuration()) return tr("There was an election");
         if (symptom.isOngoing()) return tr("No writes since %1").arg(time(symptom.start));
         return count == 1 ? tr("No writes for %1").arg(duration)
                           : tr("%1 outages of up to %2").arg(QString::number(count), duration);
@@ -514,7 +525,7 @@ QString IncidentText::describeOutage(const Effect& effect) const {
     QStringList out;
     if (symptom.isOngoing()) {
         out << tr("The cluster has not been able to commit a write since %1.").arg(time(symptom.start));
-    } else if (effect.isInGap) {
+    } else if (isUntimedElection(effect)) {
         out << tr("An election ended at %1.").arg(time(symptom.end));
     } else {
         out << tr("%1, the cluster could not commit a write for about %2.")

@@ -16,6 +16,8 @@ public:
     static QString label(analysis::IncidentKind kind);
     /// Returns the effect without a period, such as "14 writes took up to 1.05 s".
     QString title() const;
+    /// Returns false for an election of which the recording shows only the end.
+    bool hasKnownDuration() const;
     /// Returns the cause in one to three short sentences, such as "Servers 2 and 3 had slow disks."
     QString summary() const;
     /// Returns the whole explanation as paragraphs: the evidence for the cause, the effects, any injected faults, and

@@ -348,6 +348,23 @@ private slots:
         }
     }
 
+    void electionInGapHasNoDuration() {
+        Trace trace = simulate({"", "", ""});
+        const auto replaceRecord = [&trace](std::int64_t ms, const trace::Event& event) {
+            const auto record = std::ranges::find_if(trace.batch.records, [ms](const trace::Record& each) {
+                return each.node == NodeId{1} && each.at >= VirtualTime::ofMs(ms);
+            });
+            record->event = event;
+        };
+        replaceRecord(3000, trace::TraceGap{true});
+        replaceRecord(4000, trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{1}, Epoch{2}, {}});
+        replaceRecord(5000, trace::TraceGap{false});
+        const QString path = m_home.filePath(u"election.qsrec"_s);
+        save(path, bytesOf(trace));
+
+        VERIFY_CONTAINS(ask(u"incidents "_s + path).results.simplified(), u" - leader-changed There was an election"_s);
+    }
+
     void escapesControlCharacters() {
         Trace trace = simulate({"client a at 1", "client a: create /evil"});
         std::ranges::replace(trace.batch.texts, Text("/evil"), Text("/\x1b[2J\xc2\x9b"));
