@@ -42,6 +42,23 @@ class Incidents(HistoryQueries, ClusterCase):
         self.cluster.ok("stop")
         self.assertIn(effect["id"], [each["id"] for each in self.effects("leader-changed")])
 
+    def test_terminated_leader_was_stopped(self):
+        self.create()
+        leader = self.cluster.leader()
+        os.kill(leader["pid"], signal.SIGTERM)
+
+        effect = self.await_effect("leader-changed", lambda each: each["node"] == leader["id"])
+        self.assertEqual([(each["kind"], each["node"]) for each in effect["causes"]], [("stopped", leader["id"])])
+        self.assertEqual(self.cluster.states()[leader["id"] - 1], "stopped")
+
+    def test_slow_shutdown_is_no_incident(self):
+        self.create("--production-times")
+        daemon = self.cluster.daemon()
+        self.suspend(self.cluster.servers()[-1]["pid"])
+        os.kill(daemon, signal.SIGTERM)
+        self.cluster.ok("stop")
+        self.assertEqual(self.effects("no-quorum"), [])
+
     def test_suspended_client(self):
         pid, effect = self.expire_suspended_client(self.create())
         self.assertEqual([each["kind"] for each in effect["causes"]], ["client-silent"])

@@ -70,6 +70,7 @@ ServerProcess::~ServerProcess() {
 }
 
 Result<void> ServerProcess::start(const std::vector<control::ControlCommand>& commands) {
+    m_hasShutDown = false;
     m_channel = std::make_unique<Channel>();
     if (!m_channel->ok()) return Error{"cannot create the control channel", std::strerror(errno)};
     auto traceQueue = control::TraceQueue::create();
@@ -215,6 +216,8 @@ void ServerProcess::breakChannel() {
 }
 
 void ServerProcess::onFinished(int exitCode, QProcess::ExitStatus exitStatus) {
+    constexpr int JavaSigtermCode = 128 + SIGTERM;
+    m_hasShutDown = exitStatus == QProcess::NormalExit && (exitCode == 0 || exitCode == JavaSigtermCode);
     m_frozen = false;
     while (readSome()) {
     }

@@ -25,6 +25,8 @@ public:
 
     bool isAlive() const { return m_process.state() != QProcess::NotRunning; }
     bool isFrozen() const { return m_frozen; }
+    /// Whether the last child has exited gracefully, as it does after a SIGTERM from any program.
+    bool hasShutDown() const { return m_hasShutDown; }
     /// The last status that the child reported. The role is Down while the child is not running.
     const control::Status& status() const { return m_status; }
     qint64 pid() const { return m_process.processId(); }
@@ -90,6 +92,7 @@ private:
     bool m_channelBroken = false;      ///< the channel is closed or contained undecodable data
     bool m_frozen = false;
     bool m_killing = false;
+    bool m_hasShutDown = false;
 };
 
 }  // namespace qs::backend

@@ -114,10 +114,14 @@ quint16 ServerSupervisor::clientPort(NodeId server) const {
     return found == serverSet().servers.end() ? quint16{0} : found->second.ports.clientPort;
 }
 
+/// The trace records all exits at the time of SIGTERM. Otherwise, a server that is slow to exit would seem to have been
+/// left without a quorum.
 void ServerSupervisor::shutDown() {
     setTrigger({});
     m_logTimer.stop();
     m_usageTimer.stop();
+
+    m_killedAt = monotonicNow();
     m_exitKind = trace::ExitKind::Shutdown;
     for (const auto& [server, s] : m_servers)
         s.process->terminate();
@@ -126,6 +130,8 @@ void ServerSupervisor::shutDown() {
         s.process->waitForExit(deadline);
         s.process->kill();
     }
+    m_killedAt.reset();
+
     m_trace.publish(VirtualTime::never());
     m_servers.clear();
     measureUsage();  // Reports that no process is running.
@@ -368,7 +374,8 @@ void ServerSupervisor::onStatus(NodeId server) {
 
 /// Reserves the server's ports, so that another cluster cannot take them before the server restarts.
 void ServerSupervisor::onExited(NodeId server) {
-    m_trace.onServerEnded(server, m_killedAt.value_or(monotonicNow()), m_exitKind);
+    const trace::ExitKind how = process(server).hasShutDown() ? trace::ExitKind::Shutdown : m_exitKind;
+    m_trace.onServerEnded(server, m_killedAt.value_or(monotonicNow()), how);
     m_servers.at(server).dataFiles.onExited();
     const ServerPorts& ports = m_files.entryOf(server).ports;
     m_servers.at(server).ports.blockPorts({ports.clientPort, ports.quorumPort, ports.electionPort});

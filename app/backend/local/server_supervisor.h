@@ -125,8 +125,8 @@ private:
     NodeId m_leader;
     bool m_hasServed = false;
     VirtualTime m_publishedUpTo;            ///< Monotonic time.
-    std::optional<VirtualTime> m_killedAt;  ///< Monotonic time of the signal. Set only during kill() and stop().
-    trace::ExitKind m_exitKind = trace::ExitKind::Crash;  ///< Shutdown only during stop().
+    std::optional<VirtualTime> m_killedAt;  ///< Monotonic time of the signal. Set only while servers are being ended.
+    trace::ExitKind m_exitKind = trace::ExitKind::Crash;  ///< Shutdown only during stop() and shutDown().
     QTimer m_logTimer{this};
     QTimer m_usageTimer{this};
     std::map<NodeId, Server> m_servers;
