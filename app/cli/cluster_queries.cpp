@@ -52,8 +52,10 @@ QString stateText(const cluster::ClusterStatus& status) {
 }
 
 QString stateName(const ServerStatus& server, cluster::Cluster::State cluster) {
-    if (server.pid == 0)
-        return server.hasCrashed || cluster == cluster::Cluster::State::Crashed ? u"crashed"_s : u"stopped"_s;
+    // Only the daemon knew which servers had been stopped before it crashed.
+    if (cluster == cluster::Cluster::State::Crashed) return u"down"_s;
+
+    if (server.pid == 0) return server.hasCrashed ? u"crashed"_s : u"stopped"_s;
     if (server.isFrozen) return u"frozen"_s;
     return server.isServing ? u"serving"_s : u"waiting"_s;
 }

@@ -4173,6 +4173,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>未知</translation>
     </message>
     <message>
+        <source>Down</source>
+        <translation>未运行</translation>
+    </message>
+    <message>
         <source>Frozen</source>
         <translation>已冻结</translation>
     </message>

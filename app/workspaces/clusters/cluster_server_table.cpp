@@ -34,9 +34,8 @@ QString serverStateText(const ServerStatus& server, const cluster::ClusterStatus
     if (server.pid == 0) {
         if (cluster.error && cluster.state == cluster::Cluster::State::Running)
             return ClusterServerTable::tr("Unknown");
-        if (server.hasCrashed || cluster.state == cluster::Cluster::State::Crashed)
-            return ClusterServerTable::tr("Crashed");
-        return ClusterServerTable::tr("Stopped");
+        if (cluster.state == cluster::Cluster::State::Crashed) return ClusterServerTable::tr("Down");
+        return server.hasCrashed ? ClusterServerTable::tr("Crashed") : ClusterServerTable::tr("Stopped");
     }
 
     if (server.isFrozen) return ClusterServerTable::tr("Frozen");
