@@ -143,6 +143,7 @@ void printStatusText(const cluster::Cluster& cluster, const cluster::ClusterStat
         for (const QString& line : lines)
             add(std::exchange(label, {}), {line});
     };
+    if (!report.sites.isEmpty()) add(u"Sites:"_s, {report.sites});
     addLines(u"Faults:"_s, report.faults);
     QStringList incidents = readRecentIncidents(cluster).lines;
     if (!incidents.isEmpty())
@@ -221,6 +222,7 @@ int printClusterStatus(const cluster::Cluster& cluster, bool asJson) {
         json.insert(u"directory"_s, cluster.directory());
         json.insert(u"needsClusterRestart"_s, status.report.needsClusterRestart);
         json.insert(u"faults"_s, QJsonArray::fromStringList(status.report.faults));
+        if (!status.report.sites.isEmpty()) json.insert(u"sites"_s, status.report.sites);
         json.insert(u"violations"_s, static_cast<qint64>(status.report.violationCount));
         json.insert(u"invariantsChecked"_s,
                     status.state == cluster::Cluster::State::Running && status.report.uncheckedReason.isEmpty());
@@ -247,7 +249,12 @@ int printClusterAddress(const cluster::Cluster& cluster, bool asJson) {
     const auto daemon = cluster::DaemonConnection::open(cluster);
     const auto report = daemon ? (*daemon)->report() : daemon.error();
     if (!report) return process::failWith(report.error().message(), process::ExitRefused);
-    asJson ? printJson(QJsonDocument(QJsonObject{{u"address"_s, report->address()}})) : printLine(report->address());
+
+    if (asJson) {
+        printJson(QJsonDocument(QJsonObject{{u"address"_s, report->address()}}));
+    } else {
+        printLine(report->address());
+    }
     return 0;
 }
 

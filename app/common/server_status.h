@@ -43,6 +43,7 @@ struct ServersReport {
     NodeId leader = {};            ///< The serving leader with the highest epoch, even if it is frozen, or null.
     QStringList faults = {};       ///< The commands that would inject the active faults of links, disks and clients.
     bool tracesReads = false;      ///< The reads that set no watch are being recorded.
+    QString sites = {};  ///< The arguments of the `sites` command that is in effect, or empty if there are no sites.
 
     /// Returns the connect string, which includes the members that are down.
     QString address() const {

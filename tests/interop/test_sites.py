@@ -66,6 +66,12 @@ class Sites(ClusterCase):
         return subprocess.run([PROGRAM, "run", "-", "--cluster", self.cluster.name], input=text, text=True,
                               capture_output=True, env=self.cluster.environment, timeout=DEADLINE, check=False)
 
+    def test_status_shows_the_sites(self):
+        self.assertNotIn("Sites:", self.cluster.ok("status"))
+        self.cluster.ok("exec", "sites A=1,2 B=3 A<->B=10ms")
+        self.assertRegex(self.cluster.ok("status"), r"\nSites: +A=1,2 B=3 A<->B=10ms\n")
+        self.assertIn('"sites": "A=1,2 B=3', self.cluster.ok("status", "--json"))
+
     def test_run_restores_the_sites(self):
         self.cluster.ok("exec", "sites Main=1,2,3")
         done = self.play("sites A=1 B=2 C=3\nexpect tolerates site failure\n")

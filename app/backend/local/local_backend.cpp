@@ -219,6 +219,10 @@ void LocalBackend::reportServers() {
     m_servers.detectStopSignals();
     ServersReport report = m_servers.report();
     if (m_target) report.faults = m_target->activeFaults();
+    if (m_target && !m_target->sites().empty()) {
+        const std::string definition = command::format(command::SetSites{m_target->sites()});
+        report.sites = QString::fromStdString(definition).section(u' ', 1);
+    }
     report.violationCount = m_trace.violationCount();
     report.uncheckedReason = QString::fromStdString(m_trace.uncheckedReason().english);
     emit serverSignals.serversReported(report);

@@ -13,7 +13,7 @@
 
 namespace qs::cluster::daemon_protocol {
 
-inline constexpr quint32 Version = 15;
+inline constexpr quint32 Version = 16;
 
 // --- Daemon to client
 
