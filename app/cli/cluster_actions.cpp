@@ -254,6 +254,23 @@ Result<cluster::Cluster> createCluster(const ClusterOptions& options) {
     return out;
 }
 
+/// Clusters may share ports that the user has chosen, as long as only one of them runs.
+Result<cluster::Cluster> createAndWarnOfSharedPorts(const ClusterOptions& options) {
+    const cluster::ClusterPlan& plan = options.plan;
+    QStringList rivals;
+    if (plan.clientPort != 0) rivals = cluster::Cluster::namesUsingPorts(plan.clientPort, plan.voters + plan.observers);
+
+    auto out = createCluster(options);
+    if (!out) return out;
+
+    for (const QString& rival : rivals) {
+        process::printDiagnostic(
+            ClusterCommand::tr("Cluster '%1' shares ports with this cluster, so only one of them can run at a time.")
+                .arg(rival));
+    }
+    return out;
+}
+
 }  // namespace
 
 int runClusterCommand(ClusterOptions options) {
@@ -266,8 +283,8 @@ int runClusterCommand(ClusterOptions options) {
 
     const bool isValidName = cluster::Cluster::nameError(options.name).isEmpty();
     if (options.ignoresMissing && isValidName && !cluster::Cluster::names().contains(options.name)) return 0;
-    const auto cluster =
-        options.action == ClusterAction::Create ? createCluster(options) : cluster::Cluster::open(options.name);
+    const auto cluster = options.action == ClusterAction::Create ? createAndWarnOfSharedPorts(options)
+                                                                 : cluster::Cluster::open(options.name);
     return cluster ? ClusterCommand(*cluster, options).run() : report(cluster.error(), process::ExitBadInput);
 }
 

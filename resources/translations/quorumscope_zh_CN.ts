@@ -3589,6 +3589,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>已创建集群“%1”。</translation>
     </message>
     <message>
+        <source>Cluster &apos;%1&apos; shares ports with this cluster, so only one of them can run at a time.</source>
+        <translation>集群“%1”与此集群使用了相同的端口，因此两者不能同时运行。</translation>
+    </message>
+    <message>
         <source>cluster &apos;%1&apos; is busy with another command; try again</source>
         <translation>集群“%1”正在执行另一条命令；请重试</translation>
     </message>

@@ -250,6 +250,12 @@ class BadInput(Case):
             self.refused(1, "port %d of server 2 is in use" % (self.port + 1), "start")
             self.refused(2, "is in use", "create", "--port", self.port, cluster=Cluster(self.home, "other"))
 
+    def test_ports_of_stopped_cluster(self):
+        self.assertEqual(self.cluster("create", "--port", self.port).stderr, "")
+        done = Cluster(self.home, "other")("create", "--port", self.port + 2)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("Cluster 'demo' shares ports with this cluster", done.stderr)
+
     def test_crashed_daemon(self):
         zk = client(self.create())
         zk.create("/kept")

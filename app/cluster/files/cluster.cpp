@@ -227,6 +227,13 @@ quint16 Cluster::suggestPort(int count, quint16 from, const std::set<quint16>& c
     return findUnclaimedBlock(count, from, claimedPorts(), nullptr, closing);
 }
 
+QStringList Cluster::namesUsingPorts(quint16 first, int count) {
+    QStringList out;
+    for (const auto& [port, name] : claimedPorts())
+        if (port >= first && port < first + count && !out.contains(name)) out << name;
+    return out;
+}
+
 Result<Cluster> Cluster::open(const QString& name) {
     if (const QString problem = nameError(name); !problem.isEmpty()) return plainError(problem);
     const Cluster out(rootDirectory() + u'/' + name);

@@ -69,6 +69,8 @@ public:
     /// Returns the first of `count` consecutive client ports that are free and belong to no cluster, or 0 if there are
     /// none. The search starts at `from` and uses steps of 10. Ports in `closing` count as free.
     static quint16 suggestPort(int count, quint16 from = DefaultClientPort, const std::set<quint16>& closing = {});
+    /// Returns the clusters, running or not, that use one of the `count` ports from `first`.
+    static QStringList namesUsingPorts(quint16 first, int count);
     static Result<Cluster> open(const QString& name);
     /// Creates a stopped cluster in `root`. Leaves nothing behind on failure. If the call is interrupted, the
     /// cluster does not exist, and the next call for that name deletes its files.
