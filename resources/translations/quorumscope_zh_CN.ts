@@ -3843,6 +3843,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>服务器 %1 的日志：%2</translation>
     </message>
     <message>
+        <source>the file system of %1 is full</source>
+        <translation>%1 所在的文件系统已满</translation>
+    </message>
+    <message>
         <source>too few other servers are serving to keep a quorum while server %1 restarts</source>
         <translation>其他正在服务的服务器太少，重启服务器 %1 期间无法保持多数派</translation>
     </message>

@@ -63,6 +63,13 @@ class Gaps(HistoryQueries, ClusterCase):
         self.cluster.ok("stop")
         self.assertIn(effect["id"], [each["id"] for each in self.effects("no-quorum")])
 
+    def test_start_names_the_full_file_system(self):
+        if not (disk := self.on_small_disk()):
+            return
+        self.cluster.ok("create", "--port", self.port)
+        pathlib.Path(disk, "filler").write_bytes(bytes(shutil.disk_usage(disk).free))
+        self.refused(1, "the file system of %s is full" % self.cluster.directory, "start")
+
     def test_keeps_earlier_segment_until_there_is_room(self):
         if not (disk := self.on_small_disk()):
             return

@@ -4,6 +4,7 @@
 
 #include <QFileInfo>
 #include <QProcess>
+#include <QStorageInfo>
 #include <QThread>
 #include <algorithm>
 
@@ -25,6 +26,8 @@ constexpr int PollIntervalMs = 5;
 constexpr int ServingTimeoutMs = 60'000;
 constexpr int RejoinTimeoutMs = 20'000;
 constexpr int DaemonExitTimeoutMs = 20'000;
+/// A file system with less free space counts as full. A server that fails frees the blocks of its temporary files.
+constexpr qint64 FullDiskBytes = qint64{64} << 10;
 
 NodeSet serversWhere(const ServersReport& report, const std::function<bool(const ServerStatus&)>& predicate) {
     NodeSet out;
@@ -308,7 +311,8 @@ Result<void> ClusterLifecycle::waitUntilServing(NodeSet servers,
          QThread::msleep(static_cast<ulong>(intervalMs(deadline.remainingTime())))) {
         const auto now = report();
         // The daemon exits once all servers have failed, possibly before this process has seen any of them exit.
-        if (!now && now.error().text.phrase == Phrase::DaemonExited)
+        const bool hasExitedUnseen = !m_daemon && m_cluster.state() != Cluster::State::Running;
+        if (!now && (hasExitedUnseen || now.error().text.phrase == Phrase::DaemonExited))
             return withLoggedErrors(plainError(tr("the cluster daemon has exited before the servers were serving")));
         if (!now) return withLoggedErrors(now.error());
         for (const NodeId server : servers.nodes())
@@ -336,6 +340,11 @@ Error ClusterLifecycle::withLoggedErrors(const Error& error) {
     for (const LogEntry& entry : m_log.read())
         if (entry.level == LogEntry::Level::Error && entry.server && reported.insert(entry.server).second)
             out += u"; "_s + tr("server %1 logged: %2").arg(entry.server.value).arg(entry.message);
+
+    // On a full disk, the servers cannot log why they have failed.
+    const QStorageInfo storage(m_cluster.directory());
+    if (storage.isValid() && storage.bytesAvailable() < FullDiskBytes)
+        out += u"; "_s + tr("the file system of %1 is full").arg(m_cluster.directory());
     return plainError(out);
 }
 
