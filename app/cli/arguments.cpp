@@ -32,6 +32,20 @@ std::vector<std::string> toStdStrings(const QStringList& words) {
     return out;
 }
 
+bool mayPrecedeSubcommand(const std::string& option) {
+    return option == "--theme" || option == "--language";
+}
+
+/// Removes the options that precede the subcommand, with their values.
+QStringList takeEarlyOptions(QStringList& arguments) {
+    QStringList out;
+    while (!arguments.isEmpty() && mayPrecedeSubcommand(arguments.first().section(u'=', 0, 0).toStdString())) {
+        out << arguments.takeFirst();
+        if (!out.last().contains(u'=') && !arguments.isEmpty()) out << arguments.takeFirst();
+    }
+    return out;
+}
+
 /// The program under test, whose arguments must not be parsed as ours.
 struct TrailingProgram {
     QStringList words;
@@ -74,9 +88,12 @@ private:
 ParsedArguments ArgumentParser::parse(QStringList arguments) try {
     if (arguments.value(0) == u"--complete") return TextRequested{complete(arguments.mid(1))};
 
+    const QStringList earlyOptions = takeEarlyOptions(arguments);
     if (asksForHelp(arguments)) arguments.last() = u"--help"_s;
     const TrailingProgram program = takeProgram(arguments);
     m_cluster.takeScenarioCommand(arguments);
+    arguments = earlyOptions + arguments;
+
     const Result<std::string> text =
         m_line.parse(toStdStrings(arguments), std::bind_front(&FaultTestParser::spellOption, &m_faultTest));
     if (text && !text->empty()) return TextRequested{*text};
@@ -150,7 +167,7 @@ void ArgumentParser::checkFirstWord() const {
 
 void ArgumentParser::checkEarlyOptions(cli::Command subcommand) const {
     for (const std::string& early : m_root.givenOptions()) {
-        requireThat(early == "--theme" || early == "--language",
+        requireThat(mayPrecedeSubcommand(early),
                     u"%1 cannot precede the subcommand '%2'"_s.arg(QString::fromStdString(early),
                                                                    QString::fromStdString(subcommand.name())));
     }

@@ -111,6 +111,9 @@ private slots:
 
     void languageMayPrecedeSubcommand() {
         QCOMPARE(std::get<Invocation>(parsed(u"--language zh_CN cluster list"_s)).display.language, u"zh_CN"_s);
+        QCOMPARE(optionsOf<testing::FaultTestOptions>(u"--language zh_CN fault-test -- app -v"_s).program,
+                 (QStringList{u"app"_s, u"-v"_s}));
+        QCOMPARE(optionsOf<ClusterOptions>(u"--language=en cluster exec demo kill leader"_s).command, u"kill leader"_s);
     }
 
     /// Other machines can connect only if the user asks for it.
