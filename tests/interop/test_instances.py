@@ -80,6 +80,10 @@ time.sleep(600)""" % python("connect().create('/second'); time.sleep(600)")[-1])
             with self.subTest(command):
                 self.assertIn(reason, self.play(1, "expect sessions count=2; " + command, *ELECTION, *instances("leader", "correct")))
 
+    def test_inject_needs_an_existing_instance(self):
+        output = self.play(2, "inject crash client program@3 on create /a", TWO, *python("connect().create('/a')"))
+        self.assertIn("test.scenario:2: the run does not start this instance", output)
+
     def test_two_leaders_are_shown_in_lanes(self):
         steps = "expect sessions count=2; expect leadership; inject isolate client program@leader for 30s; expect takeover"
         output = self.play(1, steps, *ELECTION, *instances("leader", "ignores-suspended"))

@@ -37,6 +37,23 @@ Result<void> checkProbe(const RunOptions& options, const Branches& branches, Pro
                  fmt::format("the option --{0} and the step \"expect {0}\" require each other", toString(probe))};
 }
 
+/// `inject` can wait for a client that has yet to connect, so the cluster cannot refuse an instance that never will.
+Result<void> checkInjectedInstances(const RunOptions& options, const Branches& branches) {
+    const auto hasUnknownInstance = [&options](const scenario::StepAction& action) {
+        const auto* step = std::get_if<scenario::RunCommand>(&action);
+        if (!step) return false;
+
+        const auto parsed = command::parse(step->text);
+        const auto* inject = parsed ? std::get_if<command::Inject>(&*parsed) : nullptr;
+        return inject && command::instanceOf(inject->client) > options.instanceCount;
+    };
+    const auto* step = options.program.isEmpty() ? nullptr : findStep(branches, hasUnknownInstance);
+    if (!step) return {};
+
+    return Error{fmt::format("{}:{}", options.scenarioPath.toStdString(), step->line),
+                 "the run does not start this instance; set the number of instances with --instances"};
+}
+
 Result<void> checkForSimulator(const std::string& file, const Branches& branches) {
     const bool canUseProcesses = traitsOf(branches.front().config.protocol).hasLeader;
     const auto refuse = [&](const scenario::ScenarioStep& step, const std::string& reason) {
@@ -183,6 +200,7 @@ Result<void> checkBranches(const RunOptions& options, const std::vector<scenario
 
     for (const Probe probe : AllProbes)
         QS_TRY(checkProbe(options, branches, probe));
+    QS_TRY(checkInjectedInstances(options, branches));
 
     if (isOneOf<backend::SimulatorBackendOptions>(options.ensemble)) return checkForSimulator(file, branches);
     return checkForProcesses(options, branches);
