@@ -101,7 +101,7 @@ qs_module(testing/run USES engine/base engine/base/io engine/zookeeper/tree engi
           engine/invariants engine/analysis engine/simulation/scenario common net process recording backend/api
           backend/simulator backend/local model/state cluster/files cluster/daemon backend_factory)
 qs_module(testing/campaign USES engine/base engine/base/io engine/zookeeper/tree engine/trace/*
-          engine/simulation/scenario common net process recording model/store testing/run)
+          engine/simulation/scenario common net process recording model/store cluster/files testing/run)
 
 set(precompiled qt_widgets)
 qs_module(views/common USES engine/base engine/trace/* ui/style ui/widgets model/*)

@@ -1,5 +1,6 @@
 #include "app/cli/entry_point.h"
 
+#include <algorithm>
 #include <csignal>
 #include <cstdio>
 #include <cstring>
@@ -41,6 +42,18 @@ void maskSecret(char* argument) {
     char* equals = std::strchr(setting, '=');
     if (equals && cluster::isSecretSetting(QString::fromLatin1(setting)))
         std::memset(equals + 1, 'x', std::strlen(equals + 1));
+}
+
+/// The reaper's arguments are those of a program, which is `quorumscope run` for each run of a fault test.
+int runReaperWithMaskedSecrets(int argc, char** argv) {
+    std::vector<std::string> words(argv + 3, argv + argc);
+    std::for_each(argv + 3, argv + argc, maskSecret);
+
+    std::vector<char*> program;
+    for (std::string& word : words)
+        program.push_back(word.data());
+    program.push_back(nullptr);
+    return process::runReaper(QByteArray(argv[2]).toInt(), program.data());
 }
 
 /// A parent may have blocked or ignored signals. That would keep this process and its children from stopping, or hide
@@ -163,7 +176,7 @@ int dispatch(int argc, char** argv, const ParsedArguments& parsed, DrawingComman
 }  // namespace
 
 int runCommandLine(int argc, char** argv, DrawingCommand draw) {
-    if (argc > 3 && argv[1] == process::ReaperOption) return process::runReaper(QByteArray(argv[2]).toInt(), argv + 3);
+    if (argc > 3 && argv[1] == process::ReaperOption) return runReaperWithMaskedSecrets(argc, argv);
     io::prepareStandardStreams();
     process::escapeQtMessages();
     setApplicationInfo();

@@ -41,6 +41,15 @@ class Findings(FaultTestCase):
         self.write("accepted.txt", "\nnonsense")
         self.assertIn("accepted.txt:2: expected", self.report(2, "--accepted=accepted.txt", *ONE_FINDING)["error"])
 
+    def test_secret_setting_is_hidden(self):
+        look = "--check=cat /proc/[0-9]*/cmdline >>command-lines; true"
+        report = self.report(1, "--set=sessionSecret=correct-horse-battery", look, *ONE_FINDING)
+        self.assertIn("--set=sessionSecret=REPLACE_WITH_SECRET", report["findings"][0]["runs"][0]["reproduce"])
+        self.assertNotIn("correct-horse", json.dumps(report))
+
+        command_lines = (self.folder / "command-lines").read_bytes()
+        self.assertTrue(b"--set=sessionSecret=xxx" in command_lines and b"correct-horse" not in command_lines)
+
     def test_errors_can_be_allowed(self):
         self.assertEqual(self.report(0, LOST, "--allow-errors", *python("connect().exists('/')"))["counts"]["error"], 1)
 

@@ -5,6 +5,7 @@
 #include <QJsonDocument>
 #include <QRegularExpression>
 
+#include "app/cluster/files/cluster_config.h"
 #include "app/common/plain_error.h"
 #include "app/common/save_file.h"
 #include "app/process/diagnostic.h"
@@ -30,6 +31,11 @@ QString withoutLocation(const std::string& message) {
 Error errorFromOutput(const QString& output) {
     const QString reason = output.section(u"quorumscope: "_s, -1).trimmed();
     return plainError(reason.isEmpty() ? u"a run ended without a result"_s : reason);
+}
+
+/// The command that reproduces a finding ends up in reports and in the logs of CI systems.
+QString withoutSecret(const QString& setting) {
+    return cluster::isSecretSetting(setting) ? setting.section(u'=', 0, 0) + u"=REPLACE_WITH_SECRET"_s : setting;
 }
 
 QString outputFileFor(const QString& trace) {
@@ -65,7 +71,7 @@ QStringList trialCommand(const FaultTestOptions& options, const QString& scenari
     if (options.isService() && !options.sessionTimeout)
         add(u"--set"_s, u"maxSessionTimeout=%1"_s.arg(options.maxSessionTimeout().ms()));
     for (const QString& setting : options.settings)
-        add(u"--set"_s, setting);
+        add(u"--set"_s, isForUser ? withoutSecret(setting) : setting);
     return out << u"--"_s << options.program;
 }
 
