@@ -206,7 +206,10 @@ void ProgramProcess::thaw() {
 void ProgramProcess::beginTermination() {
     if (!hasProcesses() || std::exchange(m_isTerminating, true)) return;
     requestExit();
-    thaw();
+
+    // A stopped process cannot handle SIGTERM, whether freeze() or the user has stopped it.
+    m_isFrozen = false;
+    sendSignal(descendants(), SIGCONT);
 }
 
 void ProgramProcess::terminate() {

@@ -108,6 +108,12 @@ while True:
         self.play(0, "expect exit", "--invariant=test -e asked || { touch asked; exit 125; }", *program)
         self.assertIn("could never tell", self.play(2, "expect exit", "--invariant=exit 125", *program))
 
+    def test_suspended_program_handles_sigterm(self):
+        program = python("signal.signal(signal.SIGTERM, lambda *_: os._exit(0)); connect(); "
+                         "os.kill(os.getpid(), signal.SIGSTOP); time.sleep(600)")
+        has_stopped = "--ready=grep -qs '(python.*) T' $(grep -ls \"$QUORUMSCOPE_RUN_DIR\" /proc/[0-9]*/environ | sed s/environ/stat/)"
+        self.assertNotIn("killing the program", self.play(0, "expect ready", "--terminate", has_stopped, *program))
+
     def test_no_process_is_left_stopped(self):
         program = python("open('pid-' + os.environ['QUORUMSCOPE_INSTANCE'], 'w').write(str(os.getpid())); connect(); time.sleep(600)")
         command = self.command("expect sessions count=2; freeze client program@2; wait 600s", TWO, *program)
