@@ -2049,11 +2049,11 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>会话已被命令强制置为过期。</translation>
     </message>
     <message>
-        <source>The client did not reconnect in time after node %1 crashed.</source>
-        <translation>所连接的节点 %1 已崩溃，客户端未能及时重连到其他节点。</translation>
+        <source>Its server, node %1, was down, and it did not reach another node in time.</source>
+        <translation>所连接的节点 %1 未在运行，客户端未能及时重连到其他节点。</translation>
     </message>
     <message>
-        <source>The client did not reconnect in time after node %1 froze.</source>
+        <source>Its server, node %1, was frozen, and it did not reach another node in time.</source>
         <translation>所连接的节点 %1 被冻结，客户端未能及时重连到其他节点。</translation>
     </message>
     <message>

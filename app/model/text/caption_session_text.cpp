@@ -85,8 +85,8 @@ private:
         return out.join(tr(", "));
     }
 
-    /// Explains why the session expired. The text uses the past tense because it may still be shown after the fault is
-    /// healed.
+    /// States what was true of the session's server at the expiry. Only the incident can tell whether that was the
+    /// cause. The text uses the past tense because it may still be shown after the fault is healed.
     QString expiryReason() const {
         switch (m_c.expiryCause) {
             case ExpiryCause::ClientSilent:
@@ -94,9 +94,10 @@ private:
             case ExpiryCause::Forced:
                 return tr("A command forced the session to expire.");
             case ExpiryCause::NodeDown:
-                return tr("The client did not reconnect in time after node %1 crashed.").arg(otherNode());
+                return tr("Its server, node %1, was down, and it did not reach another node in time.").arg(otherNode());
             case ExpiryCause::NodeFrozen:
-                return tr("The client did not reconnect in time after node %1 froze.").arg(otherNode());
+                return tr("Its server, node %1, was frozen, and it did not reach another node in time.")
+                    .arg(otherNode());
             case ExpiryCause::NodePartitioned:
                 return tr("Its server, node %1, was partitioned from the leader, node %2.").arg(otherNode(), node());
         }
