@@ -8719,6 +8719,10 @@ is running</source>
         <translation>未能测试程序</translation>
     </message>
     <message>
+        <source>%1 (%2 accepted)</source>
+        <translation>%1（已接受 %2 个）</translation>
+    </message>
+    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>

@@ -269,6 +269,7 @@ class Frontends(FaultTestCase):
         window.shows("sentencePresent", "Go to end")
         window.send("@click showFaultTest")
         window.shows("faultTestGrid", "setData /counter|Passed|Accepted|")
+        window.shows("faultTestHeadline", "1 finding in 3 runs (1 accepted)")
         self.assertIn("applied-twice response-lost setData", (self.folder / "accepted-findings.txt").read_text())
         window.send("")
         window.process.wait(DEADLINE)

@@ -20,6 +20,22 @@ namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// The summary of the report does not know which findings the user has accepted since.
+QString headlineOf(const FaultTestSession& session) {
+    int acceptedCount = 0;
+    for (const QJsonValue finding : session.report()[u"findings"].toArray()) {
+        const QJsonObject firstRun = session.runs().value(finding[u"runs"][0][u"index"].toInt());
+        if (firstRun[u"accepted"].toBool()) ++acceptedCount;
+    }
+
+    const QString summary = session.report()[u"summary"].toString();
+    return acceptedCount == 0 ? summary : FaultTestPage::tr("%1 (%2 accepted)").arg(summary).arg(acceptedCount);
+}
+
+}  // namespace
+
 FaultTestPage::FaultTestPage(std::shared_ptr<FaultTestSession> session)
     : m_session(std::move(session)),
       m_command(faultTestField(u"command"_s, u"python3 worker.py"_s)),
@@ -110,7 +126,7 @@ void FaultTestPage::refresh() {
         m_headline->setText(tr("Find out which faults break your program"));
     } else {
         m_run->setPlainText(isExample ? tr("Run", "a test") : tr("Run again"));
-        m_headline->setText(hasRuns ? report[u"summary"].toString() : tr("The program was not tested"));
+        m_headline->setText(hasRuns ? headlineOf(*m_session) : tr("The program was not tested"));
     }
 
     m_run->setLineIcon(isRunning ? ui::Icon::Close : ui::Icon::Resume);
