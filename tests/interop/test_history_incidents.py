@@ -57,7 +57,8 @@ class Incidents(HistoryQueries, ClusterCase):
         self.suspend(self.cluster.servers()[-1]["pid"])
         os.kill(daemon, signal.SIGTERM)
         self.cluster.ok("stop")
-        self.assertEqual(self.effects("no-quorum"), [])
+        effects = self.effects("no-quorum") + self.effects("server-behind")
+        self.assertEqual([each for each in effects if has_cause(each, "stopped")], [])
 
     def test_suspended_client(self):
         pid, effect = self.expire_suspended_client(self.create())
