@@ -72,6 +72,13 @@ struct Script : test::ScriptedEnsemble {
     IncidentLog log;
 };
 
+/// The timers of Raft reveal even a short stall of a server that does not lead.
+simulator::SimulatorConfig raftConfig() {
+    simulator::SimulatorConfig out;
+    out.protocol = Protocol::Raft;
+    return out;
+}
+
 std::vector<CauseKind> causesOfNoQuorum(const std::vector<Incident>& incidents) {
     std::vector<CauseKind> out;
     for (const Incident& incident : incidents) {
@@ -258,20 +265,18 @@ private slots:
     }
 
     void endedStallDoesNotExplainLostQuorum() {
-        Ensemble e;
-        e.run("freeze 1");
-        e.pass(1200);
-        e.run("thaw 1");
-        e.pass(300);
-        e.run("kill 1,2");
+        Ensemble e(raftConfig());
+        e.run("freeze followers");
+        e.pass(700);
+        e.run("thaw all");
+        e.pass(200);
+        e.run("kill followers");
         e.pass(20'000);
         QCOMPARE(causesOfNoQuorum(e.incidents()), (std::vector{CauseKind::Crashed, CauseKind::Crashed}));
     }
 
     void stallOfTheSurvivorDoesNotExplainLostQuorum() {
-        simulator::SimulatorConfig config;
-        config.protocol = Protocol::Raft;  // Its timers reveal a short stall even without a leader.
-        Ensemble e(config);
+        Ensemble e(raftConfig());
         e.run("kill 1,2");
         e.pass(30'000);
         e.run("freeze 3");
