@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::uint32_t RegisterCount = 4;
 
-// The load consists of rounds. In a round, the clients take turns to read one register and then write it.
+// The load consists of rounds. In a round, one client after another reads one register and then writes it.
 constexpr std::int64_t RoundsBeforeOutage = 4;
 constexpr std::int64_t MeasuredRounds = 8;
 
