@@ -26,18 +26,25 @@ RequestOutcome truncated(RequestOutcome outcome) {
 
 }  // namespace
 
-void RequestHistory::addPending(std::uint64_t number, RequestOutcome request) {
+void RequestHistory::addPending(std::uint64_t number, RequestOutcome request, std::uint64_t seq) {
     std::deque<Entry>& entries = m_entries[request.client];
-    entries.push_back({number, truncated(std::move(request))});
+    entries.push_back({.number = number, .request = truncated(std::move(request)), .requestedSeq = seq});
     if (entries.size() > MaxRequestsPerClient) entries.pop_front();
 }
 
-void RequestHistory::update(std::uint64_t number, const RequestOutcome& request) {
+void RequestHistory::update(std::uint64_t number, const RequestOutcome& request, std::uint64_t seq) {
     const auto client = m_entries.find(request.client);
     if (client == m_entries.end()) return;
     std::deque<Entry>& entries = client->second;
     const auto entry = std::ranges::lower_bound(entries, number, {}, &Entry::number);
-    if (entry != entries.end() && entry->number == number) entry->request = truncated(request);
+    if (entry == entries.end() || entry->number != number) return;
+
+    entry->request = truncated(request);
+    if (request.respondedAt.isNever()) {
+        entry->receivedSeq = seq;
+    } else {
+        entry->respondedSeq = seq;
+    }
 }
 
 void RequestHistory::changeClientName(const std::string& client, const std::string& name) {
@@ -49,21 +56,23 @@ void RequestHistory::changeClientName(const std::string& client, const std::stri
     m_entries.insert(std::move(entries));
 }
 
-std::optional<RequestOutcome> RequestHistory::lastRequest(const std::string& client, VirtualTime t) const {
+std::optional<RequestOutcome> RequestHistory::lastRequest(const std::string& client, std::uint64_t seq) const {
     const auto known = m_entries.find(client);
     if (known == m_entries.end()) return std::nullopt;
     const std::deque<Entry>& entries = known->second;
-    const auto later = std::find_if(entries.rbegin(), entries.rend(),
-                                    [t](const Entry& entry) { return entry.request.requestedAt <= t; });
-    if (later == entries.rend()) return std::nullopt;
-    const RequestOutcome& request = later->request;
-    if (request.respondedAt <= t) return request;
+    const auto last =
+        std::find_if(entries.rbegin(), entries.rend(), [seq](const Entry& entry) { return entry.requestedSeq <= seq; });
+    if (last == entries.rend()) return std::nullopt;
+
+    const RequestOutcome& request = last->request;
+    if (last->respondedSeq <= seq) return request;
+
     RequestOutcome open;
     open.client = request.client;
     open.request = request.request;
     open.node = request.node;
     open.requestedAt = request.requestedAt;
-    if (request.receivedAt <= t) open.receivedAt = request.receivedAt;
+    if (last->receivedSeq <= seq) open.receivedAt = request.receivedAt;
     return open;
 }
 

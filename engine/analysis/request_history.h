@@ -1,4 +1,4 @@
-// Stores each client's most recent requests and responses so that they can be queried at any point in time. Long data
+// Stores each client's most recent requests and responses so that they can be queried as of any record. Long data
 // is truncated. Clients are identified by name, such as "ada" for a built-in client or "client 1" for an external one.
 #pragma once
 
@@ -36,18 +36,23 @@ public:
     /// A stored request keeps enough of its data and operations to show this many characters of its command.
     static constexpr std::size_t MaxTextLength = 300;
 
-    /// Records a pending request. `number` must be greater than that of the client's earlier requests.
-    void addPending(std::uint64_t number, RequestOutcome request);
-    /// Records the response to a request, or the node that received it.
-    void update(std::uint64_t number, const RequestOutcome& request);
+    /// Adds the request that record `seq` has submitted. `number` must be greater than that of the client's earlier
+    /// requests.
+    void addPending(std::uint64_t number, RequestOutcome request, std::uint64_t seq);
+    /// Stores what record `seq` has reported: the response to a request, or the node that received it.
+    void update(std::uint64_t number, const RequestOutcome& request, std::uint64_t seq);
     void changeClientName(const std::string& client, const std::string& name);
-    /// Returns the client's last request as of time `t`, or nullopt if there was none or it has been evicted.
-    std::optional<RequestOutcome> lastRequest(const std::string& client, VirtualTime t) const;
+    /// Returns the client's last request as of record `seq`, or nullopt if there was none or it has been evicted.
+    /// A time would be ambiguous, because many records can have the same time.
+    std::optional<RequestOutcome> lastRequest(const std::string& client, std::uint64_t seq) const;
 
 private:
     struct Entry {
         std::uint64_t number = 0;
         RequestOutcome request;
+        std::uint64_t requestedSeq = 0;
+        std::uint64_t receivedSeq = UINT64_MAX;   ///< The maximum until a node has received the request.
+        std::uint64_t respondedSeq = UINT64_MAX;  ///< The maximum while the request is pending.
     };
     std::map<std::string, std::deque<Entry>> m_entries;  ///< Keyed by client name, oldest first.
 };

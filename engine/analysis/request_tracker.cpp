@@ -134,7 +134,7 @@ void RequestTracker::apply(const trace::Record& record) {
     const trace::Tables& tables = *m_tables;
     m_responses.clear();
     for (const ReceivedRequest& aborted : m_index->pendingRequests().aborted())
-        if (auto open = m_inFlight.extract(aborted.key)) finishWithConnectionLoss(open.mapped(), record.at);
+        if (auto open = m_inFlight.extract(aborted.key)) finishWithConnectionLoss(open.mapped(), record);
     for (const SessionId expired : m_index->commits().committedExpiries())
         onExpired(expired, record.at);
 
@@ -278,7 +278,7 @@ void RequestTracker::onRequested(const trace::Record& record, const command::Cli
     tracked.request.client = request.client;
     tracked.request.request = request;
     tracked.request.requestedAt = record.at;
-    m_history.addPending(tracked.number, tracked.request);
+    m_history.addPending(tracked.number, tracked.request, record.seq);
 
     std::deque<TrackedRequest>& waiting = m_waiting[request.client];
     waiting.push_back(std::move(tracked));
@@ -415,12 +415,12 @@ void RequestTracker::onCall(const trace::Record& record, const trace::ClientCall
 
     // A client's requests arrive in order, so those sent before `found` were lost in transit.
     for (auto lost = waiting.begin(); lost != found; ++lost)
-        finishWithConnectionLoss(*lost, record.at);
+        finishWithConnectionLoss(*lost, record);
 
     found->path = path;
     found->request.node = record.node;
     found->request.receivedAt = record.at;
-    m_history.update(found->number, found->request);
+    m_history.update(found->number, found->request, record.seq);
     m_inFlight[{call.connection, call.xid}] = std::move(*found);
     waiting.erase(waiting.begin(), std::next(found));
 }
@@ -446,7 +446,7 @@ void RequestTracker::onExternalCall(const trace::Record& record, const trace::Cl
     tracked.request.request.path = path;
     tracked.request.node = record.node;
     tracked.request.requestedAt = record.at;
-    m_history.addPending(tracked.number, tracked.request);
+    m_history.addPending(tracked.number, tracked.request, record.seq);
     m_inFlight[{call.connection, call.xid}] = std::move(tracked);
 }
 
@@ -465,7 +465,7 @@ void RequestTracker::onReturn(const trace::Record& record, const trace::ClientRe
         if (verb == ClientVerb::Get) outcome.getResult = readAt(record.node, tracked.path);
         if (verb == ClientVerb::Close) m_clients[outcome.client].closedAt = record.at;
     }
-    finish(std::move(tracked), record.at);
+    finish(std::move(tracked), record);
 }
 
 ReadResult RequestTracker::readAt(NodeId node, const std::string& path) const {
@@ -474,9 +474,9 @@ ReadResult RequestTracker::readAt(NodeId node, const std::string& path) const {
     return reconstructRead(path, m_index->lastApplied(node), m_committed, *m_tables);
 }
 
-void RequestTracker::finishWithConnectionLoss(TrackedRequest& tracked, VirtualTime at) {
+void RequestTracker::finishWithConnectionLoss(TrackedRequest& tracked, const trace::Record& record) {
     tracked.request.isOutcomeKnown = false;
-    finish(std::move(tracked), at);
+    finish(std::move(tracked), record);
 }
 
 /// Handles a client's report that it abandoned a request. The server may already have reported the connection loss.
@@ -494,13 +494,13 @@ void RequestTracker::onAbandoned(const trace::Record& record, const trace::Reque
         tracked->request.error = OperationTimeout;
         tracked->request.cancelReason = abandoned.outcome;
     }
-    finish(std::move(*tracked), record.at);
+    finish(std::move(*tracked), record);
     waiting.erase(tracked);
 }
 
-void RequestTracker::finish(TrackedRequest tracked, VirtualTime at) {
-    tracked.request.respondedAt = at;
-    m_history.update(tracked.number, tracked.request);
+void RequestTracker::finish(TrackedRequest tracked, const trace::Record& record) {
+    tracked.request.respondedAt = record.at;
+    m_history.update(tracked.number, tracked.request, record.seq);
     if (!tracked.external) m_responses.push_back(std::move(tracked.request));
 }
 

@@ -117,8 +117,8 @@ private:
     void onReturn(const trace::Record& record, const trace::ClientReturn& response);
     ReadResult readAt(NodeId node, const std::string& path) const;
     void onAbandoned(const trace::Record& record, const trace::RequestAbandoned& abandoned);
-    void finishWithConnectionLoss(TrackedRequest& tracked, VirtualTime at);
-    void finish(TrackedRequest tracked, VirtualTime at);
+    void finishWithConnectionLoss(TrackedRequest& tracked, const trace::Record& record);
+    void finish(TrackedRequest tracked, const trace::Record& record);
     std::optional<std::string> callerOf(const trace::Record& record, const trace::ClientCall& call,
                                         const std::string& path);
     std::vector<std::string> possibleCallers(const trace::Record& record, const trace::ClientCall& call,

@@ -30,7 +30,7 @@ std::optional<VirtualTime> lostAt(const analysis::BuiltInClient& client,
 /// is unknown.
 NodeId lastNode(const std::string& name, const analysis::BuiltInClient& client, const ClusterState& state,
                 const analysis::RequestTracker& requests) {
-    const auto last = requests.history().lastRequest(name, state.now());
+    const auto last = requests.history().lastRequest(name, state.seq());
     if (!last) return {};
     const NodeId node = last->node ? last->node : client.firstNode;
     return state.nodes().contains(node) ? node : NodeId{};
@@ -80,7 +80,7 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const analysis::R
         client.linkState = linkStateOf(state, requests.nameAt(client.name, state.seq()), client.node);
         const auto isBuiltIn = requests.clients().find(client.name);
         client.isPinned = !client.isExternal && isBuiltIn != requests.clients().end() && isBuiltIn->second.pinnedNode;
-        if (!client.name.empty()) client.lastRequest = requests.history().lastRequest(client.name, state.now());
+        if (!client.name.empty()) client.lastRequest = requests.history().lastRequest(client.name, state.seq());
         if (!client.isExternal && isBuiltIn != requests.clients().end())
             client.sessionLostAt = lostAt(isBuiltIn->second, client.lastRequest, state.now());
     }

@@ -47,7 +47,7 @@ bool KeepWritingBox::isWriteDue() const {
     if (!m_writer.disabledReason().isEmpty()) return false;
 
     const analysis::RequestTracker& requests = m_context.run.clients.requests;
-    const auto last = requests.history().lastRequest(model::guiClientName(requests), index.liveState().now());
+    const auto last = requests.history().lastRequest(model::guiClientName(requests), index.liveState().seq());
     if (!last) return true;
     if (last->respondedAt.isNever()) return false;
 

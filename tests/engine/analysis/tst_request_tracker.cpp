@@ -181,26 +181,29 @@ private slots:
         QCOMPARE(b.tracker.externalName(session), std::string("client 1"));
         b.run("name conn 51 billing");
         QCOMPARE(b.tracker.externalName(session), std::string("billing"));
-        b.ensemble.record(b.ensemble.Leader,
-                          trace::ClientReturn{connection, session, 1, 4, tree::ErrorCode::Ok, {}, 0});
+        const std::uint64_t response = b.ensemble.record(
+            b.ensemble.Leader, trace::ClientReturn{connection, session, 1, 4, tree::ErrorCode::Ok, {}, 0});
         b.ensemble.flush();
-        const auto last = b.tracker.history().lastRequest("billing", VirtualTime::ofMs(1));
+        const auto last = b.tracker.history().lastRequest("billing", response);
         QCOMPARE(last->request.path, std::string("/a"));
         QVERIFY(!last->respondedAt.isNever());
         QVERIFY(b.responses.empty());
     }
 
-    void historyReportsRequestsPendingAtGivenTime() {
+    void historyOmitsLaterRecordsOfSameInstant() {
         Fixture b;
         b.ensemble.responds = false;
         b.run("client ada: set /a x");
-        b.ensemble.pass(1000);
-        b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
-        b.ensemble.flush();
+        const std::uint64_t loss =
+            b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
+        b.run("client ada: set /b y");
+
         const RequestHistory& history = b.tracker.history();
-        QVERIFY(history.lastRequest("ada", VirtualTime::ofMs(999))->respondedAt.isNever());
-        QVERIFY(!history.lastRequest("ada", VirtualTime::ofMs(1000))->isOutcomeKnown);
-        QVERIFY(!history.lastRequest("bob", VirtualTime::ofMs(1000)));
+        QVERIFY(history.lastRequest("ada", loss - 1)->respondedAt.isNever());
+        QVERIFY(!history.lastRequest("ada", loss)->isOutcomeKnown);
+        QCOMPARE(history.lastRequest("ada", loss)->request.path, std::string("/a"));
+        QVERIFY(!history.lastRequest("ada", 0));
+        QVERIFY(!history.lastRequest("bob", loss));
     }
 };
 

@@ -63,7 +63,7 @@ private slots:
         ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
         bool answered = false;
         connect(&run.index, &TraceIndex::updated, this, [&] {
-            const auto last = run.clients.requests.history().lastRequest("ada", run.index.now());
+            const auto last = run.clients.requests.history().lastRequest("ada", run.index.shownState().seq());
             answered = last && !last->respondedAt.isNever();
         });
         ensemble.run("client ada: create /a");

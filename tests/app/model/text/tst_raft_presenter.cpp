@@ -121,7 +121,8 @@ private slots:
         QCOMPARE(redirected.lastCaption().title, u"Node 3 redirects a client to node 1"_s);
 
         const Fixture answered(write + "wait 500ms\n");
-        const auto outcome = answered.run.clients.requests.history().lastRequest("cleo", answered.run.index.now());
+        const auto outcome =
+            answered.run.clients.requests.history().lastRequest("cleo", answered.run.index.shownState().seq());
         QVERIFY(outcome && !outcome->respondedAt.isNever() && outcome->node == NodeId{1});
     }
 };

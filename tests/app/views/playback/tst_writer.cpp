@@ -226,7 +226,7 @@ private slots:
         b.executeCommand("client ben: close");
         b.pass(3000);
         QVERIFY(b.run.clients.requests.clients().at("ben").isClosing);
-        const auto last = b.run.clients.requests.history().lastRequest("ben", b.run.index.now());
+        const auto last = b.run.clients.requests.history().lastRequest("ben", b.run.index.shownState().seq());
         QVERIFY(last && !last->cancelReason && last->isOutcomeKnown && last->error == tree::ErrorCode::Ok);
     }
 
