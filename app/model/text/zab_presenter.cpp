@@ -24,14 +24,15 @@ public:
     QStringList describeNode(const NodeState& n, const TraceIndex& index) const override {
         QStringList out;
         if (n.isAlive && !n.isFrozen) out << describeRole(n);
-        return out << describeVotes(n, index.membership()) << describeLog(n, index.tables());
+        return out << describeVotes(n, index.membership()) << describeLog(n, index);
     }
 
     NodeCardData cardOf(const NodeState& node, const std::string& path, const TraceIndex& index) const override {
         const trace::Tables& tables = index.tables();
         NodeCardData out;
         // A snapshot from the leader is in the data tree before it is on disk.
-        out.fields[0] = {tr("last zxid"), toQString(std::max(tables.zxid(node.lastLoggedTxn), node.lastAppliedZxid))};
+        out.fields[0] = {tr("last zxid"),
+                         toQString(std::max(tables.zxid(endOfLog(node, index)), node.lastAppliedZxid))};
         const trace::TxnRef committed = knownCommitPoint(node, tables);
         out.fields[1] = {tr("committed"), committed ? toQString(tables.zxid(committed)) : NoFieldValue, true};
         if (const auto queue = proposalQueueOf(node, index)) out.fields[1] = {tr("queue"), queueText(*queue)};
@@ -187,11 +188,18 @@ private:
         return out;
     }
 
+    /// Returns the last transaction in the node's log. A node that is down is only known to have what it has synced.
+    static trace::TxnRef endOfLog(const NodeState& node, const TraceIndex& index) {
+        const bool areSyncsKnown = index.settings().coverage.disk == trace::Evidence::Recorded;
+        return !node.isAlive && areSyncsKnown ? node.lastDurableTxn : node.lastLoggedTxn;
+    }
+
     /// Lists the last transactions in the node's log, oldest first, and the last one applied.
-    static QString describeLog(const NodeState& n, const trace::Tables& tables) {
+    static QString describeLog(const NodeState& n, const TraceIndex& index) {
         constexpr qsizetype MaxEntries = 4;
+        const trace::Tables& tables = index.tables();
         QStringList last;
-        trace::TxnRef at = n.lastLoggedTxn;
+        trace::TxnRef at = endOfLog(n, index);
         for (; at && last.size() < MaxEntries; at = tables.previous(at))
             last.prepend(toQString(tables.zxid(at)));
         if (last.isEmpty()) return tr("The log is empty.");

@@ -1,4 +1,4 @@
-// Tests that an uncommitted entry has no effect on what the card of a node shows.
+// Tests that the card of a node shows no value that is uncommitted, and no zxid that the node has failed to log.
 #include <QTest>
 
 #include "app/model/text/protocol_presenter.h"
@@ -25,6 +25,20 @@ private slots:
         NodeCardData card;
         addZnodeValue(card, node, "/x", f.index);
         QCOMPARE(card.value, QStringLiteral("\"a\""));
+    }
+
+    void crashedNodeShowsLastZxidOnDisk() {
+        SimulatorFixture f;
+        for (const char* each : {"client amy at 3", "client amy: create /x a", "disk 3 full", "client amy: set /x b"}) {
+            f.executeCommand(each);
+            f.pass(800);
+        }
+        const NodeState& node = f.index.node(NodeId{3});
+        QVERIFY(!node.isAlive);
+
+        const ProtocolPresenter& presenter = presenterOf(f.index);
+        QCOMPARE(presenter.cardOf(node, {}, f.index).fields[0].value, QStringLiteral("1:2"));
+        QCOMPARE(presenter.describeNode(node, f.index), QStringList{QStringLiteral("On disk: 1:1, 1:2")});
     }
 };
 
