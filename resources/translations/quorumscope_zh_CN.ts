@@ -308,6 +308,10 @@
         <source>Node %1 is stopped</source>
         <translation>节点 %1 已停止</translation>
     </message>
+    <message>
+        <source>Node %1 lost power</source>
+        <translation>节点 %1 已断电</translation>
+    </message>
 </context>
 <context>
     <name>ActiveWatchModel</name>
@@ -2428,6 +2432,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Site %1 is down</source>
         <translation>站点 %1 已宕机</translation>
+    </message>
+    <message>
+        <source>The client did not reconnect in time after node %1 went down.</source>
+        <translation>所连接的节点 %1 已停机，客户端未能及时重连到其他节点。</translation>
     </message>
 </context>
 <context>
@@ -10038,10 +10046,6 @@ is running</source>
 <context>
     <name>InboxModel</name>
     <message>
-        <source>Node %1: crashed</source>
-        <translation>节点 %1：已崩溃</translation>
-    </message>
-    <message>
         <source>Node %3: %1, %2</source>
         <extracomment>%1 is a count such as &quot;3 messages&quot;, %2 is a count such as &quot;2 timers&quot;, and %3 is the node ID</extracomment>
         <translation>节点 %3：%1，%2</translation>
@@ -10082,6 +10086,10 @@ is running</source>
     <message>
         <source>Detail</source>
         <translation>详情</translation>
+    </message>
+    <message>
+        <source>Node %1: down</source>
+        <translation>节点 %1：已停机</translation>
     </message>
 </context>
 <context>
@@ -13345,6 +13353,14 @@ token (czxid) %4</source>
     <message>
         <source>Rule %1 is off, so %2 does not learn about %3.</source>
         <translation>规则 %1 已关闭，因此 %2 无法得知已被接受的值 %3。</translation>
+    </message>
+    <message>
+        <source>%1 lost power</source>
+        <translation>%1 已断电</translation>
+    </message>
+    <message>
+        <source>%1 was shut down</source>
+        <translation>%1 已关闭</translation>
     </message>
 </context>
 <context>
@@ -17962,10 +17978,6 @@ token (czxid) %4</source>
         <translation>节点 %1（Observer）</translation>
     </message>
     <message>
-        <source>Node %1 (crashed)</source>
-        <translation>节点 %1（已崩溃）</translation>
-    </message>
-    <message>
         <source>Compare with...</source>
         <translation>比较对象...</translation>
     </message>
@@ -18004,12 +18016,12 @@ token (czxid) %4</source>
         </translation>
     </message>
     <message>
-        <source>Node %1 (stopped)</source>
-        <translation>节点 %1（已停止）</translation>
-    </message>
-    <message>
         <source>Node %1 (no leader)</source>
         <translation>节点 %1（无 Leader）</translation>
+    </message>
+    <message>
+        <source>Node %1 (down)</source>
+        <translation>节点 %1（已停机）</translation>
     </message>
 </context>
 <context>
@@ -18530,6 +18542,10 @@ token (czxid) %4</source>
     <message>
         <source>Follower</source>
         <translation>Follower</translation>
+    </message>
+    <message>
+        <source>Lost power</source>
+        <translation>已断电</translation>
     </message>
 </context>
 <context>
@@ -21270,6 +21286,10 @@ token (czxid) %4</source>
     <message>
         <source>partition into %1 nodes</source>
         <translation>网络分区：%1 个节点</translation>
+    </message>
+    <message>
+        <source>%1 lost power</source>
+        <translation>%1 已断电</translation>
     </message>
 </context>
 <context>
@@ -25369,10 +25389,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>当前没有 Leader，显示的是节点 %1 最后的状态。</translation>
     </message>
     <message>
-        <source>Node %1 has crashed. Showing its last state.</source>
-        <translation>节点 %1 已崩溃，当前显示的是崩溃前的状态。</translation>
-    </message>
-    <message>
         <source>No writes yet.</source>
         <translation>暂无写入。</translation>
     </message>
@@ -25443,6 +25459,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Basic Raft has no watches. To use them, select Raft in the protocol menu.</source>
         <translation>基础 Raft 没有 Watch。要使用 Watch，请在协议菜单中选择 Raft。</translation>
+    </message>
+    <message>
+        <source>Node %1 is down. Showing its last state.</source>
+        <translation>节点 %1 已停机，当前显示的是停机前的状态。</translation>
     </message>
 </context>
 <context>

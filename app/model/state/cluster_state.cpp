@@ -140,7 +140,7 @@ void ClusterState::endProcess(NodeState& node, trace::ExitKind how) {
     dead.id = node.id;
     dead.isVoter = node.isVoter;
     dead.standing = node.standing;
-    dead.wasShutDown = how == trace::ExitKind::Shutdown;
+    dead.exitKind = how;
     dead.hasStarted = node.hasStarted;
     dead.versions = node.versions;
     std::erase_if(m_clients, [&](const auto& c) { return c.second.node == dead.id; });
@@ -284,7 +284,7 @@ void ClusterState::apply(const trace::Record& r) {
     std::visit(overload{
                    [&](const trace::NodeStarted&) {
                        node.hasStarted = true;
-                       node.wasShutDown = false;
+                       node.exitKind.reset();
                        m_paxos.onNodeStarted(node.id);
                    },
                    [&](const trace::NodeKilled& e) { endProcess(node, e.how); },

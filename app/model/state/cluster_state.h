@@ -47,11 +47,11 @@ struct NodeState : trace::LogPosition, analysis::NodeRole {
     bool isVoter = true;
     /// Whether the node is in the committed configuration. Otherwise, it has not joined yet or has left.
     enum class Standing : std::uint8_t { Member, Joining, Removed } standing = Standing::Member;
-    bool wasShutDown = false;  ///< Whether the node is down after a graceful stop.
-    bool hasStarted = false;   ///< Whether the replica has ever been started.
-    NodeId leader;             ///< The node itself if it is leading or a candidate, or null if it has no leader.
-    bool isReadOnly = false;   ///< Whether the node is serving reads without a leader.
-    ZabNodeState zab;          ///< The ZAB state. It keeps its default value if the node runs another protocol.
+    std::optional<trace::ExitKind> exitKind;  ///< How the node went down. Nullopt while it is running.
+    bool hasStarted = false;                  ///< Whether the replica has ever been started.
+    NodeId leader;            ///< The node itself if it is leading or a candidate, or null if it has no leader.
+    bool isReadOnly = false;  ///< Whether the node is serving reads without a leader.
+    ZabNodeState zab;         ///< The ZAB state. It keeps its default value if the node runs another protocol.
     /// The data of an AP store server by path, in order of arrival. Several versions of one znode are siblings.
     PersistentMap<std::string, std::vector<StoredVersion>> versions;
     std::map<trace::TimerKind, TimerState> timers;

@@ -28,7 +28,7 @@ public:
             case CaptionKind::PaxosStep:
                 return step();
             case CaptionKind::Killed:
-                return CaptionText{tr("%1 crashed").arg(node()), crashDetails(), status()};
+                return CaptionText{crashTitle(), crashDetails(), status()};
             case CaptionKind::Restarted:
                 return CaptionText{tr("%1 restarted").arg(node()), restartDetails(), status()};
             case CaptionKind::Frozen:
@@ -286,6 +286,13 @@ private:
     }
 
     // --- Faults ----------------------------------------------------------------------------------------------------
+
+    QString crashTitle() const {
+        const trace::ExitKind how = m_c.event<trace::NodeKilled>().how;
+        if (how == trace::ExitKind::PowerFailure) return tr("%1 lost power").arg(node());
+        if (how == trace::ExitKind::Shutdown) return tr("%1 was shut down").arg(node());
+        return tr("%1 crashed").arg(node());
+    }
 
     QString crashDetails() const {
         if (m_rules.acceptors.contains(m_c.node)) {

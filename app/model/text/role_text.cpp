@@ -42,7 +42,8 @@ public:
 
 private:
     static QString downText(const NodeState& node) {
-        if (node.wasShutDown) return tr("Stopped");
+        if (node.exitKind == trace::ExitKind::Shutdown) return tr("Stopped");
+        if (node.exitKind == trace::ExitKind::PowerFailure) return tr("Lost power");
         return node.hasStarted ? tr("Crashed") : tr("Not started");
     }
 };
@@ -58,7 +59,10 @@ QStringList allRoleLabels() {
     NodeState node;
     QStringList out{roleText(node)};
     node.hasStarted = true;
-    out << roleText(node);
+    for (const auto exit : {trace::ExitKind::Crash, trace::ExitKind::PowerFailure, trace::ExitKind::Shutdown}) {
+        node.exitKind = exit;
+        out << roleText(node);
+    }
     node.isAlive = true;
     for (const trace::Role role : {Down, Looking, Following, Leading, Observing}) {
         node.role = role;

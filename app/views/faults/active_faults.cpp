@@ -145,10 +145,12 @@ QList<ActiveFault> activeFaults(const model::TraceIndex& index) {
     const bool mayNotHaveStarted = !index.isLive() || index.shownState().seq() == 0;
     for (const auto& [id, node] : index.nodes()) {
         if (node.isAlive || (mayNotHaveStarted && !node.hasStarted)) continue;
-        faults.append(
-            {(node.wasShutDown ? ActiveFaultList::tr("Node %1 is stopped") : ActiveFaultList::tr("Node %1 crashed"))
-                 .arg(model::nodeDisplayName(id, index.tables())),
-             ActiveFaultList::tr("Restart"), command::Restart{command::selectNode(id)}});
+
+        QString text = ActiveFaultList::tr("Node %1 crashed");
+        if (node.exitKind == trace::ExitKind::Shutdown) text = ActiveFaultList::tr("Node %1 is stopped");
+        if (node.exitKind == trace::ExitKind::PowerFailure) text = ActiveFaultList::tr("Node %1 lost power");
+        faults.append({text.arg(model::nodeDisplayName(id, index.tables())), ActiveFaultList::tr("Restart"),
+                       command::Restart{command::selectNode(id)}});
     }
     addTableFaults(
         index, [manual](const Fault& each) { return !each.to && !(manual && each.kind == FaultKind::Timers); }, faults);

@@ -119,7 +119,7 @@ int InboxModel::rowCount(const QModelIndex& parent) const {
 
 QString InboxModel::nodeSummary(const QModelIndex& index) const {
     const QString node = model::nodeDisplayName(nodeAt(index), m_index.tables());
-    if (!m_index.node(nodeAt(index)).isAlive) return tr("Node %1: crashed").arg(node);
+    if (!m_index.node(nodeAt(index)).isAlive) return tr("Node %1: down").arg(node);
     const int messages = messageCount(index);
     const auto timers =
         static_cast<int>(std::ranges::count_if(rowAt(index).children, [](auto& row) { return row->item.isTimer(); }));

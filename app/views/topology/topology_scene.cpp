@@ -27,7 +27,7 @@ NodeItem nodeItem(const model::NodeState& n, const model::TraceIndex& index) {
     item.alive = n.isAlive;
     item.frozen = n.isFrozen;
     item.isVoter = n.isVoter;
-    item.isCrashed = n.hasStarted && !n.isAlive && !n.wasShutDown;
+    item.isCrashed = n.hasStarted && !n.isAlive && n.exitKind != trace::ExitKind::Shutdown;
     item.candidacy = model::presenterOf(index).candidacyOf(n, index);
     item.roleText = roleText(n, index.shownState().storeRules());
     item.faultDescriptions = model::faultBadgeTexts(n.id, {}, index);

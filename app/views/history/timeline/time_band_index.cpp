@@ -263,7 +263,7 @@ void TimeBandIndex::trackFaults(const trace::Record& r) {
         for (const NodeId node : {fault.from, fault.to})
             if (node) event.nodes.insert(node);
         if (fault.kind == FaultKind::Cut) event.sideSizes = sides();
-        event.isShutdown = isShutdown;
+        if (killed) event.exitKind = killed->how;
     }
 }
 

@@ -42,7 +42,7 @@ struct TimeBandEvent {
     FaultKind fault{};
     NodeSet nodes = {};               ///< The faulty nodes, or the endpoints of the faulty links.
     std::vector<int> sideSizes = {};  ///< For Cut faults, the sizes of the partition's sides, largest first.
-    bool isShutdown = false;          ///< For Dead faults, whether the nodes were stopped gracefully.
+    trace::ExitKind exitKind{};       ///< For Dead faults, how the nodes went down.
     ClientFault clientFault{};
     /// For Kind::Client, the client's name at the time of the event. Empty if the fault command specified a connection
     /// instead of a client.

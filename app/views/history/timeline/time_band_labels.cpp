@@ -54,7 +54,10 @@ QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) con
         return (isBrief ? tr("%1 nodes") : tr("partition into %1 nodes")).arg(sizes.join(QStringLiteral(" + ")));
     }
     if (begins && event.fault == FaultKind::Cut && event.nodes.size() > 2) return tr("links cut");
-    if (begins && event.fault == FaultKind::Dead && event.isShutdown) return tr("%1 stopped").arg(nodes);
+    if (begins && event.fault == FaultKind::Dead) {
+        if (event.exitKind == trace::ExitKind::Shutdown) return tr("%1 stopped").arg(nodes);
+        if (event.exitKind == trace::ExitKind::PowerFailure) return tr("%1 lost power").arg(nodes);
+    }
     const FaultTexts& texts = typeOf(event.fault).texts;
     if (!begins && *texts.clearedMarker == 0) return tr("cleared");
     return model::faultTableText(begins ? texts.marker : texts.clearedMarker, nodes);

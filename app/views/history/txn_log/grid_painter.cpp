@@ -56,7 +56,7 @@ int cellFillAlpha(CellState state) {
 QColor rowBadgeColor(const model::NodeState& node, const Theme& theme) {
     if (node.isFrozen) return theme.frozenNode;
     if (node.isAlive) return colorOf(node.role, theme);
-    return node.wasShutDown ? theme.downNode : theme.statusError;
+    return node.exitKind == trace::ExitKind::Shutdown ? theme.downNode : theme.statusError;
 }
 
 /// In a narrow cell, the height of the bar tells the states apart.

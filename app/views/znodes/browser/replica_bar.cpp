@@ -56,7 +56,7 @@ QString ReplicaBar::replicaLabel(const model::NodeState& node) const {
         case trace::Role::Observing:
             return tr("Node %1 (observer)").arg(model::toQString(node.id));
     }
-    return (node.wasShutDown ? tr("Node %1 (stopped)") : tr("Node %1 (crashed)")).arg(model::toQString(node.id));
+    return tr("Node %1 (down)").arg(model::toQString(node.id));
 }
 
 void ReplicaBar::refresh() {

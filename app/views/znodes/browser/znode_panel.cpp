@@ -472,7 +472,7 @@ void ZnodePanel::showPosition() {
     if (!wanted) {
         position = tr("No leader. Showing the last state of node %1.").arg(model::toQString(m_shown));
     } else if (!m_index.node(wanted).isAlive) {
-        position = tr("Node %1 has crashed. Showing its last state.").arg(model::toQString(m_shown));
+        position = tr("Node %1 is down. Showing its last state.").arg(model::toQString(m_shown));
     } else {
         const Zxid at = m_tree->source().tree().lastZxid();
         const bool isInferred = m_index.settings().coverage.state == trace::Evidence::Inferred;

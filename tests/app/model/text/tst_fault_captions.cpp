@@ -4,6 +4,7 @@
 
 #include "app/model/history/trace_index.h"
 #include "app/model/text/caption_text.h"
+#include "app/model/text/role_text.h"
 #include "app/model/text/write_availability_text.h"
 #include "engine/simulation/simulator/simulator.h"
 
@@ -85,6 +86,15 @@ private slots:
         const CaptionText site = b.execute("kill 2");
         QCOMPARE(site.title, u"Site East is down"_s);
         QCOMPARE(site.summary, u"Nodes 1 and 2 are not running."_s);
+    }
+
+    void labelSaysHowNodeWentDown() {
+        Fixture b;
+        for (const char* each : {"kill 1", "poweroff 2", "stop 3"})
+            b.execute(each);
+        QCOMPARE(roleText(b.index.node(NodeId{1})), u"Crashed"_s);
+        QCOMPARE(roleText(b.index.node(NodeId{2})), u"Lost power"_s);
+        QCOMPARE(roleText(b.index.node(NodeId{3})), u"Stopped"_s);
     }
 
     void healedLinkMayStillBeHeld() {

@@ -316,6 +316,12 @@ private slots:
                                "recovered, x crashed"));
     }
 
+    void powerFailureIsNotMarkedAsCrash() {
+        Fixture b;
+        b.execute("poweroff 1");
+        QCOMPARE(b.band.labelOf(b.stops().back()), QLatin1String("node 1 lost power"));
+    }
+
     void writesNeverMoveFaultAndZoomKeepsCursor() {
         Fixture b;
         b.execute("client x at leader");
