@@ -2,7 +2,9 @@
 
 #include "app/model/store/text.h"
 #include "app/shell/branch_controller.h"
+#include "app/ui/style/fonts.h"
 #include "app/workspaces/learn/worksheet.h"
+#include "app/workspaces/recipes/recipes.h"
 
 namespace qs::shell {
 
@@ -37,10 +39,19 @@ void ExportedRun::showBeside(std::size_t branch, const trace::Batch& trace) {
     m_live.branches().setComparison(&*m_comparison);
 }
 
+void ExportedRun::showLock() {
+    if (!m_run.index.liveState().recipes().recipeConfig(command::Recipe::Lock)) return;
+
+    m_lockView.reset(workspaces::recipesView({m_run, m_sink, m_live}, {}).createView());
+    m_lockView->findChild<QWidget*>(QStringLiteral("recipeHead"))->hide();
+    m_lockView->setFixedSize((views::SlideSize - QSize(0, ui::CaptionBar::Height)) * ui::fontScale());
+    views::showOffScreen(*m_lockView);
+}
+
 std::shared_ptr<views::ExportJob> ExportedRun::exportTo(const QString& path, const views::ExportRequest& request,
                                                         const Cursor& cursor) {
     const model::ViewContext context{m_run, m_sink, m_live};
-    m_slide.emplace(context);
+    m_slide.emplace(context, m_lockView.get());
     m_run.viewState.setCursor(cursor);
     return {shared_from_this(), &m_job.emplace(context, *m_slide, request, path)};
 }
@@ -51,6 +62,7 @@ Result<std::shared_ptr<views::ExportJob>> exportLessonPage(const scenario::Scena
     QS_TRY(played);
     const auto run = std::make_shared<ExportedRun>(played->settings, theme);
     run->show(lesson, {.rival = lesson.view ? lesson.view->rival : std::nullopt}, played->batch);
+    run->showLock();
     views::ExportRequest request{
         .format = views::ExportFormat::Html, .to = played->batch.endTime, .title = model::translated(lesson.name)};
     auto stop = played->lessonStops.begin();

@@ -18,6 +18,8 @@ public:
     /// Shows what another protocol does with the commands in `trace`, which is the run of `own`.
     void showRival(const simulator::SimulatorConfig& own, RivalProtocol protocol, const trace::Batch& trace);
     void showBeside(std::size_t branch, const trace::Batch& trace);
+    /// Shows the lock's clients instead of the topology if the run has a lock, as a lesson does in the window.
+    void showLock();
     /// Starts the export. The result keeps this object alive. Requires: the run has the records of the span.
     std::shared_ptr<views::ExportJob> exportTo(const QString& path, const views::ExportRequest& request,
                                                const Cursor& cursor);
@@ -27,6 +29,7 @@ private:
     model::LiveStatus m_live;
     model::ReadOnlySink m_sink;
     std::optional<model::BranchComparison> m_comparison;
+    std::unique_ptr<QWidget> m_lockView;  ///< Null if the slide shows the topology.
     std::optional<views::Slide> m_slide;
     std::optional<views::ExportJob> m_job;
 };

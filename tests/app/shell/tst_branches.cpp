@@ -1,4 +1,5 @@
 // Tests branches and the export dialog in a live session with a real simulator.
+#include <QApplication>
 #include <QClipboard>
 #include <QComboBox>
 #include <QLabel>
@@ -14,6 +15,7 @@
 
 #include "app/common/web_site.h"
 #include "app/model/run/branch_comparison.h"
+#include "app/shell/exported_run.h"
 #include "app/shell/host_window.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
@@ -24,6 +26,7 @@
 #include "app/views/playback/caption_controller.h"
 #include "app/views/playback/history_player.h"
 #include "app/views/playback/playback_controller.h"
+#include "app/workspaces/recipes/recipe_canvas.h"
 #include "tests/support/dialogs.h"
 #include "tests/support/temporary_settings.h"
 
@@ -419,6 +422,18 @@ private slots:
         const QString text = QApplication::clipboard()->text();
         QVERIFY2(text.contains(u"Note over n3: crashed") && text.count(u"UPTODATE"_s) == 1, qPrintable(text));
         QVERIFY(index().isLive());
+    }
+
+    void exportedLockLessonShowsItsClients() {
+        const QTemporaryDir folder;
+        const auto lesson = readScenario(u":/scenarios/lock_held_twice.scenario"_s);
+        const auto job = exportLessonPage(lesson.value(), m_theme.theme(), folder.filePath(u"lesson.html"_s));
+        QVERIFY(job);
+
+        QString shown;
+        for (const QWidget* view : QApplication::topLevelWidgets())
+            if (const auto* canvas = view->findChild<workspaces::RecipeCanvas*>()) shown += canvas->accessibleText();
+        QVERIFY2(shown.contains(u"ada"_s) && shown.contains(u"bob"_s), qPrintable(shown));
     }
 
     void canceledExportLeavesNoFile() {
