@@ -39,9 +39,6 @@ void PaxosState::apply(const trace::Record& r) {
             node.inferredChosenValue = proposed->value;
             m_wasLearned = true;
         }
-        const bool isForced =
-            proposed->reporter && node.requestedValue.index != 0 && node.requestedValue != proposed->value;
-        if (isForced) m_forced = {r.node, proposed->reporter, proposed->value};
         m_ballots[proposed->ballot].value = proposed->value;
         addValue(proposed->value);
     } else if (trace::as<trace::BallotAbandoned>(r)) {

@@ -49,13 +49,6 @@ struct ChosenValue {
     NodeSet acceptors;  ///< The acceptors that had accepted the value when it was chosen.
 };
 
-/// A proposal in which the proposer had to replace its own value with one reported in a promise.
-struct ForcedProposal {
-    NodeId proposer;           ///< The proposer that had to replace its value, or null if no proposer has had to.
-    NodeId reportingAcceptor;  ///< The acceptor whose promise reported the value.
-    trace::TextRef value;
-};
-
 /// The values that can still be chosen.
 struct ChoosableValues {
     /// Whether the set of choosable values is known. It is unknown if the run has had more ballots than PaxosState
@@ -98,8 +91,6 @@ public:
     NodeSet nodesThatLearned(trace::TextRef value) const;
     /// Returns whether any node has ever learned a chosen value.
     bool wasAnyValueLearned() const { return m_wasLearned; }
-    /// Returns the most recent proposal in which a proposer had to adopt a value reported in a promise.
-    const ForcedProposal& lastForcedProposal() const { return m_forced; }
     /// Returns the number of consecutive abandoned ballots.
     int failedBallotCount() const { return m_failedBallots; }
     /// Returns whether an acceptor has lost a promise or an accepted value from disk, which is outside the fault model.
@@ -124,7 +115,6 @@ private:
     std::map<Ballot, BallotState> m_ballots;
     std::vector<trace::TextRef> m_values;
     std::vector<ChosenValue> m_chosen;
-    ForcedProposal m_forced;
     int m_failedBallots = 0;
     bool m_wasLearned = false;
     bool m_hasLostVotes = false;
