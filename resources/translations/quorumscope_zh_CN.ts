@@ -9120,15 +9120,15 @@ is running</source>
     <name>GoalText</name>
     <message>
         <source>at least one node is down</source>
-        <translation>至少有一个节点已崩溃</translation>
+        <translation>至少有一个节点已停机</translation>
     </message>
     <message>
         <source>at least %1 nodes are down</source>
-        <translation>至少有 %1 个节点已崩溃</translation>
+        <translation>至少有 %1 个节点已停机</translation>
     </message>
     <message>
         <source>node %1 is down</source>
-        <translation>节点 %1 已崩溃</translation>
+        <translation>节点 %1 已停机</translation>
     </message>
     <message>
         <source>node %1 is the leader</source>
@@ -14653,7 +14653,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>is already down</source>
-        <translation>已崩溃</translation>
+        <translation>已停机</translation>
     </message>
     <message>
         <source>is running</source>
@@ -14669,15 +14669,15 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>is down</source>
-        <translation>已崩溃</translation>
+        <translation>已停机</translation>
     </message>
     <message>
         <source>is down or already frozen</source>
-        <translation>已崩溃或已冻结</translation>
+        <translation>已停机或已冻结</translation>
     </message>
     <message>
         <source>cannot propose because it is down, frozen or not a proposer</source>
-        <translation>无法提议（已崩溃、已冻结或不是提议者）</translation>
+        <translation>无法提议（已停机、已冻结或不是提议者）</translation>
     </message>
     <message>
         <source>%1 applies only to %2, but this ensemble runs %3</source>
@@ -14745,7 +14745,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 is down</source>
-        <translation>节点 %1 已崩溃</translation>
+        <translation>节点 %1 已停机</translation>
     </message>
     <message>
         <source>node %1 does not exist</source>
@@ -22179,7 +22179,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>message #%1 lost: receiver down</source>
-        <translation>消息 #%1 丢失：接收方已崩溃</translation>
+        <translation>消息 #%1 丢失：接收方已停机</translation>
     </message>
     <message>
         <source>message #%1 lost: superseded</source>
@@ -22283,7 +22283,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>is down</source>
-        <translation>已崩溃</translation>
+        <translation>已停机</translation>
     </message>
     <message>
         <source>is LOOKING (epoch %1, %2)</source>
