@@ -436,6 +436,19 @@ private slots:
         QVERIFY2(shown.contains(u"ada"_s) && shown.contains(u"bob"_s), qPrintable(shown));
     }
 
+    void exportedLessonShowsItsRivalAtOnce() {
+        const QTemporaryDir folder;
+        const auto lesson = readScenario(u":/scenarios/three_protocols.scenario"_s);
+        const auto job = exportLessonPage(lesson.value(), m_theme.theme(), folder.filePath(u"lesson.html"_s));
+        QVERIFY(job);
+
+        const auto showsRival = [](const QWidget* view) {
+            const auto* rival = view->findChild<QWidget*>(u"otherBranch"_s);
+            return rival && rival->isVisible();
+        };
+        QVERIFY(std::ranges::any_of(QApplication::topLevelWidgets(), showsRival));
+    }
+
     void canceledExportLeavesNoFile() {
         const QTemporaryDir folder;
         open("at 2s kill leader\nat 4s\n");

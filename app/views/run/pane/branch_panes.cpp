@@ -51,6 +51,10 @@ void BranchPanes::showComparison() {
     m_row->insertWidget(position, divider);
     m_row->insertWidget(position, other, 1);
     m_comparisonWidgets = {header, divider, other};
+
+    // A layout shows new widgets only from the event loop, and an export paints before that.
+    for (QWidget* widget : std::as_const(m_comparisonWidgets))
+        widget->show();
 }
 
 QWidget* BranchPanes::createHeader(const model::ViewContext& context, bool isCurrent) {
