@@ -6837,7 +6837,7 @@ is running</source>
     </message>
     <message>
         <source>Real processes require the desktop application for Linux.</source>
-        <translation>真实进程需要 Linux 桌面应用。</translation>
+        <translation>真实进程需要 Linux 桌面版。</translation>
     </message>
     <message>
         <source>%1 runs only in the simulator.</source>
@@ -9410,7 +9410,7 @@ is running</source>
     </message>
     <message>
         <source>Click to go to %1. The bars show the commit rate, and the symbols show elections and faults. The other views show the framed part.</source>
-        <translation>点击可跳到 %1。柱形表示提交速率，符号表示选举和故障。其他视图显示的是框出的部分。</translation>
+        <translation>单击可跳到 %1。柱形表示提交速率，符号表示选举和故障。其他视图显示的是框出的部分。</translation>
     </message>
     <message>
         <source>The recording is damaged, or it could not be written to disk.</source>
@@ -10165,7 +10165,7 @@ is running</source>
     </message>
     <message>
         <source>Herd</source>
-        <translation>惊群</translation>
+        <translation>羊群效应</translation>
     </message>
     <message>
         <source>Growth</source>
@@ -10221,7 +10221,7 @@ is running</source>
     </message>
     <message>
         <source>The recording has a gap of %1</source>
-        <translation>录制中有 %1的空缺</translation>
+        <translation>录制中有 %1的缺口</translation>
     </message>
     <message>
         <source>%1 sessions expired</source>
@@ -10761,7 +10761,7 @@ is running</source>
     </message>
     <message>
         <source>The recording has a gap at that time, so it shows neither the cause nor when the trouble began.</source>
-        <translation>录制在那段时间有空缺，因此看不出原因，也看不出问题何时开始。</translation>
+        <translation>录制在那段时间有缺口，因此看不出原因，也看不出问题何时开始。</translation>
     </message>
 </context>
 <context>
@@ -10837,7 +10837,7 @@ is running</source>
     </message>
     <message>
         <source>The checks have stopped, because the trace is incomplete.</source>
-        <translation>跟踪不完整，检查已停止。</translation>
+        <translation>追踪不完整，检查已停止。</translation>
     </message>
     <message>
         <source>Entire run: %1</source>
@@ -10888,7 +10888,7 @@ is running</source>
     </message>
     <message>
         <source>This cannot be checked, because it needs events that the trace lacks.</source>
-        <translation>无法检查此不变式，因为跟踪记录缺少它所需的事件。</translation>
+        <translation>无法检查此不变式，因为追踪缺少它所需的事件。</translation>
     </message>
     <message>
         <source>holds so far</source>
@@ -14953,7 +14953,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>the saved run is being replayed; wait for the replay to finish</source>
-        <translation>正在回放已保存的运行记录，请等待回放完成</translation>
+        <translation>正在回放已保存的运行，请等待回放完成</translation>
     </message>
     <message>
         <source>conn is reserved for external clients; connect a client to a port instead</source>
@@ -16976,7 +16976,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Only the leader appends the write. After the next election, write at the new leader, and click Heal to see the entry replaced.</source>
-        <translation>只有 Leader 追加这次写入。下一次选举之后，在新 Leader 上写入，再点击“恢复”，即可看到该日志项被替换。</translation>
+        <translation>只有 Leader 追加这次写入。下一次选举之后，在新 Leader 上写入，再单击“恢复”，即可看到该日志项被替换。</translation>
     </message>
     <message>
         <source>%1 candidates in term %2</source>
@@ -17177,7 +17177,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Its writes can be stopped only by checking fencing token %1.</source>
-        <translation>只有校验 fencing 令牌（%1），才能阻止该客户端写入。</translation>
+        <translation>只有校验 Fencing 令牌（%1），才能阻止该客户端写入。</translation>
     </message>
     <message>
         <source>%1 is the leader</source>
@@ -17272,7 +17272,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The next holder has not written yet, so fencing cannot tell the lock was lost.</source>
-        <translation>锁的下一个持有者尚未写入，因此 fencing 机制无法发现该客户端已失去锁。</translation>
+        <translation>锁的下一个持有者尚未写入，因此 Fencing 机制无法发现该客户端已失去锁。</translation>
     </message>
     <message>
         <source>Newer data overwritten</source>
@@ -17285,7 +17285,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Both clients believe they hold the lock. Fencing would reject the old token.</source>
-        <translation>两个客户端都认为自己持有锁。启用 fencing 即可拒绝旧令牌。</translation>
+        <translation>两个客户端都认为自己持有锁。启用 Fencing 即可拒绝旧令牌。</translation>
     </message>
     <message>
         <source>%1 is frozen</source>
@@ -17611,7 +17611,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The ensemble requires SASL authentication. Click Sign in.</source>
-        <translation>该集群要求 SASL 认证。请点击“登录”。</translation>
+        <translation>该集群要求 SASL 认证。请单击“登录”。</translation>
     </message>
     <message>
         <source>Not connected. The server does not offer SASL, or has rejected the credentials.</source>
@@ -18797,7 +18797,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>&amp;Save run...</source>
-        <translation>保存运行记录(&amp;S)...</translation>
+        <translation>保存运行(&amp;S)...</translation>
     </message>
     <message>
         <source>Save the seed and commands as a scenario file that replays the run up to this point</source>
@@ -18813,7 +18813,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>&amp;%1  %2 (run)</source>
-        <translation>&amp;%1  %2（运行记录）</translation>
+        <translation>&amp;%1  %2（运行）</translation>
     </message>
     <message>
         <source>&amp;%1  %2</source>
@@ -19873,7 +19873,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Shift+click</source>
-        <translation>Shift+点击</translation>
+        <translation>Shift+单击</translation>
     </message>
     <message>
         <source>Open below the current panel</source>
@@ -20607,15 +20607,15 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>run</source>
-        <translation>运行记录</translation>
+        <translation>运行</translation>
     </message>
     <message>
         <source>run, %1 s</source>
-        <translation>运行记录，%1 s</translation>
+        <translation>运行，%1 s</translation>
     </message>
     <message>
         <source>run, %1 min</source>
-        <translation>运行记录，%1 min</translation>
+        <translation>运行，%1 min</translation>
     </message>
 </context>
 <context>
@@ -21362,7 +21362,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Replay your actions and every election in slow motion. The servers are not slowed down.</source>
-        <translation>以慢动作回放你的操作和每次选举。服务器不会变慢。</translation>
+        <translation>慢放你的操作和每次选举。服务器不会变慢。</translation>
     </message>
     <message>
         <source>Real time</source>
