@@ -70,7 +70,12 @@ private:
             return tr("Writes are unavailable with only %1.").arg(minorityVotersText(running, m_membership));
         if (elected) return electedText(elected);
         const auto hasNoticed = [this](NodeId id) {
-            const Phase phase = m_state.node(id).phase;
+            // A power failure closes no connection, so even a ZAB follower has to wait for its timeout.
+            const NodeState& node = m_state.node(id);
+            const bool hasLeaderLostPower = m_state.node(node.leader).exitKind == trace::ExitKind::PowerFailure;
+            if (node.role == trace::Role::Following && hasLeaderLostPower) return false;
+
+            const Phase phase = node.phase;
             const PhasePurpose purpose = typeOf(phase).purpose;
             const bool hasTimedOut = purpose == PhasePurpose::PreVote || purpose == PhasePurpose::Election;
             return hasTimedOut || !traitsOf(phase).hasPassiveFollowers;

@@ -97,6 +97,13 @@ private slots:
         QCOMPARE(roleText(b.index.node(NodeId{3})), u"Stopped"_s);
     }
 
+    void powerFailureStartsNoElectionAtFirst() {
+        Fixture b;
+        b.execute("poweroff leader");
+        b.pass(100);
+        QCOMPARE(b.status(), u"Writes are unavailable until a node times out and wins an election."_s);
+    }
+
     void healedLinkMayStillBeHeld() {
         Fixture b;
         b.execute("hold 1->3");
