@@ -2053,11 +2053,11 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>会话已被命令强制置为过期。</translation>
     </message>
     <message>
-        <source>Its server, node %1, was down, and it did not reach another node in time.</source>
+        <source>Its server, node %1, was down. The client did not reconnect in time.</source>
         <translation>所连接的节点 %1 未在运行，客户端未能及时重连到其他节点。</translation>
     </message>
     <message>
-        <source>Its server, node %1, was frozen, and it did not reach another node in time.</source>
+        <source>Its server, node %1, was frozen. The client did not reconnect in time.</source>
         <translation>所连接的节点 %1 被冻结，客户端未能及时重连到其他节点。</translation>
     </message>
     <message>
@@ -2432,10 +2432,6 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Site %1 is down</source>
         <translation>站点 %1 已宕机</translation>
-    </message>
-    <message>
-        <source>The client did not reconnect in time after node %1 went down.</source>
-        <translation>所连接的节点 %1 已停机，客户端未能及时重连到其他节点。</translation>
     </message>
 </context>
 <context>

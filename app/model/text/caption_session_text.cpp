@@ -94,10 +94,9 @@ private:
             case ExpiryCause::Forced:
                 return tr("A command forced the session to expire.");
             case ExpiryCause::NodeDown:
-                return tr("Its server, node %1, was down, and it did not reach another node in time.").arg(otherNode());
+                return tr("Its server, node %1, was down. The client did not reconnect in time.").arg(otherNode());
             case ExpiryCause::NodeFrozen:
-                return tr("Its server, node %1, was frozen, and it did not reach another node in time.")
-                    .arg(otherNode());
+                return tr("Its server, node %1, was frozen. The client did not reconnect in time.").arg(otherNode());
             case ExpiryCause::NodePartitioned:
                 return tr("Its server, node %1, was partitioned from the leader, node %2.").arg(otherNode(), node());
         }

@@ -608,8 +608,8 @@ private slots:
         QTest::addColumn<int>("fault");
         QTest::addColumn<QString>("why");
         QTest::newRow("cut") << 0 << u"Its server, node 1, was partitioned from the leader, node 3."_s;
-        QTest::newRow("crashed") << 1 << u"Its server, node 1, was down, and it did not reach another node in time."_s;
-        QTest::newRow("frozen") << 2 << u"Its server, node 1, was frozen, and it did not reach another node in time."_s;
+        QTest::newRow("crashed") << 1 << u"Its server, node 1, was down. The client did not reconnect in time."_s;
+        QTest::newRow("frozen") << 2 << u"Its server, node 1, was frozen. The client did not reconnect in time."_s;
         QTest::newRow("silent") << 3 << u"The leader, node 3, got no heartbeat within the session timeout."_s;
     }
     void distinguishesExpiryFromClose() {
