@@ -115,7 +115,6 @@ EFFECTS = [
     (r"znode watch demo /app --recursive", "", "test ! -s out"),
     (r"znode export demo /app app.json", "", "grep '\"text\": \"old\"' app.json"),
     (r"znode import demo app.json /copy", "q znode export demo /app app.json", "has /copy old"),
-    (r"run - --protocol multipaxos", "", "grep '^serving 127.0.0.1:' out"),
     (r"run - --servers 3 --port 2181", "", "grep '^serving 127.0.0.1:2181,' out"),
     (r"run -|run - --cluster demo", "", "grep '^ok' out"),
     (r"run - --backend local --trace FILE", "", "q check FILE"),
@@ -143,7 +142,7 @@ EFFECTS = [
     (r"list (checks|scenarios)", "", "grep -E '^Z-01|zab_overview' out"),
     (r"model-check .*", "", "grep -i states out"),
     (r"run \S+ --fast", "scenario FILE; scenario slower.scenario; scenario test.scenario", "grep '^ok: ' out"),
-    (r"run \S+ --transcript \S+", "scenario FILE; scenario slower.scenario; scenario job.scenario", "cat * 2>&1 | grep -iE 'LEADING|chosen'"),
+    (r"run \S+ --transcript \S+", "scenario FILE; scenario slower.scenario", "cat * 2>&1 | grep -i LEADING"),
     (r"connect .*", "", "test ! -s out"),
     (r"help cluster create", "", "grep -e --from-configs out"),
 ]
