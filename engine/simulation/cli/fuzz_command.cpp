@@ -58,7 +58,7 @@ Result<fuzz::FuzzOptions> campaignOf(const FuzzCommandOptions& options) {
 std::string replayCommandOf(const fuzz::FuzzOptions& campaign) {
     const Mutant* mutant = activeMutant();
     std::string out = mutant ? "quorumscope-sim-mutants" : "quorumscope";
-    out += " fuzz --replicas " + std::to_string(campaign.replicaCount);
+    out += " fuzz --servers " + std::to_string(campaign.replicaCount);
     if (campaign.protocol != DefaultProtocol) out += " --protocol " + std::string(toString(campaign.protocol));
     if (campaign.isProductionOnly) out += " --production";
     if (campaign.injectsAtRequests) out += " --inject";
@@ -105,7 +105,7 @@ Subcommand addFuzzCommand(Command program) {
     const Command command =
         program.addCommand("fuzz", "Inject random faults into simulated ensembles, one run per seed",
                            "Examples:\n"
-                           "  quorumscope fuzz --seeds 1..500 --replicas 5\n"
+                           "  quorumscope fuzz --seeds 1..500 --servers 5\n"
                            "  quorumscope fuzz --protocol raft --seeds 1..100 --out failures\n\n"
                            "Each run has client load, and is checked against all invariants. The report gives\n"
                            "the command that replays each failed seed. To test your own program, use fault-test.\n\n"
