@@ -2422,10 +2422,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>%1已与其他站点隔离</translation>
     </message>
     <message>
-        <source>Its only node, %1, is not running.</source>
-        <translation>该站点唯一的节点 %1 没有运行。</translation>
-    </message>
-    <message>
         <source>Nodes %1 are not running.</source>
         <translation>节点 %1 没有运行。</translation>
     </message>

@@ -139,24 +139,25 @@ private:
     }
 
     CaptionText killed() const {
-        if (const std::optional<Site> site = failedSite()) {
-            const QString nodes =
-                site->nodes.size() == 1 ? tr("Its only node, %1, is not running.") : tr("Nodes %1 are not running.");
-            return {tr("Site %1 is down").arg(siteName(*site)), nodes.arg(nodeListPhrase(site->nodes)), status()};
-        }
-
         const trace::ExitKind how = m_c.event<trace::NodeKilled>().how;
         const bool power = how == trace::ExitKind::PowerFailure;
         QString title = m_c.previousRole == Role::Leading ? tr("The leader, node %1, crashed") : tr("Node %1 crashed");
         if (power) title = tr("Node %1 lost power");
         if (how == trace::ExitKind::Shutdown) title = tr("Node %1 was shut down");
+        title = title.arg(node());
         QString what = power ? tr("Data not synced to disk is lost.") : tr("Its data on disk is intact.");
+
+        if (const std::optional<Site> site = failedSite(); site && site->nodes.size() > 1) {
+            title = tr("Site %1 is down").arg(siteName(*site));
+            what = tr("Nodes %1 are not running.").arg(nodeListPhrase(site->nodes));
+        }
+
         if (m_c.previousRole == Role::Leading && m_c.uncommittedProposalCount > 0)
             what =
                 leaderPresenterOf(m_index.settings().protocol).uncommittedProposalsText(m_c.uncommittedProposalCount);
         if (m_c.pendingWriteCount > 0)
             what = tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.pendingWriteCount);
-        return {title.arg(node()), what, status()};
+        return {title, what, status()};
     }
 
     /// Returns the caption of the fault's row, adapted to the protocol and to the other active faults.

@@ -86,6 +86,7 @@ private slots:
         const CaptionText site = b.execute("kill 2");
         QCOMPARE(site.title, u"Site East is down"_s);
         QCOMPARE(site.summary, u"Nodes 1 and 2 are not running."_s);
+        QCOMPARE(b.execute("poweroff 3").summary, u"Data not synced to disk is lost."_s);
     }
 
     void labelSaysHowNodeWentDown() {
