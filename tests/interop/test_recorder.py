@@ -125,6 +125,30 @@ class Recorder(HistoryCase):
         self.assertTrue(fresh(self.zk).exists("/in-gap"))
         self.assert_checked(True)
 
+    def test_gap_fails_only_the_tests_that_it_overlaps(self):
+        command = [PROGRAM, "run", "-", "--backend", "local", "--owner", str(os.getpid()), "--json", "--production-times"]
+        shared = self.enterContext(subprocess.Popen(command, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE))
+        self.zk = self.client(json.loads(shared.stdout.readline())["hosts"])
+        self.written = 0
+
+        def ask(statement):
+            print(statement, file=shared.stdin, flush=True)
+            return next(line for line in map(json.loads, shared.stdout) if line["type"] == "response")
+
+        def verdict_of_next_test():
+            ask("begin")
+            self.write(1)
+            return ask("end")["kind"]
+
+        ask("begin")
+        shared.send_signal(signal.SIGSTOP)
+        try:
+            self.write(120)  # This is more than the trace queue of a server holds.
+        finally:
+            shared.send_signal(signal.SIGCONT)
+        require(lambda: ask("end")["kind"] == "trace-incomplete", "the gap fails the test")
+        require(lambda: verdict_of_next_test() == "passed", "a later test passes")
+
 
 if __name__ == "__main__":
     main()

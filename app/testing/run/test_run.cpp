@@ -268,13 +268,23 @@ void TestRun::announce() {
 
 // --- Steps
 
+void TestRun::followGaps(const trace::Record& record) {
+    const auto* gap = trace::as<trace::TraceGap>(record);
+    if (gap && gap->on) {
+        m_nodesInGap.insert(record.node);
+        m_hasTraceGap = true;
+    } else if (gap || trace::as<trace::NodeKilled>(record)) {
+        m_nodesInGap.erase(record.node);
+    }
+}
+
 void TestRun::onTraceGrown() {
     for (const trace::CheckerStatus& check : m_trace.checks())
         if (m_statements && check.violationCount > 0) m_statements->onViolation(std::string(check.id));
 
     if (m_audit) {
         const auto observe = [this](const trace::Record& record, const trace::SegmentTables& tables) {
-            if (trace::as<trace::TraceGap>(record)) m_hasTraceGap = true;
+            followGaps(record);
 
             const auto command = m_options.hasProgram() ? m_instances.observe(record, tables) : std::nullopt;
             if (!command) return;
@@ -475,6 +485,7 @@ void TestRun::respondToQuery(StatementReader::Query query, const std::string& ar
         case StatementReader::Query::Begin:
         case StatementReader::Query::BeginWithOptionalClient:
             m_audit->beginTest(m_trace.now(), query == StatementReader::Query::Begin);
+            m_hasTraceGap = !m_nodesInGap.empty();
             return m_statements->respondToQuery(true, {});
         case StatementReader::Query::End:
             return endTest(QString::fromStdString(argument));

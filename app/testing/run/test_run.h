@@ -56,6 +56,7 @@ private:
     /// Prints the connect string and starts the program.
     void announce();
 
+    void followGaps(const trace::Record& record);
     void onTraceGrown();
     void warnOfOtherPrograms(const std::string& fault) const;
     void playSteps(const scenario::Scenario& steps);
@@ -113,7 +114,8 @@ private:
     command::NodeBindings m_nodeNames;      ///< The names that the steps bind. Their values are arbitrary.
     std::optional<scenario::ScenarioResult> m_result;
     bool m_hasEnsembleFailed = false;
-    bool m_hasTraceGap = false;
+    NodeSet m_nodesInGap;
+    bool m_hasTraceGap = false;  ///< Since the start of the run, or since the last `begin` statement.
     int m_exitCode = 0;
 };
 

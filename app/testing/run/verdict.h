@@ -74,7 +74,7 @@ struct RunState {
     bool isOver = false;           ///< The run has ended. Otherwise, the program still has time to reconnect.
     bool wasStopped = false;
     bool hasUnexpectedViolation = false;
-    bool hasTraceGap = false;                           ///< The trace has had a gap since the start of the run.
+    bool hasTraceGap = false;                           ///< The trace has had a gap since the start of the test.
     std::optional<trace::Verdict> firstViolation = {};  ///< Unset if the violation precedes the trace.
     std::optional<Verdict> monitorFailure = {};         ///< See SafetyMonitor::failure().
     ProgramState program = {};
