@@ -52,7 +52,9 @@ QString checkLog(const TraceIndex& index, const TxnLogIndex& logIndex, const Top
         Zxid committed;
         for (const trace::TxnRef txn : logIndex.columns()) {
             const CellState state = snapshot.cellState(row, txn);
-            if (state == CellState::Unsynced || state == CellState::Logged || state == CellState::Committed)
+            // A node that is down may have lost what it had not synced, so its card omits that.
+            const bool isBeingSynced = state == CellState::Unsynced && node.isAlive;
+            if (isBeingSynced || state == CellState::Logged || state == CellState::Committed)
                 last = index.tables().zxid(txn);
             if (state != CellState::Committed) continue;
             committed = index.tables().zxid(txn);
