@@ -127,7 +127,7 @@ class Recorder(HistoryCase):
 
     def test_gap_fails_only_the_tests_that_it_overlaps(self):
         command = [PROGRAM, "run", "-", "--backend", "local", "--owner", str(os.getpid()), "--json", "--production-times"]
-        shared = self.enterContext(subprocess.Popen(command, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE))
+        shared = self.enterContext(subprocess.Popen([*command, *self.ARGUMENTS], text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE))
         self.zk = self.client(json.loads(shared.stdout.readline())["hosts"])
         self.written = 0
 
