@@ -247,7 +247,11 @@ void WindowMenus::addPresenterKeys() {
     for (const PresenterMode::Shortcut& key : keys)
         m_targets.presenter.addShortcut(key);
     connect(&m_targets.presenter, &PresenterMode::toggled, this, [this](bool on) {
-        if (on) return emit m_targets.live.noticePosted(tr("Press ? for shortcuts or Esc to exit."));
+        // A window that replaces a presenting one can have a notice of its own, which matters more than this hint.
+        if (on && m_targets.narrator.notice().isEmpty())
+            emit m_targets.live.noticePosted(tr("Press ? for shortcuts or Esc to exit."));
+        if (on) return;
+
         m_targets.narrator.dismissNotice();
         for (views::TopologyCanvas* each : m_window.findChildren<views::TopologyCanvas*>())
             each->setSpotlightEnabled(false);

@@ -244,6 +244,17 @@ private slots:
         QVERIFY(pdf.readAll().count("/Type /Page\n") > trainer.workshop().steps.size());
     }
 
+    /// Such a notice says that the lesson has replaced the moves of the class with its own.
+    void presenterModeKeepsNotice() {
+        Trainer trainer(0);
+        model::LiveStatus& live = trainer.window().context().live;
+        emit live.noticePosted(u"The lesson continues."_s);
+
+        const QSignalSpy notices(&live, &model::LiveStatus::noticePosted);
+        trainer.window().presenterMode().setPresenting(true);
+        QVERIFY(notices.isEmpty());
+    }
+
     void barFitsBelowLesson() {
         for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
             Trainer trainer(0, language);
