@@ -7430,7 +7430,7 @@ is running</source>
         <translation>哪些操作能达成目标？接下来的步骤会展示一种解法。</translation>
     </message>
     <message>
-        <source>If %1 fails, %2 of %3 voters remain, which is not a quorum.</source>
+        <source>If %1 fails, it leaves %2 of %3 voters, which is not a quorum.</source>
         <translation>如果%1发生故障，%3 个投票节点中只剩 %2 个，无法构成多数派。</translation>
     </message>
 </context>

@@ -45,7 +45,7 @@ QString criticalSiteText(const model::ClusterState& state) {
         const NodeSet remaining = members.voters.without(site.nodes);
         if (members.isQuorum(remaining)) continue;
 
-        return ExerciseCard::tr("If %1 fails, %2 of %3 voters remain, which is not a quorum.")
+        return ExerciseCard::tr("If %1 fails, it leaves %2 of %3 voters, which is not a quorum.")
             .arg(model::siteName(site))
             .arg(remaining.size())
             .arg(members.voters.size());

@@ -174,7 +174,7 @@ private slots:
         QVERIFY(student.reaches(Attempt::Open));
         QVERIFY(student.move("sites East=1,2,3 West=4 North=5"));
         QTRY_COMPARE_WITH_TIMEOUT(student.text("exerciseStatus"),
-                                  u"Moves so far: 1. If East fails, 2 of 5 voters remain, which is not a quorum."_s,
+                                  u"Moves so far: 1. If East fails, it leaves 2 of 5 voters, which is not a quorum."_s,
                                   TimeoutMs);
     }
 
