@@ -30,10 +30,10 @@ public:
     NodeCardData cardOf(const NodeState& node, const std::string& path, const TraceIndex& index) const override {
         const trace::Tables& tables = index.tables();
         NodeCardData out;
-        // A snapshot from the leader is in the data tree before it is on disk.
-        out.fields[0] = {tr("last zxid"),
-                         toQString(std::max(tables.zxid(endOfLog(node, index)), node.lastAppliedZxid))};
         const trace::TxnRef committed = knownCommitPoint(node, tables);
+        // A node can learn of a commit, or load a snapshot from the leader, before it has that on disk.
+        const Zxid last = std::max({tables.zxid(endOfLog(node, index)), tables.zxid(committed), node.lastAppliedZxid});
+        out.fields[0] = {tr("last zxid"), toQString(last)};
         out.fields[1] = {tr("committed"), committed ? toQString(tables.zxid(committed)) : NoFieldValue, true};
         if (const auto queue = proposalQueueOf(node, index)) out.fields[1] = {tr("queue"), queueText(*queue)};
         // A restarted node applies its log only after it has joined a leader.
