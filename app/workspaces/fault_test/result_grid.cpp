@@ -104,7 +104,7 @@ protected:
 
         const Qt::Alignment alignment = column == 0 ? Qt::AlignLeft | Qt::AlignVCenter : Qt::AlignCenter;
         ui::drawText(*painter, ui::uiFont(ui::FontSize::Small), theme.mutedText, box.adjusted(3, 0, -3, -1),
-                     alignment.toInt(), titleOf(column));
+                     static_cast<int>(alignment.toInt()), titleOf(column));
     }
 
 private:

@@ -60,7 +60,9 @@ simulator::SimulatorConfig randomConfig(Protocol protocol, Rng& rng) {
 class Trial {
 public:
     Trial(Protocol protocol, std::uint64_t seed)
-        : m_rng(seed), ensemble(randomConfig(protocol, m_rng)), m_pauseMs(pick({100, 300, 1000, 4000})) {
+        : m_rng(seed),
+          ensemble(randomConfig(protocol, m_rng)),
+          m_pauseMs(static_cast<std::uint64_t>(pick({100, 300, 1000, 4000}))) {
         ensemble.pass(4000);
         for (const char* client : Clients) {
             // A client that knows only one server loses its session when that server fails.
