@@ -80,7 +80,7 @@ DebugPage::DebugPage(const model::ViewContext& context, DebugHooks hooks)
     connect(&context.run.index, &model::TraceIndex::updated, this, &DebugPage::refreshLater);
     connect(&context.run.index, &model::TraceIndex::cursorChanged, this, &DebugPage::refresh);
     for (const auto signal : {&model::LiveStatus::connectionsChanged, &model::LiveStatus::refreshRequested,
-                              &model::LiveStatus::armedTriggerChanged})
+                              &model::LiveStatus::armedTriggerChanged, &model::LiveStatus::ensembleFailed})
         connect(&context.live, signal, this, &DebugPage::refresh);
     connect(&context.run.viewState, &model::ViewState::selectionChanged, m_faults, &ClientFaultPanel::refresh);
     ui::onFontChange(this, [this, middle] {
@@ -97,12 +97,16 @@ QWidget* DebugPage::createSessionPane() {
     m_title->setContentsMargins(16, 0, 16, 0);
     m_programCount->setContentsMargins(0, 0, 12, 0);
     applyStyle();
-    m_sessions->setPlaceholderText(
-        m_context.live.capabilities().isReadOnly
-            ? tr("No session is open at this point in the recording.")
-            : tr("No session is open. Connect your program to the address above. Each session appears "
-                 "here with its ephemeral znodes and watches."));
     return makeSurface({ui::hbox({{m_title, 1}, m_programCount}), {m_sessions, 1}, m_lock});
+}
+
+QString DebugPage::noSessionText() const {
+    if (m_context.live.capabilities().isReadOnly) return tr("No session is open at this point in the recording.");
+    if (m_context.live.hasClusterStopped()) return m_context.sink.disabledReason(command::ClientRequest{});
+
+    return tr(
+        "No session is open. Connect your program to the address above. Each session appears "
+        "here with its ephemeral znodes and watches.");
 }
 
 void DebugPage::setFilter(const QString& text) {
@@ -160,6 +164,7 @@ void DebugPage::refresh() {
     const model::TraceIndex& index = m_context.run.index;
     m_replica = model::replicaToShow(index, m_replica);
     m_sessions->setReadOnly(m_context.sink.disabledReason(command::ClientRequest{}));
+    m_sessions->setPlaceholderText(noSessionText());
     m_sessions->refresh(m_replica);
     m_lock->refresh();
     m_requests->refresh();

@@ -48,6 +48,7 @@ protected:
 
 private:
     QWidget* createSessionPane();
+    QString noSessionText() const;
     void applyStyle();
     void layoutFaultColumn();
     void layoutColumns();

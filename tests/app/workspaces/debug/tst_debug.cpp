@@ -79,6 +79,16 @@ class TstDebug : public QObject {
     Q_OBJECT
 
 private slots:
+    void doesNotAskToConnectToStoppedCluster() {
+        Fixture b;
+        const auto* placeholder = b.page.findChild<QLabel*>(u"sessionCount"_s);
+        QVERIFY(placeholder->text().contains(u"Connect your program"));
+
+        b.live.setCapabilities({.runsInBackground = true});
+        b.live.setFailureReason(u"the cluster was stopped"_s);
+        QVERIFY(!placeholder->text().contains(u"Connect your program"));
+    }
+
     void listsRequestsWithResults() {
         Fixture b;
         const QAbstractItemModelTester tester(b.requests->model(),
