@@ -8,6 +8,7 @@
 namespace qs::workspaces {
 class FaultTestSession;
 class RemoteEnsembles;
+struct DebugTabState;
 }  // namespace qs::workspaces
 
 namespace qs::shell {
@@ -19,12 +20,12 @@ class WindowPanels;
 struct DesktopState {
     std::shared_ptr<workspaces::RemoteEnsembles> remotes;
     std::shared_ptr<workspaces::FaultTestSession> faultTest;
+    std::shared_ptr<workspaces::DebugTabState> debugTab;
     QStringList shownClusters = {};     ///< The clusters that the window has shown, the latest first.
     QStringList stoppingClusters = {};  ///< The clusters that ClusterSwitcher is stopping.
     QStringList shownRemotes = {};      ///< The addresses of the remote ensembles that have been shown.
     /// How many built-in clients were connected to each cluster when the window left it.
     std::map<QString, int> builtInConnections = {};
-    std::shared_ptr<int> debugPage = std::make_shared<int>();  ///< See DebugTabHooks::lastPage.
 };
 
 /// Adds the Debug and Clusters tabs, and handles the requests that RunFiles emits for them. In a build without local

@@ -84,7 +84,7 @@ void addDebugTab(MainWindow& window, WindowPanels& panels, ClusterLauncher& laun
                            .replayFrom = replayFrom,
                            .startZab = [&files] { files.startSimulator({}); },
                            .setEnsembleShown = std::bind_front(&ui::WindowFrame::setEnsembleShown, &frame),
-                           .lastPage = window.info().desktop->debugPage}));
+                           .state = window.info().desktop->debugTab}));
 
     using Page = workspaces::DebugTab::Page;
     QObject::connect(&files, &RunFiles::faultTestRequested, &frame, [&frame] {
@@ -120,8 +120,11 @@ QWidget* makeClustersTab(MainWindow* window, ClusterLauncher* launcher) {
 
 void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
     DesktopState& state = *window.info().desktop;
-    if (!state.remotes)
-        state = {std::make_shared<workspaces::RemoteEnsembles>(), std::make_shared<workspaces::FaultTestSession>()};
+    if (!state.remotes) {
+        state = {.remotes = std::make_shared<workspaces::RemoteEnsembles>(),
+                 .faultTest = std::make_shared<workspaces::FaultTestSession>(),
+                 .debugTab = std::make_shared<workspaces::DebugTabState>()};
+    }
     workspaces::RemoteEnsembles* remotes = state.remotes.get();
     auto* launcher = new ClusterLauncher(window.runFiles(), window.context().run, window);
     new ClusterSwitcher(window, *launcher);

@@ -62,7 +62,7 @@ DebugTab::DebugTab(const model::ViewContext& context, DebugTabHooks hooks)
     connect(&context.run.index, &model::TraceIndex::updated, this, &DebugTab::followVerdict);
 
     // A lesson replaces the window, but not what the user was doing here. A cluster or a recording is a new subject.
-    if (context.live.capabilities().isInMemory) m_page = static_cast<Page>(*m_hooks.lastPage);
+    if (context.live.capabilities().isInMemory) m_page = m_hooks.state->page;
     showPage(m_page);
     followVerdict();
 }
@@ -154,7 +154,7 @@ void DebugTab::showPage(Page page) {
     }
 
     const Page previous = std::exchange(m_page, page);
-    *m_hooks.lastPage = static_cast<int>(page);
+    m_hooks.state->page = page;
     m_switch->setCurrentIndex(static_cast<int>(page));
     applyFilter();
 

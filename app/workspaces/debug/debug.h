@@ -25,6 +25,7 @@ class IncidentFeed;
 class IncidentsPage;
 class RequestsPage;
 class VerdictBar;
+struct DebugTabState;
 
 /// Services that the main window provides to the tab.
 struct DebugTabHooks {
@@ -40,8 +41,7 @@ struct DebugTabHooks {
     std::function<void()> startZab;
     /// See WindowFrame::setEnsembleShown().
     std::function<void(bool shown, bool hasTimeBar)> setEnsembleShown;
-    /// The DebugTab::Page that was last shown, which outlives the window.
-    std::shared_ptr<int> lastPage = std::make_shared<int>();
+    std::shared_ptr<DebugTabState> state;
 };
 
 class DebugTab : public QWidget, public ui::Searchable {
@@ -92,6 +92,11 @@ private:
     bool m_hasSeenVerdict = false;
     HistoryTask m_exportTask;
     ui::SingleShotTimer m_searchTimer{this, &DebugTab::search};
+};
+
+/// What the tab keeps when the main window is replaced.
+struct DebugTabState {
+    DebugTab::Page page = DebugTab::Page::Incidents;
 };
 
 }  // namespace qs::workspaces
