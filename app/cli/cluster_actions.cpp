@@ -175,8 +175,14 @@ private:
                            .arg(m_cluster.name() + (canRoll ? u" --rolling"_s : QString())));
     }
 
+    int listCommands() const {
+        const auto set = m_cluster.servers();
+        if (!set) return report(set.error(), process::ExitBadInput);
+        return succeed(testing::commandHelp(set->isApache() ? FaultSupport::ApacheServers : FaultSupport::OwnServers));
+    }
+
     int execute() const {
-        if (m_options.command == u"help") return succeed(testing::commandHelp());
+        if (m_options.command == u"help") return listCommands();
 
         const bool isStatus = m_options.command == u"status";
         const auto command = command::parse(m_options.command.toStdString());

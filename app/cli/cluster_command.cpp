@@ -137,7 +137,8 @@ void ClusterParser::addLifecycleActions() {
                   "  quorumscope cluster add-server demo\n"
                   "  quorumscope cluster add-server demo --observer\n\n"
                   "The server gets the next unused ID and the settings of the others. It joins by\n"
-                  "dynamic reconfiguration, so clients can keep writing. This requires ZAB.");
+                  "dynamic reconfiguration, so clients can keep writing. This requires ZAB. If the\n"
+                  "cluster has sites, the server joins the first one.");
     add.addFlag("--observer", "Add an observer instead of a voter", m_options.addsObserver);
 
     const cli::Command remove = addAction(RemoveServer, "remove-server", ManageGroup,

@@ -19,7 +19,7 @@ public:
     /// Returns whether to ask for confirmation before stopping a local cluster.
     bool confirmBeforeStoppingCluster() const { return m_askBeforeStopping; }
     void setConfirmBeforeStoppingCluster(bool on);
-    /// Returns the client port of replica 1, from 1 to 65535. The --client-port option overrides it.
+    /// Returns the client port of replica 1, from 1 to 65535. The --port option overrides it.
     quint16 clientPort() const { return m_clientPort; }
     void setClientPort(quint16 port);
 

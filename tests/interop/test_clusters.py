@@ -477,6 +477,14 @@ class UnderLoad(Case):
         self.statements("client c: create /fresh x\n", "--cluster", "demo")
         self.refused(1, "NoNode", "exec", "client c: delete /missing")
 
+    def test_exec_lists_only_supported_commands(self):
+        self.create()
+        listed = self.cluster.ok("exec", "help")
+        for supported in ("freeze NODES", "delay LINK", "disk NODES slow"):
+            self.assertIn(supported, listed)
+        for refused in ("poweroff", "hold", "deliver", "fire"):
+            self.assertNotIn(refused, listed)
+
     def test_scenario_ignores_earlier_writes(self):
         zk = client(self.create())
         zk.create("/old")

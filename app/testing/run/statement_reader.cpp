@@ -53,23 +53,23 @@ std::string argumentOf(const QByteArray& line) {
 
 }  // namespace
 
-QString commandHelp() {
-    QString faults;
-    for (const std::string& usage : command::faultUsages())
-        faults += QString::fromStdString(usage) + u", "_s;
-    return u"kill NODES, stop NODES, restart NODES, poweroff NODES, add-server [observer], remove-server NODE, "_s +
-           faults +
-           QStringLiteral(
-               "heal all, release all, deliver [KIND] LINK, drop [KIND] LINK, duplicate [KIND] LINK, reset LINK, "
-               "drop client NAME, drop response client NAME, expire client NAME, "
-               "kill|freeze|thaw|restart client NAME, "
-               "inject FAULT client NAME [on OPERATION PATH [occurrence=N] [after TIME]] [for TIME], "
-               "disk NODES sync|crash N|poweroff N|wipe|rot, fire TIMER NODES, "
-               "sites NAME=NODES... [NAME<->NAME=TIME...], "
-               "client NAME at NODES, client NAME: REQUEST, status, help. "
-               "NODES is [any] SET [not SET]. SET is a node ID, leader, follower, followers, observers, minority, "
-               "majority, "
-               "all, or a comma-separated list of these. LINK is SET->SET or SET<->SET");
+QString commandHelp(FaultSupport backend) {
+    QStringList usages{u"kill NODES, stop NODES, restart NODES, add-server [observer], remove-server NODE"_s};
+    for (const std::string& usage : command::faultUsages(backend))
+        usages << QString::fromStdString(usage);
+    usages << u"heal all, reset LINK, disk NODES wipe"_s;
+    if (backend == FaultSupport::Simulator) {
+        usages << u"release all, deliver [KIND] LINK, drop [KIND] LINK, duplicate [KIND] LINK"_s
+               << u"poweroff NODES, disk NODES sync|crash N|poweroff N|rot, fire TIMER NODES"_s;
+    }
+    usages << u"drop client NAME, drop response client NAME, expire client NAME"_s
+           << u"kill|freeze|thaw|restart client NAME"_s
+           << u"inject FAULT client NAME [on OPERATION PATH [occurrence=N] [after TIME]] [for TIME]"_s
+           << u"sites NAME=NODES... [NAME<->NAME=TIME...], client NAME at NODES, client NAME: REQUEST, status, help"_s;
+
+    return usages.join(u", ") +
+           u". NODES is [any] SET [not SET]. SET is a node ID, leader, follower, followers, observers, minority, "
+           "majority, all, or a comma-separated list of these. LINK is SET->SET or SET<->SET"_s;
 }
 
 std::string withProgramName(const std::string& statement, const QString& program) {
@@ -83,9 +83,13 @@ std::string withProgramName(const std::string& statement, const QString& program
            statement.substr(static_cast<std::size_t>(match.capturedEnd()));
 }
 
-StatementReader::StatementReader(simulator::SimulatorConfig ensemble, backend::CommandDispatcher& dispatcher,
-                                 QString program)
-    : m_ensemble(std::move(ensemble)), m_dispatcher(dispatcher), m_program(std::move(program)), m_input(STDIN_FILENO) {
+StatementReader::StatementReader(simulator::SimulatorConfig ensemble, FaultSupport backend,
+                                 backend::CommandDispatcher& dispatcher, QString program)
+    : m_ensemble(std::move(ensemble)),
+      m_backend(backend),
+      m_dispatcher(dispatcher),
+      m_program(std::move(program)),
+      m_input(STDIN_FILENO) {
     connect(&m_input, &process::AsyncLineReader::lineRead, this, &StatementReader::enqueue);
     connect(&m_input, &process::AsyncLineReader::lineTooLong, this,
             [this] { enqueue(QByteArray(process::AsyncLineReader::MaxLineBytes + 1, '.')); });
@@ -212,7 +216,7 @@ void StatementReader::handleReaderCommand(const QByteArray& line) {
     if (line == "help")
         return respond(
             0,
-            commandHelp() +
+            commandHelp(m_backend) +
                 u". The statements on, wait, expect, verify, sessions, audit, fail, begin, end and quit are also available"_s);
     if (line == "quit") {
         respond(0, u"quit"_s);

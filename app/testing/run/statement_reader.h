@@ -13,8 +13,8 @@
 
 namespace qs::testing {
 
-/// Returns the one-line summary of the commands.
-QString commandHelp();
+/// Returns the one-line summary of the commands that the backend supports.
+QString commandHelp(FaultSupport backend);
 /// A statement may also call the program under test by its file name. Returns the statement with, for example,
 /// `client program#2` in place of `client python3-2`. `program` is the program's path, or empty if there is none.
 std::string withProgramName(const std::string& statement, const QString& program);
@@ -26,8 +26,10 @@ public:
     /// [FILE]`.
     enum class Query { Sessions, Audit, Fail, Begin, BeginWithOptionalClient, End };
 
-    /// `ensemble` describes the running ensemble. `dispatcher` must outlive this object. See withProgramName().
-    StatementReader(simulator::SimulatorConfig ensemble, backend::CommandDispatcher& dispatcher, QString program);
+    /// `ensemble` and `backend` describe the running ensemble. `dispatcher` must outlive this object. See
+    /// withProgramName().
+    StatementReader(simulator::SimulatorConfig ensemble, FaultSupport backend, backend::CommandDispatcher& dispatcher,
+                    QString program);
 
     /// Input is queued until this is called.
     void start();
@@ -75,6 +77,7 @@ private:
     void respond(int exitCode, const QString& text, const QJsonObject& details = {});
 
     const simulator::SimulatorConfig m_ensemble;
+    const FaultSupport m_backend;
     backend::CommandDispatcher& m_dispatcher;
     const QString m_program;
     process::AsyncLineReader m_input;

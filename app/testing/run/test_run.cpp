@@ -86,6 +86,13 @@ TestedProgram::Setup withOutputKept(TestedProgram::Setup setup, bool keepsOutput
     return setup;
 }
 
+FaultSupport faultSupportOf(const backend_factory::AnyBackendOptions& kind) {
+    if (std::holds_alternative<backend::SimulatorBackendOptions>(kind)) return FaultSupport::Simulator;
+
+    const bool isApache = backend_factory::settingsOf(kind).coverage.disk != trace::Evidence::Recorded;
+    return isApache ? FaultSupport::ApacheServers : FaultSupport::OwnServers;
+}
+
 QJsonValue idOrNull(NodeId node) {
     return node ? QJsonValue(node.value) : QJsonValue();
 }
@@ -109,8 +116,8 @@ TestRun::TestRun(const RunOptions& options, const backend_factory::AnyBackendOpt
     connectEnsemble();
     if (!m_ensemble.capabilities().canPlayScenarios) connectLocalRunner(kind);
     if (!m_scenario) {
-        m_statements =
-            std::make_unique<StatementReader>(ensembleOf(kind), m_ensemble.dispatcher(), options.program.value(0));
+        m_statements = std::make_unique<StatementReader>(ensembleOf(kind), faultSupportOf(kind),
+                                                         m_ensemble.dispatcher(), options.program.value(0));
         connectStatements();
     }
 

@@ -455,8 +455,9 @@ struct Command : CommandVariant {
 /// Returns whether the command injects or clears a fault of this kind.
 bool injects(const Command& command, FaultKind kind);
 bool clears(const Command& command, FaultKind kind);
-/// Returns the forms of the commands for the table's faults, such as "delay LINK TIME|ok".
-std::vector<std::string> faultUsages();
+/// Returns the forms of the commands for those of the table's faults that the backend can inject, such as
+/// "delay LINK TIME|ok".
+std::vector<std::string> faultUsages(FaultSupport backend = FaultSupport::Simulator);
 
 /// Nodes that a scenario has bound to names (`expect leader as A`).
 using NodeBindings = std::map<std::string, NodeId, std::less<>>;

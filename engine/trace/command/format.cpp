@@ -258,10 +258,12 @@ std::string format(const Command& command) {
         command);
 }
 
-std::vector<std::string> faultUsages() {
+std::vector<std::string> faultUsages(FaultSupport backend) {
     using enum FaultParameter::Type;
     std::vector<std::string> out;
     for (const FaultType& type : allFaultTypes()) {
+        if (type.support < backend) continue;
+
         const FaultParameter::Type parameter = type.parameter.type;
         const std::string_view target = type.scope == FaultScope::Client ? "NAME"
                                         : type.scope == FaultScope::Node ? "NODES"
