@@ -50,6 +50,7 @@ int runReaperWithMaskedSecrets(int argc, char** argv) {
     std::for_each(argv + 3, argv + argc, maskSecret);
 
     std::vector<char*> program;
+    program.reserve(words.size() + 1);
     for (std::string& word : words)
         program.push_back(word.data());
     program.push_back(nullptr);

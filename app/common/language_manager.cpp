@@ -10,7 +10,7 @@ namespace qs {
 using namespace Qt::StringLiterals;
 
 QString AppTranslator::translate(const char* context, const char* text, const char* comment, int count) const {
-    const QString out = QTranslator::translate(context, text, comment, count);
+    QString out = QTranslator::translate(context, text, comment, count);
     const std::size_t separator = std::string_view(context).find("::");
     if (!out.isNull() || separator == std::string_view::npos) return out;
     return translate(context + separator + 2, text, comment, count);

@@ -617,7 +617,7 @@ QString IncidentText::describeHerd(const Herd& herd) {
     const bool isAboutChildren = herd.event == tree::WatchEventType::NodeChildrenChanged;
     const QString pattern =
         isAboutChildren ? tr("All of them watched the children of %1.") : tr("All of them watched %1.");
-    const QString watched = pattern.arg(HistoryText::quoted(herd.path));
+    QString watched = pattern.arg(HistoryText::quoted(herd.path));
     if (herd.watcher.key().empty()) return watched;
     return joinSentences({watched, tr("They belong to %1.").arg(HistoryText::process(herd.watcher))});
 }

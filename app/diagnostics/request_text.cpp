@@ -21,7 +21,7 @@ bool seesDisks(const RunContext& run) {
 }  // namespace
 
 QString RequestText::operation(const analysis::TracedRequest& request) {
-    const QString name = toQString(trace::opcodeName(request.opcode));
+    QString name = toQString(trace::opcodeName(request.opcode));
     if (request.path.empty()) return name;
 
     const bool isMulti = trace::hasOperations(request.opcode);

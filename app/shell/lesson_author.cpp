@@ -54,7 +54,8 @@ void LessonAuthor::setWindow(MainWindow& window) {
 }
 
 template <class Value, class Work>
-void LessonAuthor::withRun(QObject& context, Work work, std::function<void(const Result<Value>&)> onDone) {
+void LessonAuthor::withRun(QObject& context, const Work& work,
+                           const std::function<void(const Result<Value>&)>& onDone) {
     if (!m_live.failureReason().isEmpty()) return onDone(plainError(m_live.failureReason()));
     if (m_live.branches().mode() != model::BranchState::Mode::Ready)
         return onDone(plainError(EnsembleActions::tr("Wait until the lesson or the replay has ended.")));

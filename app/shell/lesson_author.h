@@ -55,7 +55,7 @@ private:
                   const std::function<void(const Result<std::string>&)>& onDone);
     /// Calls `work` with the current branch in the thread pool, and then `onDone`, unless `context` has been deleted.
     template <class Value, class Work>
-    void withRun(QObject& context, Work work, std::function<void(const Result<Value>&)> onDone);
+    void withRun(QObject& context, const Work& work, const std::function<void(const Result<Value>&)>& onDone);
     void onForked(std::size_t parent, const Cursor& moment);
     void onBranchRemoved(std::size_t index);
     void reportUnsavedPages();

@@ -20,6 +20,7 @@ ClientFault LocalClientFaults::faultOf(const std::string& client) const {
 
 std::vector<Fault> LocalClientFaults::all() const {
     std::vector<Fault> out;
+    out.reserve(m_faults.size());
     for (const auto& [client, fault] : m_faults)
         out.push_back(Fault::ofClient(client, fault));
     return out;

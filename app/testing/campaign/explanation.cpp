@@ -109,7 +109,7 @@ Explanation Explainer::explain() const {
 
 QString Explainer::title() const {
     const auto retryTitle = [this](const QString& text) {
-        const QString out = text.arg(shown(m_inject.request.path));
+        QString out = text.arg(shown(m_inject.request.path));
         if (m_run.ending == RunResult::Ending::Failed) return out;
         return tr("%1, and the service did not recover").arg(out);
     };
@@ -370,8 +370,8 @@ QString Explainer::describeWait() const {
     if (kind == Wait::Kind::Unknown)
         return tr("It had no watch. Its last request was %1.").arg(shown(request->request));
 
-    const QString out = tr("Session \"%1\" had set a watch with %2, and never received an event for it.")
-                            .arg(shown(request->client), shown(request->request));
+    QString out = tr("Session \"%1\" had set a watch with %2, and never received an event for it.")
+                      .arg(shown(request->client), shown(request->request));
     const FinalZnode* znode = watchedEphemeral(*request);
     if (!znode) return out;
     if (znode->owner == request->client) return out + u' ' + tr("That znode is its own.");

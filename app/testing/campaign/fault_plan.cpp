@@ -228,6 +228,7 @@ std::vector<InjectionPoint> startPoints(const ProgramHistory& run, const FaultTe
         if (contested.contains(event) && isTested(event, options)) readers.insert(event.client);
 
     std::vector<InjectionPoint> out;
+    out.reserve(readers.size());
     for (const std::string& client : readers)
         out.push_back({client, Moment::Start});
     return out;

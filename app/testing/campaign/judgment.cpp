@@ -161,7 +161,7 @@ Judgment Judge::judgeEffect() const {
     if (!m_run.hasCheckFailed()) return out;
 
     // Any other failure is the better finding, unless it says little or would be excused.
-    const Judgment check = judgeProbe(FaultOutcome::Different, Symptom::CheckFailed, Probe::Check);
+    Judgment check = judgeProbe(FaultOutcome::Different, Symptom::CheckFailed, Probe::Check);
     const bool saysLittle = out.symptom == Symptom::LostConnection && !m_options.isService();
     const bool isExcused = out.outcome == FaultOutcome::Error && m_options.allowsErrors;
     if (!isFailure(out.outcome) || saysLittle || isExcused) return check;

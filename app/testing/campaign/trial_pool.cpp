@@ -67,6 +67,7 @@ Result<std::vector<std::size_t>> TrialPool::run(const std::vector<Task>& tasks, 
     }
 
     std::vector<std::size_t> killed;
+    killed.reserve(trials.size());
     for (const auto& [index, trial] : trials)
         killed.push_back(index);
     return killed;

@@ -134,10 +134,10 @@ Lanes Lanes::fromJson(const QJsonValue& value) {
     if (value[u"violationMs"].isDouble()) out.violationTime = timeOf(value[u"violationMs"]);
 
     const QJsonArray instances = value[u"instances"].toArray();
-    for (const QJsonValue& instance : instances) {
+    for (const auto& instance : instances) {
         Lane& lane = out.lanes.emplace_back(Lane{static_cast<std::size_t>(instance[u"instance"].toInt())});
         const QJsonArray spans = instance[u"spans"].toArray();
-        for (const QJsonValue& span : spans) {
+        for (const auto& span : spans) {
             if (const auto kind = parseEnum<LaneSpan::Kind>(span[u"kind"].toString().toStdString()))
                 lane.spans.push_back({*kind, timeOf(span[u"fromMs"]), timeOf(span[u"toMs"])});
         }

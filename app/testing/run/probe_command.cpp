@@ -70,7 +70,7 @@ Result<bool> ProbeCommand::pollSuccess(bool isFinal) {
         m_isFinalAttempt = isFinal;
     }
 
-    const Result<bool> hasExited = pollExit();
+    Result<bool> hasExited = pollExit();
     if (!hasExited || !*hasExited) return hasExited;
 
     m_nextAttempt.setRemainingTime(RetryDelayMs);

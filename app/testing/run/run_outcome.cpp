@@ -28,7 +28,7 @@ InstanceOutcome parseInstances(const QJsonObject& object) {
             out.undecidedProbes.insert(probe);
 
     const QJsonArray leaders = object[u"leaders"].toArray();
-    for (const QJsonValue& instance : leaders)
+    for (const auto& instance : leaders)
         out.leaders.push_back(static_cast<std::size_t>(instance.toInt()));
     return out;
 }
@@ -86,7 +86,7 @@ std::optional<RunOutcome> RunOutcome::fromJson(const QJsonObject& object) {
     }
 
     const QJsonArray commands = object[u"faults"].toArray();
-    for (const QJsonValue& command : commands)
+    for (const auto& command : commands)
         out.faults.push_back({{}, command.toString().toStdString()});
     return out;
 }

@@ -230,7 +230,7 @@ Result<bool> TestedProgram::poll(Probe probe, bool hasExited) {
 
 Result<bool> TestedProgram::pollReady(bool hasExited) {
     std::deque<ProbeCommand>& commands = m_probes.at(Probe::Ready);
-    const Result<bool> isReady = commands[m_readyCount].pollSuccess(hasExited);
+    Result<bool> isReady = commands[m_readyCount].pollSuccess(hasExited);
     if (!isReady || !*isReady) return isReady;
 
     m_readyCount = (m_readyCount + 1) % commands.size();
@@ -244,7 +244,7 @@ Result<bool> TestedProgram::pollWorkload() {
             m_instances, [this](const ProgramInstance& each) { return m_tracker.isKilledOrFrozen(each.number()); });
     }
 
-    const Result<bool> isDone = command.pollExit();
+    Result<bool> isDone = command.pollExit();
     if (!isDone || !*isDone || !command.failure()) return isDone;
 
     bool& consequence = m_hasWorkloadMetFault ? m_wasWorkloadInterrupted : m_hasWorkloadFailed;

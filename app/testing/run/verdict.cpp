@@ -58,7 +58,7 @@ trace::Verdict explainMissedFault(const RunState& run, const analysis::MissedFau
 }
 
 std::string explainMissingConnection(const RunState& run) {
-    const std::string problem = "nothing was tested: the program never connected";
+    std::string problem = "nothing was tested: the program never connected";
     if (!run.startsProgram) return problem;
     if (run.program.hasProcesses) return problem + " before the last step; begin with \"wait client program\"";
     return problem + "; it must connect to the servers in ZOOKEEPER_HOSTS";

@@ -33,6 +33,7 @@ Sites splitInTwo(NodeSet members) {
 /// Returns Sites::MaxCount sites without nodes. Those that `sites` lacks get unused default names.
 std::vector<Site> allSiteNames(const Sites& sites) {
     std::vector<Site> out;
+    out.reserve(sites.list.size());
     for (const Site& site : sites.list)
         out.push_back({site.name, {}});
     for (const std::string_view name : DefaultSiteNames)

@@ -243,6 +243,7 @@ QString RulesPanel::textOf(const RuleStep& step) const {
 /// Scrolls as little as possible. If the rows do not fit together, the rule that was applied last is shown.
 void RulesPanel::scrollToHighlight() {
     std::vector<Rule> rules;
+    rules.reserve(m_step.uses.size());
     for (const RuleUse& use : m_step.uses)
         rules.push_back(use.rule);
 

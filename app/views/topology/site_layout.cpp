@@ -265,6 +265,7 @@ std::optional<std::size_t> siteAt(const TopologyLayout& layout, QPointF point) {
 
 std::vector<QRectF> siteLabelBoxes(const TopologyLayout& layout) {
     std::vector<QRectF> out;
+    out.reserve(layout.sites.size());
     for (const SiteRegion& site : layout.sites)
         out.push_back(site.titleBox);
     for (const RoundTripLine& each : layout.roundTrips)

@@ -315,6 +315,7 @@ void TopologyCanvas::updateControls() {
     refreshScene();
 
     std::vector<QRectF> obstacles;
+    obstacles.reserve(m_scene.nodes.size() + m_flights.cards().size());
     for (const NodeItem& node : m_scene.nodes)
         obstacles.push_back(nodeRect(m_layout, node.id));
     for (const MessageCardLayer::PlacedCard& message : m_flights.cards())

@@ -100,8 +100,8 @@ QString SiteMap::serverCountText(std::size_t site) const {
     const int observers = m_deployment.observers[site];
     if (!traitsOf(m_deployment.protocol).hasLeader) return voters == 1 ? tr("1 server") : tr("%1 servers").arg(voters);
 
-    const QString voterText = voters == 1 ? tr("1 voter") : tr("%1 voters").arg(voters);
-    const QString observerText = observers == 1 ? tr("1 observer") : tr("%1 observers").arg(observers);
+    QString voterText = voters == 1 ? tr("1 voter") : tr("%1 voters").arg(voters);
+    QString observerText = observers == 1 ? tr("1 observer") : tr("%1 observers").arg(observers);
     if (observers == 0) return voterText;
     if (voters == 0) return observerText;
     return tr("%1, %2").arg(voterText, observerText);

@@ -89,7 +89,7 @@ QWidget* DebugTab::createToolbar() {
     m_range->setAccessibleName(tr("Time range"));
     m_range->addItem(tr("Last 5 minutes"), 5 * MinuteUs);
     m_range->addItem(tr("Last hour"), 60 * MinuteUs);
-    m_range->addItem(tr("Last 24 hours"), 24 * 60 * MinuteUs);
+    m_range->addItem(tr("Last 24 hours"), 24 * (60 * MinuteUs));
     m_range->addItem(tr("Since the start"), qint64{VirtualTime::never().us});
     m_range->setCurrentIndex(m_range->count() - 1);
     connect(m_range, &QComboBox::currentIndexChanged, this, &DebugTab::applyFilter);

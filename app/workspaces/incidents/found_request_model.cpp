@@ -1,6 +1,7 @@
 #include "app/workspaces/incidents/found_request_model.h"
 
 #include <QApplication>
+#include <QPalette>
 
 #include "app/diagnostics/request_text.h"
 #include "app/model/store/text.h"

@@ -1,5 +1,6 @@
 #include "app/workspaces/learn/exercise_card.h"
 
+#include <QCoreApplication>
 #include <QPainter>
 #include <QToolButton>
 #include <algorithm>

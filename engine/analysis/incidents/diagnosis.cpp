@@ -179,7 +179,7 @@ std::vector<Cause> Diagnosis::causesOfLostLeadership(const Symptom& symptom) con
 
     // The followers can replace a leader before the supervisor has reported its exit.
     const Period around{lostAt - m_reactionTime, lostAt + ExitReportDelay};
-    const std::vector<Cause> others = m_faults.during(around, [&](const Cause& fault) {
+    std::vector<Cause> others = m_faults.during(around, [&](const Cause& fault) {
         const bool isLateExit = isExit(fault) && fault.node == leader && fault.start >= lostAt;
         return isLateExit || isReconfiguration(fault);
     });

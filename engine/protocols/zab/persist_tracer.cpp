@@ -17,8 +17,8 @@ void PersistTracer::recordRecovery(NodeId node, const DurableState& found, bool 
     const Snapshot& snapshot = found.history.baseSnapshot();
     if (snapshot.lastTxn) {
         const bool isInTrace = static_cast<bool>(journal.tables().find(snapshot.zxid()));
-        auto baseTree = isInTrace ? nullptr : std::make_shared<const tree::Tree>(snapshot.tree);
-        recovered.snapshotTxn = journal.internTxn(snapshot.lastTxn, {}, std::move(baseTree));
+        const auto baseTree = isInTrace ? nullptr : std::make_shared<const tree::Tree>(snapshot.tree);
+        recovered.snapshotTxn = journal.internTxn(snapshot.lastTxn, {}, baseTree);
     }
 
     const PersistentVector<tree::TxnPtr>& log = found.history.log();

@@ -295,7 +295,7 @@ std::string dump(const StepContext& ctx) {
 // --- mntr and conf -------------------------------------------------------------------------------------------------
 
 std::string peerState(const ReplicationStatus& peer) {
-    const std::string role = config::toLowerAscii(trace::toString(peer.role));
+    std::string role = config::toLowerAscii(trace::toString(peer.role));
     if (peer.phase == trace::Phase::Election) return role;
     return fmt::format("{} - {}", role, peer.phase);
 }

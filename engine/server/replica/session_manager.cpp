@@ -278,6 +278,7 @@ void SessionManager::touch(const ClientConnection& c, StepContext& ctx) {
 
 std::vector<protocols::SessionTouch> SessionManager::takeTouched() {
     std::vector<protocols::SessionTouch> touched;
+    touched.reserve(m_touched.size());
     for (const auto& [session, timeoutMs] : m_touched)
         touched.push_back({session, timeoutMs});
 

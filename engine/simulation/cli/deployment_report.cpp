@@ -35,6 +35,7 @@ std::string tableRow(const std::string& title, DeploymentResults results, const 
 
 std::string tableHeading(const std::string& title, DeploymentResults results) {
     std::vector<std::string> letters;
+    letters.reserve(results.size());
     for (std::size_t i = 0; i < results.size(); ++i)
         letters.push_back(compare::deploymentLetter(i));
     return '\n' + tableRow(title, letters);

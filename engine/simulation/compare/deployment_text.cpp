@@ -174,6 +174,7 @@ std::string wholeMilliseconds(VirtualTime time) {
 
 std::vector<Text> conclusions(std::span<const DeploymentResult> results) {
     std::vector<Text> out;
+    out.reserve(results.size());
     for (std::size_t i = 0; i < results.size(); ++i)
         out.push_back(availabilityConclusion(deploymentLetter(i), results[i]));
     if (std::optional<Text> latency = latencyConclusion(results)) out.push_back(std::move(*latency));

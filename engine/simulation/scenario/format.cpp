@@ -77,6 +77,7 @@ std::string lines(const AssignTask& s, const std::string& indent) {
 
 std::string text(const ReachGoal& s) {
     std::vector<std::string> conditions;
+    conditions.reserve(s.conditions.size());
     for (const GoalCondition& each : s.conditions)
         conditions.push_back(formatCondition(each));
     return fmt::format("goal {}{}", fmt::join(conditions, " and "), within(s.timeout));

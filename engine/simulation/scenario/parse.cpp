@@ -196,11 +196,12 @@ private:
     /// Moves the step's `within` to `timeout`. Returns nullopt if the step cannot be part of a goal.
     static std::optional<GoalCondition> toCondition(const StepAction& action, VirtualTime& timeout) {
         return std::visit(
-            [&]<class S>(S step) -> std::optional<GoalCondition> {
+            [&]<class S>(const S& step) -> std::optional<GoalCondition> {
                 if constexpr (command::IsAlternative<S, GoalCondition>) {
-                    const VirtualTime own = std::exchange(step.timeout, {});
+                    S condition = step;
+                    const VirtualTime own = std::exchange(condition.timeout, {});
                     if (own != DefaultTimeout && own != VirtualTime()) timeout = own;
-                    return step;
+                    return condition;
                 } else {
                     return std::nullopt;
                 }

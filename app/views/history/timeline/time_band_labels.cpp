@@ -126,7 +126,7 @@ QString TimeBandLabels::markLabel(const TimeBandEvent& event, bool isBrief) cons
 
 QString TimeBandLabels::spanLabel(const LeaderSpan& span) const {
     const std::uint32_t term = span.ballot ? span.ballot.round() : span.epoch.value;
-    const QString label = model::presenterOf(m_index).termLabel(span.leader, term);
+    QString label = model::presenterOf(m_index).termLabel(span.leader, term);
     if (span.otherLeaders.empty()) return label;
 
     const bool isOne = span.otherLeaders.size() == 1;

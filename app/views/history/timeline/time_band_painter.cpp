@@ -90,6 +90,7 @@ void TimeBandPainter::paint(QPainter& p, const std::vector<LockHolderBar>& holde
     for (const model::BranchFork& fork : forks)
         letters[fork.time] << model::BranchState::letterOf(fork.branch);
     std::vector<QRectF> flags;
+    flags.reserve(letters.size());
     for (const auto& [time, branches] : letters)
         flags.push_back(paintFork(p, time, branches.join(u' ')));
     paintAxis(p, flags);
