@@ -66,8 +66,10 @@ public:
         painter->save();
         const auto draw = [&](const QString& label, const QColor& color, Qt::TextElideMode elide = Qt::ElideMiddle) {
             const QFontMetrics metrics(font);
-            ui::drawText(*painter, font, color, textRect, static_cast<int>(whole.displayAlignment),
-                         ui::elideWords(label, font, textRect.width(), elide));
+            QString shown = ui::elideWords(label, font, textRect.width(), elide);
+            // Part of a client's name or of a path says more than an empty cell.
+            if (shown.isEmpty()) shown = metrics.elidedText(label, elide, textRect.width());
+            ui::drawText(*painter, font, color, textRect, static_cast<int>(whole.displayAlignment), shown);
             return metrics.horizontalAdvance(label);
         };
         if (index.column() == RequestModel::Request) {
@@ -135,7 +137,7 @@ void RequestView::applyStyle() {
     for (const auto& [column, letters] : {std::pair(RequestModel::Time, timeLetters), {RequestModel::Latency, 11}})
         m_table->horizontalHeader()->resizeSection(column, letters * letter);
     const QFontMetrics bold(ui::uiFont(ui::FontSize::Table, true));
-    m_table->setColumnWidth(RequestModel::Client, bold.horizontalAdvance(u"quorumscope"_s) + ui::scaled(12));
+    m_table->setColumnWidth(RequestModel::Client, bold.horizontalAdvance(u"quorumscope-2"_s) + ui::scaled(12));
 }
 
 QWidget* RequestView::createHeader() {

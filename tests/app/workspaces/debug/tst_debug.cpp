@@ -18,6 +18,7 @@
 #include "app/workspaces/debug/debug_page.h"
 #include "app/workspaces/debug/request_model.h"
 #include "engine/zookeeper/codec/client_protocol.h"
+#include "tests/support/painted_text.h"
 #include "tests/support/run_fixture.h"
 #include "tests/support/sliced_work.h"
 
@@ -87,6 +88,15 @@ private slots:
         b.live.setCapabilities({.runsInBackground = true});
         b.live.setFailureReason(u"the cluster was stopped"_s);
         QVERIFY(!placeholder->text().contains(u"Connect your program"));
+    }
+
+    void drawsPartOfLongClientName() {
+        Fixture b;
+        b.executeCommand("client inventoryreconciler at 1");
+        b.advance(1000);
+
+        const auto isName = [](const test::PaintedText& each) { return each.text.startsWith(u"inv"); };
+        QVERIFY(std::ranges::any_of(test::TextRecorder(*b.requests->viewport()).texts, isName));
     }
 
     void listsRequestsWithResults() {
