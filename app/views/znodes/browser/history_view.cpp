@@ -47,8 +47,9 @@ HistoryView::HistoryView(const model::TraceIndex& index, const model::ClientInfo
     m_view->setRootIsDecorated(false);
     m_view->setUniformRowHeights(true);
     m_view->header()->resizeSection(HistoryModel::ZxidColumn, 56);
-    // Put the time last, because a narrow panel shows only the first columns.
-    m_view->header()->moveSection(m_view->header()->visualIndex(HistoryModel::Time), HistoryModel::Author);
+    // Put the value and the time last, because a narrow panel shows only the first columns.
+    for (const int column : {HistoryModel::Value, HistoryModel::Time})
+        m_view->header()->moveSection(m_view->header()->visualIndex(column), m_view->header()->count() - 1);
     m_compare->setToolTip(tr("Compare this version's data with the current data"));
     m_editButton->setToolTip(tr("Load this version's data into the editor to view or restore it"));
     m_goToButton->setToolTip(tr("Go to the proposal for this write (Enter)"));
