@@ -2017,8 +2017,8 @@ The current branch is kept, with everything that the clients have done.</source>
         </translation>
     </message>
     <message>
-        <source>Their ephemeral znodes were deleted.</source>
-        <translation>对应的临时节点已被删除。</translation>
+        <source>Any ephemeral znodes of theirs were deleted.</source>
+        <translation>这些会话若有临时节点，均已被删除。</translation>
     </message>
     <message>
         <source>%1 lost its session</source>
