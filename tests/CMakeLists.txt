@@ -45,7 +45,7 @@ endfunction()
 
 # These tests start first, so that no core is idle while the last of them finishes.
 string(JOIN "|" longest_tests mutants_killed interop_apache_scenarios random_events_full bench_window bench_znodes
-       "tst_(window_layout|clipped_labels|external_text|frames|long_runs|random_events|znode_tree_model)")
+       "tst_(blind_diagnosis|window_layout|clipped_labels|external_text|frames|long_runs|random_events|znode_tree_model)")
 
 # The tests of `installer/bootstrap test`, besides the engine's unit tests. None of them needs Java.
 string(JOIN "|" quick_tests tst_scenarios fuzz_5 "fuzz_(paxos|multipaxos|raft|eventual)_5" tst_main_window
