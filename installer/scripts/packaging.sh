@@ -21,7 +21,7 @@ install_web_libraries() {
     local inputs log=$root/build/web-libraries.log
     inputs=$(cd "$root/installer/web" && sha256sum environment.yml sources.txt build-libraries ./*.patch)
     if [[ $(cat "$2/inputs" 2>/dev/null) != "$inputs" ]]; then
-        say 'compiling Qt for the browser, which takes about 15 minutes on two cores; later builds reuse it'
+        say 'compiling Qt for the browser, which takes about 25 minutes on two slow cores; later builds reuse it'
         rm -rf "$2" "$root/build/web"
         mkdir -p "$2"
         printf '%s\n' "$inputs" >"$2/inputs"
