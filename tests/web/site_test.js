@@ -44,7 +44,7 @@ async function answerStep(step, count) {
   await tab.find(new RegExp(`step ${step} of ${count}`));
   assert.equal(shareOf(await tab.pixelsOf("lessonChoice2"), isCorrectGreen), 0);
   await tab.click("lessonChoice2");
-  await tab.click(/^(Do it for me|Next)$/);
+  await tab.click(/^(Do it for me|Show solution|Next)$/);
   await tab.find(/^(Correct\.|Not quite\.)/);
   await waitFor("the mark of the correct answer", async () => shareOf(await tab.pixelsOf("lessonColumn"), isCorrectGreen) > 0.001);
   await tab.click("lessonNext");
@@ -135,7 +135,7 @@ test("a saved run can be opened again", async () => {
   const chooser = tab.page.waitForFileChooser();
   await tab.click("startOpen");
   await (await chooser).accept([file]);
-  await tab.find(/Simulator: Multi-Paxos/);
+  await tab.find(/^Multi-Paxos$/);
   await tab.find("largeHeal");
 });
 
@@ -190,7 +190,7 @@ test("a run is kept when the user goes back on the first visit", async () => {
   await tab.find("largeCrash");
   await tab.page.evaluate("history.back()");
   await tab.click("startContinue1");
-  await tab.find(/Simulator: Multi-Paxos/);
+  await tab.find(/^Multi-Paxos$/);
   await tab.find("largeHeal");
 });
 
@@ -219,7 +219,7 @@ test("menus, lists and detached panels work", async () => {
   await tab.click("znodeCopyPath", "panelWindow");
   await waitFor("a window", async () => (await tab.find("panel_znodes")).width === 640);
   await tab.open(server.url + "#exercise_paxos_adopt_value");
-  await tab.find(/Simulator: Paxos/);
+  await tab.find(/^Paxos without rule/);
   await tab.click(/^File$/, "exportView", "exportFormat");
   for (const key of ["ArrowDown", "Enter"]) await tab.page.keyboard.press(key);
   await tab.click("exportSave");
