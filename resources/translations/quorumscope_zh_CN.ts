@@ -4875,8 +4875,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>会话内一致</translation>
     </message>
     <message>
-        <source>monotonic reads; possibly sequential</source>
-        <translation>满足单调读，可能满足顺序一致性</translation>
+        <source>monotonic reads; no stronger model is confirmed</source>
+        <translation>单调读；未能确认更强的模型</translation>
     </message>
     <message>
         <source>no single order explains all reads</source>
@@ -11322,8 +11322,8 @@ is running</source>
         <translation>回答有误。</translation>
     </message>
     <message>
-        <source>The simulation did not produce the result expected for this step.</source>
-        <translation>模拟结果与本步骤的预期不符。</translation>
+        <source>This step cannot continue, probably because of an action that it did not ask for.</source>
+        <translation>这一步无法继续，很可能是因为执行了它没有要求的操作。</translation>
     </message>
     <message>
         <source>Click Back to replay the step.</source>

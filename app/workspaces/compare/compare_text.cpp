@@ -137,7 +137,8 @@ MetricRow consistencyRow(const SystemMetrics& metrics) {
             return line(2, CompareText::tr("sequential"),
                         CompareText::tr("so far, reads lag but follow a single order"));
         case compare::ConsistencyLevel::Undecided:
-            return line(1, CompareText::tr("per session"), CompareText::tr("monotonic reads; possibly sequential"));
+            return line(1, CompareText::tr("per session"),
+                        CompareText::tr("monotonic reads; no stronger model is confirmed"));
         case compare::ConsistencyLevel::PerSession:
             return line(1, CompareText::tr("per session"), CompareText::tr("no single order explains all reads"));
         case compare::ConsistencyLevel::None:

@@ -353,7 +353,7 @@ void LessonPanel::refreshText() {
         if (!chosen.isCorrect()) text = model::translated(chosen.feedback) + u"\n\n"_s;
         text += model::translated(page->explanation);
     } else if (stage == Stage::Failed) {
-        verdict = tr("The simulation did not produce the result expected for this step.");
+        verdict = tr("This step cannot continue, probably because of an action that it did not ask for.");
         text = tr("Click Back to replay the step.");
     } else if (stage == Stage::Finished) {
         m_question->setWrappedText(tr("Recap"));

@@ -304,7 +304,7 @@ private slots:
         SystemState system;
         system.metrics.consistency = compare::ConsistencyLevel::Undecided;
         system.metrics.overallAvailability.overall.eligibleRequestCount = 1;
-        QVERIFY(metricRowsOf(system, state).at(1).details.endsWith(u"possibly sequential"_s));
+        QVERIFY(metricRowsOf(system, state).at(1).details.endsWith(u"no stronger model is confirmed"_s));
     }
 
     /// A language change recreates the page while the run continues.
