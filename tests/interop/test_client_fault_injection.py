@@ -57,8 +57,9 @@ class Witnesses:
         return self.running(self.command() + [",".join("127.0.0.1:%d" % (self.port + each) for each in range(3))])
 
     def node(self):
-        """Returns the only server that has a session, or None if there is not exactly one."""
-        found = [each + 1 for each in range(3) if "sid=0x" in word(self.port + each, "cons")]
+        """Returns the only server that has the witness's session, or None if there is not exactly one. The simulator's
+        example clients have a shorter session timeout."""
+        found = [each + 1 for each in range(3) if ",to=10000," in word(self.port + each, "cons")]
         return found[0] if len(found) == 1 else None
 
     def play(self, *arguments):
