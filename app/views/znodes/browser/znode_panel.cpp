@@ -441,15 +441,16 @@ void ZnodePanel::refreshTrees() {
     m_shown = wanted ? wanted : replicaWithNewestCommit(m_index);
     if (wanted && !m_index.node(wanted).hasStarted) m_shown = {};
     if (!m_shown) {
+        m_shownTxn = {};
         m_tree->clear(wanted ? tr("Node %1 has not started.").arg(model::toQString(wanted))
                              : tr("No leader yet. Znodes will appear here once a leader is serving."));
         return;
     }
 
     const model::NodeState& replica = m_index.node(m_shown);
-    const bool isAvailable = wanted && replica.isAlive;
-    const tree::Tree here =
-        isAvailable ? model::effectiveTreeOf(m_index, replica) : m_index.treeAfter(replica.lastCommittedTxn);
+    const bool isCurrent = wanted && replica.isAlive && !model::hasTentativeChanges(m_index, replica);
+    m_shownTxn = isCurrent ? replica.lastAppliedTxn : replica.lastCommittedTxn;
+    const tree::Tree here = isCurrent ? replica.tree : m_index.treeAfter(m_shownTxn);
     const NodeId other = m_replicas->comparedReplica();
     const auto there = other ? std::optional(model::effectiveTreeOf(m_index, m_index.node(other))) : std::nullopt;
     for (const std::string& path : m_editor->unsavedPaths())
@@ -584,8 +585,7 @@ void ZnodePanel::showDetails() {
         const tree::Znode* znode = path.empty() ? nullptr : m_tree->source().find(path);
         m_stat->setZnode(path, znode, znode ? model::clientName(znode->owner, m_clients.requests) : QString());
     }
-    if (m_details->currentIndex() == HistoryTab)
-        m_history->refresh(path, m_shown ? m_index.node(m_shown).lastAppliedTxn : trace::TxnRef{});
+    if (m_details->currentIndex() == HistoryTab) m_history->refresh(path, m_shownTxn);
 }
 
 // --- Responses and events ---

@@ -127,6 +127,7 @@ private:
     std::optional<std::uint64_t> m_shownSeq;
     bool m_wasLive = true;
     NodeId m_shown;               ///< The replica whose tree is displayed.
+    trace::TxnRef m_shownTxn;     ///< The last transaction in that tree.
     std::string m_pendingPath;    ///< A znode to select as soon as it appears.
     InputMonitor m_input{*this};  ///< Monitors input since m_pendingPath was set.
 };

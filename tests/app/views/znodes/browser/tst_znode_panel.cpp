@@ -1007,6 +1007,21 @@ private slots:
         QCOMPARE(b.state.selectedRecord(), b.e.proposedAt(Zxid::of(Epoch{1}, 1)));
     }
 
+    void historyRemainsWhileNodesAreDown() {
+        RunFixture simulator;
+        for (const char* line : {"client ada at all", "client ada: create /a one", "client ada: set /a two"})
+            simulator.submit(*command::parse(line));
+        simulator.pass(3000);
+        simulator.submit(*command::parse("kill all"));
+        simulator.pass(100);
+        ZnodePanel panel(simulator.run.index, simulator.run.viewState, simulator.run.clients, simulator);
+        in<QToolButton>(panel, "znodeEdit")->click();
+        panel.refreshNow();
+        panel.revealZnode("/a");
+        panel.findChild<QAction*>(u"znodeHistoryAction"_s)->trigger();
+        QTRY_COMPARE(in<QTreeView>(panel, "znodeHistory")->model()->rowCount(), 2);
+    }
+
     void restoresEarlierVersionThroughEditor() {
         Fixture b;
         b.e.create("/a", "one");
