@@ -375,11 +375,9 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
             if (const auto* item = qstyleoption_cast<const QStyleOptionViewItem*>(option);
                 item && item->rect.height() < 2 * item->fontMetrics.height()) {
                 QStyleOptionViewItem shown = *item;
-                shown.text = elideWords(item->text, item->font,
-                                        subElementRect(SE_ItemViewItemText, item, widget).width() - 2 * CellInset - 1,
-                                        item->textElideMode);
-                // An empty cell would claim that there is no value.
-                if (shown.text.isEmpty() && !item->text.isEmpty()) shown.text = QChar(u'…');
+                shown.text = elideCell(item->text, item->font,
+                                       subElementRect(SE_ItemViewItemText, item, widget).width() - 2 * CellInset - 1,
+                                       item->textElideMode);
                 return QProxyStyle::drawControl(element, &shown, painter, widget);
             }
             break;

@@ -100,6 +100,14 @@ QString elideWords(const QString& text, const QFont& font, qreal width, Qt::Text
     return whole.contains(longName) && !isFragment(cut) ? cut : QString();
 }
 
+QString elideCell(const QString& text, const QFont& font, qreal width, Qt::TextElideMode mode) {
+    QString words = elideWords(text, font, width, mode);
+    if (!words.isEmpty() || text.isEmpty()) return words;
+
+    const QString cut = QFontMetricsF(font).elidedText(text, mode, width);
+    return isFragment(cut) ? u"…"_s : cut;
+}
+
 qreal drawTextLine(QPainter& painter, const QRectF& box, const QString& text, Qt::TextElideMode elision) {
     const QFontMetricsF metrics(painter.font(), painter.device());
     QString shown = text;

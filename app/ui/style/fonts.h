@@ -41,6 +41,10 @@ void onFontChange(QWidget* widget, std::function<void()> handler);
 /// first. Only a very long name is cut inside a word. Returns an empty string if a mere fragment would remain.
 QString elideWords(const QString& text, const QFont& font, qreal width, Qt::TextElideMode mode = Qt::ElideRight);
 
+/// Like elideWords(), for the value in a table's cell. A value that would be dropped is cut inside a word instead,
+/// because an empty cell would claim that there is no value.
+QString elideCell(const QString& text, const QFont& font, qreal width, Qt::TextElideMode mode);
+
 /// Draws one line of text at the left edge of `box`, centered vertically, and returns its width. This is faster than
 /// the overloads of QPainter::drawText() that take a rectangle.
 qreal drawTextLine(QPainter& painter, const QRectF& box, const QString& text, Qt::TextElideMode elision);

@@ -65,12 +65,9 @@ public:
         QFont font = option.font;
         painter->save();
         const auto draw = [&](const QString& label, const QColor& color, Qt::TextElideMode elide = Qt::ElideMiddle) {
-            const QFontMetrics metrics(font);
-            QString shown = ui::elideWords(label, font, textRect.width(), elide);
-            // Part of a client's name or of a path says more than an empty cell.
-            if (shown.isEmpty()) shown = metrics.elidedText(label, elide, textRect.width());
+            const QString shown = ui::elideCell(label, font, textRect.width(), elide);
             ui::drawText(*painter, font, color, textRect, static_cast<int>(whole.displayAlignment), shown);
-            return metrics.horizontalAdvance(label);
+            return QFontMetrics(font).horizontalAdvance(label);
         };
         if (index.column() == RequestModel::Request) {
             const QString verb = index.data(RequestModel::VerbRole).toString();
@@ -133,8 +130,8 @@ void RequestView::applyStyle() {
     m_title->parentWidget()->setFixedHeight(ui::scaled(RequestHeaderHeight));
     m_table->verticalHeader()->setDefaultSectionSize(ui::scaled(RowHeight));
     const int letter = fontMetrics().averageCharWidth();
-    const int timeLetters = m_context.live.capabilities().hasTimeControl ? 13 : 17;  // A wall-clock time is longer.
-    for (const auto& [column, letters] : {std::pair(RequestModel::Time, timeLetters), {RequestModel::Latency, 11}})
+    const int timeLetters = m_context.live.capabilities().hasTimeControl ? 13 : 15;  // A wall-clock time is longer.
+    for (const auto& [column, letters] : {std::pair(RequestModel::Time, timeLetters), {RequestModel::Latency, 10}})
         m_table->horizontalHeader()->resizeSection(column, letters * letter);
     const QFontMetrics bold(ui::uiFont(ui::FontSize::Table, true));
     m_table->setColumnWidth(RequestModel::Client, bold.horizontalAdvance(u"quorumscope-2"_s) + ui::scaled(12));
