@@ -6,14 +6,18 @@
 
 namespace qs::backend {
 
+FaultSupport localFaultSupport(const trace::Coverage& coverage) {
+    return coverage.disk == trace::Evidence::Recorded ? FaultSupport::OwnServers : FaultSupport::ApacheServers;
+}
+
 Text localUnsupportedReason(const command::Command& given, const trace::Coverage& coverage) {
     using namespace command;
     if (const auto foreign = findUnsupportedKeyword(Protocol::Zab, given)) return foreign->error;
-    const bool isApache = coverage.disk != trace::Evidence::Recorded;
+    const FaultSupport required = localFaultSupport(coverage);
+    const bool isApache = required == FaultSupport::ApacheServers;
     const Phrase noDiskFault = isApache ? Phrase::ApacheUnsupportedDiskFault : Phrase::LocalUnsupportedDiskFault;
     if (const auto* set = std::get_if<SetFault>(&given)) {
         const FaultType& type = set->fault.type();
-        const FaultSupport required = isApache ? FaultSupport::ApacheServers : FaultSupport::OwnServers;
         if (type.support < required)
             return Text(type.group() == FaultKind::Disk ? noDiskFault : Phrase::LocalUnsupported, {});
         const bool isRandom = set->fault.distribution() != LatencyDistribution::None;

@@ -9,6 +9,7 @@
 #include <cstring>
 #include <utility>
 
+#include "app/backend/local/unsupported_commands.h"
 #include "app/common/monotonic_clock.h"
 #include "app/net/peer_program.h"
 #include "app/process/diagnostic.h"
@@ -88,9 +89,7 @@ TestedProgram::Setup withOutputKept(TestedProgram::Setup setup, bool keepsOutput
 
 FaultSupport faultSupportOf(const backend_factory::AnyBackendOptions& kind) {
     if (std::holds_alternative<backend::SimulatorBackendOptions>(kind)) return FaultSupport::Simulator;
-
-    const bool isApache = backend_factory::settingsOf(kind).coverage.disk != trace::Evidence::Recorded;
-    return isApache ? FaultSupport::ApacheServers : FaultSupport::OwnServers;
+    return backend::localFaultSupport(backend_factory::settingsOf(kind).coverage);
 }
 
 QJsonValue idOrNull(NodeId node) {
