@@ -2017,7 +2017,7 @@ The current branch is kept, with everything that the clients have done.</source>
         </translation>
     </message>
     <message>
-        <source>Any ephemeral znodes of theirs were deleted.</source>
+        <source>Any ephemeral znodes that they owned were deleted.</source>
         <translation>这些会话若有临时节点，均已被删除。</translation>
     </message>
     <message>
@@ -11322,8 +11322,8 @@ is running</source>
         <translation>回答有误。</translation>
     </message>
     <message>
-        <source>This step cannot continue, probably because of an action that it did not ask for.</source>
-        <translation>这一步无法继续，很可能是因为执行了它没有要求的操作。</translation>
+        <source>This step cannot continue. An extra action has probably changed the cluster.</source>
+        <translation>这一步无法继续，很可能是额外的操作改变了集群。</translation>
     </message>
     <message>
         <source>Click Back to replay the step.</source>

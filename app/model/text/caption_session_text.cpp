@@ -56,7 +56,7 @@ private:
         if (m_c.recordCount > 1)
             return {m_c.isSessionExpired ? tr("%n session(s) expired", nullptr, m_c.recordCount)
                                          : tr("%n session(s) closed", nullptr, m_c.recordCount),
-                    tr("Any ephemeral znodes of theirs were deleted."),
+                    tr("Any ephemeral znodes that they owned were deleted."),
                     m_c.isSessionExpired ? expiryReason() : ephemeralsNote()};
         const tree::Txn& txn = *m_tables.txn(m_c.event<trace::Committed>().txn);
         const auto& deleted = std::get<tree::CloseSessionTxn>(txn.body).paths;

@@ -353,7 +353,7 @@ void LessonPanel::refreshText() {
         if (!chosen.isCorrect()) text = model::translated(chosen.feedback) + u"\n\n"_s;
         text += model::translated(page->explanation);
     } else if (stage == Stage::Failed) {
-        verdict = tr("This step cannot continue, probably because of an action that it did not ask for.");
+        verdict = tr("This step cannot continue. An extra action has probably changed the cluster.");
         text = tr("Click Back to replay the step.");
     } else if (stage == Stage::Finished) {
         m_question->setWrappedText(tr("Recap"));
