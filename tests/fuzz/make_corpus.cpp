@@ -2,6 +2,7 @@
 //
 // usage: make_corpus FOLDER ROOT
 // One subdirectory per target is created in FOLDER. ROOT is the source tree that contains the scenarios.
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -55,6 +56,14 @@ std::vector<scenario::Scenario> scenarios(const std::filesystem::path& root, Cor
         }
     }
     return out;
+}
+
+/// Keeps the first steps, up to the first task, which cannot be separated from its solution and its goal.
+void shorten(std::vector<scenario::ScenarioStep>& steps) {
+    constexpr std::size_t MaxSteps = 25;
+    const auto isTask = [](const auto& step) { return std::holds_alternative<scenario::AssignTask>(step.action); };
+    steps.erase(std::ranges::find_if(steps, isTask), steps.end());
+    if (steps.size() > MaxSteps) steps.resize(MaxSteps);
 }
 
 std::string piece(unsigned kind, std::string_view bytes) {
@@ -172,7 +181,7 @@ void make(const std::filesystem::path& folder, const std::filesystem::path& root
             if (const auto* command = std::get_if<scenario::RunCommand>(&step.action)) commands.add(command->text);
         }
         if (s.config.voterCount > 3) continue;
-        if (s.steps.size() > 25) s.steps.detach().resize(25);
+        shorten(s.steps.detach());
         scenario::ScenarioRunner runner(s);
         runner.run();
         const trace::Batch batch = runner.takeBatch();
