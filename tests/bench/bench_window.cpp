@@ -289,7 +289,7 @@ private slots:
         QVERIFY2(full < 250, "one million records must use less than 250 MB");
     }
 
-    void savingLargeValue_data() { addLayoutRows({"faults", "events", "charts", "promises"}); }
+    void savingLargeValue_data() { addLayoutRows({"faults", "events", "charts", "rules"}); }
     /// A written value appears in many views besides the editor. None of them may process the whole value on every
     /// frame.
     void savingLargeValue() {
@@ -308,10 +308,13 @@ private slots:
             measureLoop([editor] { editor->save(); }, [&] { return editor->unsavedPaths().empty(); });
         QCOMPARE(atLeader(session, "/large")->version, 1);
         const LoopCost notifying = measureLoop([] {}, after(500));
+        test::largestBlock = 0;
         const LoopCost later = measureLoop([&] { session.window().update(); }, after(500));
         qInfo("longest iteration while saving %.1f ms CPU, just after %.1f ms, later %.1f ms with %.2f MB allocated",
               saving.longestMs, notifying.longestMs, later.longestMs, later.maxBytes / 1e6);
-        QVERIFY2(later.maxBytes < 2 * ValueBytes, "frame cost must not grow with the size of the value");
+        // The total says little, because the charts alone allocate between 1 and 2 MB in small blocks.
+        qInfo("largest block %zu bytes", test::largestBlock);
+        QVERIFY2(test::largestBlock < ValueBytes / 2, "a frame must not copy or convert the whole value");
     }
 
     void navigatingManyChildren_data() { addLayoutRows({"events"}); }

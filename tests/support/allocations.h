@@ -6,6 +6,7 @@
 // glibc.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 
@@ -25,8 +26,11 @@ struct Allocations {
 
 /// Total over the lifetime of this thread. Each realloc() counts the block again with its new size.
 inline thread_local Allocations allocated;
+/// The size of the largest block that this thread has allocated since the variable was last reset.
+inline thread_local std::size_t largestBlock = 0;
 
 inline void countAllocation(std::size_t size) {
+    largestBlock = std::max(largestBlock, size);
     ++allocated.blocks;
     allocated.bytes += size;
 }
