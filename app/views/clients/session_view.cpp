@@ -154,7 +154,14 @@ void SessionView::showColumnsThatFit() {
 
 void SessionView::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) fitColumns();
+    if (event->type() != QEvent::FontChange) return;
+    fitColumns();
+    showColumnsThatFit();
+}
+
+void SessionView::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    showColumnsThatFit();
 }
 
 void SessionView::createActions() {
@@ -183,7 +190,6 @@ void SessionView::setUpColumns() {
     fitColumns();
     for (const int column : {SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
-    connect(&header, &QHeaderView::geometriesChanged, this, &SessionView::showColumnsThatFit);
     connect(m_view, &QTreeView::clicked, this, [this](const QModelIndex& cell) {
         const QStringList paths = cell.data(SessionModel::PathsRole).toStringList();
         if (!paths.isEmpty()) emit znodeSelected(paths.first().toStdString());

@@ -54,6 +54,20 @@ private slots:
         QCOMPARE(chosen.first().first().value<std::string>(), std::string("/e"));
     }
 
+    void hidesColumnsThatDoNotFit() {
+        Fixture b;
+        const int charWidth = b.view.fontMetrics().averageCharWidth();
+        b.view.resize(50 * charWidth, 200);
+        QTRY_VERIFY(b.sessions->isColumnHidden(SessionModel::WatchesColumn));
+        b.view.resize(100 * charWidth, 200);
+        QTRY_VERIFY(!b.sessions->isColumnHidden(SessionModel::WatchesColumn));
+
+        QFont doubled = b.view.font();
+        doubled.setPixelSize(2 * b.view.fontInfo().pixelSize());
+        b.view.setFont(doubled);
+        QVERIFY(b.sessions->isColumnHidden(SessionModel::WatchesColumn));
+    }
+
     void breaksConnectionOfSimulatedClient() {
         Fixture b;
         b.sessions->setCurrentIndex(b.sessions->model()->index(0, 0));
