@@ -101,6 +101,9 @@ QString elideWords(const QString& text, const QFont& font, qreal width, Qt::Text
 }
 
 QString elideCell(const QString& text, const QFont& font, qreal width, Qt::TextElideMode mode) {
+    static const QRegularExpression numberedName(uR"(^\S+-\d{1,4}$)"_s);
+    if (mode == Qt::ElideRight && text.contains(numberedName)) mode = Qt::ElideMiddle;
+
     QString words = elideWords(text, font, width, mode);
     if (!words.isEmpty() || text.isEmpty()) return words;
 

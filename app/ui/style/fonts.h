@@ -42,7 +42,7 @@ void onFontChange(QWidget* widget, std::function<void()> handler);
 QString elideWords(const QString& text, const QFont& font, qreal width, Qt::TextElideMode mode = Qt::ElideRight);
 
 /// Like elideWords(), for the value in a table's cell. A value that would be dropped is cut inside a word instead,
-/// because an empty cell would claim that there is no value.
+/// because an empty cell would claim that there is no value. A name such as `python3-2` keeps its number.
 QString elideCell(const QString& text, const QFont& font, qreal width, Qt::TextElideMode mode);
 
 /// Draws one line of text at the left edge of `box`, centered vertically, and returns its width. This is faster than

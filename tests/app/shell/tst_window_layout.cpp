@@ -301,8 +301,8 @@ private slots:
 
     void cellIsCutInsteadOfDropped() {
         const QFont font = uiFont(FontSize::Body);
-        QVERIFY(elideCell(u"quorumscope-2"_s, font, 70, Qt::ElideRight).startsWith(u"quoru"));
-        QVERIFY(elideCell(u"quorumscope-2"_s, font, 70, Qt::ElideMiddle).endsWith(u"e-2"));
+        QVERIFY(elideCell(u"quorumscope"_s, font, 70, Qt::ElideRight).startsWith(u"quoru"));
+        QVERIFY(elideCell(u"quorumscope-2"_s, font, 70, Qt::ElideRight).endsWith(u"e-2"));
         QCOMPARE(elideCell(u"quorumscope-2"_s, font, 20, Qt::ElideRight), u"…"_s);
         QCOMPARE(elideCell(u"Open in Explore"_s, font, 80, Qt::ElideRight), u"Open in…"_s);
     }
