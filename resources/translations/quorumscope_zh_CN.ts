@@ -2540,6 +2540,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>链路切断前已写入</translation>
     </message>
     <message>
+        <source>written earlier</source>
+        <translation>此前已写入</translation>
+    </message>
+    <message>
         <source>watching %1 and more</source>
         <translation>正在监听 %1 等</translation>
     </message>

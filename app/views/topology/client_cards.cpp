@@ -188,6 +188,12 @@ ClientCard cardOf(const model::PlacedClient& client, const ClientCardContext& co
         out.status = CardResponseStatus::Success;
         return out;
     }
+    // Likewise, a write on an earlier connection says nothing about the node that the card now names.
+    if (isWritten && client.connection && client.connectedSince > last.respondedAt) {
+        out.responseText = CardText::tr("written earlier");
+        out.status = CardResponseStatus::Success;
+        return out;
+    }
     out.responseText = responseText(client, context.isPaused);
     out.status = hasRecovered(client) ? CardResponseStatus::Outdated : statusOf(*client.lastRequest);
     if (last.error != tree::ErrorCode::Ok && !last.cancelReason) out.shortResponseText = model::toQString(last.error);

@@ -150,6 +150,16 @@ private slots:
         QCOMPARE(extractClientCards(after, {Now, false, {}, cutAt}, {}).at(0).responseText, u"written"_s);
     }
 
+    void labelsWriteOnEarlierConnection() {
+        PlacedClient ada = client("ada", Now - VirtualTime::ofMs(1000));
+        QCOMPARE(cardsOf({ada}).at(0).responseText, u"written"_s);
+
+        ada.connectedSince = Now;
+        const ClientCard card = cardsOf({ada}).at(0);
+        QCOMPARE(card.responseText, u"written earlier"_s);
+        QVERIFY(card.latencyText.isEmpty());
+    }
+
     void showsRefusalUntilClientIsServedAgain() {
         PlacedClient amy = client("amy", VirtualTime::ofMs(2000));
         amy.lastRequest->cancelReason = trace::AbandonReason::NoQuorum;
