@@ -9795,10 +9795,6 @@ is running</source>
         <translation>跳转到此次写入(&amp;O)</translation>
     </message>
     <message>
-        <source>you</source>
-        <translation>你</translation>
-    </message>
-    <message>
         <source>Znode history</source>
         <translation>znode 历史</translation>
     </message>

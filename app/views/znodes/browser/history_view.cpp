@@ -5,7 +5,6 @@
 #include <QPushButton>
 #include <QTreeView>
 
-#include "app/model/clients/gui_client.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/ui/widgets/builders.h"
 
@@ -37,11 +36,8 @@ HistoryView::HistoryView(const model::TraceIndex& index, const model::ClientInfo
       m_compare(ui::named(new QPushButton(tr("Compare..."), this), u"historyCompare"_s)),
       m_editButton(ui::named(new QPushButton(tr("Edi&t"), this), u"historyTake"_s)),
       m_goToButton(ui::named(new QPushButton(tr("G&o to write"), this), u"historyGo"_s)) {
-    m_model->setSessionNameLookup([this](SessionId session) {
-        return model::isGuiClient(m_clients.requests.builtInClientNameOf(session))
-                   ? tr("you")
-                   : model::shortSessionName(session, m_clients.requests);
-    });
+    m_model->setSessionNameLookup(
+        [this](SessionId session) { return model::clientListName(session, m_clients.requests); });
     m_view->setAccessibleName(tr("Znode history"));
     m_view->setModel(m_model);
     m_view->setRootIsDecorated(false);

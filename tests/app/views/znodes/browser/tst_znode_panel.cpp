@@ -21,6 +21,7 @@
 
 #include "app/model/znodes/client_text.h"
 #include "app/views/znodes/actions/znode_actions.h"
+#include "app/views/znodes/browser/history_model.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/views/znodes/browser/znode_tree_model.h"
 #include "tests/support/run_fixture.h"
@@ -1019,7 +1020,9 @@ private slots:
         panel.refreshNow();
         panel.revealZnode("/a");
         panel.findChild<QAction*>(u"znodeHistoryAction"_s)->trigger();
-        QTRY_COMPARE(in<QTreeView>(panel, "znodeHistory")->model()->rowCount(), 2);
+        const QAbstractItemModel* history = in<QTreeView>(panel, "znodeHistory")->model();
+        QTRY_COMPARE(history->rowCount(), 2);
+        QCOMPARE(history->index(0, HistoryModel::Author).data().toString(), u"ada"_s);
     }
 
     void restoresEarlierVersionThroughEditor() {
