@@ -110,7 +110,6 @@ int window(int argc, char** argv, const Invocation& invocation) {
         return process::failWith("no display: set DISPLAY, or use a subcommand such as 'run' or 'cluster'");
     const QApplication application(argc, argv);
     QApplication::setDesktopFileName(QStringLiteral("quorumscope"));
-    importIniSettings();
     return runGuiApplication(invocation);
 }
 

@@ -1,6 +1,5 @@
 #include "app/shell/settings_file.h"
 
-#include <QCoreApplication>
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -45,15 +44,6 @@ bool writeJsonSettings(QIODevice& out, const QSettings::SettingsMap& settings) {
 
 void useJsonSettings() {
     QSettings::setDefaultFormat(QSettings::registerFormat(u"json"_s, readJsonSettings, writeJsonSettings));
-}
-
-void importIniSettings() {
-    QSettings settings;
-    if (QFile::exists(settings.fileName())) return;
-    const QSettings ini(QCoreApplication::organizationName(), QCoreApplication::applicationName());
-    for (const QString& key : ini.allKeys())
-        settings.setValue(key, ini.value(key));
-    QFile::setPermissions(ini.fileName(), QFile::ReadOwner | QFile::WriteOwner);
 }
 
 }  // namespace qs::shell

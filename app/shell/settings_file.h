@@ -9,7 +9,5 @@ namespace qs::shell {
 
 /// Makes every QSettings() use a JSON file with mode 0600. Call it before creating the first QSettings.
 void useJsonSettings();
-/// Imports the settings from an earlier version's INI file, unless the JSON file already exists.
-void importIniSettings();
 
 }  // namespace qs::shell

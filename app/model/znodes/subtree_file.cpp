@@ -217,7 +217,7 @@ Result<std::vector<SubtreeZnode>> readZnodes(const QJsonArray& array) {
             if (slash == std::string::npos || parent == indexByPath.end())
                 return znodeError(i, "the parent must be listed before its children");
 
-            // Files of earlier releases and of other programs have no counters.
+            // Files that other programs have written have no counters.
             std::uint32_t& sequence = out[static_cast<std::size_t>(parent->second)].sequence;
             if (array[parent->second]["sequence"_L1].isUndefined())
                 sequence = std::max(sequence, sequenceAfter(znode.path));

@@ -45,9 +45,7 @@ RequestPtr decodeClientRequest(std::string encoded) {
 
     const bool resumesSession = r.readBool();
     if (resumesSession) {
-        ResumeSession resume{.timeoutMs = r.readInt32()};
-        if (r.remaining() > 0) resume.knownSlot = static_cast<Slot>(r.readInt64());
-        out.op = resume;
+        out.op = ResumeSession{.timeoutMs = r.readInt32(), .knownSlot = static_cast<Slot>(r.readInt64())};
     } else {
         auto op = protocols::decodeForwardedOp(std::string_view(encoded).substr(r.offset()));
         if (!op) return nullptr;

@@ -38,7 +38,6 @@ struct RequestId {
 struct ResumeSession {
     std::int32_t timeoutMs = 0;
     /// The last slot that the server had executed when it made this request. See ReplicatedState::lastResumptions.
-    /// Logs of version 1.0 lack it, and their resumptions are never outdated.
     Slot knownSlot = INT64_MAX;
 };
 

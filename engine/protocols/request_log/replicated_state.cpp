@@ -223,7 +223,6 @@ ReplicatedState readStateWithoutTree(codec::JuteReader& r) {
         out.sessionOwners.insertOrAssign(session, readServerId(r));
     }
 
-    if (r.remaining() == 0) return out;  // A snapshot of version 1.0 ends here.
     for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left) {
         const SessionId session{r.readInt64()};
         out.lastResumptions.insertOrAssign(session, static_cast<Slot>(r.readInt64()));

@@ -47,7 +47,7 @@ Execution execute(ReplicatedState& state, const Entry& entry);
 /// Writes everything except the tree in Jute:
 ///
 ///   state = i64 last slot, i64 ensemble ID, i64 leader, vector of request IDs, vector of { i64 session, i32 server },
-///           vector of { i64 session, i64 slot } (missing in snapshots of version 1.0)
+///           vector of { i64 session, i64 slot }
 void writeStateWithoutTree(codec::JuteWriter& w, const ReplicatedState& state);
 /// Reads the output of writeStateWithoutTree(). Sets an error in `r` if it is invalid. The caller must add the tree,
 /// whose last zxid is that of `lastTxn`. Requires: nothing follows the state in `r`.

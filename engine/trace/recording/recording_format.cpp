@@ -16,13 +16,12 @@ namespace qs::trace {
 
 namespace {
 
-constexpr std::uint32_t FormatVersion = 4;
+constexpr std::uint32_t FormatVersion = 5;
 constexpr std::string_view BlockMagic = "QSEG";
 constexpr std::string_view ContinuationMagic = "QCON";
 constexpr std::size_t MaxSummaryBytes = std::size_t{16} << 20U;
 constexpr std::size_t MaxPayloadBytes = std::size_t{1} << 30U;
 constexpr std::size_t MaxDeflateRatio = 1032;  ///< DEFLATE cannot expand data by a larger factor.
-constexpr std::uint32_t PackedListFlag = 1U << 31U;
 constexpr std::size_t TypicalRecordBytes = 24;
 constexpr int MaxTextDepth = 4;
 constexpr std::uint64_t MaxSeq = std::uint64_t{1} << 62U;
@@ -53,7 +52,7 @@ void encodeText(Encoder& out, const Text& text) {
 
 /// Sequence numbers, times and causes are stored as differences, which compress much better.
 void encodeRecords(std::string& bytes, std::span<const Record> records) {
-    Encoder(bytes).count(records.size() | PackedListFlag);
+    Encoder(bytes).count(records.size());
     RecordPacker packer;
     const Record none;
     const Record* before = &none;
@@ -287,19 +286,13 @@ private:
             forEachReference(record.event, check, check);
             out.push_back(record);
         };
-        const auto countAndFlag = m_in.integer<std::uint32_t>();
-        const std::uint32_t count = countAndFlag & ~PackedListFlag;
-        if (count > MaxSegmentEntries) m_in.fail("list is too long");
+
         RecordPacker packer;
-        for (std::uint32_t i = 0; i < count && m_in.ok(); ++i) {
-            if (count == countAndFlag) {
-                read(m_in);
-                continue;
-            }
+        decodeList(m_in, [&] {
             Decoder unpacked(packer.unpack(m_in), 0);
             read(unpacked);
             if (!unpacked.ok()) m_in.fail(unpacked.error().text.english);
-        }
+        });
         return out;
     }
 
@@ -334,9 +327,8 @@ private:
             for (std::uint64_t* count : {&status.evaluationCount, &status.exercisedCount, &status.violationCount})
                 *count = m_in.integer<std::uint64_t>();
         });
-        if (!m_in.atEnd())  // The flags are new in version 3.
-            for (CheckerStatus& status : out)
-                status.isObservable = m_in.boolean();
+        for (CheckerStatus& status : out)
+            status.isObservable = m_in.boolean();
         std::erase_if(out, [](const CheckerStatus& status) { return status.id.empty(); });
         return out;
     }
@@ -390,13 +382,13 @@ Result<RecordingHeader> decodeRecordingHeader(std::string_view bytes, std::size_
     if (!bytes.starts_with(RecordingMagic)) return errorAt(0, "not a recording: missing QSRECORD signature");
     Decoder in(bytes, RecordingMagic.size());
     const auto version = in.integer<std::uint32_t>();
-    if (version < 1 || version > FormatVersion)
-        in.fail(fmt::format("the recording has format version {}, and this build reads versions 1 to {}", version,
+    if (version != FormatVersion)
+        in.fail(fmt::format("the recording has format version {}, and this build reads version {}", version,
                             FormatVersion));
     RecordingHeader out;
     out.startUnixMs = in.timestamp().us;
     out.tracesAllReads = in.boolean();
-    out.settings = in.settings(version < 3 ? version == 2 : in.boolean());
+    out.settings = in.settings(in.boolean());
     in.verifyChecksum(0);
     if (!in.ok()) return in.error();
     size = in.at();
@@ -475,11 +467,10 @@ Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset) {
     decodeList(in, [&] {
         out.violations.push_back({std::string(in.bytes()), in.integer<std::uint64_t>(), decodeText(in)});
     });
-    const auto hasMoreFields = [&] { return in.at() + sizeof(std::uint32_t) < prefix.indexBytes(); };
-    if (hasMoreFields())  // The times are new in version 3.
-        for (auto* times : {&summary.electionTimes, &summary.faultTimes})
-            decodeList(in, [&] { times->push_back(std::clamp(in.timestamp(), summary.startTime, summary.endTime)); });
-    if (hasMoreFields()) out.symptoms = in.bytes();  // New in version 4.
+    for (auto* times : {&summary.electionTimes, &summary.faultTimes})
+        decodeList(in, [&] { times->push_back(std::clamp(in.timestamp(), summary.startTime, summary.endTime)); });
+    const bool hasSymptoms = in.at() + sizeof(std::uint32_t) < prefix.indexBytes();
+    if (hasSymptoms) out.symptoms = in.bytes();
     in.verifyChecksum(0);
     if (in.at() != prefix.indexBytes()) in.fail("block summary has the wrong length", 0);
     if (!in.ok()) return in.error();

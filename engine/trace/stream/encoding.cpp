@@ -130,73 +130,6 @@ private:
     bool m_allowsMissingNodes = false;
 };
 
-/// Reads one of the events that earlier versions wrote instead of FaultChanged, one per type of fault. Returns nullopt
-/// for any other event number. `record` must have its node and time.
-std::optional<FaultChanged> readRetiredFault(std::uint8_t number, FieldReader& in, const Record& record) {
-    using enum FaultKind;
-    const auto onLink = [&in](FaultKind kind) {
-        return FaultChanged{kind, true, in.read<NodeId>(), in.read<NodeId>()};
-    };
-    FaultChanged out{Frozen, true, record.node};
-    switch (number) {
-        case 3:  // NodeFrozen
-        case 4:  // NodeThawed
-            out.on = number == 3;
-            return out;
-        case 5:  // NodeSlowed
-            out = {Slow, true, record.node, {}, in.read<VirtualTime>().us};
-            out.on = out.amount != 0;
-            return out;
-        case 6:  // ClockChanged
-            out = {Clock, true, record.node, {}, in.read<VirtualTime>().us, in.read<std::uint32_t>()};
-            out.on = out.amount != 0 || out.detail != typeOf(Drift).parameter.neutral;
-            return out;
-        case 7:  // LinkChanged
-            out = onLink(Cut);
-            out.on = in.read<bool>();
-            return out;
-        case 8: {  // HoldChanged
-            out = onLink(Hold);
-            out.on = in.read<bool>();
-            const bool isAnyKind = in.read<bool>();
-            const auto kind = in.read<MessageKind>();
-            const auto zxid = in.read<Zxid>();
-            Fault filter;
-            filter.setMessageFilter(isAnyKind ? std::nullopt : std::optional(kind),
-                                    zxid == Zxid{} ? std::nullopt : std::optional(zxid));
-            return FaultChanged{Hold, out.on, out.from, out.to, filter.amount, filter.detail, in.read<TextRef>()};
-        }
-        case 9:  // LinkDelayed
-            out = onLink(Delay);
-            out.amount = in.read<VirtualTime>().us;
-            out.detail = static_cast<std::int64_t>(in.read<LatencyDistribution>());
-            out.on = out.amount != 0;
-            return out;
-        case 10:  // LinkClogged
-            out = onLink(Clog);
-            out.amount = in.read<VirtualTime>().us;
-            out.on = out.amount > record.at.us;
-            return out;
-        case 21:  // TimersHeld
-            return FaultChanged{Timers, in.read<bool>(), record.node};
-        case 25: {  // DiskChanged, whose states had the order of these rows
-            const int state =
-                std::min<int>(in.read<std::uint8_t>(), static_cast<int>(DiskShort) - static_cast<int>(Disk));
-            const auto kind = static_cast<FaultKind>(static_cast<int>(Disk) + state);
-            const auto factor = in.read<std::uint32_t>();
-            return FaultChanged{kind, kind != Disk, record.node, {}, kind == DiskSlow ? factor : 0};
-        }
-        case 79: {  // ClientLinkChanged
-            const auto client = in.read<TextRef>();
-            out = {ClientLink, true, {}, {}, in.read<std::int64_t>(), in.read<VirtualTime>().us, client};
-            out.on = out.clientFault().isActive();
-            return out;
-        }
-        default:
-            return std::nullopt;
-    }
-}
-
 /// Returns false for a FaultChanged event with an invalid target or argument, or of a kind that only commands use.
 bool isValidFault(const Record& r) {
     using enum FaultKind;
@@ -475,16 +408,13 @@ void Decoder::event(Record& record, FieldLimits& limits) {
         limits.members.insert(record.node);
     if (record.node && !reader.isMember(record.node)) fail("node is not a member of the ensemble", nodeAt);
     if (!ok()) return;
-    if (isKnownType) {
-        auto* message = std::get_if<MessageSent>(&record.event);
-        if (message && traitsOf(limits.protocol).hasRequestLog) message->content = SentSlot{};
-        if (as<FaultChanged>(record)) reader.allowMissingNodes();
-        visitFields(record.event, reader);
-    } else if (const auto fault = readRetiredFault(number, reader, record)) {
-        record.event = *fault;
-    } else {
-        return fail("unknown event type");
-    }
+    if (!isKnownType) return fail("unknown event type");
+
+    auto* message = std::get_if<MessageSent>(&record.event);
+    if (message && traitsOf(limits.protocol).hasRequestLog) message->content = SentSlot{};
+    if (as<FaultChanged>(record)) reader.allowMissingNodes();
+    visitFields(record.event, reader);
+
     if (ok() && !isValidFault(record)) fail("invalid fault", nodeAt + 1);
     if (!record.node && !mayOmitNode(record)) fail("this event type requires a node", nodeAt);
     if (!isValidMembershipEvent(record.event, limits.protocol)) fail("invalid membership change", nodeAt + 1);

@@ -19,17 +19,7 @@ private slots:
     void initTestCase() {
         QCoreApplication::setOrganizationName(u"quorumscope-test"_s);
         useJsonSettings();
-        for (const auto format : {QSettings::NativeFormat, QSettings::defaultFormat()})
-            QSettings::setPath(format, QSettings::UserScope, m_directory.path());
-    }
-
-    void importsIniSettingsOnce() {
-        QSettings ini(QCoreApplication::organizationName(), QCoreApplication::applicationName());
-        ini.setValue("window/theme", u"dark"_s);
-        importIniSettings();
-        ini.setValue("window/theme", u"light"_s);
-        importIniSettings();
-        QCOMPARE(QSettings().value("window/theme").toString(), u"dark"_s);
+        QSettings::setPath(QSettings::defaultFormat(), QSettings::UserScope, m_directory.path());
     }
 
     void roundTripsValues() {

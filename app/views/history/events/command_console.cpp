@@ -50,16 +50,6 @@ QString withoutPassword(const QString& line) {
     return isAuth ? QString::fromStdString(command::formatRedacted(*command)) : line;
 }
 
-/// Loads the history of earlier sessions. Entries saved by older versions may contain passwords and are redacted.
-QStringList storedHistory() {
-    QStringList out;
-    const QStringList stored = QSettings().value(HistoryKey).toStringList();
-    for (const QString& line : stored)
-        out << withoutPassword(line);
-    if (out != stored) QSettings().setValue(HistoryKey, out);
-    return out;
-}
-
 }  // namespace
 
 CommandConsole::CommandConsole(const model::TraceIndex& index, model::CommandSink& sink, model::LiveStatus& live,
@@ -74,7 +64,7 @@ CommandConsole::CommandConsole(const model::TraceIndex& index, model::CommandSin
       m_more(ui::named(new QToolButton(this), u"consoleMore"_s)),
       m_candidates(new QStringListModel(this)),
       m_completer(new QCompleter(m_candidates, this)),
-      m_history(storedHistory()),
+      m_history(QSettings().value(HistoryKey).toStringList()),
       m_historyIndex(m_history.size()) {
     makeLog();
     makeInput();

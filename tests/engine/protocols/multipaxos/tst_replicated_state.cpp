@@ -55,21 +55,6 @@ private slots:
         QVERIFY(!isOutdated({One, 1, 3}, 4));
     }
 
-    void readsResumptionsAndStatesOfVersion1() {
-        codec::JuteWriter oldRequest;
-        const std::string encoded = request({Two, 1, 1})->encoded;
-        oldRequest.writeString(encoded.substr(0, encoded.size() - sizeof(Slot)));
-        codec::JuteReader requestReader(oldRequest.bytes());
-        QCOMPARE(std::get<ResumeSession>(readRequest(requestReader)->op).knownSlot, ResumeSession().knownSlot);
-
-        codec::JuteWriter w;
-        writeStateWithoutTree(w, withSession());
-        const std::string_view state = w.bytes();
-        codec::JuteReader stateReader(state.substr(0, state.size() - sizeof(std::int32_t)));
-        QVERIFY(readStateWithoutTree(stateReader).sessionOwners.find(Session));
-        QVERIFY(stateReader.ok());
-    }
-
     void ignoresExpiryOfReplacedLeader() {
         ReplicatedState state = withSession();
         execute(state, write({One, 1, 2}, create("/lock", tree::CreateMode::Ephemeral)));

@@ -5,7 +5,6 @@
 
 #include "engine/base/format.h"
 #include "engine/invariants/checker.h"
-#include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/record/fields.h"
 #include "engine/trace/recording/compaction.h"
@@ -228,9 +227,9 @@ private slots:
 
     void newerVersionIsRefused() {
         std::string bytes = recordingOf(traceOf(0), 100);
-        bytes[RecordingMagic.size()] = 5;
+        bytes[RecordingMagic.size()] = 6;
         QCOMPARE(openBytes(bytes).error().message(),
-                 "byte 8: the recording has format version 5, and this build reads versions 1 to 4");
+                 "byte 8: the recording has format version 6, and this build reads version 5");
     }
 
     void traceStreamIsNotARecording() {
@@ -414,25 +413,8 @@ private slots:
     }
 
     void goldenFilesStillOpen() {
-        checkGoldenFiles({}, "version1.qsrec");
-        checkGoldenFiles(ProxyCoverage, "version2.qsrec");
-        checkGoldenFiles(ProxyCoverage, "version3.qsrec");
-        checkGoldenFiles({}, "version4.qsrec", "symptoms");
-    }
-
-    /// The events that FaultChanged has replaced are read as the events that the same commands produce now.
-    void retiredFaultEventsStillOpen() {
-        const auto faultsIn = [](const std::string& lines) {
-            QStringList out = QString::fromStdString(lines).split(u'\n').filter(QStringLiteral("FaultChanged"));
-            for (QString& line : out)
-                line = line.section(u' ', 3);  // The positions depend on the simulator's version.
-            return out;
-        };
-        scenario::ScenarioRunner runner(scenario::parse(golden("retired_faults.scenario", {}), {}).value());
-        runner.run();
-        const QStringList expected = faultsIn(dump({runner.takeBatch()}));
-        QCOMPARE(expected.size(), 31);
-        QCOMPARE(faultsIn(dump(openBytes(golden("retired_faults.qsrec", {})).value())), expected);
+        checkGoldenFiles(ProxyCoverage, "version5_apache.qsrec");
+        checkGoldenFiles({}, "version5.qsrec", "symptoms");
     }
 
 private:
