@@ -34,12 +34,10 @@ public:
 
     Phase phase() const { return m_phase; }
     Ballot ballot() const { return m_ballot; }
-    /// Returns the acceptors that have responded in this phase.
-    const NodeSet& responders() const { return m_responders; }
     /// Returns the ballot's value, or the proposer's own value if the ballot has none yet. Empty if there is neither.
     Value intendedValue() const { return m_phase == Phase::Accept ? m_value : m_ownValue.value_or(Value()); }
 
-    /// Appends the state to `out` for state comparison, omitting responders() and pending announcements. All disk
+    /// Appends the state to `out` for state comparison, omitting the responders and pending announcements. All disk
     /// writes must be durable.
     void appendState(StateEncoding& out) const;
 

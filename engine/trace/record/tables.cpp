@@ -26,21 +26,6 @@ void Tables::append(const std::vector<Text>& texts, const std::vector<TxnEntry>&
     m_txns.insert(m_txns.end(), txns.begin(), txns.end());
 }
 
-void Tables::evictOlderThan(TxnRef committed) {
-    constexpr std::size_t KeptTexts = 4 * Interner::MaxIndexedTexts;
-    constexpr std::size_t KeptTxns = std::size_t{4} * Interner::MinRetainedTxns;
-    if (m_texts.size() > 2 * KeptTexts) {
-        const std::size_t count = m_texts.size() - KeptTexts;
-        m_texts.dropFront(count);
-        m_evictedTextCount += static_cast<std::uint32_t>(count);
-    }
-    if (committed.index <= m_evicted.size() + 2 * KeptTxns) return;
-    const auto kept = m_txns.begin() + static_cast<std::ptrdiff_t>(committed.index - m_evicted.size() - KeptTxns);
-    for (auto entry = m_txns.begin() + 1; entry != kept; ++entry)
-        m_evicted.add(entry->txn->zxid, entry->previous, !tree::isPlaceholder(*entry->txn));
-    m_txns.erase(m_txns.begin() + 1, kept);
-}
-
 const TxnEntry& Tables::evictedEntry(TxnRef ref) const {
     const auto restored = m_restored.find(ref.index);
     return restored == m_restored.end() ? m_txns.front() : restored->second;

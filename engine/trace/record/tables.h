@@ -61,9 +61,6 @@ public:
     std::size_t textCount() const { return 1 + m_evictedTextCount + m_texts.size(); }
     std::size_t txnCount() const { return m_evicted.size() + m_txns.size(); }
     void append(const std::vector<Text>& texts, const std::vector<TxnEntry>& txns);
-    /// Bounds the memory of a consumer that only runs the checkers. Evicts the transactions long before `committed`
-    /// (see lastCommitIn()), and texts that are much older than any that an Interner refers to.
-    void evictOlderThan(TxnRef committed);
 
 protected:
     PersistentVector<Text> m_texts;  ///< Element i has index m_evictedTextCount + 1 + i.
