@@ -39,7 +39,7 @@ cli::OptionValue znodePatterns(std::vector<std::string>& out) {
 template <class Out>
 cli::OptionValue timeLimit(Out& out) {
     const auto store = [&out](const QString& text) {
-        const VirtualTime time = parseDuration(text).value_or(VirtualTime());
+        const VirtualTime time = parseDuration(text.toStdString()).value_or(VirtualTime());
         out = time;
         return time.ms() > 0 && time.ms() <= 86'400'000;
     };
@@ -64,7 +64,7 @@ FaultTestParser::FaultTestParser(cli::Command program, DisplayOptions& display, 
     m_command.addFlag("--json", "Print one JSON object per line", out.printsJson);
 
     const auto sessionTimeout = [&out](const QString& text) {
-        out.sessionTimeout = parseDuration(text);
+        out.sessionTimeout = parseDuration(text.toStdString());
         return out.sessionTimeout && out.sessionTimeout->ms() >= 1000 && out.sessionTimeout->ms() <= 120'000;
     };
     m_command

@@ -71,7 +71,7 @@ private:
 
     /// Requires: isHistoryTime(text).
     Result<Period> resolve(const QString& text, const QDateTime& latest) const {
-        if (const std::optional<VirtualTime> duration = parseDuration(text)) {
+        if (const std::optional<VirtualTime> duration = parseDuration(text.toStdString())) {
             const qint64 ms = m_source.hasClockTimes() ? m_now.toMSecsSinceEpoch() - duration->ms() : duration->ms();
             return Period{ms, ms};
         }
@@ -94,7 +94,8 @@ private:
             out.firstMs = since->firstMs;
 
             // In "--since 14:00 --until 15:00", both times are on the same day, even if it is only 14:30.
-            if (!parseDuration(m_options.since)) latest = QDateTime::fromMSecsSinceEpoch(out.firstMs - 1).addDays(1);
+            if (!parseDuration(m_options.since.toStdString()))
+                latest = QDateTime::fromMSecsSinceEpoch(out.firstMs - 1).addDays(1);
         }
 
         if (!m_options.until.isEmpty()) {

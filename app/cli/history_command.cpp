@@ -72,7 +72,7 @@ std::optional<Zxid> parseTransactionId(const QString& text) {
 }
 
 bool isHistoryTime(const QString& text) {
-    return parseDuration(text) || diagnostics::parseClockTime(text, QDateTime::currentDateTime());
+    return parseDuration(text.toStdString()) || diagnostics::parseClockTime(text, QDateTime::currentDateTime());
 }
 
 HistoryParser::HistoryParser(cli::Command program, DisplayOptions& display)
@@ -85,7 +85,7 @@ HistoryParser::HistoryParser(cli::Command program, DisplayOptions& display)
     const cli::Command requests = addAction(Requests, "requests", "List the requests of clients", RequestsHelp);
     addListOptions(requests);
     const auto latency = [this](const QString& text) {
-        return (m_options.slowerThan = parseDuration(text)).has_value();
+        return (m_options.slowerThan = parseDuration(text.toStdString())).has_value();
     };
     requests.addOption("--slower-than", "DURATION", "Only requests that took longer",
                        storedBy(latency, u"a duration such as 100ms or 1.5s"_s));

@@ -1,7 +1,5 @@
 #include "app/cli/option_values.h"
 
-#include <QRegularExpression>
-
 #include "app/cli/usage.h"
 
 namespace qs::cli {
@@ -76,23 +74,8 @@ cli::OptionValue processId(qint64& out) {
 }
 
 cli::OptionValue virtualTime(std::optional<VirtualTime>& out) {
-    return storedBy([&out](const QString& text) { return (out = parseDuration(text)).has_value(); },
+    return storedBy([&out](const QString& text) { return (out = parseDuration(text.toStdString())).has_value(); },
                     u"a time such as 3s or 2500ms"_s);
-}
-
-std::optional<VirtualTime> parseDuration(const QString& text) {
-    static const QRegularExpression pattern(uR"(^(\d{1,9})(?:\.(\d{1,3}))?(ms|s|m|min|h|d)$)"_s);
-    static const QHash<QString, qint64> unitsMs{{u"ms"_s, 1},       {u"s"_s, 1000},      {u"m"_s, 60'000},
-                                                {u"min"_s, 60'000}, {u"h"_s, 3'600'000}, {u"d"_s, 86'400'000}};
-    constexpr qint64 MaxMs = 1'000'000'000'000;
-    const auto match = pattern.match(text);
-    if (!match.hasMatch()) return std::nullopt;
-
-    const qint64 whole = match.captured(1).toLongLong();
-    const qint64 fraction = match.captured(2).leftJustified(3, u'0').toLongLong();
-    const qint64 unitMs = unitsMs.value(match.captured(3));
-    if (whole * unitMs > MaxMs) return std::nullopt;
-    return VirtualTime{(whole * 1000 + fraction) * unitMs};
 }
 
 }  // namespace qs::cli

@@ -33,8 +33,4 @@ cli::OptionValue integer(Out& out, simulator::Bounds<Number> bounds) {
                         static_cast<std::uint64_t>(bounds.min), static_cast<std::uint64_t>(bounds.max));
 }
 
-/// Parses a duration with up to three decimals, such as "2500ms", "2.5s", "10m", "1h" or "2d". Returns nullopt if it is
-/// invalid.
-std::optional<VirtualTime> parseDuration(const QString& text);
-
 }  // namespace qs::cli

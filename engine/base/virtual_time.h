@@ -22,11 +22,14 @@ struct VirtualTime {
     constexpr VirtualTime operator-(VirtualTime d) const { return VirtualTime{us - d.us}; }
 };
 
+inline constexpr VirtualTime MaxParsedDuration = VirtualTime::ofMs(1000LL * 24 * 3600 * 1000);  ///< 1000 days
+
 /// Formats a time in seconds with three decimals, such as "12.345 s". Returns "never" for never().
 std::string toString(VirtualTime t);
-/// Parses a duration of up to 1000 days, such as "3s", "2500ms" or "40us". Returns nullopt for any other text.
-std::optional<VirtualTime> parseDuration(std::string_view text);
-/// Formats a duration for parseDuration(), using the largest unit that represents it exactly.
+/// Parses a duration such as "40us", "2500ms", "2.5s", "10m", "1h" or "2d". Returns nullopt if the text has no unit, is
+/// more precise than a microsecond, or exceeds `max`.
+std::optional<VirtualTime> parseDuration(std::string_view text, VirtualTime max = MaxParsedDuration);
+/// Formats a duration for parseDuration(), using the largest of s, ms and us that represents it exactly.
 std::string formatDuration(VirtualTime t);
 
 }  // namespace qs

@@ -274,25 +274,6 @@ private slots:
         QVERIFY2(bad->message.contains(expectedError), qPrintable(bad->message));
         QVERIFY2(!bad->message.contains(u'\n'), qPrintable(bad->message));
     }
-
-    void parsesDuration_data() {
-        QTest::addColumn<QString>("text");
-        QTest::addColumn<qint64>("us");
-        QTest::newRow("seconds") << u"3s"_s << qint64(3'000'000);
-        QTest::newRow("tenths") << u"2.5s"_s << qint64(2'500'000);
-        QTest::newRow("milliseconds") << u"2500ms"_s << qint64(2'500'000);
-        QTest::newRow("microseconds") << u"0.25ms"_s << qint64(250);
-        QTest::newRow("no unit") << u"3"_s << qint64(-1);
-        QTest::newRow("minutes") << u"1.5m"_s << qint64(90'000'000);
-        QTest::newRow("hours") << u"2h"_s << qint64(7'200'000'000);
-        QTest::newRow("too long") << u"999999999d"_s << qint64(-1);
-        QTest::newRow("empty") << QString() << qint64(-1);
-    }
-    void parsesDuration() {
-        QFETCH(QString, text);
-        QFETCH(qint64, us);
-        QCOMPARE(parseDuration(text).value_or(VirtualTime{-1}).us, us);
-    }
 };
 
 QTEST_APPLESS_MAIN(TstArguments)
