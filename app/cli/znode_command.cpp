@@ -87,9 +87,14 @@ void ZnodeParser::addCreate() {
     create.addFlag("-p,--parents", "Also create the missing ancestors", m_options.createsParents);
     const cli::Option sequential =
         create.addFlag("-s,--sequential", "Append a sequence number to the name", m_options.isSequential);
+    const auto storeTtl = [this](const QString& text) {
+        const auto time = parseDuration(text.toStdString(), VirtualTime::ofMs(tree::MaxTtlMs));
+        m_options.ttlMs = time.value_or(VirtualTime()).ms();
+        return m_options.ttlMs > 0;
+    };
     const cli::Option ttl =
-        create.addOption("--ttl", "MS", "Delete the znode after it has been unchanged and childless for MS ms",
-                         integer(m_options.ttlMs, simulator::Bounds<qint64>{1, tree::MaxTtlMs}));
+        create.addOption("--ttl", "TIME", "Delete the znode after it has been unchanged and childless for this long",
+                         storedBy(storeTtl, u"a time of at least 1ms, such as 5s or 10m"_s));
     create.addFlag("--container", "Delete the znode after its last child", m_options.isContainer)
         .excludes(sequential)
         .excludes(ttl);

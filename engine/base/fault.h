@@ -46,9 +46,8 @@ struct FaultSyntax {
 struct FaultParameter {
     enum class Type : std::uint8_t {
         None,
-        Number,    ///< An integer from `min` to `max`.
-        PerMille,  ///< A number that the GUI shows as a percentage.
-        Duration,  ///< In microseconds.
+        PerMille,  ///< An integer from `min` to `max`, which the GUI shows as a percentage.
+        Duration,  ///< From `min` to `max` microseconds.
         Offset,    ///< A duration that may be negative.
         Latency,   ///< A duration with a Fault::distribution().
         Period,    ///< A duration after which the fault ends. Once it is injected, the amount is the time of its end.
@@ -59,7 +58,7 @@ struct FaultParameter {
     const char* label = "";         ///< The label of its editor.
     std::string_view example = {};  ///< The initial value of its editor.
     std::int64_t min = 0;
-    std::int64_t max = 0;
+    std::int64_t max = MaxParsedDuration.us;
     std::int64_t neutral = 0;  ///< The amount that has no effect.
 };
 

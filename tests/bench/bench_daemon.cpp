@@ -168,7 +168,7 @@ void listIncidents(const std::string& program, int writeCount) {
     const std::uint16_t port = cluster.ports().front();
     write(port, writeCount / 2, 1000, 100, 100);
     cluster.run(
-        "run - --cluster bench <<END\ndisk all slow 600\nclient ann at 1\nclient ann: create /slow\nexpect response "
+        "run - --cluster bench <<END\ndisk all slow 600ms\nclient ann at 1\nclient ann: create /slow\nexpect response "
         "ann ok\ndisk all ok\nEND");
     write(port, writeCount - writeCount / 2, 1000, 101, 100);
 

@@ -322,7 +322,7 @@ QList<TopologyCase> topologyCases() {
          u"replicas=3"_s,
          {u"client eve at 3"_s, u"at 5s cut 1,2<->3"_s, u"client eve: set /hello x"_s, write, u"at 16s heal all"_s},
          20500},
-        {u"link-faults"_s, five, {u"at 3s delay 1->5 200ms"_s, u"disk 2 slow 20"_s, u"slow 3 20ms"_s, write}, 15027}};
+        {u"link-faults"_s, five, {u"at 3s delay 1->5 200ms"_s, u"disk 2 slow 40ms"_s, u"slow 3 20ms"_s, write}, 15027}};
 }
 
 /// The topology view with and without a panel, in the supported sizes, themes and languages.
@@ -471,7 +471,7 @@ QList<Shot> shotsOfDebug() {
         out.append({name + u"-minimum"_s, scenario, ResponseInFlightMs, debugging, u"light"_s, u"en"_s, {1024, 640}});
     }
 
-    const QString slowDisks = services + u"disk all slow 500\nclient you: set /config x\nwait 5s\n"_s;
+    const QString slowDisks = services + u"disk all slow 1s\nclient you: set /config x\nwait 5s\n"_s;
     return out + allVariants({u"debug-incident"_s, slowDisks, 30'000, newestIncident});
 }
 

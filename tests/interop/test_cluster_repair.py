@@ -32,7 +32,7 @@ class Status(ClusterCase):
     def test_lists_faults_until_the_cluster_stops(self):
         self.create()
         self.cluster.ok("exec", "client a at all")
-        faults = ["cut 1->2", "delay 2->1 5ms", "disk 1 slow 2", "cut client a at 1", "delay client a 7ms"]
+        faults = ["cut 1->2", "delay 2->1 5ms", "disk 1 slow 2ms", "cut client a at 1", "delay client a 7ms"]
         for fault in faults:
             self.cluster.ok("exec", fault)
         self.assertEqual(json.loads(self.cluster("status", "--json").stdout)["faults"], faults)

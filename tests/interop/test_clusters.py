@@ -473,7 +473,7 @@ class UnderLoad(Case):
         self.create()
         self.cluster.ok("exec", "client c at 1")
         self.cluster.ok("exec", "client c: create /w x")
-        self.cluster.ok("exec", "disk all slow 300")
+        self.cluster.ok("exec", "disk all slow 300ms")
         self.statements("client c: create /fresh x\n", "--cluster", "demo")
         self.refused(1, "NoNode", "exec", "client c: delete /missing")
 

@@ -77,10 +77,10 @@ class Diagnostics(ClusterCase):
 
     def test_slow_fsync_is_logged_and_ends_with_repair(self):
         self.start("fsync.warningthresholdms=20")
-        self.cluster.ok("exec", "disk %d slow 50" % self.follower["id"])
+        self.cluster.ok("exec", "disk %d slow 50ms" % self.follower["id"])
         self.znode("create", "/a")
         self.require_logged(self.follower, r"WARN  fsync-ing the write ahead log log\.\w+ took \d+ ms")
-        self.cluster.ok("exec", "disk %d slow 100000" % self.follower["id"])
+        self.cluster.ok("exec", "disk %d slow 100s" % self.follower["id"])
         zk = client("127.0.0.1:%d" % self.leader["clientPort"])
         self.addCleanup(stop, zk)
         zk.create("/b")

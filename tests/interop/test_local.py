@@ -236,7 +236,7 @@ class Local(unittest.TestCase):
             full = next(n for n in (1, 2, 3) if n != survivor)
             zk = client(local.server(survivor))
             zk.create("/x")
-            self.assertEqual(local.execute("disk %d slow 20" % full), "ok slowed down the disk on %d" % full)
+            self.assertEqual(local.execute("disk %d slow 20ms" % full), "ok slowed down the disk on %d" % full)
             zk.set("/x", b"slow")
             self.assertEqual(local.execute("disk %d full" % full), "ok disk full on %d" % full)
             zk.set("/x", b"without it")

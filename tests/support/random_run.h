@@ -117,7 +117,7 @@ private:
                                                    "reset {l} after 3",
                                                    "reset client c after 40",
                                                    "disk {n} full",
-                                                   "disk {n} slow 9",
+                                                   "disk {n} slow 18ms",
                                                    "disk {n} hold",
                                                    "disk {n} sync",
                                                    "disk {n} crash 3",

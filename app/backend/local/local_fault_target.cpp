@@ -14,7 +14,8 @@ std::vector<std::pair<NodeId, control::ControlCommand>> controlCommandsFor(const
     if (fault.kind == FaultKind::Cut)
         return {{fault.to, control::CutLink{fault.from, true, fault.on}},
                 {fault.from, control::CutLink{fault.to, false, fault.on}}};
-    if (fault.type().group() == FaultKind::Disk) return {{fault.from, control::SetDiskFault{fault.kind, fault.amount}}};
+    if (fault.type().group() == FaultKind::Disk)
+        return {{fault.from, control::SetDiskFault{fault.kind, fault.asTime()}}};
     return {};
 }
 

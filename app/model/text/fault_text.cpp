@@ -20,8 +20,6 @@ public:
         switch (m_fault.type().parameter.type) {
             case Type::None:
                 break;
-            case Type::Number:
-                return QString::number(m_fault.amount);
             case Type::PerMille:
                 return QString::number(static_cast<double>(m_fault.amount) / 10, 'g', 4) + u'%';
             case Type::Duration:

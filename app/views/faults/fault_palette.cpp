@@ -191,7 +191,7 @@ void FaultPalette::addEditor(const FaultType& type) {
     const FaultParameter& parameter = type.parameter;
     if (parameter.type == None || m_editors.contains(parameter.label)) return;
     QWidget*& editor = m_editors[parameter.label];
-    if (parameter.type == Number || parameter.type == PerMille) {
+    if (parameter.type == PerMille) {
         auto* box = new QSpinBox(this);
         box->setRange(static_cast<int>(parameter.min), static_cast<int>(parameter.max));
         box->setValue(model::toQString(parameter.example).toInt());

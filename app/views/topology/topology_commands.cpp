@@ -302,7 +302,7 @@ void TopologyCommands::fillDiskMenu(QMenu& menu, const model::NodeState& node) c
     action(tr("Power loss on next write"), What::PowerOff, node.isAlive);
     fault(tr("Full"), FaultKind::DiskFull);
     fault(tr("Next sync fails"), FaultKind::DiskFailing);
-    fault(tr("Slow syncs (20× slower)"), FaultKind::DiskSlow, 20);
+    fault(tr("Slow syncs (100 ms longer)"), FaultKind::DiskSlow, VirtualTime::ofMs(100).us);
     addCommand(menu, tr("Repair"), command::clear(FaultKind::Disk, it), faults.has(FaultKind::Disk, node.id));
     menu.addSection(tr("Outside the fault model"));
     fault(tr("Silently skip syncs"), FaultKind::DiskLying);

@@ -45,8 +45,7 @@ struct CommandReader {
         for (const FaultType& type : allFaultTypes()) {
             if (type.group() != FaultKind::Disk || type.support == FaultSupport::Simulator || type.syntax.word != text)
                 continue;
-            const bool slow = type.kind == FaultKind::DiskSlow;
-            return {type.kind, slow ? number("a slowdown factor", type.parameter.min, type.parameter.max) : 0};
+            return {type.kind, type.kind == FaultKind::DiskSlow ? delay() : VirtualTime()};
         }
         fail("a disk state", text);
         return {};
@@ -138,7 +137,7 @@ std::string toLine(const ControlCommand& command) {
                           },
                           [](const SetDiskFault& o) {
                               const std::string line = fmt::format("disk {}", typeOf(o.kind).syntax.word);
-                              return o.kind == FaultKind::DiskSlow ? fmt::format("{} {}", line, o.factor) : line;
+                              return o.kind == FaultKind::DiskSlow ? fmt::format("{} {}", line, o.syncDelay.us) : line;
                           },
                           [](const SetReadTracing& o) { return std::string(o.isOn ? "trace full" : "trace protocol"); },
                           [](const SetTrigger& o) { return triggerLine(o); },

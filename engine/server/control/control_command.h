@@ -2,7 +2,7 @@
 // connections, client connections and disk. Each command is one line:
 //   order = "cut" SID ("in" | "out") | "heal" SID ("in" | "out") | "delay" SID MICROSECONDS | "reset" SID
 //         | "expire" SESSION | "drop" SESSION | "client" SESSION ("open" | "cut") MICROSECONDS
-//         | "disk" ("ok" | "full" | "nofiles" | "failing" | "slow" FACTOR) | "trace" ("protocol" | "full")
+//         | "disk" ("ok" | "full" | "nofiles" | "failing" | "slow" MICROSECONDS) | "trace" ("protocol" | "full")
 //         | "trigger" (EVENTS | "-") (KIND | "-") (HEX_PATH | "-") ("before" | "after") | "resume"
 //         | "reconfig" VERSION MEMBERS | "drop-response" SESSION | "require-admission" | "admit" CONNECTION LOST
 //         | "hold" (OPERATION | "-") (HEX_PATH | "-") | "barrier"
@@ -64,7 +64,7 @@ struct SetClientFault {
 /// See trace::DiskFaults::apply().
 struct SetDiskFault {
     FaultKind kind = FaultKind::Disk;
-    std::int64_t factor = 0;
+    VirtualTime syncDelay = {};
     bool operator==(const SetDiskFault&) const = default;
 };
 /// Sets whether reads without a watch are traced. Has no effect on a replica that sends no trace.

@@ -15,10 +15,6 @@ namespace qs::server {
 
 namespace {
 
-/// The duration that the factor of a slow disk applies to. The measured duration will not do: on a busy machine, one
-/// sync of 15 ms would turn a mild fault into a stall that costs the ensemble its leader.
-constexpr std::chrono::milliseconds NominalSyncTime{1};
-
 constexpr std::size_t MaxInlineTxns = 4;
 
 using Time = std::chrono::steady_clock::time_point;
@@ -83,9 +79,9 @@ void encodeSnapshotTo(const ChunkSink& sink, const RequestLogStore<Consensus>&, 
 
 // --- DiskWriter ----------------------------------------------------------------------------------------------------
 
-void DiskWriter::setFault(FaultKind kind, std::int64_t factor) {
+void DiskWriter::setFault(FaultKind kind, VirtualTime syncDelay) {
     trace::DiskFaults faults = m_faults;
-    faults.apply(kind, factor);
+    faults.apply(kind, syncDelay);
 
     const std::lock_guard lock(m_delayMutex);
     m_faults = faults;
@@ -103,7 +99,7 @@ void DiskWriter::delaySync() {
     const Time begin = std::chrono::steady_clock::now();
     std::unique_lock lock(m_delayMutex);
     while (!m_hasStoppedDelaying) {
-        const Time end = begin + NominalSyncTime * (m_faults.load().slowdownFactor() - 1);
+        const Time end = begin + std::chrono::microseconds(m_faults.load().syncDelay().us);
         if (std::chrono::steady_clock::now() >= end) return;
         m_delayChanged.wait_until(lock, end);
     }

@@ -35,7 +35,7 @@ public:
     };
 
     /// See trace::DiskFaults::apply().
-    void setFault(FaultKind kind, std::int64_t factor);
+    void setFault(FaultKind kind, VirtualTime syncDelay);
     /// Log sync and snapshot durations, in milliseconds, since startup or the last resetTimings().
     struct DiskTimings {
         replica::MetricSummary logSyncTimes;

@@ -178,7 +178,7 @@ void Server::executeCommand(const control::ControlCommand& command) {
                        m_clients.admit(o.connection);
                        feed(replica::AdmitRequest{o.connection, o.lost});
                    },
-                   [&](const control::SetDiskFault& o) { disk().setFault(o.kind, o.factor); },
+                   [&](const control::SetDiskFault& o) { disk().setFault(o.kind, o.syncDelay); },
                    [&](const control::SetReadTracing& o) { m_replica.setTracesAllReads(o.isOn); },
                    [&](const control::SetTrigger& o) {
                        if (m_recorder) m_recorder->setTrigger(o);

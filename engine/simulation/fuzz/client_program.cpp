@@ -175,7 +175,7 @@ std::string ClientProgram::createExpiringZnode(Rng& rng) {
     const std::string path = "/" + m_name + "-mortal" + std::to_string(m_serial);
     if (rng.withProbability(1, 2)) return unverified(Kind::Write, "create -c " + path);
     return unverified(Kind::Write,
-                      "create -t " + std::to_string(rng.uniformBetween(1000, 20000)) + " " + path + " brief");
+                      "create -t " + std::to_string(rng.uniformBetween(1000, 20000)) + "ms " + path + " brief");
 }
 
 std::string ClientProgram::persistentWatch(Rng& rng) {

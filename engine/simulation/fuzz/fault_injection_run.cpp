@@ -59,7 +59,7 @@ std::string FaultInjectionRun::drawDiskFault() {
     const std::uint64_t roll = m_rng.uniformBelow(6);
     if (roll < 1) return fmt::format("{} crash {}", disk, m_rng.uniformBelow(12));
     if (roll < 3) return fmt::format("{} poweroff {}", disk, m_rng.uniformBelow(12));
-    if (roll < 4) return fmt::format("{} slow {}", disk, m_rng.uniformBetween(2, 30));
+    if (roll < 4) return fmt::format("{} slow {}ms", disk, 2 * m_rng.uniformBetween(1, 29));
     return roll < 5 ? disk + " failing" : "disk all ok";
 }
 

@@ -39,7 +39,7 @@ std::string drawInjection(const FaultType& type, const std::string& target, Rng&
     const FaultFuzzing& range = type.fuzzing;
     const bool isRare = range.rarity != 0 && rng.withProbability(1, range.rarity);
     out += fmt::format(" {}", rng.uniformBetween(range.min, isRare ? range.rareMax : range.max));
-    if (type.parameter.type == Number || type.parameter.type == PerMille) return out;
+    if (type.parameter.type == PerMille) return out;
     static constexpr const char* Spreads[] = {"", " exp", " pareto"};
     return out + "ms" + (type.parameter.type == Latency ? Spreads[rng.uniformBelow(3)] : "");
 }
@@ -115,7 +115,7 @@ std::string drawDiskFault(const Membership& membership, Rng& rng) {
     if (roll < 5) return disk + " poweroff" + soon;
     if (roll < 6) return disk + " full";
     if (roll < 7) return disk + " failing";
-    if (roll < 8) return drawInjection(typeOf(FaultKind::DiskSlow), node, rng);
+    if (roll < 8) return disk + fmt::format(" slow {}ms", 2 * rng.uniformBetween(1, 59));
     if (roll < 9) return "disk all ok";
     return disk + (roll < 10 ? " nofiles" : " short");
 }

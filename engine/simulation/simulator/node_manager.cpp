@@ -315,9 +315,9 @@ void NodeManager::advanceDisk(NodeId id, SimNode& node) {
     if (work == SimulatedDisk::WorkStatus::Failed) return onDiskFailure(id);
     node.hasHeldSync = node.disk.areFsyncsHeld();
     if (node.hasHeldSync) return;
-    const std::int64_t percent = m_rng.uniformBetween(80, 120) * node.disk.slowdownFactor();
-    // Computes fsyncTime * percent / 100 in two parts to avoid overflow.
-    const std::int64_t duration = m_config.fsyncTime.us / 100 * percent + m_config.fsyncTime.us % 100 * percent / 100;
+
+    const VirtualTime mean = m_config.fsyncTime + node.disk.syncDelay();
+    const std::int64_t duration = mean.us * m_rng.uniformBetween(80, 120) / 100;
     m_scheduler->scheduleAt(m_journal->now() + VirtualTime{duration}, DiskSyncCompleted{id, node.incarnation});
 }
 

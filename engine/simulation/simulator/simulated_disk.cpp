@@ -197,7 +197,7 @@ bool SimulatedDisk::performOp(const storage::FileOp& op) {
 }
 
 void SimulatedDisk::applyFault(const Fault& fault) {
-    m_faults.apply(fault.kind, fault.amount);
+    m_faults.apply(fault.kind, fault.asTime());
     if (!m_faults.hasAnyFault()) m_scheduledCrash.reset();
 }
 

@@ -69,7 +69,7 @@ public:
     /// Returns true if the disk has an active fault or a scheduled crash.
     bool isFaulty() const { return m_faults.hasAnyFault() || m_scheduledCrash; }
     bool areFsyncsHeld() const { return m_faults.has(FaultKind::DiskHeld); }
-    std::int64_t slowdownFactor() const { return m_faults.slowdownFactor(); }
+    VirtualTime syncDelay() const { return m_faults.syncDelay(); }
     /// Crashes the process after `operations` more file operations. If `power` is set, the machine also loses power.
     /// The crash is canceled if the process exits first.
     void crashAfter(std::uint64_t operations, bool power) { m_scheduledCrash = {operations, power}; }

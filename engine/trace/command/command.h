@@ -58,7 +58,7 @@
 //                         start a built-in client that tries these nodes in order; repeating the command has no effect.
 //                         readonly: allow read-only servers. misbehaving: see client::ClientConfig. send-timeout:
 //                         cancel a request that cannot be sent within TIME
-//   client NAME: create [-e] [-s] [-c] [-t MS] PATH [DATA [ACL]] | set PATH DATA [VERSION] | delete PATH [VERSION] |
+//   client NAME: create [-e] [-s] [-c] [-t TTL] PATH [DATA [ACL]] | set PATH DATA [VERSION] | delete PATH [VERSION] |
 //                get [-w] PATH | exists [-w] PATH | ls [-w] PATH | sync PATH | close | multi PART; PART... |
 //                setacl PATH ACL [VERSION] | getacl PATH | auth digest USER:PASSWORD | auth hashed USER:HASH |
 //                addwatch [-r] PATH | removewatches PATH
@@ -90,7 +90,7 @@
 //   propose NODES VALUE   submit a value of at most 100 bytes to proposers
 //
 // PART   create [-e] [-s] PATH [DATA] | set PATH DATA [VERSION] | delete PATH [VERSION] | check PATH [VERSION]
-// flags  -e ephemeral, -s sequential, -c container, -t TTL of MS milliseconds, -w set a watch, -r recursive
+// flags  -e ephemeral, -s sequential, -c container, -t a time to live such as 5s, -w set a watch, -r recursive
 // DATA   a word or "quoted text"
 // ACL    a comma-separated list of SCHEME:ID:PERMS, where PERMS is a subset of cdrwa
 // NODES  [any] SET [not SET]; `any` selects the first node in the set to which the command applies

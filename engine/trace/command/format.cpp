@@ -96,7 +96,7 @@ std::string requestText(const ClientRequest& r) {
     if (r.ephemeral) out += " -e";
     if (r.sequential) out += " -s";
     if (r.container) out += " -c";
-    if (r.ttlMs > 0) out += fmt::format(" -t {}", r.ttlMs);
+    if (r.ttlMs > 0) out += " -t " + formatDuration(VirtualTime::ofMs(r.ttlMs));
     if (r.watch) out += " -w";
     if (r.recursive) out += " -r";
     out += operands(r);
@@ -135,7 +135,7 @@ std::string faultArgumentText(const SetFault& c) {
     const FaultParameter::Type type = fault.type().parameter.type;
     if (type == Nodes) return c.to.set.empty() ? "" : "at " + text(c.to);
     if (!fault.on || type == None || type == Messages) return std::string(fault.type().syntax.clearArgument);
-    if (type == Number || type == PerMille) return std::to_string(fault.amount);
+    if (type == PerMille) return std::to_string(fault.amount);
     const std::string time = (fault.amount < 0 ? "-" : "") + formatDuration(VirtualTime{std::abs(fault.amount)});
     return joinWords({time, fault.distribution() == LatencyDistribution::None ? "" : toString(fault.distribution())});
 }
@@ -269,10 +269,10 @@ std::vector<std::string> faultUsages(FaultSupport backend) {
                                         : type.scope == FaultScope::Node ? "NODES"
                                         : parameter == Messages          ? "[KIND] LINK"
                                                                          : "LINK";
-        std::string argument = parameter == None || parameter == Messages     ? ""
-                               : parameter == Nodes                           ? "[at NODES]"
-                               : parameter == Number || parameter == PerMille ? "N"
-                                                                              : "TIME";
+        std::string argument = parameter == None || parameter == Messages ? ""
+                               : parameter == Nodes                       ? "[at NODES]"
+                               : parameter == PerMille                    ? "N"
+                                                                          : "TIME";
         if (type.syntax.clearArgument == "ok") argument += "|ok";
         for (const std::string_view keyword : {type.syntax.keyword, type.syntax.clearKeyword})
             if (!keyword.empty()) out.push_back(joinWords({keyword, target, type.syntax.word, argument}));

@@ -203,8 +203,7 @@ void Parser::flags(ClientRequest& out) {
         } else if (t.text == "-c" && creates) {
             out.container = true;
         } else if (t.text == "-t" && creates) {
-            const Token ms = next(Phrase::ExpectMilliseconds);
-            if (!number(ms.text, out.ttlMs) || out.ttlMs < 1) fail(ms, Phrase::ExpectMilliseconds);
+            out.ttlMs = duration(VirtualTime::ofMs(1), VirtualTime::ofMs(tree::MaxTtlMs)).ms();
         } else if (t.text == "-w" && reads) {
             out.watch = true;
         } else if (t.text == "-r" && out.verb == AddWatch) {

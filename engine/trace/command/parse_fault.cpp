@@ -62,7 +62,6 @@ void Parser::faultArgument(SetFault& out) {
         case ParameterType::Nodes:
             if (consume("at")) out.to = nodes();
             return;
-        case ParameterType::Number:
         case ParameterType::PerMille: {
             const Text expected = makeText<Phrase::ExpectNumberInRange>(parameter.min, parameter.max);
             const Token t = next(expected);
@@ -81,7 +80,7 @@ void Parser::faultArgument(SetFault& out) {
         case ParameterType::Duration:
         case ParameterType::Period:
         case ParameterType::Latency:
-            fault.amount = duration().us;
+            fault.amount = duration(VirtualTime{parameter.min}, VirtualTime{parameter.max}).us;
             break;
     }
     if (parameter.type == ParameterType::Latency && !atEnd()) {

@@ -10,11 +10,15 @@ namespace {
 constexpr std::uint32_t MaxAfterCount = 1U << 20U;
 }
 
-VirtualTime Parser::duration() {
+VirtualTime Parser::duration(VirtualTime min, VirtualTime max) {
     const Token t = next(Phrase::ExpectDuration);
-    const auto time = parseDuration(t.text);
-    if (!time) fail(t, Phrase::ExpectValidDuration);
-    return time.value_or(VirtualTime{});
+    const auto time = parseDuration(t.text, std::max(max, MaxParsedDuration));
+    if (!time) {
+        fail(t, Phrase::ExpectDuration);
+    } else if (*time < min || *time > max) {
+        fail(t, makeText<Phrase::ExpectDurationInRange>(formatDuration(min), formatDuration(max)));
+    }
+    return time.value_or(min);
 }
 
 /// Parses `zxid=EPOCH:COUNTER`.

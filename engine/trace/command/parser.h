@@ -57,7 +57,7 @@ private:
     void triggeringRequest(Inject& out);
     std::string clientName();
     MessageSelector messages(std::string_view verb);
-    VirtualTime duration();
+    VirtualTime duration(VirtualTime min = {}, VirtualTime max = MaxParsedDuration);
     std::optional<Zxid> zxidOption(const Token& token);
     std::uint32_t after(Phrase what);
 

@@ -85,7 +85,7 @@ Trace simulate(const std::vector<std::string>& commands, Protocol protocol = Pro
 /// Writes at 5, 6 and 7 s, of which the last fails. A slow write at 9 s. An expiry at 12 s.
 Trace troubledRun() {
     return simulate({"client a at 1", "client b at 2", "client a: create /orders", "client b: create /orders/1",
-                     "client b: create /orders/1", "disk all slow 500", "client a: create /slow", "", "disk all ok",
+                     "client b: create /orders/1", "disk all slow 1s", "client a: create /slow", "", "disk all ok",
                      "expire client b", "", ""});
 }
 
@@ -159,7 +159,7 @@ private slots:
         QCOMPARE(all.column("kind"), u"slow-requests session-expired"_s);
         const QJsonObject slow = all.objects().first();
         QCOMPARE(slow[u"causes"][0][u"kind"].toString(), u"slow-disk"_s);
-        VERIFY_CONTAINS(slow[u"injectedFaults"][0][u"command"].toString(), u"slow 500");
+        VERIFY_CONTAINS(slow[u"injectedFaults"][0][u"command"].toString(), u"slow 1s");
 
         QCOMPARE(ask(u"incidents --json --since 11.5s "_s + m_file).column("kind"), u"session-expired"_s);
         VERIFY_CONTAINS(ask(u"incidents "_s + m_file).results, slow[u"title"].toString());

@@ -140,7 +140,7 @@ private:
                                  "disk 1 full",
                                  "disk 1 failing",
                                  "disk 2 lying",
-                                 "disk 2 slow 5",
+                                 "disk 2 slow 10ms",
                                  "disk 2 hold",
                                  "disk 2 ok",
                                  "disk 3 nofiles",

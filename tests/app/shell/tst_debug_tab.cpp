@@ -26,7 +26,7 @@ using namespace Qt::StringLiterals;
 constexpr int TimeoutMs = 60'000;
 const std::string SlowWrite = R"(client amy at 1
 at 2s client amy: create /fast
-at 3s disk all slow 400
+at 3s disk all slow 800ms
 client amy: create "/slow<b>"
 at 9s disk all ok
 at 10s client amy: set /fast x

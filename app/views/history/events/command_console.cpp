@@ -106,7 +106,7 @@ void CommandConsole::makeInput() {
         tr("kill, stop, restart, freeze, thaw NODES; add-server [observer]; remove-server NODE\n"
            "cut, heal A->B or A<->B; heal all\n"
            "hold, release, deliver, drop, duplicate [KIND] A->B; hold timers NODES; fire TIMER NODES\n"
-           "disk NODES full, failing, slow N, hold, sync, crash N, poweroff N, lying, wipe, rot, ok\n"
+           "disk NODES full, failing, slow TIME, hold, sync, crash N, poweroff N, lying, wipe, rot, ok\n"
            "client NAME at NODES; client NAME: create PATH DATA\n"
            "drop, drop response, expire, cut, heal client NAME; delay client NAME TIME\n"
            "sites East=1,2 West=3 East<->West=60ms\n"

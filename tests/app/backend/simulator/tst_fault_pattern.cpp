@@ -87,7 +87,7 @@ private slots:
         const NodeId leader = f.raft.leader();
         QVERIFY(f.zab.leader() == NodeId{9} && leader != NodeId{9});
 
-        f.execute("disk 9 slow 2");
+        f.execute("disk 9 slow 4ms");
         f.execute(fault.toStdString());
         f.settle();
         QVERIFY(f.raft.leader() != leader);

@@ -58,8 +58,8 @@ private slots:
 
     void slowDisksDelayCommitsOnlyWithoutFastQuorum() {
         Fixture b;
-        QCOMPARE(b.execute("disk 1 slow 10").explanation, u"Commits are not delayed."_s);
-        QCOMPARE(b.execute("disk 2 slow 10").explanation,
+        QCOMPARE(b.execute("disk 1 slow 20ms").explanation, u"Commits are not delayed."_s);
+        QCOMPARE(b.execute("disk 2 slow 20ms").explanation,
                  u"The running nodes with fast disks are no quorum, so every decision is delayed."_s);
     }
 

@@ -153,8 +153,8 @@ private slots:
         b.write(u"faultNodes"_s, u"3"_s);
         QCOMPARE(b.clickApply(), u"disk 3 full"_s);
         b.pick(u"faultDisk"_s, 2);
-        b.palette.findChild<QSpinBox*>(u"faultArgument-disk-slow"_s)->setValue(25);
-        QCOMPARE(b.clickApply(), u"disk 3 slow 25"_s);
+        b.palette.findChild<QLineEdit*>(u"faultArgument-disk-slow"_s)->setText(u"50ms"_s);
+        QCOMPARE(b.clickApply(), u"disk 3 slow 50ms"_s);
         b.selectTool(FaultCategory::Clock);
         QCOMPARE(b.clickApply(), u"skew 3 -3s"_s);
         b.pick(u"faultClock"_s, 1);

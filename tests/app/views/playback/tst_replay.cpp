@@ -173,7 +173,7 @@ private slots:
 
     void tallyCountsLeaderWhoseDiskIsSlowest() {
         FastCluster cluster;
-        cluster.act("disk leader slow 50");
+        cluster.act("disk leader slow 100ms");
         cluster.act("client ada: create /a");
         cluster.watch(10'000);
         QCOMPARE(cluster.run.index.liveState().zab().proposals().back().durablyAckedBy().size(), 3);

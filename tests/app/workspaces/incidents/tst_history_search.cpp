@@ -27,7 +27,7 @@ struct RecordedRun {
     RecordedRun() {
         execute("client amy at 1", 3000);
         for (int i = 0; i < WriteCount; ++i) {
-            if (i == SlowWriteNumber) execute("disk all slow 300", 0);
+            if (i == SlowWriteNumber) execute("disk all slow 600ms", 0);
             execute("client amy: create /n" + std::to_string(i), 1000);
             if (i == SlowWriteNumber) execute("disk all ok", 2000);
         }

@@ -89,7 +89,7 @@ private slots:
     void followsItsOwnWriteThroughABatch() {
         QFETCH(Protocol, protocol);
         Ensemble e(protocol);
-        e.run("disk all slow 200");
+        e.run("disk all slow 400ms");
         for (const int pauseMs : {20, 200, 3000}) {
             e.run("client ann: set /a y");
             e.pass(pauseMs);
@@ -114,7 +114,7 @@ private slots:
         const std::array commands{"client ann: set /a y", "client bob: set /a z",  "client bob: get -w /a",
                                   "client ann: sync /a",  "client ann: create /a", "client ann: exists /a",
                                   "client bob: set /a y"};
-        const std::array faults{"disk followers slow 90",
+        const std::array faults{"disk followers slow 180ms",
                                 "disk all ok",
                                 "freeze leader",
                                 "thaw all",

@@ -141,7 +141,7 @@ private:
     StagedFault chooseServerFault() {
         const NodeSet nodes = chooseServers();
         const std::string list = listOf(nodes);
-        const std::int64_t factor = pick({150, 400, 1000, 3000}) / ensemble.simulator.config().fsyncTime.ms();
+        const std::int64_t syncDelayMs = pick({150, 400, 1000, 3000});
         const StagedFault faults[] = {
             {"kill " + list, {}, {CauseKind::Crashed}, nodes},
             {"poweroff " + list, {}, {CauseKind::Crashed}, nodes},
@@ -154,7 +154,7 @@ private:
              "slow " + list + " ok",
              {CauseKind::Stalled},
              nodes},
-            {fmt::format("disk {} slow {}", list, factor), "disk " + list + " ok", {CauseKind::SlowDisk}, nodes},
+            {fmt::format("disk {} slow {}ms", list, syncDelayMs), "disk " + list + " ok", {CauseKind::SlowDisk}, nodes},
             {"disk " + list + " hold", "disk " + list + " ok", {CauseKind::SlowDisk}, nodes},
         };
         return pick(faults);

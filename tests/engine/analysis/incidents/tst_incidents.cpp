@@ -105,9 +105,9 @@ trace::Recording recordFaults(const std::function<std::optional<std::string>(std
         {simulator.ensembleSettings()}, [] { return trace::makeMemoryFile(); }, UINT64_MAX);
     trace::Recorder recorder(out, 500);
     SymptomDetector detector(simulator.ensembleSettings());
-    const std::map<int, const char*> commands{{30, "client ann at all"},  {31, "client ann: create /a"},
-                                              {50, "kill leader"},        {90, "restart all"},
-                                              {500, "disk all slow 300"}, {560, "disk all ok"}};
+    const std::map<int, const char*> commands{{30, "client ann at all"},    {31, "client ann: create /a"},
+                                              {50, "kill leader"},          {90, "restart all"},
+                                              {500, "disk all slow 600ms"}, {560, "disk all ok"}};
     for (int step = 0; step < 700; ++step) {
         const char* text = commands.contains(step) ? commands.at(step) : "client ann: set /a x";
         (void)simulator.execute(command::parse(text).value(), trace::CommandSource::User);
@@ -235,7 +235,7 @@ private slots:
 
     void mentionsOnlyFaultsThatFitTheCause() {
         Ensemble e;
-        e.run("disk 2 slow 10");
+        e.run("disk 2 slow 20ms");
         e.run("freeze client ann");
         e.pass(9000);
 

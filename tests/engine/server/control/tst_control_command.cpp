@@ -25,7 +25,7 @@ private slots:
             {SetClientFault{SessionId{0x1234}, false, VirtualTime::ofMs(20)}, "client 0x1234 open 20000"},
             {SetDiskFault{FaultKind::DiskFull}, "disk full"},
             {SetDiskFault{FaultKind::DiskNoFiles}, "disk nofiles"},
-            {SetDiskFault{FaultKind::DiskSlow, 50}, "disk slow 50"},
+            {SetDiskFault{FaultKind::DiskSlow, VirtualTime{50}}, "disk slow 50"},
             {SetDiskFault{FaultKind::Disk}, "disk ok"},
             {SetReadTracing{true}, "trace full"},
             {SetReadTracing{false}, "trace protocol"},
@@ -52,8 +52,8 @@ private slots:
         row("cut 1 in out", "expected end of line, found \"out\"");
         row("delay 1 -5", "expected a delay in microseconds, found \"-5\"");
         row("disk lying", "expected a disk state, found \"lying\"");
-        row("disk slow", "expected a slowdown factor, found \"\"");
-        row("disk slow 0", "expected a slowdown factor, found \"0\"");
+        row("disk slow", "expected a delay in microseconds, found \"\"");
+        row("disk slow -1", "expected a delay in microseconds, found \"-1\"");
     }
     void rejectsInvalidCommand() {
         QFETCH(QString, line);

@@ -90,7 +90,7 @@ public:
     }
     /// Waits until the disk thread has written and reported everything submitted, then stops it.
     void end() { m_thread.reset(); }
-    void setFault(FaultKind kind, std::int64_t factor = 0) { m_thread->setFault(kind, factor); }
+    void setFault(FaultKind kind, VirtualTime syncDelay = {}) { m_thread->setFault(kind, syncDelay); }
     std::vector<std::uint64_t> durable() const { return m_durable; }
     std::size_t failures() const { return m_failures.size(); }
 
@@ -234,15 +234,15 @@ private slots:
     }
 
     void repairAndShutdownEndDelayOfSlowDisk() {
-        constexpr std::int64_t OneDay = 86'400'000;
+        constexpr VirtualTime OneHour = VirtualTime::ofMs(3'600'000);
         const QTemporaryDir folder;
         Disk disk(folder, true);
-        disk.setFault(FaultKind::DiskSlow, OneDay);
+        disk.setFault(FaultKind::DiskSlow, OneHour);
         disk.append();
         disk.setFault(FaultKind::Disk);
         QVERIFY(disk.waitForAll());
 
-        disk.setFault(FaultKind::DiskSlow, OneDay);
+        disk.setFault(FaultKind::DiskSlow, OneHour);
         disk.append();
         disk.end();
         QCOMPARE(disk.durable().back(), disk.submitted());

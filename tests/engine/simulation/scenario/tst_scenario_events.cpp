@@ -52,7 +52,7 @@ private slots:
         add("first follower acks", "client a: create /f\non 1 acked path=/f within 3s\n");
         add("second follower acks", "client a: create /f\non 2 acked path=/f within 3s\n");
         add("leader with the slowest disk acks",
-            "disk L slow 100\nclient a: create /f\non L acked path=/f within 3s\n");
+            "disk L slow 200ms\nclient a: create /f\non L acked path=/f within 3s\n");
         add("a new leader commits what the old one proposed",
             "hold ACK *->L\nclient a: create /t\non followers durable path=/t\nkill L\n"
             "expect committed path=/t within 10s\n");

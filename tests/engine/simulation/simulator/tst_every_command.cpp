@@ -90,7 +90,7 @@ class TestEveryCommand : public QObject {
         {"", "disk 1 nofiles"},
         {"", "disk 1 failing"},
         {"", "disk 1 short"},
-        {"", "disk 1 slow 9"},
+        {"", "disk 1 slow 18ms"},
         {"", "disk 1 lying"},
         {"disk 1 full", "disk 1 ok"},
         {"disk 1 crash 1", "disk 1 ok"},
@@ -200,7 +200,7 @@ private slots:
     }
 
     void diskFaultsAccumulate() {
-        for (const char* second : {"disk 1 slow 5", "disk 1 short", "disk 1 lying"}) {
+        for (const char* second : {"disk 1 slow 10ms", "disk 1 short", "disk 1 lying"}) {
             Simulator simulator{SimulatorConfig{}};
             simulator.runUntil(VirtualTime::ofMs(2000));
             for (const char* words : {"disk 1 full", second, "client a at 2", "client a: create /a"})
@@ -233,7 +233,7 @@ private slots:
     void fuzzerDrawsFaultsFromTheirRows() {
         const Membership members = Membership::ofSize(3, 0);
         Rng rng(1);
-        for (const FaultKind kind : {FaultKind::Delay, FaultKind::Drift, FaultKind::Timers, FaultKind::DiskSlow}) {
+        for (const FaultKind kind : {FaultKind::Delay, FaultKind::Drift, FaultKind::Timers, FaultKind::DiskFull}) {
             FaultType type = typeOf(kind);
             QVERIFY(!fuzz::drawTableFault(members, rng, {&type, 1}));
             type.fuzzing.percent = 100;

@@ -631,7 +631,7 @@ private slots:
         config.voterCount = 1;
         config.fsyncTime = ms(86'400'000'000);
         Simulator simulator(config);
-        run(simulator, "disk 1 slow 1000");
+        run(simulator, "disk 1 slow 1h");
         for (int i = 0; i < 12; ++i) {
             run(simulator, "kill 1");
             run(simulator, "restart 1");

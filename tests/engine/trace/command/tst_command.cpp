@@ -43,7 +43,7 @@ private slots:
                                  "client x: close",
                                  "client x at 1,2 chroot /app",
                                  "client x: create -c /a",
-                                 "client x: create -t 500 /a \"w\"",
+                                 "client x: create -t 500ms /a \"w\"",
                                  "client x: create /a \"w\" auth::cdrwa",
                                  "client x: create /a \"\" world:anyone:r",
                                  "client x: multi create -s /a \"1\"; set /b \"2\" 3; delete /c; check /d 4",
@@ -59,7 +59,7 @@ private slots:
                                  "disk 1,2 failing",
                                  "disk all ok",
                                  "disk 2 lying",
-                                 "disk 2 slow 40",
+                                 "disk 2 slow 80ms",
                                  "disk 2 crash 0",
                                  "disk leader poweroff 12",
                                  "disk all hold",
@@ -188,6 +188,16 @@ private slots:
         }
     }
 
+    void durationsNeedUnitAndRange() {
+        const auto errorOf = [](const char* line) { return parse(line).error().message(); };
+        QCOMPARE(errorOf("disk 1 slow 1000"), "column 13: expected a duration such as 200ms or 3s, found \"1000\"");
+        QCOMPARE(errorOf("disk 1 slow 2h"), "column 13: expected a duration from 1us to 3600s, found \"2h\"");
+        QCOMPARE(errorOf("disk 1 slow 0s"), "column 13: expected a duration from 1us to 3600s, found \"0s\"");
+        QCOMPARE(errorOf("client x: create -t 500 /a"),
+                 "column 21: expected a duration such as 200ms or 3s, found \"500\"");
+        QVERIFY(parse("client x: create -t 1099511627775ms /a").ok());  // ZooKeeper's longest TTL
+    }
+
     void multiCreateAcceptsOnlyTwoFlags() {
         const auto parsed = parse("client x: multi create -c /a");
         QVERIFY(!parsed.ok());
@@ -197,9 +207,10 @@ private slots:
     void rejectsConflictingFlags_data() {
         QTest::addColumn<QString>("flags");
         QTest::addColumn<bool>("fit");
-        for (const char* bad : {"-e -c", "-c -e", "-e -t 500", "-t 500 -e", "-c -t 500", "-t 500 -c", "-c -s", "-s -c"})
+        for (const char* bad :
+             {"-e -c", "-c -e", "-e -t 500ms", "-t 500ms -e", "-c -t 500ms", "-t 500ms -c", "-c -s", "-s -c"})
             QTest::newRow(bad) << QString(bad) << false;
-        for (const char* good : {"-e -s", "-s -t 500", "-t 500 -s"})
+        for (const char* good : {"-e -s", "-s -t 500ms", "-t 500ms -s"})
             QTest::newRow(good) << QString(good) << true;
     }
     void rejectsConflictingFlags() {

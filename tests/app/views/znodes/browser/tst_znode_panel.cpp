@@ -349,8 +349,8 @@ private slots:
         QTest::newRow("ephemeral") << 2 << u"-e "_s;
         QTest::newRow("ephemeral sequential") << 3 << u"-e -s "_s;
         QTest::newRow("container") << 4 << u"-c "_s;
-        QTest::newRow("ttl") << 5 << u"-t 5000 "_s;
-        QTest::newRow("ttl sequential") << 6 << u"-s -t 5000 "_s;
+        QTest::newRow("ttl") << 5 << u"-t 5s "_s;
+        QTest::newRow("ttl sequential") << 6 << u"-s -t 5s "_s;
     }
     void everyCreateModeHasCommand() {
         QFETCH(int, row);
