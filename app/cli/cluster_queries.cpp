@@ -68,12 +68,6 @@ QString zxidText(const ServerStatus& server, Protocol protocol) {
     return QString::fromStdString(formatPosition(protocol, Zxid{server.lastZxid}));
 }
 
-QString uptimeText(qint64 ms) {
-    const qint64 minutes = ms / 60'000;
-    if (minutes == 0) return u"%1s"_s.arg(ms / 1000);
-    return minutes < 60 ? u"%1m"_s.arg(minutes) : u"%1h%2m"_s.arg(minutes / 60).arg(minutes % 60);
-}
-
 QJsonObject summaryJson(const cluster::ClusterStatus& status) {
     QJsonObject out{{u"name"_s, status.name}, {u"state"_s, stateName(status.state)}};
     if (status.error) out.insert(u"error"_s, QString::fromStdString(status.error->message()));
@@ -157,7 +151,7 @@ void printStatusText(const cluster::Cluster& cluster, const cluster::ClusterStat
         if (server.pid == 0) continue;
         rows.last() << QString::number(server.pid) << zxidText(server, report.protocol)
                     << QString::number(server.connectionCount) << u"%1MiB"_s.arg(server.residentBytes >> 20)
-                    << uptimeText(server.uptimeMs);
+                    << model::durationText(VirtualTime::ofMs(server.uptimeMs), SmallestUnit::Second);
     }
     printLine({});
     printTable(rows);

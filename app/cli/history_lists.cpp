@@ -84,7 +84,7 @@ private:
 
     static QStringList cellsOf(const analysis::Incident& incident, const HistoryRun& run) {
         const diagnostics::IncidentText text(incident, run.context());
-        QString duration = HistoryText::duration(std::min(incident.end, run.context().now) - incident.start);
+        QString duration = model::durationText(std::min(incident.end, run.context().now) - incident.start);
         if (incident.isOngoing()) {
             duration = run.isLive() ? tr("ongoing") : u">"_s + duration;
         } else if (!text.hasKnownDuration()) {
@@ -172,7 +172,7 @@ private:
         const QString zxid = request.zxid == Zxid{} ? u"-"_s : toQString(toHex(request.zxid));
         m_output.printRow(
             titles, {HistoryText::time(request.receivedAt, run.context().clock, HistoryText::Precision::Milliseconds),
-                     HistoryText::duration(request.latency), toQString(request.server), toQString(request.session),
+                     model::durationText(request.latency), toQString(request.server), toQString(request.session),
                      orDash(HistoryText::program(request.client)), pidCell(request.client), zxid,
                      diagnostics::RequestText::result(request), diagnostics::RequestText::operation(request)});
     }
@@ -278,7 +278,7 @@ private:
         const auto time = [this](std::optional<qint64> ms) {
             return ms ? periodTimeText(*ms, m_hasClockTimes) : u"-"_s;
         };
-        const QString timeout = session.timeout == VirtualTime{} ? u"-"_s : HistoryText::duration(session.timeout);
+        const QString timeout = session.timeout == VirtualTime{} ? u"-"_s : model::durationText(session.timeout);
         return {toQString(session.id),
                 session.state(),
                 time(session.openedMs),

@@ -19,18 +19,6 @@ QString HistoryText::time(VirtualTime time, const analysis::WallClock& clock, Pr
     return clockTime.toString(format);
 }
 
-QString HistoryText::duration(VirtualTime duration) {
-    const double ms = static_cast<double>(duration.us) / 1000;
-    if (ms < 9.95) return tr("%1 ms").arg(ms, 0, 'f', duration.us % 1000 == 0 ? 0 : 1);
-    if (ms < 999.5) return tr("%1 ms").arg(qRound(ms));
-    if (ms < 2000) return tr("%1 s").arg(ms / 1000, 0, 'f', 2);
-    if (ms < 59'950) return tr("%1 s").arg(ms / 1000, 0, 'f', 1);
-
-    const qint64 seconds = qRound64(ms / 1000);
-    if (seconds < 3600) return tr("%1 min %2 s").arg(seconds / 60).arg(seconds % 60);
-    return tr("%1 h %2 min").arg(seconds / 3600).arg(seconds / 60 % 60);
-}
-
 QString HistoryText::quoted(std::string_view text) {
     constexpr qsizetype MaxLength = 120;
     const QString out = toQString(toPrintable(text));
@@ -49,7 +37,7 @@ QString HistoryText::process(const analysis::ClientProcess& client) {
 QStringList HistoryText::session(const analysis::TracedSession& session, const RunContext& run) {
     const auto at = [&run](VirtualTime when) { return time(when, run.clock, Precision::Milliseconds); };
     QStringList out{tr("Session %1 belongs to %2.").arg(toQString(session.id), process(session.client))};
-    if (session.timeout != VirtualTime{}) out << tr("Its timeout is %1.").arg(duration(session.timeout));
+    if (session.timeout != VirtualTime{}) out << tr("Its timeout is %1.").arg(model::durationText(session.timeout));
     if (!session.openedAt.isNever()) out << tr("It was opened at %1.").arg(at(session.openedAt));
 
     for (const analysis::SessionConnection& connection : session.connections) {

@@ -25,8 +25,6 @@ public:
     /// Returns the local time of day, such as "14:09:12". The date precedes it unless it is today. A run in virtual
     /// time has the time since its start instead, such as "12.345 s".
     static QString time(VirtualTime time, const analysis::WallClock& clock, Precision precision = Precision::Seconds);
-    /// Returns a duration with about three digits, such as "0.4 ms", "215 ms", "1.05 s", "9.0 s" or "2 min 5 s".
-    static QString duration(VirtualTime duration);
     /// Returns the program's name, such as "orders.py", or else the client's. Empty if the owner is unknown.
     static QString program(const analysis::ClientProcess& client);
     /// Returns "orders.py (PID 8790)", the client's name if the process is unknown, or "an unknown client".

@@ -83,12 +83,10 @@ private:
     }
 
     static QString descriptionOf(const RecentFile& file) {
-        constexpr qint64 Minute = 60;
         if (file.path.endsWith(u".qsrec")) return tr("recording");
         if (!file.isSavedRun) return tr("scenario");
         if (file.durationSeconds == 0) return tr("run");
-        if (file.durationSeconds < Minute) return tr("run, %1 s").arg(file.durationSeconds);
-        return tr("run, %1 min").arg((file.durationSeconds + Minute / 2) / Minute);
+        return tr("run, %1").arg(model::durationText(VirtualTime::ofMs(1000 * file.durationSeconds)));
     }
 
     workspaces::StartPage& m_page;

@@ -1,5 +1,6 @@
 #include "engine/base/virtual_time.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "engine/base/format.h"
@@ -22,6 +23,19 @@ std::int64_t microsecondsPer(std::string_view unit) {
     for (const auto& [name, us] : Units)
         if (name == unit) return us;
     return 0;
+}
+
+std::int64_t roundedTo(std::int64_t step, std::int64_t us) {
+    const std::int64_t withoutOverflow = std::min(us, VirtualTime::never().us - step);
+    return (withoutOverflow + step / 2) / step * step;
+}
+
+/// Formats `us` as a decimal number of units, without trailing zeros.
+std::string decimal(std::int64_t us, std::int64_t unit, std::string_view symbol) {
+    std::string number = fmt::format("{}.{:03}", us / unit, us % unit * 1000 / unit);
+    number.erase(number.find_last_not_of('0') + 1);
+    if (number.ends_with('.')) number.pop_back();
+    return fmt::format("{} {}", number, symbol);
 }
 
 }  // namespace
@@ -57,6 +71,31 @@ std::string formatDuration(VirtualTime t) {
     if (t.us % Second == 0) return std::to_string(t.us / Second) + "s";
     if (t.us % Millisecond == 0) return std::to_string(t.ms()) + "ms";
     return std::to_string(t.us) + "us";
+}
+
+std::string describeDuration(VirtualTime t, SmallestUnit smallest) {
+    if (t.isNever()) return toString(t);
+    if (t.us < 0) return "-" + describeDuration(VirtualTime{-t.us}, smallest);
+    if (smallest == SmallestUnit::Second) {
+        t.us -= t.us % Second;
+        if (t.us == 0) return "0 s";
+    }
+
+    if (t.us > 0 && t.us < 50) return "<0.1 ms";
+    if (t.us < 10 * Millisecond) return decimal(roundedTo(100, t.us), Millisecond, "ms");
+    if (const auto us = roundedTo(Millisecond, t.us); us < Second) return decimal(us, Millisecond, "ms");
+    if (t.us < 10 * Second) return decimal(roundedTo(10 * Millisecond, t.us), Second, "s");
+    if (const auto us = roundedTo(100 * Millisecond, t.us); us < Minute) return decimal(us, Second, "s");
+
+    const std::int64_t us = roundedTo(Second, t.us);
+    const auto twoUnits = [us](std::int64_t large, const char* largeSymbol, std::int64_t small, const char* symbol) {
+        const std::int64_t rest = us % large / small;
+        const std::string out = fmt::format("{} {}", us / large, largeSymbol);
+        return rest == 0 ? out : fmt::format("{} {} {}", out, rest, symbol);
+    };
+    if (us < Hour) return twoUnits(Minute, "min", Second, "s");
+    if (us < Day) return twoUnits(Hour, "h", Minute, "min");
+    return twoUnits(Day, "d", Hour, "h");
 }
 
 }  // namespace qs

@@ -32,4 +32,9 @@ std::optional<VirtualTime> parseDuration(std::string_view text, VirtualTime max 
 /// Formats a duration for parseDuration(), using the largest of s, ms and us that represents it exactly.
 std::string formatDuration(VirtualTime t);
 
+enum class SmallestUnit : std::uint8_t { Millisecond, Second };
+/// Formats a duration for people, with about three digits: "0.4 ms", "215 ms", "1.05 s", "9 s", "2 min 5 s" or "3 h".
+/// The unit symbols are the same in every language. SmallestUnit::Second rounds down, which suits a running counter.
+std::string describeDuration(VirtualTime t, SmallestUnit smallest = SmallestUnit::Millisecond);
+
 }  // namespace qs

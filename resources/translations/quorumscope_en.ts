@@ -81,10 +81,10 @@ The current branch is kept, with everything that the clients have done.</numerus
         </translation>
     </message>
     <message numerus="yes">
-        <source>without faults, the program was still running after %1 s and %n request(s); %2</source>
+        <source>without faults, the program was still running after %1 and %n request(s); %2</source>
         <translation>
-            <numerusform>without faults, the program was still running after %1 s and %n request; %2</numerusform>
-            <numerusform>without faults, the program was still running after %1 s and %n requests; %2</numerusform>
+            <numerusform>without faults, the program was still running after %1 and %n request; %2</numerusform>
+            <numerusform>without faults, the program was still running after %1 and %n requests; %2</numerusform>
         </translation>
     </message>
 </context>

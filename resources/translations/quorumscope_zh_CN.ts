@@ -807,14 +807,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>会话已过期</translation>
     </message>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
         <source>version %1</source>
         <translation>版本 %1</translation>
     </message>
@@ -1052,12 +1044,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>raise --timeout, or test it as a service with --ready or --znode</source>
         <translation>请增大 --timeout，或用 --ready 或 --znode 将其作为服务测试</translation>
     </message>
-    <message numerus="yes">
-        <source>without faults, the program was still running after %1 s and %n request(s); %2</source>
-        <translation>
-            <numerusform>无故障时，程序在 %1 s、%n 个请求之后仍在运行；%2</numerusform>
-        </translation>
-    </message>
     <message>
         <source>the program fails without faults: %1</source>
         <translation>程序在无故障时失败：%1</translation>
@@ -1169,6 +1155,12 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>These accepted findings did not occur: %1</source>
         <translation>以下已接受的问题没有出现：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>without faults, the program was still running after %1 and %n request(s); %2</source>
+        <translation>
+            <numerusform>无故障时，程序在 %1、%n 个请求之后仍在运行；%2</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1364,18 +1356,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>A request is sent to node %1.</source>
         <translation>请求发往节点 %1。</translation>
     </message>
-    <message>
-        <source>This is a slow replay of events that took %1 ms.</source>
-        <translation>这是慢速回放，这些事件实际耗时 %1 ms。</translation>
-    </message>
-    <message>
-        <source>This is a slow replay of a request that took less than 0.1 ms.</source>
-        <translation>这是慢速回放，该请求实际耗时不到 0.1 ms。</translation>
-    </message>
-    <message>
-        <source>This is a slow replay of a request that took %1 ms.</source>
-        <translation>这是慢速回放，该请求实际耗时 %1 ms。</translation>
-    </message>
     <message numerus="yes">
         <source>It leaves out %n other request(s).</source>
         <translation>
@@ -1393,6 +1373,14 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Show the explanation on the Debug tab (Ctrl+Left)</source>
         <translation>在调试标签页中显示解释（Ctrl+Left）</translation>
+    </message>
+    <message>
+        <source>This is a slow replay of events that took %1.</source>
+        <translation>这是慢速回放，这些事件实际耗时 %1。</translation>
+    </message>
+    <message>
+        <source>This is a slow replay of a request that took %1.</source>
+        <translation>这是慢速回放，该请求实际耗时 %1。</translation>
     </message>
 </context>
 <context>
@@ -1685,20 +1673,8 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>节点 %1 正在寻找新的 Leader</translation>
     </message>
     <message>
-        <source>It received nothing from node %1 for %2 s.</source>
-        <translation>已有 %2 s 未收到节点 %1 的消息。</translation>
-    </message>
-    <message>
-        <source>They received nothing from node %1 for %2 s.</source>
-        <translation>这些节点已有 %2 s 未收到节点 %1 的消息。</translation>
-    </message>
-    <message>
         <source>The connection to the leader, node %1, was closed.</source>
         <translation>与 Leader（节点 %1）的连接已断开。</translation>
-    </message>
-    <message>
-        <source>Syncing with node %1 timed out after %2 s.</source>
-        <translation>与节点 %1 同步超时（%2 s）。</translation>
     </message>
     <message>
         <source>Node %1 was elected but is not accepting connections.</source>
@@ -1724,10 +1700,6 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>It lost contact with a quorum.</source>
         <translation>该节点与多数派失去联系。</translation>
-    </message>
-    <message>
-        <source>It failed to sync with a quorum within %1 s.</source>
-        <translation>%1 s 内未能与多数派完成同步。</translation>
     </message>
     <message>
         <source>It ran out of zxids for its epoch.</source>
@@ -2429,6 +2401,22 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>Site %1 is down</source>
         <translation>站点 %1 已宕机</translation>
     </message>
+    <message>
+        <source>It received nothing from node %1 for %2.</source>
+        <translation>已有 %2 未收到节点 %1 的消息。</translation>
+    </message>
+    <message>
+        <source>They received nothing from node %1 for %2.</source>
+        <translation>这些节点已有 %2 未收到节点 %1 的消息。</translation>
+    </message>
+    <message>
+        <source>Syncing with node %1 timed out after %2.</source>
+        <translation>与节点 %1 同步超时（%2）。</translation>
+    </message>
+    <message>
+        <source>It failed to sync with a quorum within %1.</source>
+        <translation>%1 内未能与多数派完成同步。</translation>
+    </message>
 </context>
 <context>
     <name>CardText</name>
@@ -2554,10 +2542,6 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>refused: read-only</source>
         <translation>被拒绝：只读</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
     </message>
     <message>
         <source>unknown; session lost</source>
@@ -4205,18 +4189,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>%1 MiB</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 min</translation>
-    </message>
-    <message>
-        <source>%1 h %2 min</source>
-        <translation>%1 h %2 min</translation>
-    </message>
-    <message>
         <source>Start the server, after a graceful shutdown if it is running</source>
         <translation>启动服务器；如果它正在运行，先将其正常关闭</translation>
     </message>
@@ -4784,18 +4756,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>CAP is about what a system gives up during a network partition. No partition has occurred.</source>
         <translation>CAP 关注系统在网络分区期间的取舍。目前尚未发生分区。</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>less than 1 ms</source>
-        <translation>不到 1 ms</translation>
     </message>
     <message>
         <source>Availability</source>
@@ -7497,10 +7457,6 @@ is running</source>
         <translation>结果：%1。</translation>
     </message>
     <message>
-        <source>The program was still running %1 s later.</source>
-        <translation>%1 s 后程序仍在运行。</translation>
-    </message>
-    <message>
         <source>The service recovered.</source>
         <translation>服务已恢复。</translation>
     </message>
@@ -7924,6 +7880,10 @@ is running</source>
         <source>idle afterward</source>
         <translation>随后空闲</translation>
     </message>
+    <message>
+        <source>The program was still running %1 later.</source>
+        <translation>%1 后程序仍在运行。</translation>
+    </message>
 </context>
 <context>
     <name>Explore</name>
@@ -8171,24 +8131,8 @@ is running</source>
         <translation>全部消息</translation>
     </message>
     <message>
-        <source>-%1 ms</source>
-        <translation>-%1 ms</translation>
-    </message>
-    <message>
-        <source>+%1 ms</source>
-        <translation>+%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
         <source>about %1</source>
         <translation>约 %1</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
     </message>
     <message>
         <source>all</source>
@@ -8452,14 +8396,6 @@ is running</source>
     <message>
         <source>If a finding is harmless, use accepted=, ignore= or timeout=.</source>
         <translation>如果某个问题无害，可使用 accepted=、ignore= 或 timeout=。</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 min</translation>
     </message>
     <message numerus="yes">
         <source>%n run(s) would take about %1, or longer if there are findings</source>
@@ -9720,22 +9656,6 @@ is running</source>
 <context>
     <name>HistoryText</name>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1 min %2 s</source>
-        <translation>%1 min %2 s</translation>
-    </message>
-    <message>
-        <source>%1 h %2 min</source>
-        <translation>%1 h %2 min</translation>
-    </message>
-    <message>
         <source>%1 (PID %2)</source>
         <translation>%1 (PID %2)</translation>
     </message>
@@ -10981,8 +10901,8 @@ is running</source>
         <translation>违反</translation>
     </message>
     <message>
-        <source>%1 s in total</source>
-        <translation>共 %1 s</translation>
+        <source>%1 in total</source>
+        <translation>共 %1</translation>
     </message>
 </context>
 <context>
@@ -11542,18 +11462,6 @@ is running</source>
         <translation>已崩溃</translation>
     </message>
     <message>
-        <source>%1
-session %2, timeout %3 s
-token (czxid) %4</source>
-        <translation>%1
-会话 %2，超时 %3 s
-令牌（czxid）%4</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
         <source>watches</source>
         <translation>监听</translation>
     </message>
@@ -11695,6 +11603,14 @@ token (czxid) %4</source>
         <source>No lock has been detected. If your program uses one, enter its path above.</source>
         <translation>未检测到锁。如果你的程序使用了锁，请在上方输入其路径。</translation>
     </message>
+    <message>
+        <source>%1
+session %2, timeout %3
+token (czxid) %4</source>
+        <translation>%1
+会话 %2，超时 %3
+令牌（czxid）%4</translation>
+    </message>
 </context>
 <context>
     <name>LockStatusBar</name>
@@ -11822,10 +11738,6 @@ token (czxid) %4</source>
 </context>
 <context>
     <name>LossText</name>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
     <message>
         <source>It disconnected at %1 and has probably exited.</source>
         <translation>该客户端已于 %1断开连接，可能已退出。</translation>
@@ -14280,20 +14192,12 @@ token (czxid) %4</source>
         <translation>除 / 以外的有效路径</translation>
     </message>
     <message>
-        <source>a duration such as 200ms</source>
-        <translation>时长（如 200ms）</translation>
-    </message>
-    <message>
         <source>a duration such as 200ms or 3s</source>
         <translation>时长（如 200ms 或 3s）</translation>
     </message>
     <message>
         <source>an offset such as 3s or -3s</source>
         <translation>时间偏移（如 3s 或 -3s）</translation>
-    </message>
-    <message>
-        <source>a number of milliseconds</source>
-        <translation>毫秒数</translation>
     </message>
     <message>
         <source>a version</source>
@@ -16084,16 +15988,8 @@ token (czxid) %4</source>
         <translation>%1 违反了不变式：%2</translation>
     </message>
     <message>
-        <source>A write in %1 takes %2 ms with %3, and %4 ms with %5.</source>
-        <translation>在%1写入一次，%3 需要 %2 ms，%5 需要 %4 ms。</translation>
-    </message>
-    <message>
         <source>%1 accepts writes in every running site, but loses some when a partition heals.</source>
         <translation>%1 在每个运行中的站点都可写入，但分区恢复时会丢失部分写入。</translation>
-    </message>
-    <message>
-        <source>%1 completes no writes in %2 even if nothing fails, because round trips of up to %3 ms are too long for its timeouts.</source>
-        <translation>即使没有故障，%1 也无法在%2完成写入，因为长达 %3 ms 的往返时间对它的超时设置来说太长了。</translation>
     </message>
     <message>
         <source>%1 has a quorum without %2, but its other sites are too far apart for its timeouts.</source>
@@ -16106,6 +16002,18 @@ token (czxid) %4</source>
     <message>
         <source>Apart from whole sites, %1 can lose %2 of its %3 voters, and %4 can lose %5 of its %6.</source>
         <translation>不考虑整个站点的故障，%1 可以失去 %2 个投票节点（共 %3），%4 可以失去 %5 个（共 %6）。</translation>
+    </message>
+    <message>
+        <source>a duration from %1 to %2</source>
+        <translation>%1 到 %2 之间的时长</translation>
+    </message>
+    <message>
+        <source>%1 completes no writes in %2 even if nothing fails, because round trips of up to %3 are too long for its timeouts.</source>
+        <translation>即使没有故障，%1 也无法在%2完成写入，因为长达 %3 的往返时间对它的超时设置来说太长了。</translation>
+    </message>
+    <message>
+        <source>A write in %1 takes %2 with %3, and %4 with %5.</source>
+        <translation>在%1写入一次，%3 需要 %2，%5 需要 %4。</translation>
     </message>
 </context>
 <context>
@@ -17383,8 +17291,8 @@ token (czxid) %4</source>
         <translation>会话</translation>
     </message>
     <message>
-        <source>session timeout %1 s</source>
-        <translation>会话超时 %1 s</translation>
+        <source>session timeout %1</source>
+        <translation>会话超时 %1</translation>
     </message>
 </context>
 <context>
@@ -17485,11 +17393,6 @@ token (czxid) %4</source>
         </translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <comment>time since the instance&apos;s last heartbeat</comment>
-        <translation>%1 s</translation>
-    </message>
-    <message>
         <source>crashed, registered</source>
         <translation>已崩溃，尚未注销</translation>
     </message>
@@ -17504,10 +17407,6 @@ token (czxid) %4</source>
     <message>
         <source>registered</source>
         <translation>已注册</translation>
-    </message>
-    <message>
-        <source>session %1, timeout %2 s</source>
-        <translation>会话 %1，超时 %2 s</translation>
     </message>
     <message>
         <source>frozen</source>
@@ -17542,6 +17441,10 @@ token (czxid) %4</source>
     <message>
         <source>No registry has been detected. If your program uses one, enter its path above.</source>
         <translation>未检测到注册中心。如果你的程序使用了注册中心，请在上方输入其路径。</translation>
+    </message>
+    <message>
+        <source>session %1, timeout %2</source>
+        <translation>会话 %1，超时 %2</translation>
     </message>
 </context>
 <context>
@@ -20174,10 +20077,6 @@ token (czxid) %4</source>
         <source>No servers</source>
         <translation>没有服务器</translation>
     </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
 </context>
 <context>
     <name>SiteMapEditor</name>
@@ -20602,12 +20501,8 @@ token (czxid) %4</source>
         <translation>运行</translation>
     </message>
     <message>
-        <source>run, %1 s</source>
-        <translation>运行，%1 s</translation>
-    </message>
-    <message>
-        <source>run, %1 min</source>
-        <translation>运行，%1 min</translation>
+        <source>run, %1</source>
+        <translation>运行，%1</translation>
     </message>
 </context>
 <context>
@@ -21550,10 +21445,6 @@ token (czxid) %4</source>
         <translation>下次刷盘失败</translation>
     </message>
     <message>
-        <source>Slow syncs (20× slower)</source>
-        <translation>刷盘缓慢（耗时增至 20 倍）</translation>
-    </message>
-    <message>
         <source>Repair</source>
         <translation>修复</translation>
     </message>
@@ -21632,6 +21523,10 @@ token (czxid) %4</source>
     <message>
         <source>Move to %1</source>
         <translation>移到%1</translation>
+    </message>
+    <message>
+        <source>Slow syncs (100 ms longer)</source>
+        <translation>刷盘缓慢（每次多 100 ms）</translation>
     </message>
 </context>
 <context>
@@ -21712,22 +21607,6 @@ token (czxid) %4</source>
 <context>
     <name>TopologyText</name>
     <message>
-        <source>-%1 ms</source>
-        <translation>-%1 ms</translation>
-    </message>
-    <message>
-        <source>+%1 ms</source>
-        <translation>+%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 min</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>无</translation>
     </message>
@@ -21740,16 +21619,8 @@ token (czxid) %4</source>
         <translation>数据树摘要：%1</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
         <source>%1 → %2: %3</source>
         <translation>%1 → %2：%3</translation>
-    </message>
-    <message>
-        <source>Sent %1 ms ago.</source>
-        <translation>%1 ms 前发出。</translation>
     </message>
     <message>
         <source>This message is held or its link is cut. Delivery resumes when the fault is cleared.</source>
@@ -21760,16 +21631,8 @@ token (czxid) %4</source>
         <translation>等待手动投递。</translation>
     </message>
     <message>
-        <source>Arrives in %1 ms.</source>
-        <translation>将在 %1 ms 后到达。</translation>
-    </message>
-    <message>
         <source>Proposal %1: %2</source>
         <translation>提案 %1：%2</translation>
-    </message>
-    <message>
-        <source>Proposed by node %1, %2 ms ago.</source>
-        <translation>由节点 %1 于 %2 ms 前发起。</translation>
     </message>
     <message>
         <source>Persisted by: %1</source>
@@ -21798,10 +21661,6 @@ token (czxid) %4</source>
     <message>
         <source>This is an external client.</source>
         <translation>这是外部客户端。</translation>
-    </message>
-    <message>
-        <source>Session %1, timeout %2 ms.</source>
-        <translation>会话 %1，超时时间 %2 ms。</translation>
     </message>
     <message>
         <source>This side has a quorum and an active leader, so writes are committed.</source>
@@ -21860,10 +21719,6 @@ token (czxid) %4</source>
         <translation>这一侧构成多数派，但还没有可用的 Leader。客户端需要等待 Leader 当选并完成与 Follower 的同步。</translation>
     </message>
     <message>
-        <source>&lt;1 s</source>
-        <translation>&lt;1 s</translation>
-    </message>
-    <message>
         <source>This state is inferred from the server&apos;s network traffic.</source>
         <translation>此状态根据服务器的网络流量推断。</translation>
     </message>
@@ -21915,12 +21770,28 @@ token (czxid) %4</source>
         <translation>没有节点</translation>
     </message>
     <message>
-        <source>%1 ms round trip</source>
-        <translation>往返 %1 ms</translation>
+        <source>%1 round trip</source>
+        <translation>往返 %1</translation>
     </message>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
+        <source>In %1: %2</source>
+        <translation>%1 后：%2</translation>
+    </message>
+    <message>
+        <source>Sent %1 ago.</source>
+        <translation>%1 前发出。</translation>
+    </message>
+    <message>
+        <source>Arrives in %1.</source>
+        <translation>将在 %1 后到达。</translation>
+    </message>
+    <message>
+        <source>Proposed by node %1, %2 ago.</source>
+        <translation>由节点 %1 于 %2 前发起。</translation>
+    </message>
+    <message>
+        <source>Session %1, timeout %2.</source>
+        <translation>会话 %1，超时时间 %2。</translation>
     </message>
 </context>
 <context>
@@ -22949,20 +22820,8 @@ token (czxid) %4</source>
         <translation>这超出了故障模型：断电可能导致已确认的写入丢失。</translation>
     </message>
     <message>
-        <source>Slowdown factor</source>
-        <translation>耗时倍数</translation>
-    </message>
-    <message>
         <source>slow syncs</source>
         <translation>刷盘缓慢</translation>
-    </message>
-    <message>
-        <source>disk is %3 times slower</source>
-        <translation>磁盘耗时变为正常的 %3 倍</translation>
-    </message>
-    <message>
-        <source>Disk syncs on node %1 are %3× slower</source>
-        <translation>节点 %1 的刷盘耗时为正常的 %3 倍</translation>
     </message>
     <message>
         <source>disk slow</source>
@@ -24112,6 +23971,18 @@ token (czxid) %4</source>
         <source>client %1</source>
         <translation>客户端 %1</translation>
     </message>
+    <message>
+        <source>Delay per sync</source>
+        <translation>每次刷盘的延迟</translation>
+    </message>
+    <message>
+        <source>disk syncs take %3 longer</source>
+        <translation>每次刷盘多耗时 %3</translation>
+    </message>
+    <message>
+        <source>Disk syncs on node %1 take %3 longer</source>
+        <translation>节点 %1 每次刷盘多耗时 %3</translation>
+    </message>
 </context>
 <context>
     <name>TraceZnodeSource</name>
@@ -24852,10 +24723,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>于 %1</translation>
     </message>
     <message>
-        <source>+%1 ms</source>
-        <translation>+%1 ms</translation>
-    </message>
-    <message>
         <source>truncated (not in the leader&apos;s history)</source>
         <translation>已截断（不在 Leader 的历史中）</translation>
     </message>
@@ -25530,10 +25397,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>最后一个子节点删除后自动删除（容器节点）</translation>
     </message>
     <message>
-        <source>until it has no children and is unmodified for %1 ms (TTL)</source>
-        <translation>无子节点且 %1 ms 内未被修改时自动删除（TTL 节点）</translation>
-    </message>
-    <message>
         <source>Data</source>
         <translation>数据</translation>
     </message>
@@ -25721,6 +25584,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>the session has expired</source>
         <translation>会话已过期</translation>
+    </message>
+    <message>
+        <source>until it has no children and is unmodified for %1 (TTL)</source>
+        <translation>无子节点且 %1 内未被修改时自动删除（TTL 节点）</translation>
     </message>
 </context>
 <context>

@@ -66,11 +66,11 @@ class Diagnostics(ClusterCase):
         closed = client("127.0.0.1:%d" % port)
         stop(closed)
         sessions = [wire.Session(each, 1000) for each in (port, self.leader["clientPort"])]
-        details = [r"client 127\.0\.0\.1:%d, last contact with this server [\d.]+ s ago, " % each.link.getsockname()[1]
+        details = [r"client 127\.0\.0\.1:%d, last contact with this server [\d.]+ m?s ago, " % each.link.getsockname()[1]
                    for each in sessions]
         sessions[0].link.close()
         self.addCleanup(sessions[1].link.close)
-        self.require_logged(self.follower, "has expired: " + details[0] + r"disconnected [\d.]+ s ago, timeout 1000 ms")
+        self.require_logged(self.follower, "has expired: " + details[0] + r"disconnected [\d.]+ m?s ago, timeout 1000 ms")
         self.require_logged(self.leader, "expiring session %#x: no server has reported contact" % sessions[0].id)
         self.require_logged(self.leader, "expiring session %#x: %s" % (sessions[1].id, details[1]))
         self.assertEqual(self.cluster.ok("logs", self.follower["id"]).count("has expired"), 1)

@@ -121,7 +121,7 @@ class Labs(HistoryQueries, ProjectCase):
     def test_two_data_centers_are_not_enough(self):
         table = self.play("quorumscope compare --sites 3+2 --sites 2+2+1")
         for row in ["East fails +Nobody.* West and North", "East is cut off +East only +West and North",
-                    "Acknowledged writes lost +0 +0", r"Client in East +\d ms +2\d ms", r"Client in West +6\d ms +8\d ms"]:
+                    "Acknowledged writes lost +0 +0", r"Client in East +\d(\.\d)? ms +2\d ms", r"Client in West +6\d ms +8\d ms"]:
             self.assertRegex(table, row)
 
     def test_both_languages_have_the_same_commands(self):

@@ -10,6 +10,7 @@
 #include "app/model/clients/semaphore_paths.h"
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/state/recipe_tracker.h"
+#include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "engine/analysis/program_name.h"
 #include "engine/client/recipes/lock_contender.h"
@@ -320,15 +321,11 @@ LockState singleZnodeAt(const std::string& path, const tree::Tree& tree, const T
     return out;
 }
 
-QString secondsText(VirtualTime at) {
-    return LossText::tr("%1 s").arg(static_cast<double>(at.ms()) / 1000, 0, 'f', 1);
-}
-
 /// Describes whether the client knows that it lost the lock, and how long it may have kept working.
 QString noticeText(const LostLock& lost) {
     using enum analysis::ExpiryNotice::Kind;
     const bool mayWork = lost.activeUntil.isNever();
-    const QString until = mayWork ? QString() : secondsText(lost.activeUntil);
+    const QString until = mayWork ? QString() : toQString(lost.activeUntil);
     if (lost.activeUntil <= lost.lostAt && lost.activeUntil < lost.expiryNotice.noticeTime)
         return LossText::tr("It disconnected at %1 and has probably exited.").arg(until);
     if (mayWork)
@@ -396,12 +393,12 @@ std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index
 
 QString describeLostLock(const LostLock& lost) {
     QString summary =
-        LossText::tr("The client's session expired at %1. %2").arg(secondsText(lost.lostAt), noticeText(lost));
+        LossText::tr("The client's session expired at %1. %2").arg(toQString(lost.lostAt), noticeText(lost));
     if (lost.nextHolderName.isEmpty()) return summary;
     if (lost.activeUntil.isNever() || lost.activeUntil <= lost.nextAcquiredAt)
         return LossText::tr("%1 Meanwhile, %2 acquired the lock.").arg(summary, lost.nextHolderName);
     return LossText::tr("%1 It may have kept working for %2 after %3 acquired the lock.")
-        .arg(summary, secondsText(lost.activeUntil - lost.nextAcquiredAt), lost.nextHolderName);
+        .arg(summary, durationText(lost.activeUntil - lost.nextAcquiredAt), lost.nextHolderName);
 }
 
 LockState lockStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {

@@ -42,8 +42,8 @@ QString translated(const Error& error) {
     return QCoreApplication::translate("Text", "%1: %2").arg(translated(error.location), translated(error.text));
 }
 
-QString millisecondsText(VirtualTime span) {
-    return QString::number(static_cast<double>(span.us) / 1000, 'f', span.us % 1000 == 0 ? 0 : 1);
+QString durationText(VirtualTime span, SmallestUnit smallest) {
+    return toQString(describeDuration(span, smallest));
 }
 
 QString substituteArgs(const QString& pattern, const std::vector<QString>& parts) {

@@ -45,8 +45,8 @@ QStringList toStringList(const Range& items) {
     return toStringList(items, [](const auto& item) { return toQString(item); });
 }
 
-/// Returns a number of milliseconds without a unit. It has one decimal unless it is whole.
-QString millisecondsText(VirtualTime span);
+/// Returns describeDuration() as a QString, such as "215 ms" or "2 min 5 s".
+QString durationText(VirtualTime span, SmallestUnit smallest = SmallestUnit::Millisecond);
 
 /// Returns the text in the UI language if a translation exists.
 QString translated(const BilingualText& bilingual);

@@ -124,8 +124,8 @@ QString znodeLifetimeText(const tree::Znode& znode, const QString& owner) {
         case tree::ZnodeKind::Container:
             return ZnodeText::tr("until its last child is deleted (container)");
         case tree::ZnodeKind::Ttl:
-            return ZnodeText::tr("until it has no children and is unmodified for %1 ms (TTL)")
-                .arg(QLocale::c().toString(static_cast<qlonglong>(znode.ttlMs())));
+            return ZnodeText::tr("until it has no children and is unmodified for %1 (TTL)")
+                .arg(durationText(VirtualTime::ofMs(znode.ttlMs())));
     }
     return {};
 }

@@ -13,10 +13,6 @@ namespace {
 
 using trace::Role;
 
-QString plainSeconds(VirtualTime time) {
-    return QString::number(static_cast<double>(time.us) / 1e6);
-}
-
 class ElectionCaptions {
     Q_DECLARE_TR_FUNCTIONS(CaptionFormatter)
 public:
@@ -67,15 +63,15 @@ private:
         const TimeLimits& limits = m_index.settings().timeLimits;
         switch (m_c.reason) {
             case StepDownReason::LeaderTimeout:
-                return (single() ? tr("It received nothing from node %1 for %2 s.")
-                                 : tr("They received nothing from node %1 for %2 s."))
+                return (single() ? tr("It received nothing from node %1 for %2.")
+                                 : tr("They received nothing from node %1 for %2."))
                     .arg(otherNode(),
-                         plainSeconds(leaderPresenterOf(m_index.settings().protocol).leaderTimeout(limits)));
+                         durationText(leaderPresenterOf(m_index.settings().protocol).leaderTimeout(limits)));
             case StepDownReason::ConnectionLost:
                 return tr("The connection to the leader, node %1, was closed.").arg(otherNode());
             case StepDownReason::SyncTimeout:
-                return tr("Syncing with node %1 timed out after %2 s.")
-                    .arg(otherNode(), plainSeconds(limits.initTimeout()));
+                return tr("Syncing with node %1 timed out after %2.")
+                    .arg(otherNode(), durationText(limits.initTimeout()));
             case StepDownReason::ConnectionRefused:
                 return tr("Node %1 was elected but is not accepting connections.").arg(otherNode());
             case StepDownReason::Reconfigured:
@@ -95,7 +91,7 @@ private:
         QString what = tr("It is now looking for a leader.");
         if (m_c.reason == StepDownReason::QuorumLost) what = tr("It lost contact with a quorum.");
         if (m_c.reason == StepDownReason::NoFollowers)
-            what = tr("It failed to sync with a quorum within %1 s.").arg(plainSeconds(limits.initTimeout()));
+            what = tr("It failed to sync with a quorum within %1.").arg(durationText(limits.initTimeout()));
         if (m_c.reason == StepDownReason::Reconfigured) what = tr("The new configuration does not include it.");
         if (m_c.reason == StepDownReason::ZxidRollover) what = tr("It ran out of zxids for its epoch.");
         return {tr("Node %1 stepped down").arg(node()), what,

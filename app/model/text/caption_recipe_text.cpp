@@ -101,7 +101,7 @@ public:
         }
         if (e.delay.us != 0)
             return {tr("%1 has a slow link", "a client").arg(client),
-                    tr("Its messages are delayed by %1 in each direction.").arg(toQString(formatDuration(e.delay))),
+                    tr("Its messages are delayed by %1 in each direction.").arg(durationText(e.delay)),
                     tr("It cannot tell a slow network from a slow server.")};
         return {tr("%1's link is back to normal", "a client").arg(client),
                 tr("Its links to the nodes are back to normal."),

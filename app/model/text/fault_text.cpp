@@ -16,7 +16,7 @@ public:
     FaultArgument(const Fault& fault, const TraceIndex& index) : m_fault(fault), m_index(index) {}
 
     QString inSentence() const {
-        QString duration = toQString(formatDuration(VirtualTime{std::abs(m_fault.amount)}));
+        QString duration = durationText(VirtualTime{std::abs(m_fault.amount)});
         switch (m_fault.type().parameter.type) {
             case Type::None:
                 break;
@@ -32,7 +32,7 @@ public:
                            ? tr("%1 on average (long tail)").arg(duration)
                            : tr("%1 on average (exponential)").arg(duration);
             case Type::Period:
-                return toQString(m_fault.asTime() - m_index.now());
+                return durationText(m_fault.asTime() - m_index.now());
             case Type::Messages:
                 return messages(tr("All traffic"));
             case Type::Nodes:
@@ -42,18 +42,14 @@ public:
     }
 
     QString inBadge() const {
-        const QString ms = millisecondsText(VirtualTime{std::abs(m_fault.amount)});
-        QString signedMs = (m_fault.amount < 0 ? tr("-%1 ms") : tr("+%1 ms")).arg(ms);
+        QString offset = durationText(m_fault.asTime());
+        if (m_fault.amount >= 0) offset.prepend(u'+');
+
         switch (m_fault.type().parameter.type) {
-            case Type::Duration:
-                return tr("%1 ms").arg(ms);
             case Type::Offset:
-                return signedMs;
+                return offset;
             case Type::Latency:
-                return m_fault.distribution() == trace::LatencyDistribution::None ? signedMs
-                                                                                  : tr("about %1").arg(signedMs);
-            case Type::Period:
-                return tr("%1 s").arg(static_cast<double>((m_fault.asTime() - m_index.now()).us) / 1e6, 0, 'f', 1);
+                return m_fault.distribution() == trace::LatencyDistribution::None ? offset : tr("about %1").arg(offset);
             case Type::Messages:
                 return messages(tr("all"));
             default:

@@ -6,6 +6,7 @@
 
 #include "app/common/plain_error.h"
 #include "app/common/plain_text.h"
+#include "app/model/store/text.h"
 #include "app/net/peer_program.h"
 #include "app/process/cleanup_process.h"
 #include "app/process/diagnostic.h"
@@ -297,7 +298,8 @@ Result<void> Campaign::learnRestarts(const std::vector<InjectionPoint>& points, 
 
 Result<void> Campaign::injectFaults() {
     const VirtualTime estimate = m_pool.estimate(tasksFor(openRuns()), m_jobs);
-    const QString duration = roughDuration(std::min(estimate, m_options.maxTime.value_or(estimate)));
+    const QString duration =
+        model::durationText(std::min(estimate, m_options.maxTime.value_or(estimate)), SmallestUnit::Second);
     QS_TRY(runWithFaults(tr("Injecting faults (about %1)").arg(duration), openRuns(), m_jobs));
 
     for (FaultRun& run : m_report.runs) {

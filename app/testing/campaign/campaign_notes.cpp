@@ -3,6 +3,7 @@
 #include <QRegularExpression>
 
 #include "app/common/plain_text.h"
+#include "app/model/store/text.h"
 
 namespace qs::testing {
 
@@ -29,8 +30,8 @@ QString CampaignNotes::aboutFailureWithoutFaults(const RunResult& result, bool i
         const QString advice = m_options.usesFixture
                                    ? tr("raise timeout=")
                                    : tr("raise --timeout, or test it as a service with --ready or --znode");
-        return tr("without faults, the program was still running after %1 s and %n request(s); %2", nullptr, requests)
-            .arg(QString::number(TrialSteps(m_options, m_profile).limitFor(std::nullopt).ms() / 1000), advice);
+        return tr("without faults, the program was still running after %1 and %n request(s); %2", nullptr, requests)
+            .arg(model::durationText(TrialSteps(m_options, m_profile).limitFor(std::nullopt)), advice);
     }
 
     if (isFirst) return tr("the program fails without faults: %1").arg(result.message);

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "app/common/plain_text.h"
+#include "app/model/store/text.h"
 #include "app/testing/campaign/fault_plan.h"
 #include "app/testing/campaign/foreign_output.h"
 #include "engine/base/printable.h"
@@ -311,7 +312,8 @@ QStringList Explainer::describeEffect() const {
             "After a restart, the program exited with code 0, but its data matches neither one complete run nor two.")};
     if (m_judgment.symptom == Symptom::Hang) {
         const VirtualTime waited = m_history.endTime - m_history.events[*m_history.fault].time;
-        return {tr("The program was still running %1 s later.").arg(waited.ms() / 1000), describeWait()};
+        return {tr("The program was still running %1 later.").arg(model::durationText(waited, SmallestUnit::Second)),
+                describeWait()};
     }
 
     if (m_judgment.hasSkippedSequenceNumber)

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "app/common/plain_text.h"
+#include "app/model/store/text.h"
 #include "engine/base/junit_xml.h"
 #include "engine/trace/command/tokens.h"
 
@@ -82,13 +83,6 @@ auto rankOfFinding(const FaultReport::Finding& finding) {
 }
 
 }  // namespace
-
-QString roughDuration(VirtualTime duration) {
-    constexpr std::int64_t MaxSeconds = 120;
-    const std::int64_t seconds = (duration.ms() + 999) / 1000;
-    if (seconds <= MaxSeconds) return FaultReport::tr("%1 s").arg(seconds);
-    return FaultReport::tr("%1 min").arg((seconds + 30) / 60);
-}
 
 QString joinedForNote(const QStringList& items) {
     constexpr qsizetype MaxItems = 5;
@@ -173,7 +167,7 @@ QString FaultReport::headline() const {
     if (dryRunEstimate) {
         return tr("%n run(s) would take about %1, or longer if there are findings", nullptr,
                   static_cast<int>(selectedRuns().size()))
-            .arg(roughDuration(*dryRunEstimate));
+            .arg(model::durationText(*dryRunEstimate, SmallestUnit::Second));
     }
 
     const auto findingCount = static_cast<int>(findings().size());
@@ -276,7 +270,8 @@ QString FaultReport::describe(const Finding& finding) {
 QString FaultReport::listPlan() const {
     QStringList lines;
     for (const std::size_t index : selectedRuns())
-        lines << tr("%1, about %2").arg(runs[index].title(), roughDuration(runs[index].duration));
+        lines << tr("%1, about %2")
+                     .arg(runs[index].title(), model::durationText(runs[index].duration, SmallestUnit::Second));
     return (lines << allNotes() << headline()).join(u'\n');
 }
 

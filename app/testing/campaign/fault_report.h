@@ -36,8 +36,6 @@ struct FaultRun {
     QString acceptanceLine() const;
 };
 
-/// Returns a rounded duration, such as "40 s" or "7 min".
-QString roughDuration(VirtualTime duration);
 /// Lists the first few items.
 QString joinedForNote(const QStringList& items);
 

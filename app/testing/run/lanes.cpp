@@ -104,7 +104,7 @@ QString Lanes::toText() const {
     mark(faultTime, u'^', tr("fault"));
     mark(violationTime, u'!', tr("violation"));
 
-    const QString length = tr("%1 s in total").arg(static_cast<double>((end - start).ms()) / 1000, 0, 'f', 1);
+    const QString length = tr("%1 in total").arg(QString::fromStdString(describeDuration(end - start)));
     return (lines << u" %1   %2"_s.arg(axis, length) << u' ' + legend.join(u"   ")).join(u'\n');
 }
 

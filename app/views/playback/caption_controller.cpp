@@ -296,14 +296,12 @@ CaptionController::CaptionParts CaptionController::replayText(const model::Repla
 }
 
 QString CaptionController::replayNote(const model::Replay& replay) const {
-    const QString duration = model::millisecondsText(replay.realDuration);
-    QString what = tr("This is a slow replay of events that took %1 ms.").arg(duration);
+    const QString duration = model::durationText(replay.realDuration);
+    QString what = tr("This is a slow replay of events that took %1.").arg(duration);
     if (replay.realDuration.isNever()) {
         what = tr("This is a slow replay of a request. No response arrives during the replay.");
-    } else if (replay.realDuration < VirtualTime{100}) {
-        what = tr("This is a slow replay of a request that took less than 0.1 ms.");
     } else if (replay.kind == model::Replay::Kind::Request) {
-        what = tr("This is a slow replay of a request that took %1 ms.").arg(duration);
+        what = tr("This is a slow replay of a request that took %1.").arg(duration);
     }
 
     if (replay.otherRequestCount > 0)

@@ -200,7 +200,7 @@ ClientCard cardOf(const model::PlacedClient& client, const ClientCardContext& co
     if (out.status != CardResponseStatus::Success) return out;
     const VirtualTime start =
         last.receivedAt - last.requestedAt > UsualConnectDuration ? last.requestedAt : last.receivedAt;
-    if (!client.isExternal) out.latencyText = CardText::tr("%1 ms").arg((last.respondedAt - start).ms());
+    if (!client.isExternal) out.latencyText = model::durationText(last.respondedAt - start);
     if (last.getResult && last.getResult->unappliedWriteCount > 0) out.status = CardResponseStatus::StaleRead;
     return out;
 }

@@ -1,12 +1,13 @@
 #include "app/views/topology/timer_layer.h"
 
+#include "app/model/store/text.h"
 #include "app/views/topology/scene_painter.h"
-#include "app/views/topology/topology_text.h"
 
 namespace qs::views {
 
 QString TimerLayer::partitionAgeText(const TopologyScene& scene, VirtualTime now) const {
-    return scene.sides.empty() ? QString() : TopologyText::formatAge(now - m_index.shownState().lastCutTime());
+    if (scene.sides.empty()) return {};
+    return model::durationText(now - m_index.shownState().lastCutTime(), SmallestUnit::Second);
 }
 
 /// Returns the timer arcs to draw on the node. The selected node shows all its timers. Other nodes show only the timer

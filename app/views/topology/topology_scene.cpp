@@ -184,8 +184,8 @@ void addSites(TopologyScene& s, const std::vector<model::PartitionSide>& sides, 
                 focus.canMoveNodes ? TopologyText::tr("Drag a node here") : TopologyText::tr("No nodes");
 
         for (std::size_t other = 0; other < i; ++other) {
-            const QString ms = model::millisecondsText(sites.roundTrip(other, i));
-            s.roundTrips.push_back({TopologyText::tr("%1 ms round trip").arg(ms), TopologyText::tr("%1 ms").arg(ms),
+            const QString time = model::durationText(sites.roundTrip(other, i));
+            s.roundTrips.push_back({TopologyText::tr("%1 round trip").arg(time), time,
                                     model::areSeparated(sites.list[other].nodes, item.nodes, index.shownState())});
         }
     }

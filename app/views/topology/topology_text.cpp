@@ -15,19 +15,6 @@ namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-// --- Labels --------------------------------------------------------------------------------------------------------
-
-QString TopologyText::formatOffset(VirtualTime span) {
-    return span.us < 0 ? tr("-%1 ms").arg(model::millisecondsText(VirtualTime{-span.us}))
-                       : tr("+%1 ms").arg(model::millisecondsText(span));
-}
-
-QString TopologyText::formatAge(VirtualTime span) {
-    const std::int64_t seconds = span.us / 1'000'000;
-    if (seconds == 0) return tr("<1 s");
-    return seconds < 120 ? tr("%1 s").arg(seconds) : tr("%1 min").arg(seconds / 60);
-}
-
 QString TopologyText::describeTimer(TimerKind kind) {
     return QCoreApplication::translate("Trace", typeOf(kind).description);
 }
@@ -35,8 +22,6 @@ QString TopologyText::describeTimer(TimerKind kind) {
 QString TopologyText::formatNodes(NodeSet set) {
     return set.empty() ? tr("none") : model::nodeListText(set);
 }
-
-// --- Tooltips ------------------------------------------------------------------------------------------------------
 
 QStringList TopologyText::describeState(const model::NodeState& n, const model::TraceIndex& index) {
     QStringList lines;
@@ -57,8 +42,10 @@ QStringList TopologyText::describeState(const model::NodeState& n, const model::
 QString TopologyText::toolTip(const model::NodeState& n, const model::TraceIndex& index, VirtualTime now) {
     QStringList lines = describeState(n, index);
     lines << model::faultBadgeTexts(n.id, {}, index);
-    for (const TimerArc& arc : timerArcs(n, now))
-        lines << tr("%1: %2").arg(formatOffset(arc.deadline - now), describeTimer(arc.kind));
+    for (const TimerArc& arc : timerArcs(n, now)) {
+        const VirtualTime remaining = std::max(VirtualTime{}, arc.deadline - now);
+        lines << tr("In %1: %2").arg(model::durationText(remaining), describeTimer(arc.kind));
+    }
     return lines.join(QLatin1Char('\n'));
 }
 
@@ -70,14 +57,14 @@ QString TopologyText::toolTip(const model::InFlightMessage& f, const model::Trac
     if (const QString suffix = u" -> "_s + receiver; content.endsWith(suffix)) content.chop(suffix.size());
     QStringList lines{tr("%1 → %2: %3").arg(model::nodeDisplayName(f.from, index.tables()), receiver, content)};
     const VirtualTime sent = index.records().contains(f.sentSeq) ? index.records().at(f.sentSeq).at : f.startAt;
-    lines << tr("Sent %1 ms ago.").arg(model::millisecondsText(now - sent));
+    lines << tr("Sent %1 ago.").arg(model::durationText(now - sent));
     if (f.isBlocked) {
         lines << tr("This message is held or its link is cut. Delivery resumes when the fault is cleared.");
     } else if (isManual) {
         lines << tr("Waiting for manual delivery.");
     } else {
         const VirtualTime remaining = std::max(VirtualTime{}, f.endAt - now);
-        lines << tr("Arrives in %1 ms.").arg(model::millisecondsText(remaining));
+        lines << tr("Arrives in %1.").arg(model::durationText(remaining));
     }
     return lines.join(QLatin1Char('\n'));
 }
@@ -88,13 +75,12 @@ QString TopologyText::toolTip(const model::ProposalState& p, const model::TraceI
     const NodeSet durable = p.persistedBy.intersect(voters);
     QStringList lines{
         tr("Proposal %1: %2").arg(model::toQString(p.zxid), model::TxnText::describe(index.tables().txn(p.txn)->body))};
-    lines << tr("Proposed by node %1, %2 ms ago.")
-                 .arg(p.leader.value)
-                 .arg(model::millisecondsText(index.now() - p.proposedAt));
+    lines
+        << tr("Proposed by node %1, %2 ago.").arg(p.leader.value).arg(model::durationText(index.now() - p.proposedAt));
     lines << tr("Persisted by: %1").arg(formatNodes(durable));
     lines << tr("Leader has ACKs from: %1").arg(formatNodes(acked));
     if (p.isCommitted) {
-        lines << tr("Commit latency: %1").arg(formatOffset(p.committedAt - p.proposedAt));
+        lines << tr("Commit latency: %1").arg(model::durationText(p.committedAt - p.proposedAt));
     } else if (index.membership().isQuorum(acked)) {
         lines << tr("Acknowledged by a quorum. Waiting for earlier proposals to commit.");
     } else {
@@ -108,7 +94,8 @@ QString TopologyText::toolTip(const model::ClientConnectionState& c, const analy
         tr("%1, on node %2").arg(model::shortSessionName(c.session, requests), QString::number(c.node.value))};
     if (model::isGuiClient(requests.builtInClientNameOf(c.session))) lines << tr("The Write button uses this client.");
     if (c.isExternal) lines << tr("This is an external client.");
-    lines << tr("Session %1, timeout %2 ms.").arg(model::toQString(c.session)).arg(c.timeoutMs);
+    lines << tr("Session %1, timeout %2.")
+                 .arg(model::toQString(c.session), model::durationText(VirtualTime::ofMs(c.timeoutMs)));
     return lines.join(QLatin1Char('\n'));
 }
 

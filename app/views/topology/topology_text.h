@@ -14,12 +14,6 @@ namespace qs::views {
 class TopologyText {
     Q_DECLARE_TR_FUNCTIONS(TopologyText)
 public:
-    /// Formats a signed duration in milliseconds, such as "+12 ms" or "-0.4 ms".
-    static QString formatOffset(VirtualTime span);
-    /// Formats a duration in whole seconds, such as "119 s". Durations of two minutes or more use whole minutes, such
-    /// as "2 min". Rounds down.
-    static QString formatAge(VirtualTime span);
-
     /// Returns a node's tooltip: a summary, followed by the votes it has received, its log, its tree digest, its
     /// faults, and the timers from timerArcs().
     static QString toolTip(const model::NodeState& node, const model::TraceIndex& index, VirtualTime now);

@@ -43,13 +43,6 @@ QString serverStateText(const ServerStatus& server, const cluster::ClusterStatus
     return server.isServing ? ClusterServerTable::tr("Serving") : ClusterServerTable::tr("Not serving");
 }
 
-QString serverUptimeText(const ServerStatus& server) {
-    const qint64 minutes = server.uptimeMs / 60'000;
-    if (minutes == 0) return ClusterServerTable::tr("%1 s").arg(server.uptimeMs / 1000);
-    if (minutes < 60) return ClusterServerTable::tr("%1 min").arg(minutes);
-    return ClusterServerTable::tr("%1 h %2 min").arg(minutes / 60).arg(minutes % 60);
-}
-
 QColor serverStateColor(const ServerStatus& server, const Theme& theme) {
     if (server.isHealthy()) return theme.statusOk;
     if (server.hasCrashed) return theme.statusError;
@@ -115,7 +108,7 @@ QStringList ClusterServerTable::cellTexts(const ServerStatus& server) const {
             QString::fromStdString(formatPosition(m_status.report.protocol, Zxid{server.lastZxid})),
             QString::number(server.connectionCount),
             tr("%1 MiB").arg(server.residentBytes >> 20),
-            serverUptimeText(server)};
+            model::durationText(VirtualTime::ofMs(server.uptimeMs), SmallestUnit::Second)};
 }
 
 QWidget* ClusterServerTable::createButtons(int row) {

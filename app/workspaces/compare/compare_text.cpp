@@ -12,20 +12,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString wholeMillisecondsText(VirtualTime span) {
-    return CompareText::tr("%1 ms").arg((span.us + 500) / 1000);
-}
-
-QString secondsText(VirtualTime span) {
-    return CompareText::tr("%1 s").arg(static_cast<double>(span.us) / 1e6, 0, 'f', 1);
-}
-
-/// Formats a positive duration, choosing a unit small enough that the value does not round to zero.
-QString ageText(VirtualTime span) {
-    if (span < VirtualTime::ofMs(1)) return CompareText::tr("less than 1 ms");
-    return span < VirtualTime::ofMs(1000) ? wholeMillisecondsText(span) : secondsText(span);
-}
-
 /// Servers that failed to respond to requests.
 struct FailingServers {
     NodeSet unavailable;  ///< Servers that served neither reads nor writes.
@@ -152,9 +138,10 @@ MetricRow staleReadsRow(const SystemMetrics& metrics) {
     out.toolTip = CompareText::tr(
         "The total number of stale reads. A read is stale if it returns an old value even though a newer write was "
         "acknowledged before the read began.");
-    out.details = metrics.staleReads.count == 0
-                      ? CompareText::tr("no read missed an acknowledged write")
-                      : CompareText::tr("in total; max staleness %1").arg(ageText(metrics.staleReads.maxStaleness));
+    out.details =
+        metrics.staleReads.count == 0
+            ? CompareText::tr("no read missed an acknowledged write")
+            : CompareText::tr("in total; max staleness %1").arg(model::durationText(metrics.staleReads.maxStaleness));
     return out;
 }
 
@@ -215,13 +202,12 @@ MetricRow latencyRow(const SystemMetrics& metrics) {
         "Time from request to response, measured since the last fault was injected or cleared. The first value is the "
         "median write latency.");
     if (metrics.writeLatency.count == 0) return out;
-    out.value = CompareText::tr("%1 per write").arg(wholeMillisecondsText(metrics.writeLatency.median));
+    out.value = CompareText::tr("%1 per write").arg(model::durationText(metrics.writeLatency.median));
     out.details =
         metrics.readLatency.count == 0
-            ? CompareText::tr("p99 %1; no successful reads").arg(wholeMillisecondsText(metrics.writeLatency.p99))
+            ? CompareText::tr("p99 %1; no successful reads").arg(model::durationText(metrics.writeLatency.p99))
             : CompareText::tr("p99 %1; %2 per read")
-                  .arg(wholeMillisecondsText(metrics.writeLatency.p99),
-                       wholeMillisecondsText(metrics.readLatency.median));
+                  .arg(model::durationText(metrics.writeLatency.p99), model::durationText(metrics.readLatency.median));
     return out;
 }
 
@@ -265,10 +251,10 @@ QString writeLatencyClause(const SystemState& system) {
     const SystemMetrics& metrics = system.metrics;
     if (metrics.writeLatency.count == 0) return {};
     QString clause = CompareText::tr("a write to %1 takes %2")
-                         .arg(systemNameInSentence(system.plan), wholeMillisecondsText(metrics.writeLatency.median));
+                         .arg(systemNameInSentence(system.plan), model::durationText(metrics.writeLatency.median));
     if (metrics.slowServers.empty()) return clause;
     return CompareText::tr("%1 (%2 on %3)", "median write latency, latency on the slow nodes, those nodes")
-        .arg(clause, wholeMillisecondsText(metrics.maxMedianWriteLatency), nodesText(metrics.slowServers));
+        .arg(clause, model::durationText(metrics.maxMedianWriteLatency), nodesText(metrics.slowServers));
 }
 
 QString atRiskClause(const SystemState& system) {
@@ -506,7 +492,7 @@ QString operationText(const compare::Operation& op) {
 ui::CaptionContent comparisonCaption(const ComparisonState& state, const QString& event) {
     const QString what = recentAvailabilitySentence(state);
     if (state.isViewingHistory())
-        return {CompareText::tr("Viewing history at %1.", "a time").arg(secondsText(state.now)),
+        return {CompareText::tr("Viewing history at %1.", "a time").arg(model::durationText(state.now)),
                 event.isEmpty() ? what : model::asSentence(event),
                 CompareText::tr("Paused. Click \"Go to live\" to resume.")};
     if (state.isFinished)
@@ -523,7 +509,7 @@ ui::CaptionContent comparisonCaption(const ComparisonState& state, const QString
     if (!state.nextCommandTime().isNever())
         return {CompareText::tr("No faults for now."), what,
                 CompareText::tr("The next fault is at %1. Click Heal to cancel it.", "a time")
-                    .arg(secondsText(state.nextCommandTime()))};
+                    .arg(model::durationText(state.nextCommandTime()))};
     if (isReconciling(state))
         return {CompareText::tr("Healed."), CompareText::tr("The sides are exchanging writes."), what};
     if (state.lastPartition()) {

@@ -7,7 +7,6 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/painting.h"
 #include "app/ui/widgets/tooltip_refresh.h"
-#include "app/views/topology/topology_text.h"
 #include "app/workspaces/compare/compare_text.h"
 
 namespace qs::workspaces {
@@ -56,8 +55,9 @@ std::vector<CompareTimeline::Bar> CompareTimeline::barsForRow(int row, const The
     if (row == 0) {
         for (const FaultPeriod& fault : m_state->faultHistory) {
             const VirtualTime until = std::min(fault.endTime, m_state->liveTime);
-            const QString text = tr("%1, %2", "fault, duration")
-                                     .arg(fault.text, views::TopologyText::formatAge(until - fault.startTime));
+            const QString text =
+                tr("%1, %2", "fault, duration")
+                    .arg(fault.text, model::durationText(until - fault.startTime, SmallestUnit::Second));
             out.push_back({fault.startTime, until, text, fault.text, {theme.statusError, theme.errorTint, true}});
         }
         return out;

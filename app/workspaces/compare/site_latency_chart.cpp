@@ -79,7 +79,7 @@ void SiteLatencyChart::showResults(std::span<const compare::DeploymentResult> re
             bars->append(timeMs);
             if (!latency) continue;
 
-            const QString value = model::toQString(compare::wholeMilliseconds(*latency));
+            const QString value = QString::number(qRound(timeMs));
             m_labels.push_back({QPointF(static_cast<double>(site) + offset, timeMs), letter, value});
             description << u"%1, %2: %3"_s.arg(letter, siteTitle(site), value);
             highestMs = std::max(highestMs, timeMs);

@@ -169,9 +169,9 @@ void SiteMap::paintEvent(QPaintEvent*) {
     const SiteMapLayout layout = mapLayout();
     for (std::size_t pair = 0; pair < layout.roundTripCenters.size(); ++pair) {
         const QRectF box = boxAround(layout.roundTripCenters[pair], RoundTripLabelSize * ui::fontScale());
-        const QString time = model::toQString(compare::wholeMilliseconds(m_deployment.roundTrips[pair]));
+        const QString time = model::durationText(m_deployment.roundTrips[pair]);
         p.fillRect(box, theme.surface);
-        ui::drawText(p, ui::uiFont(ui::FontSize::Table), theme.text, box, Qt::AlignCenter, tr("%1 ms").arg(time));
+        ui::drawText(p, ui::uiFont(ui::FontSize::Table), theme.text, box, Qt::AlignCenter, time);
     }
 
     const std::vector<PlacedServer> servers = serversOf(m_deployment);

@@ -98,13 +98,6 @@ bool isCommittedExpiry(const trace::Record& proposal, SessionId session, const m
 
 }  // namespace
 
-QString elapsedText(VirtualTime span) {
-    constexpr std::int64_t Second = 1000;
-    const std::int64_t ms = (span.us + 500) / 1000;
-    if (ms < Second) return CallStrings::tr("%1 ms").arg(ms);
-    return CallStrings::tr("%1 s").arg(static_cast<double>(ms) / Second, 0, 'f', 1);
-}
-
 QString CallText::operationList() const {
     constexpr qsizetype MaxLines = 20;
     constexpr qsizetype MaxLineLength = 160;
@@ -187,10 +180,10 @@ void CallFormatter::formatRequest(const model::ClientCallEntry& call, const trac
         isFinished ? records.at(call.endSeq).at + VirtualTime::ofMs(call.responseDelayMs) : VirtualTime::never();
     if (receivedAt > now) {
         out.result = isFinished ? CallStrings::tr("in flight, delayed") : CallStrings::tr("pending");
-        out.latencyText = elapsedText(now - sent);
+        out.latencyText = model::durationText(now - sent);
         return;
     }
-    out.latencyText = elapsedText(receivedAt - sent);
+    out.latencyText = model::durationText(receivedAt - sent);
     const auto* response = trace::as<trace::ClientReturn>(records.at(call.endSeq));
     if (!response) {
         out.status = views::CardResponseStatus::Unknown;
@@ -233,7 +226,8 @@ void CallFormatter::formatExpiry(const model::ClientCallEntry& call, const trace
     if (isByCommand) {
         out.result = CallStrings::tr("forced by a command");
     } else if (session) {
-        out.result = CallStrings::tr("last ping over %1 ago").arg(elapsedText(VirtualTime::ofMs(session->timeoutMs)));
+        out.result =
+            CallStrings::tr("last ping over %1 ago").arg(model::durationText(VirtualTime::ofMs(session->timeoutMs)));
     } else {
         out.result = CallStrings::tr("heartbeat timeout");
     }
@@ -278,7 +272,7 @@ void CallFormatter::formatFault(const ClientFault& fault, CallText& out) const {
     } else if (isIsolated) {
         out.result = CallStrings::tr("isolated from all servers");
     } else if (cut.empty()) {
-        out.result = CallStrings::tr("delayed by %1").arg(elapsedText(fault.delay));
+        out.result = CallStrings::tr("delayed by %1").arg(model::durationText(fault.delay));
     } else {
         out.result = CallStrings::tr("cannot reach %1").arg(model::nodeListText(cut));
     }

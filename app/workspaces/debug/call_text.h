@@ -55,7 +55,4 @@ private:
     std::optional<tree::Tree> m_tree;  ///< The tree after m_txn was applied.
 };
 
-/// Formats a duration, such as "3 ms" or "2.6 s".
-QString elapsedText(VirtualTime span);
-
 }  // namespace qs::workspaces

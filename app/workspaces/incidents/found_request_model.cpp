@@ -52,7 +52,7 @@ QString FoundRequestModel::textOf(const analysis::TracedRequest& request, Reques
         case RequestColumn::Latency:
             break;
     }
-    return HistoryText::duration(request.latency);
+    return model::durationText(request.latency);
 }
 
 QVariant FoundRequestModel::data(const QModelIndex& index, int role) const {

@@ -66,7 +66,7 @@ Result<QList<QStringList>> requestsBefore(VirtualTime time, trace::Recording& re
     for (const analysis::TracedRequest& request : search.found().first)
         out.prepend({HistoryText::time(request.receivedAt, history.run.clock, HistoryText::Precision::Milliseconds),
                      HistoryText::process(request.client), RequestText::operation(request),
-                     RequestText::result(request), HistoryText::duration(request.latency)});
+                     RequestText::result(request), model::durationText(request.latency)});
 
     if (!out.isEmpty())
         out.prepend({Reports::tr("Time"), Reports::tr("Program"), Reports::tr("Last requests"), Reports::tr("Result"),
@@ -106,7 +106,7 @@ void Reports::addSlowestRequest(Report& report, const analysis::RequestTimeline&
     const analysis::TracedRequest& request = timeline.request;
     QStringList parts{RequestText::operation(request), HistoryText::process(request.client)};
     if (request.zxid != Zxid{}) parts << RequestText::txnId(request.zxid, history.run);
-    parts << HistoryText::duration(request.latency);
+    parts << model::durationText(request.latency);
 
     report.waterfallTitle = tr("The slowest request: %1").arg(parts.join(tr(", ")));
     report.waterfall = RequestText::waterfall(timeline, history.run);
@@ -129,7 +129,7 @@ Result<Report> Reports::request(const analysis::TracedRequest& request, trace::R
     QS_TRY(timeline);
 
     const QString pattern = request.end == analysis::RequestEnd::Answered ? tr("%1 took %2") : tr("%1 waited %2");
-    Report out{.title = pattern.arg(RequestText::operation(request), HistoryText::duration(request.latency)),
+    Report out{.title = pattern.arg(RequestText::operation(request), model::durationText(request.latency)),
                .paragraphs = {joinSentences(RequestText::summary(*timeline, history.run)
                                             << tr("Its session is %1.").arg(model::toQString(request.session)))},
                .waterfall = RequestText::waterfall(*timeline, history.run),

@@ -6,6 +6,7 @@
 #include <QLineSeries>
 #include <QScatterSeries>
 
+#include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/painting.h"
 #include "app/ui/widgets/builders.h"
@@ -242,9 +243,8 @@ void SampleChart::labelValueAxis() {
     for (int i = 0; bottom + i * step <= top && !m_content->curves.isEmpty(); ++i)
         m_valueAxis->append(labelOf(bottom + i * step), bottom + i * step);
 
-    const QString peak = m_content->hasDurations()
-                             ? diagnostics::HistoryText::duration(views::fromSeconds(highest / 1000))
-                             : QString::number(qRound64(highest));
+    const QString peak = m_content->hasDurations() ? model::durationText(views::fromSeconds(highest / 1000))
+                                                   : QString::number(qRound64(highest));
     m_plot->setAccessibleDescription(m_content->curves.isEmpty() ? m_content->placeholder()
                                                                  : tr("The highest value is %1.").arg(peak));
 }

@@ -1,5 +1,6 @@
 #include "app/workspaces/incidents/waterfall_view.h"
 
+#include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
@@ -98,7 +99,7 @@ void WaterfallView::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     for (const auto& [time, x] : geometry.ticks) {
         painter.fillRect(QRectF(x, plot.top(), 1, plot.height()), theme.gridLine);
-        const QString label = diagnostics::HistoryText::duration(time);
+        const QString label = model::durationText(time);
         const qreal textWidth = QFontMetricsF(small).horizontalAdvance(label) + 1;
         const QRectF box(std::min(x - textWidth / 2, width() - textWidth), 0, textWidth, rowHeight);
         ui::drawText(painter, small, theme.mutedText, box, Qt::AlignCenter, label);

@@ -192,12 +192,11 @@ private:
         if (builtIn && builtIn->state == trace::ClientProcessState::Frozen) out.stateText = tr("frozen");
         if (builtIn && builtIn->state == trace::ClientProcessState::Dead) out.stateText = tr("crashed");
         if (builtIn && entry.isHolder && knowsItHolds) out.holdDurationText = secondsSince(builtIn->heldSince);
-        const qreal timeout = std::max(1, entry.timeoutMs);
         out.setSessionState(entry.lifetime, entry.timeoutMs);
         if (entry.znodeName.empty()) return out;
-        out.toolTip = tr("%1\nsession %2, timeout %3 s\ntoken (czxid) %4")
-                          .arg(out.znodeName, model::toQString(entry.session), QString::number(timeout / 1000),
-                               tokenText(entry.token));
+        out.toolTip = tr("%1\nsession %2, timeout %3\ntoken (czxid) %4")
+                          .arg(out.znodeName, model::toQString(entry.session),
+                               model::durationText(VirtualTime::ofMs(entry.timeoutMs)), tokenText(entry.token));
         if (!out.znodeData.isEmpty()) out.toolTip += u'\n' + out.znodeData;
         return out;
     }
@@ -227,7 +226,9 @@ private:
         return entry.watchedEntryIndex ? tr("watching") : tr("tried to create it");
     }
 
-    QString secondsSince(VirtualTime then) const { return tr("%1 s").arg((m_index.now() - then).ms() / 1000); }
+    QString secondsSince(VirtualTime then) const {
+        return model::durationText(m_index.now() - then, SmallestUnit::Second);
+    }
 
     /// Adds an arrow for each watch. A watch on the adjacent card gets a short arrow. Any other watch is routed above
     /// the cards.

@@ -3,6 +3,8 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "app/model/store/text.h"
+
 namespace qs::workspaces {
 
 namespace {
@@ -24,7 +26,7 @@ void RecipeCard::setSessionState(const model::SessionLifetime& session, std::int
     } else if (isKnown) {
         sessionText = RecipeCardText::tr("session");
     } else {
-        sessionText = RecipeCardText::tr("session timeout %1 s").arg(timeoutMs / 1000.0);
+        sessionText = RecipeCardText::tr("session timeout %1").arg(model::durationText(VirtualTime::ofMs(timeoutMs)));
     }
 
     if (isKnown)

@@ -33,8 +33,7 @@ RecipeCard cardOf(const model::RegisteredService& service, const QRectF& box) {
     out.title = percentDecoded(service.name);
     out.setSessionState(service.lifetime, service.timeoutMs);
     out.style = out.isExpiring ? RecipeCard::Style::Stale : RecipeCard::Style::Good;
-    const QString silent = RegistryScene::tr("%1 s", "time since the instance's last heartbeat")
-                               .arg(service.timeSinceHeartbeat.ms() / 1000);
+    const QString silent = model::durationText(service.timeSinceHeartbeat, SmallestUnit::Second);
 
     if (service.processState == Dead) {
         out.stateText = RegistryScene::tr("crashed, registered");
@@ -47,11 +46,11 @@ RecipeCard cardOf(const model::RegisteredService& service, const QRectF& box) {
     }
 
     if (out.isExpiring) out.badge = silent;
-    const qreal timeout = std::max(1, service.timeoutMs);
     constexpr qsizetype MaxToolTipName = 200;
-    out.toolTip = abbreviated(out.title, MaxToolTipName) + u'\n' +
-                  RegistryScene::tr("session %1, timeout %2 s")
-                      .arg(model::toQString(service.session), QString::number(timeout / 1000));
+    out.toolTip =
+        abbreviated(out.title, MaxToolTipName) + u'\n' +
+        RegistryScene::tr("session %1, timeout %2")
+            .arg(model::toQString(service.session), model::durationText(VirtualTime::ofMs(service.timeoutMs)));
     return out;
 }
 

@@ -5,14 +5,6 @@
 
 namespace qs::server {
 
-namespace {
-
-std::string secondsText(VirtualTime duration) {
-    return fmt::format("{}.{} s", duration.ms() / 1000, duration.ms() % 1000 / 100);
-}
-
-}  // namespace
-
 void ExpiryLog::onInput(const replica::Input& input, VirtualTime now) {
     m_now = now;
     const auto* expiry = std::get_if<replica::ExpireSession>(&input);
@@ -89,9 +81,9 @@ std::string ExpiryLog::describe(const Session& session) const {
 
     std::string connection = "connection still open";
     if (!session.connection)
-        connection = fmt::format("disconnected {} ago", secondsText(m_now - client.disconnectedAt));
+        connection = fmt::format("disconnected {} ago", describeDuration(m_now - client.disconnectedAt));
     return fmt::format("client {}:{}, last contact with this server {} ago, {}, timeout {} ms", host, client.port,
-                       secondsText(m_now - client.lastContactAt), connection, session.timeoutMs);
+                       describeDuration(m_now - client.lastContactAt), connection, session.timeoutMs);
 }
 
 void ExpiryLog::log(const std::string& line) {

@@ -85,10 +85,6 @@ nlohmann::json jsonOf(const compare::ComparedSystem& system, const compare::Comp
             {"refusedCommands", rejections}};
 }
 
-std::string millis(VirtualTime t) {
-    return fmt::format("{} ms", (t.us + 500) / 1000);
-}
-
 std::string availabilityText(const compare::SuccessRate& share) {
     std::string out = share.eligibleRequestCount == 0 ? "no requests were due"
                                                       : fmt::format("{}% ({} of {} requests)", share.percent(),
@@ -107,7 +103,8 @@ std::string lostText(const compare::LostWriteCounts& lost) {
 }
 
 std::string latencyText(const compare::LatencySummary& latency) {
-    return latency.count == 0 ? "none" : millis(latency.median) + " median, p99 " + millis(latency.p99);
+    return latency.count == 0 ? "none"
+                              : describeDuration(latency.median) + " median, p99 " + describeDuration(latency.p99);
 }
 
 }  // namespace
@@ -119,7 +116,7 @@ std::string describe(const compare::Comparison& comparison) {
         out +=
             fmt::format("{}\n  availability: {}\n  consistency: {}\n  stale reads: {}", compare::format(system.plan()),
                         availabilityText(f.available.overall), f.consistency, f.staleReads.count);
-        if (f.staleReads.count > 0) out += ", max staleness " + millis(f.staleReads.maxStaleness);
+        if (f.staleReads.count > 0) out += ", max staleness " + describeDuration(f.staleReads.maxStaleness);
         out +=
             fmt::format("\n  writes at risk during the partition: {}\n  lost writes: {}\n", f.atRisk, lostText(f.lost));
         out += fmt::format("  write latency: {}\n  read latency: {}\n", latencyText(f.writes), latencyText(f.reads));

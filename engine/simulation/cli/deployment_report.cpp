@@ -62,7 +62,7 @@ std::string latencyTable(DeploymentResults results) {
 
         out += tableRow(fmt::format("  Client in {}", DefaultSiteNames[site]), results, [&](const auto& result) {
             const std::optional<VirtualTime> latency = result.find({})->sites[site].writeLatency;
-            return latency ? compare::wholeMilliseconds(*latency) + " ms" : std::string("-");
+            return latency ? describeDuration(*latency) : std::string("-");
         });
     }
     return out;

@@ -55,7 +55,7 @@ std::vector<std::size_t> unservedSites(const DeploymentResult& result) {
 Text availabilityConclusion(const std::string& letter, const DeploymentResult& result) {
     if (const std::vector<std::size_t> unserved = unservedSites(result); !unserved.empty())
         return makeText<Phrase::SitesTooFarApart>(letter, siteList(unserved, Phrase::Disjunction),
-                                                  wholeMilliseconds(result.deployment.longestRoundTrip()));
+                                                  describeDuration(result.deployment.longestRoundTrip()));
 
     const std::vector<std::size_t> critical = criticalSites(result, Outage::Kind::Failure);
     if (!critical.empty()) return makeText<Phrase::StopsWithoutSite>(letter, siteList(critical, Phrase::Disjunction));
@@ -86,8 +86,8 @@ std::optional<Text> latencyConclusion(std::span<const DeploymentResult> results)
         const std::optional<VirtualTime> second = results[1].find({})->sites[site].writeLatency;
         if (!first || !second) continue;
 
-        return makeText<Phrase::WriteLatencies>(labelOf(site), wholeMilliseconds(*first), deploymentLetter(0),
-                                                wholeMilliseconds(*second), deploymentLetter(1));
+        return makeText<Phrase::WriteLatencies>(labelOf(site), describeDuration(*first), deploymentLetter(0),
+                                                describeDuration(*second), deploymentLetter(1));
     }
     return std::nullopt;
 }
@@ -165,11 +165,6 @@ Text servedSitesText(const Deployment& deployment, const OutageResult* result, S
 
     const Text list = siteList(served, Phrase::Conjunction);
     return served.size() < runningCount ? makeText<Phrase::OnlySite>(list) : list;
-}
-
-std::string wholeMilliseconds(VirtualTime time) {
-    constexpr VirtualTime HalfMillisecond{500};
-    return std::to_string((time + HalfMillisecond).ms());
 }
 
 std::vector<Text> conclusions(std::span<const DeploymentResult> results) {

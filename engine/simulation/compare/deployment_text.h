@@ -21,8 +21,6 @@ std::vector<std::size_t> servedSites(const OutageResult& result, Service service
 /// Returns the text of a cell, such as "East and North" or "Nobody: 2 of 5 voters". `result` is null if the outage
 /// does not apply.
 Text servedSitesText(const Deployment& deployment, const OutageResult* result, Service service);
-/// Formats a time as a whole number of milliseconds, without the unit.
-std::string wholeMilliseconds(VirtualTime time);
 
 /// Returns sentences about the availability of each deployment, then about their latency and size, and then about any
 /// result that needs an explanation. The first sentences match the deployments by index. Requires: all results are

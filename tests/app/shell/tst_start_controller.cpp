@@ -172,7 +172,7 @@ private slots:
             const auto* file = button(u"startContinue%1"_s.arg(i));
             labels << file->plainText();
         }
-        QCOMPARE(labels, QStringList({u"mine (scenario)"_s, u"short (run, 40 s)"_s, u"long (run, 2 min)"_s}));
+        QCOMPARE(labels, QStringList({u"mine (scenario)"_s, u"short (run, 40 s)"_s, u"long (run, 1 min 40 s)"_s}));
     }
 
     /// A file that is opened or saved while the tab exists appears on it immediately.

@@ -16,6 +16,20 @@ private slots:
         QCOMPARE(toString(VirtualTime::never()), std::string("never"));
     }
 
+    void describesDurations() {
+        const std::pair<const char*, const char*> cases[] = {
+            {"0s", "0 ms"},      {"20us", "<0.1 ms"},   {"440us", "0.4 ms"}, {"2ms", "2 ms"},
+            {"9.96ms", "10 ms"}, {"215.4ms", "215 ms"}, {"999.6ms", "1 s"},  {"1.054s", "1.05 s"},
+            {"9s", "9 s"},       {"12.34s", "12.3 s"},  {"59.96s", "1 min"}, {"125s", "2 min 5 s"},
+            {"3599.6s", "1 h"},  {"90m", "1 h 30 min"}, {"50h", "2 d 2 h"}};
+        for (const auto& [text, expected] : cases)
+            QCOMPARE(describeDuration(parseDuration(text).value()), expected);
+
+        QCOMPARE(describeDuration(VirtualTime::ofMs(-1500)), "-1.5 s");
+        QCOMPARE(describeDuration(VirtualTime::ofMs(999), SmallestUnit::Second), "0 s");
+        QCOMPARE(describeDuration(VirtualTime::ofMs(59'999), SmallestUnit::Second), "59 s");
+    }
+
     void parsesAndFormatsDurations() {
         QCOMPARE(parseDuration("3s")->us, 3000000);
         QCOMPARE(parseDuration("24000ms")->us, 24000000);

@@ -81,8 +81,7 @@ QString ZabLogContent::timeSinceProposal(std::uint64_t seq, trace::TxnRef txn) c
         return tr("before %1").arg(model::toQString(m_records.checkpoint().time));
     const std::uint64_t proposed = m_records.proposalSeqOf(txn);
     if (proposed == 0 || proposed > seq) return tr("at %1").arg(model::toQString(at));
-    const double ms = static_cast<double>((at - m_records.at(proposed).at).us) / 1000.0;
-    return tr("+%1 ms").arg(QString::number(ms, 'f', ms < 10 ? 1 : 0));
+    return u'+' + model::durationText(at - m_records.at(proposed).at);
 }
 
 QString ZabLogContent::removalReason(std::uint64_t seq) const {

@@ -259,14 +259,14 @@ private slots:
         b.ensemble.pass(3000);
         b.expire(first);
         const QString notNotified =
-            u"The client's session expired at 3.0 s. It has not been notified and may still be "
+            u"The client's session expired at 3.000 s. It has not been notified and may still be "
             u"working. Meanwhile, b acquired the lock."_s;
         QCOMPARE(describeLostLock(b.lockState().recentLosses.at(0)), notNotified);
         b.ensemble.pass(12'000);
         b.notifyExpired(first);
         QCOMPARE(describeLostLock(b.lockState().recentLosses.at(0)),
-                 u"The client's session expired at 3.0 s. It was notified at 15.0 s and must stop on "
-                 u"its own. It may have kept working for 12.0 s after b acquired the lock."_s);
+                 u"The client's session expired at 3.000 s. It was notified at 15.000 s and must stop on "
+                 u"its own. It may have kept working for 12 s after b acquired the lock."_s);
         b.ensemble.index.seekToTime(VirtualTime::ofMs(9000));
         QCOMPARE(describeLostLock(b.lockState().recentLosses.at(0)), notNotified);
     }
@@ -274,9 +274,9 @@ private slots:
     void expiredHolderMayWorkUntilShownOtherwise_data() {
         QTest::addColumn<QString>("sign");
         QTest::addColumn<QString>("expected");
-        QTest::newRow("releases the lock") << u"delete"_s << u"It may have kept working until 5.0 s."_s;
-        QTest::newRow("is notified") << u"notified"_s << u"It was notified at 5.0 s and must stop on its own."_s;
-        QTest::newRow("queues again") << u"queue"_s << u"It reconnected with a new session at 5.0 s."_s;
+        QTest::newRow("releases the lock") << u"delete"_s << u"It may have kept working until 5.000 s."_s;
+        QTest::newRow("is notified") << u"notified"_s << u"It was notified at 5.000 s and must stop on its own."_s;
+        QTest::newRow("queues again") << u"queue"_s << u"It reconnected with a new session at 5.000 s."_s;
     }
     void expiredHolderMayWorkUntilShownOtherwise() {
         QFETCH(QString, sign);
@@ -295,7 +295,7 @@ private slots:
         if (sign == u"queue") b.joinAsProgram("a", 2);
         b.ensemble.pass(60'000);
         QCOMPARE(b.lossSummary(),
-                 u"The client's session expired at 1.0 s. %1 It may have kept working for 4.0 s after b"
+                 u"The client's session expired at 1.000 s. %1 It may have kept working for 4 s after b"
                  u" acquired the lock."_s.arg(expected));
         b.ensemble.index.seekToTime(VirtualTime::ofMs(3000));
         QVERIFY2(b.lossSummary().endsWith(open), qPrintable(b.lossSummary()));
@@ -310,7 +310,7 @@ private slots:
         b.ensemble.pass(6000);
         b.expire(killed);
         QCOMPARE(b.lossSummary(),
-                 u"The client's session expired at 7.0 s. It disconnected at 1.0 s and has probably "
+                 u"The client's session expired at 7.000 s. It disconnected at 1.000 s and has probably "
                  u"exited. Meanwhile, b acquired the lock."_s);
         b.ensemble.pass(1000);
         b.expire(next);

@@ -584,7 +584,7 @@ private slots:
             system.metrics.staleReads = {1, VirtualTime{us}};
             return metricRowsOf(system, ComparisonState()).at(2).details.section(u"max staleness "_s, 1);
         };
-        QCOMPARE(details(300), u"less than 1 ms"_s);
+        QCOMPARE(details(300), u"0.3 ms"_s);
         QCOMPARE(details(12'000), u"12 ms"_s);
         QCOMPARE(details(1'400'000), u"1.4 s"_s);
     }

@@ -185,7 +185,7 @@ private slots:
         QCOMPARE(b.last(), u"billing | set /a | in flight, delayed"_s);
         b.advance(500);
         QCOMPARE(b.last(), u"billing | set /a | version 1"_s);
-        QVERIFY2(b.latency().startsWith(u"1.0 s"), qPrintable(b.latency()));
+        QCOMPARE(b.latency(), u"1.04 s"_s);
         b.press("faultDelay");
         QCOMPARE(b.lines.last(), u"delay client billing ok"_s);
         QVERIFY(!b.button("faultHeal").isEnabled());

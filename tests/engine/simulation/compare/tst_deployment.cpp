@@ -159,7 +159,7 @@ private slots:
         for (const char* protocol : {"zab", "multipaxos", "raft"}) {
             const DeploymentResult result = measured(fmt::format("{} 2+2+1 round-trips=5s,5s,5s", protocol).c_str());
             QVERIFY2(conclusionsOf(result).starts_with("A completes no writes in East, West or North even if nothing "
-                                                       "fails, because round trips of up to 5000 ms"),
+                                                       "fails, because round trips of up to 5 s"),
                      conclusionsOf(result).c_str());
         }
 
