@@ -155,14 +155,10 @@ void ArgumentParser::checkFirstWord() const {
     const std::string word = m_root.valueOf("FILE").value_or("");
     if (!isUnknownWord(resolveScenario(QString::fromStdString(word)))) return;
 
-    const std::optional<std::string> similarAction = m_cluster.command().similarCommand(word);
-    std::optional<std::string> meant = m_root.similarCommand(word);
-    if (meant == word) return;  // The word follows "--", so it is a file name.
-    if (similarAction && (!meant || similarAction == word)) meant = "cluster " + *similarAction;
-    if (!meant) return;
+    if (m_root.findCommand(word)) return;  // The word follows "--", so it is a file name.
 
-    throw UsageError{u"'%1' is neither a file nor a subcommand; did you mean 'quorumscope %2'?"_s.arg(
-        QString::fromStdString(word), QString::fromStdString(*meant))};
+    if (const std::optional<std::string> hint = m_root.suggestCommand(word))
+        throw UsageError{QString::fromStdString("'" + word + "' is neither a file nor a subcommand; " + *hint)};
 }
 
 void ArgumentParser::checkEarlyOptions(cli::Command subcommand) const {

@@ -29,6 +29,22 @@ std::string withoutValue(const std::string& option) {
     return option.substr(0, option.find('='));
 }
 
+std::vector<std::string> namesOf(const std::vector<Command>& commands) {
+    std::vector<std::string> out;
+    std::ranges::transform(commands, std::back_inserter(out), &Command::name);
+    return out;
+}
+
+/// If no option resembles the whole name, tries its parts, so that "server-port" leads to "servers".
+std::optional<std::string> similarOption(const std::string& typed, const std::vector<std::string>& names) {
+    const std::optional<std::string> whole = similarWord(typed, names);
+    const std::size_t dash = typed.rfind('-');
+    if (whole || dash == std::string::npos) return whole;
+
+    const std::optional<std::string> first = similarWord(typed.substr(0, dash), names);
+    return first ? first : similarWord(typed.substr(dash + 1), names);
+}
+
 }  // namespace
 
 // --- Values --------------------------------------------------------------------------------------------------------
@@ -163,12 +179,24 @@ std::optional<Command> Command::findCommand(const std::string& name) const {
     return found.empty() ? std::nullopt : std::optional(Command(found.front()));
 }
 
-std::optional<std::string> Command::similarCommand(const std::string& typed) const {
-    std::vector<std::string> names;
-    for (const Command each : visibleCommands())
-        names.push_back(each.name());
-    names.emplace_back("help");
-    return similarWord(typed, names);
+std::optional<std::string> Command::suggestCommand(const std::string& typed) const {
+    std::vector<std::string> ownNames = namesOf(visibleCommands());
+    ownNames.emplace_back("help");
+    const std::optional<std::string> own = similarWord(typed, ownNames);
+
+    CLI::App* program = m_app;
+    while (program->get_parent())
+        program = program->get_parent();
+    std::vector<Command> all = Command(program).visibleCommands();
+    for (std::size_t i = 0; i < all.size(); ++i)
+        std::ranges::copy(all[i].visibleCommands(), std::back_inserter(all));
+    const std::optional<std::string> other = similarWord(typed, namesOf(all));
+
+    std::vector<std::string> meant;
+    if (own) meant.push_back(fullName() + " " + *own);
+    if (other && (!own || other == typed)) meant.push_back(std::ranges::find(all, *other, &Command::name)->fullName());
+    if (meant.empty()) return std::nullopt;
+    return fmt::format("did you mean '{}'?", fmt::join(meant, "' or '"));
 }
 
 std::size_t Command::positionalCount() const {
@@ -196,17 +224,17 @@ std::optional<std::size_t> Command::findSurplusWord(const std::vector<std::strin
     return std::nullopt;
 }
 
+std::string Command::fullName() const {
+    CLI::App* parent = m_app->get_parent();
+    return parent ? Command(parent).fullName() + " " + name() : name();
+}
+
 std::string Command::helpHint() const {
-    std::string path = name();
-    for (const CLI::App* parent = m_app->get_parent(); parent; parent = parent->get_parent())
-        path.insert(0, parent->get_name() + " ");
-    return fmt::format("see '{} --help'", path);
+    return fmt::format("see '{} --help'", fullName());
 }
 
 Error Command::unknownCommandError(const std::string& typed) const {
-    if (const auto similar = similarCommand(typed))
-        return Error{{}, fmt::format("unknown subcommand '{}'; did you mean '{}'?", typed, *similar)};
-    return Error{{}, fmt::format("unknown subcommand '{}'; {}", typed, helpHint())};
+    return Error{{}, fmt::format("unknown subcommand '{}'; {}", typed, suggestCommand(typed).value_or(helpHint()))};
 }
 
 std::optional<Error> Command::explainUnexpectedArgument() const {
@@ -222,7 +250,7 @@ std::optional<Error> Command::explainUnexpectedArgument() const {
     for (const CLI::Option* each : m_app->get_options())
         if (!each->get_group().empty()) names.insert(names.end(), each->get_lnames().begin(), each->get_lnames().end());
     const std::string typed = withoutValue(first);
-    const auto similar = similarWord(typed.substr(typed.starts_with("--") ? 2 : 1), names);
+    const auto similar = similarOption(typed.substr(typed.starts_with("--") ? 2 : 1), names);
     if (!similar) return Error{{}, fmt::format("unknown option '{}'; {}", typed, helpHint())};
     if (typed == "--" + *similar) return std::nullopt;
     return Error{{}, fmt::format("unknown option '{}'; did you mean '--{}'?", typed, *similar)};

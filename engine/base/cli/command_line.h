@@ -76,8 +76,9 @@ public:
     std::vector<std::string> visibleOptions() const;
     /// Returns the direct subcommand with this name, or nullopt if there is none.
     std::optional<Command> findCommand(const std::string& name) const;
-    /// Returns the name of the visible subcommand that `typed` resembles, or nullopt if there is none.
-    std::optional<std::string> similarCommand(const std::string& typed) const;
+    /// Returns "did you mean ...?" with the subcommand that `typed` resembles, which may belong to another command of
+    /// the program. Returns nullopt if there is none.
+    std::optional<std::string> suggestCommand(const std::string& typed) const;
     /// `arguments` are those after the command's name. Returns the index of the first word for which no positional
     /// argument is left. Returns nullopt if there is none, or if an unknown option precedes it. An optional value must
     /// be a directory.
@@ -98,6 +99,8 @@ private:
     friend class CommandLine;
     explicit Command(CLI::App* app) : m_app(app) {}
     void addSwitch(const char* name, const char* help) const;
+    /// Returns the words that run this command, such as "quorumscope cluster stop".
+    std::string fullName() const;
     std::size_t positionalCount() const;
     Error unknownCommandError(const std::string& typed) const;
     /// Returns a better error than CLI11's for the first argument that this command did not expect, if there is one.

@@ -157,12 +157,12 @@ private slots:
         const auto add = [](const char* line, const char* ending) {
             QTest::newRow(line) << QString::fromUtf8(line) << QString::fromUtf8(ending);
         };
-        add("cluster stauts demo", "unknown subcommand 'stauts'; did you mean 'status'?");
-        add("cluster stat demo --json", "did you mean 'status'?");
-        add("znode craete demo /a", "did you mean 'create'?");
+        add("cluster stauts demo", "unknown subcommand 'stauts'; did you mean 'quorumscope cluster status'?");
+        add("cluster stat demo --json", "did you mean 'quorumscope cluster status' or 'quorumscope znode stat'?");
+        add("znode craete demo /a", "did you mean 'quorumscope znode create'?");
         add("cluster xyz", "unknown subcommand 'xyz'; see 'quorumscope cluster --help'");
-        add("help cluster craete", "did you mean 'create'?");
-        add("help fuz", "did you mean 'fuzz'?");
+        add("help cluster craete", "did you mean 'quorumscope cluster create'?");
+        add("help fuz", "did you mean 'quorumscope fuzz'?");
 
         add("clustr", "did you mean 'quorumscope cluster'?");
         add("clustr list", "did you mean 'quorumscope cluster'?");
@@ -170,11 +170,13 @@ private slots:
         add("faulttest -- ./app", "did you mean 'quorumscope fault-test'?");
         add("hlep", "did you mean 'quorumscope help'?");
         add("status demo", "did you mean 'quorumscope cluster status'?");
+        add("cluster incidents demo", "did you mean 'quorumscope history incidents'?");
 
         add("--servres 5", "unknown option '--servres'; did you mean '--servers'?");
         add("-servers 5", "did you mean '--servers'?");
         add("cluster create demo --strat", "did you mean '--start'?");
         add("run a --junt=o.xml", "unknown option '--junt'; did you mean '--junit'?");
+        add("run a --first-port 3000", "did you mean '--port'?");
         add("fuzz --seed 1", "did you mean '--seeds'?");
         add("fault-test --fautls outage -- ./app", "did you mean '--faults'?");
 
