@@ -114,7 +114,9 @@ void ClusterParser::addCreate() {
     };
     create.addOption("--history", "MIB", "The disk space for the cluster's history, in MiB (default: 512)",
                      storedBy(history, u"a number of MiB, or 0 for no history"_s));
-    create.addFlag("--skip-port-check", "Create the cluster even if its client ports are in use", m_skipsPortCheck);
+
+    // The window passes this option, because its own simulator may still hold the ports.
+    create.addFlag("--skip-port-check", "", m_skipsPortCheck).group("");
     addEnsembleOptions(create, m_ensemble, EnsembleKinds::ProcessesOnly);
     addServerOptions(create, m_ensemble);
 }

@@ -29,7 +29,7 @@ cli::OptionValue protocolWith(bool ProtocolTraits::*capability, Protocol& out) {
 void addEnsembleOptions(cli::Command command, EnsembleArguments& out, EnsembleKinds kinds) {
     const bool includesSimulator = kinds == EnsembleKinds::IncludingSimulator;
     const auto add = [command](const auto&... arguments) { command.addOption(arguments...).group(EnsembleGroup); };
-    add("--servers,--replicas", "N", "Number of voters, 1 to 9 (default: 3)",
+    add("--servers", "N", "Number of voters, 1 to 9 (default: 3)",
         integer(out.voterCount, simulator::bounds::VoterCountRange));
     add("--observers", "K", "Number of observers, 0 to 9 (default: 0)",
         integer(out.observerCount, simulator::bounds::ObserverCountRange));
@@ -39,7 +39,7 @@ void addEnsembleOptions(cli::Command command, EnsembleArguments& out, EnsembleKi
     if (includesSimulator) protocolHelp += "; eventual is an AP store, in the simulator only";
     add("--protocol", "PROTOCOL", protocolHelp.c_str(), protocolWith(capability, out.protocol));
 
-    add("--port,--client-port", "P",
+    add("--port", "P",
         "Client port of server 1; the others use consecutive ports (default: 2181, or any free ports for run). The "
         "servers of a named cluster talk to each other on free ports from about P+100",
         integer(out.clientPort, simulator::Bounds<quint16>{1, MaxPort}));

@@ -73,8 +73,8 @@ RunParser::RunParser(cli::Command program, QString& junitReportPath)
                         probeCommand(m_options.probes, testing::Probe::Check));
     m_command.addFlag("--allow-errors", "An error of the program or its workload does not fail the run",
                       m_options.allowsErrors);
-    m_command.addOption("--program-output", "FILE", "Write the program's standard output to FILE, up to 256 KiB",
-                        fileName(m_options.programOutputFile));
+    // A fault test reads the program's output from this file.
+    m_command.addOption("--program-output", "FILE", "", fileName(m_options.programOutputFile)).group("");
     m_command.addOption("--owner", "PID",
                         "Test the running process PID instead of starting a program, and end when it exits",
                         processId(m_options.ownerPid));

@@ -27,7 +27,7 @@ ZnodeParser::ZnodeParser(cli::Command program)
     : m_command(
           program.addCommand("znode", "Read and write the znodes of a cluster or any other ensemble", ZnodeHelp)) {
     addAction(ZnodeAction::List, "ls", "List the children of a znode",
-              "  quorumscope znode ls demo /\n  quorumscope znode ls demo /app -R")
+              "  quorumscope znode ls demo /\n  quorumscope znode ls demo /app --recursive")
         .addFlag("-R,--recursive", "List the paths of the znode and its descendants, except /zookeeper",
                  m_options.isRecursive);
     addAction(ZnodeAction::Get, "get", "Write the exact data of a znode to standard output",
@@ -92,9 +92,9 @@ void ZnodeParser::addCreate() {
         m_options.ttlMs = time.value_or(VirtualTime()).ms();
         return m_options.ttlMs > 0;
     };
-    const cli::Option ttl =
-        create.addOption("--ttl", "TIME", "Delete the znode after it has been unchanged and childless for this long",
-                         storedBy(storeTtl, u"a time of at least 1ms, such as 5s or 10m"_s));
+    const cli::Option ttl = create.addOption("--ttl", "DURATION",
+                                             "Delete the znode after it has been unchanged and childless for this long",
+                                             storedBy(storeTtl, u"a duration of at least 1ms, such as 5s or 10m"_s));
     create.addFlag("--container", "Delete the znode after its last child", m_options.isContainer)
         .excludes(sequential)
         .excludes(ttl);

@@ -15,8 +15,8 @@ SIM, ROOT = sys.argv[1:3]
 ZAB_OVERVIEW = os.path.join(ROOT, "resources/scenarios/zab_overview.scenario")
 
 
-def sim(*arguments):
-    return subprocess.run([SIM, *arguments], capture_output=True, text=True, cwd=ROOT, timeout=60)
+def sim(*arguments, cwd=ROOT):
+    return subprocess.run([SIM, *arguments], capture_output=True, text=True, cwd=cwd, timeout=60)
 
 
 class CommandLine(unittest.TestCase):
@@ -53,9 +53,9 @@ class CommandLine(unittest.TestCase):
     def test_rejects_invalid_arguments(self):
         for arguments in ([], ["dance"], ["run"], ["run", ZAB_OVERVIEW, "--sed", "1"], ["run", ZAB_OVERVIEW, "--seed", "x"],
                           ["run", ZAB_OVERVIEW, "--seed", "-1"], ["run", ZAB_OVERVIEW, "--seed", "18446744073709551616"],
-                          ["fuzz", "--replicas", "0"], ["fuzz", "--replicas", "ten"], ["fuzz", "--seeds", "5"],
+                          ["fuzz", "--servers", "0"], ["fuzz", "--servers", "ten"], ["fuzz", "--seeds", "5"],
                           ["fuzz", "--seeds", "5..4"], ["fuzz", "--seeds", "1..2..3"], ["fuzz", "--seeds", "-1..2"],
-                          ["list"], ["list", "mutants"], ["list", "scenarios", "--scenarios", "/nowhere"],
+                          ["list"], ["list", "mutants"],
                           ["model-check"], ["model-check", ZAB_OVERVIEW, "--depth", "-1"],
                           ["model-check", ZAB_OVERVIEW, "--states", "0"],
                           ["fuzz", "--mutant", "EpochNotIncremented"], ["fuzz", "--protocol", "paxos", "--production"]):
@@ -252,7 +252,9 @@ class CommandLine(unittest.TestCase):
         self.assertIn("ok: " + escaped, sim("run", path, "--transcript", transcript).stdout)
         with open(transcript, encoding="utf-8") as file:
             self.assertIn(r"narration: \x1b", file.read())
-        self.assertIn(escaped, sim("list", "scenarios", "--scenarios", self.folder).stdout)
+        os.mkdir(os.path.join(self.folder, "resources"))
+        os.symlink(self.folder, os.path.join(self.folder, "resources/scenarios"))
+        self.assertIn(escaped, sim("list", "scenarios", cwd=self.folder).stdout)
         self.assertEqual(self.error_of("run", b"/\xff\x1b\n"), r"/\xff\x1b\x0a: cannot be read")
         self.assertIn(r"--\x1b", self.error_of("run", path, "--\x1b"))
         done = sim("compare", self.scenario(name + b"system zab\nsystem eventual\nat 4s\n"), "--json")

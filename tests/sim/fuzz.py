@@ -11,7 +11,7 @@ import golden
 
 
 def main(sim, seeds, path=None):
-    done = subprocess.run([sim, "fuzz", "--seeds", "1.." + seeds, "--replicas", "3"], capture_output=True, text=True)
+    done = subprocess.run([sim, "fuzz", "--seeds", "1.." + seeds, "--servers", "3"], capture_output=True, text=True)
     uncovered = [line for line in done.stdout.splitlines() if "not exercised" in line or path and "not reached" in line]
     print("\n".join(done.stdout.splitlines()[:4] + uncovered) + done.stderr)
     if done.returncode != 0 or uncovered:

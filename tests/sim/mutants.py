@@ -65,7 +65,7 @@ def kill(sim, name, check, description, folder):
     """Returns the first (ensemble size, failure) in which `check` kills the mutant, or None if the mutant survives.
     Writes the shrunk scenario to `folder`. An empty `folder` disables shrinking."""
     for replicas, seeds in campaigns(description):
-        campaign = ["fuzz", "--replicas", str(replicas)]
+        campaign = ["fuzz", "--servers", str(replicas)]
         if prefix := re.match("MultiPaxos|Raft", name):
             campaign += ["--protocol", prefix[0].lower()]
         elif check[:2] in PROTOCOLS:

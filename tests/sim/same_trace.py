@@ -19,7 +19,7 @@ LOCALE = "tr_TR.UTF-8"  # uses a decimal comma and a dotted capital I
 def hashes(sim, runs, environment=None, wrapper=()):
     out = {}
     for replicas, seeds in runs:
-        command = list(wrapper) + [sim, "fuzz", "--replicas", replicas, "--seeds", seeds, "--hash", "--json"]
+        command = list(wrapper) + [sim, "fuzz", "--servers", replicas, "--seeds", seeds, "--hash", "--json"]
         done = subprocess.run(command, capture_output=True, text=True, env={**os.environ, **(environment or {})})
         if done.returncode != 0:
             sys.exit("%s: exit %d\n%s%s" % (" ".join(command), done.returncode, done.stdout, done.stderr))

@@ -280,7 +280,7 @@ CommandLine::CommandLine(const char* program, const char* description, const std
     m_app->footer(footer);
     m_app->set_help_flag();  // The built-in flag would hide unknown options, and accept "-headless" as "-h".
     root().addSwitch("-h,--help", "Show this help and exit");
-    root().addSwitch("-v,--version", "Show the version and exit");
+    root().addSwitch("--version", "Show the version and exit");
 }
 
 CommandLine::~CommandLine() = default;

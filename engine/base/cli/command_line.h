@@ -64,8 +64,8 @@ public:
     /// `footer` ends the help. `group` is the heading in the parent's help, and an empty one hides the subcommand.
     Command addCommand(const char* name, const char* description, const std::string& footer = {},
                        const char* group = "Subcommands") const;
-    /// `name` is "--option", several names separated by commas, or a word for a positional argument. `valueName`
-    /// stands for the value in the help.
+    /// `name` is "--option", "-o,--option", or a word for a positional argument. `valueName` stands for the value in
+    /// the help.
     Option addOption(const char* name, const char* valueName, const char* help, const OptionValue& value) const;
     Option addFlag(const char* name, const char* help, bool& out) const;
 

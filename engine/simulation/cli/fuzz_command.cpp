@@ -120,8 +120,7 @@ Subcommand addFuzzCommand(Command program) {
 
     fuzz::FuzzOptions& campaign = options->campaign;
     command.addOption("--seeds", "A..B", "Range of seeds (default: 1..20)", anyText(options->seeds));
-    command.addOption("--servers,--replicas", "N", "Number of voters, 1 to 9 (default: 3)",
-                      integer(campaign.replicaCount, 1, 9));
+    command.addOption("--servers", "N", "Number of voters, 1 to 9 (default: 3)", integer(campaign.replicaCount, 1, 9));
     command.addOption("--protocol", "PROTOCOL", (protocolKeywords() + " (default: zab)").c_str(),
                       oneOf(options->protocol, protocols));
     command.addFlag("--recipes", "Run recipe clients and check for stale fencing tokens and duplicate names",

@@ -15,16 +15,15 @@ namespace {
 
 struct ListOptions {
     std::string what;
-    std::string scenarioDirectory;
 };
 
-Result<int> listScenarios(const std::string& chosen) {
-    const std::string directory = chosen.empty() ? findResourceDirectory("scenarios").string() : chosen;
+Result<int> listScenarios() {
+    const std::string directory = findResourceDirectory("scenarios").string();
     std::vector<std::string> files;
     std::error_code error;
     for (const auto& entry : std::filesystem::directory_iterator(directory, error))
         if (entry.path().extension() == ".scenario") files.push_back(entry.path().string());
-    if (error) return Error{directory, error.message() + "; specify the directory with --scenarios"};
+    if (error) return Error{directory, error.message()};
 
     std::ranges::sort(files);
     for (const std::string& file : files) {
@@ -60,7 +59,7 @@ int listMutants() {
 }
 
 Result<int> printList(const ListOptions& options) {
-    if (options.what == "scenarios") return listScenarios(options.scenarioDirectory);
+    if (options.what == "scenarios") return listScenarios();
     if (options.what == "checks") return listChecks();
     if (options.what == "mutants") return listMutants();
     return Error{{}, "expected scenarios or checks; to list clusters, run 'quorumscope cluster list'"};
@@ -77,8 +76,6 @@ Subcommand addListCommand(Command program) {
     std::vector<std::string> kinds{"scenarios", "checks"};
     if (!mutants().empty()) kinds.emplace_back("mutants");
     command.addOption("WHAT", "", "scenarios or checks", oneOf(options->what, kinds));
-    command.addOption("--scenarios", "DIR", "Scenario directory (default: the built-in scenarios)",
-                      anyText(options->scenarioDirectory));
     return {command, [options] { return printList(*options); }};
 }
 

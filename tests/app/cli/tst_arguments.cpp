@@ -124,7 +124,7 @@ private slots:
     }
 
     void helpAndVersionTakePrecedence() {
-        QVERIFY(std::holds_alternative<TextRequested>(parsed(u"--help --replicas x"_s)));
+        QVERIFY(std::holds_alternative<TextRequested>(parsed(u"--help --servers x"_s)));
         QVERIFY(textOf(u"cluster restart --help"_s).find("--rolling") != std::string::npos);
         QVERIFY(std::holds_alternative<TextRequested>(parsed(u"--version"_s)));
     }
@@ -146,7 +146,7 @@ private slots:
 
     void repeatedOptionKeepsTheLastValueExceptForSet() {
         const auto options =
-            optionsOf<ClusterOptions>(u"cluster create d --replicas 0 --servers 09 --set a=1 --set [b,c]"_s);
+            optionsOf<ClusterOptions>(u"cluster create d --servers 0 --servers 09 --set a=1 --set [b,c]"_s);
         QCOMPARE(options.plan.voters, 9);
         QCOMPARE(options.plan.settings, (QStringList{u"a=1"_s, u"[b,c]"_s}));
     }
@@ -220,9 +220,9 @@ private slots:
         QTest::newRow("listen with configs")
             << u"cluster create a --from-configs /d --listen 0.0.0.0"_s << u"--listen"_s;
         QTest::newRow("worksheet without a lesson") << u"--worksheet o.pdf"_s << u"--worksheet"_s;
-        QTest::newRow("no replicas") << u"--replicas 0"_s << u"--servers"_s;
-        QTest::newRow("too many replicas") << u"--replicas 10"_s << u"'10'"_s;
-        QTest::newRow("replicas not a number") << u"--replicas three"_s << u"'three'"_s;
+        QTest::newRow("no replicas") << u"--servers 0"_s << u"--servers"_s;
+        QTest::newRow("too many replicas") << u"--servers 10"_s << u"'10'"_s;
+        QTest::newRow("replicas not a number") << u"--servers three"_s << u"'three'"_s;
         QTest::newRow("negative seed") << u"--seed -4"_s << u"--seed"_s;
         QTest::newRow("unknown protocol") << u"run - --protocol pbft"_s << u"'pbft'"_s;
         QTest::newRow("protocol with a scenario") << u"a --protocol eventual"_s << u"--protocol"_s;
@@ -230,7 +230,7 @@ private slots:
             << u"run - --protocol eventual --backend local"_s << u"--backend sim"_s;
         QTest::newRow("AP store with observers") << u"run - --protocol eventual --observers 1"_s << u"observers"_s;
         QTest::newRow("port 0") << u"--port 0"_s << u"--port"_s;
-        QTest::newRow("port range overflows") << u"--client-port 65535"_s << u"65535"_s;
+        QTest::newRow("port range overflows") << u"--port 65535"_s << u"65535"_s;
         QTest::newRow("speed 0") << u"--speed 0"_s << u"--speed"_s;
         QTest::newRow("speed not a number") << u"--speed nan"_s << u"'nan'"_s;
         QTest::newRow("unknown backend") << u"run - --backend mars"_s << u"'mars'"_s;

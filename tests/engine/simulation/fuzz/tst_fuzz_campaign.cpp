@@ -198,15 +198,15 @@ private slots:
         f.violatedCheckId = "Z-03";
         f.violationText = "what happened";
         r.failures.push_back(f);
-        const std::string summary = describe(r, "sim fuzz --replicas 3");
+        const std::string summary = describe(r, "sim fuzz --servers 3");
         QVERIFY(summary.find("3 seeds, 1 invalid, 1 with a violation") != std::string::npos);
-        QVERIFY(summary.find("VIOLATION seed 3 Z-03: what happened\n  replay: sim fuzz --replicas 3 --seeds 3..3\n") !=
+        QVERIFY(summary.find("VIOLATION seed 3 Z-03: what happened\n  replay: sim fuzz --servers 3 --seeds 3..3\n") !=
                 std::string::npos);
         QVERIFY(summary.find("INVALID seed 2") != std::string::npos);
-        const auto json = nlohmann::json::parse(toJson(r, "sim fuzz --replicas 3", 1.5, {}));
+        const auto json = nlohmann::json::parse(toJson(r, "sim fuzz --servers 3", 1.5, {}));
         QCOMPARE(json["violations"].get<int>(), 1);
         QCOMPARE(json["invalid"].get<int>(), 1);
-        QCOMPARE(json["failures"][0]["replay"].get<std::string>(), std::string("sim fuzz --replicas 3 --seeds 3..3"));
+        QCOMPARE(json["failures"][0]["replay"].get<std::string>(), std::string("sim fuzz --servers 3 --seeds 3..3"));
     }
 
     void jsonTraceHasOneLinePerRecord() {
