@@ -112,7 +112,7 @@ void ClusterParser::addCreate() {
         m_historyMiB = text.toInt(&isNumber);
         return isNumber && m_historyMiB >= 0;
     };
-    create.addOption("--history", "MIB", "The disk space for the cluster's history, in MiB (default: 512)",
+    create.addOption("--history-size", "MIB", "The disk space for the cluster's history, in MiB (default: 512)",
                      storedBy(history, u"a number of MiB, or 0 for no history"_s));
 
     // The window passes this option, because its own simulator may still hold the ports.

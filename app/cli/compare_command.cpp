@@ -19,7 +19,7 @@ CompareOptions CompareParser::finish() const {
     const QString comparisonPath = QString::fromStdString(command().valueOf("FILE").value_or(""));
     forbidOverwriting(command(), {"--report"}, comparisonPath);
     if (!m_reportPath.isEmpty()) {
-        forbid(command(), {"--json", "--history"}, u"--report"_s);
+        forbid(command(), {"--json", "--jepsen"}, u"--report"_s);
         requireThat(!comparisonPath.isEmpty() || !m_text.deployments->empty(), u"--report needs a FILE or --sites"_s);
     }
 

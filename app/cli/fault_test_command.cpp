@@ -43,7 +43,7 @@ cli::OptionValue timeLimit(Out& out) {
         out = time;
         return time.ms() > 0 && time.ms() <= 86'400'000;
     };
-    return storedBy(store, u"a time such as 90s or 10m"_s);
+    return storedBy(store, u"a duration such as 90s or 10m"_s);
 }
 
 }  // namespace
@@ -57,10 +57,10 @@ FaultTestParser::FaultTestParser(cli::Command program, DisplayOptions& display, 
     addInstanceOptions(m_command, out.instanceCount, out.stepDownTime, out.probes);
     addLimits();
     m_command.addOption(
-        "--output", "DIR",
+        "--failure-files", "DIR",
         "Keep the scenarios, recordings and output of failed runs in DIR (default: in ./quorumscope-failures)",
         fileName(out.outputDirectory));
-    m_command.addOption("--junit", "OUT", "Write the results as JUnit XML", fileName(junitReportPath));
+    m_command.addOption("--junit", "FILE", "Write the results as JUnit XML", fileName(junitReportPath));
     m_command.addFlag("--json", "Print one JSON object per line", out.printsJson);
 
     const auto sessionTimeout = [&out](const QString& text) {
@@ -68,9 +68,9 @@ FaultTestParser::FaultTestParser(cli::Command program, DisplayOptions& display, 
         return out.sessionTimeout && out.sessionTimeout->ms() >= 1000 && out.sessionTimeout->ms() <= 120'000;
     };
     m_command
-        .addOption("--session-timeout", "TIME",
+        .addOption("--session-timeout", "DURATION",
                    "The longest session timeout that the servers grant (default: 4s, or any for a service)",
-                   storedBy(sessionTimeout, u"a time from 1s to 120s"_s))
+                   storedBy(sessionTimeout, u"a duration from 1s to 120s"_s))
         .group("Ensemble");
     addListenOption(m_command, out.listenAddress);
     addServerOptions(m_command, out.apacheHome, out.settings);
@@ -117,7 +117,8 @@ void FaultTestParser::addServiceOptions() {
         .repeatable();
     add("--workload", "COMMAND", "A shell command that uses the service, once in each run",
         probeCommand(out.probes, testing::Probe::Workload));
-    add("--observe", "TIME", "How long to watch the service without faults, and after it has recovered (default: 12s)",
+    add("--observe", "DURATION",
+        "How long to watch the service without faults, and after it has recovered (default: 12s)",
         timeLimit(out.observationTime));
 }
 
@@ -148,13 +149,13 @@ void FaultTestParser::addLimits() {
         storedBy(faults, u"a list of faults, such as request-lost,response-lost"_s));
     add("--max-runs", "N", "Try at most N pairs of a request and a fault (default: 1000)",
         cli::integer(out.maxRuns, 1, 100'000));
-    add("--max-time", "TIME", "End the test after this time. The most valuable runs are made first",
+    add("--max-time", "DURATION", "End the test after this time. The most valuable runs are made first",
         timeLimit(out.maxTime));
     add("--shard", "I/N", "Split the runs into N parts, and make only those of part I",
         storedBy(shard, u"a part such as 1/4"_s));
     add("--jobs", "N", "Make at most N runs at a time (default: four per core, because most runs wait)",
         cli::integer(out.jobs, 1, 64));
-    add("--timeout", "TIME",
+    add("--timeout", "DURATION",
         "How long the program may take (default: 60s without faults; after a fault, derived from those runs)",
         timeLimit(out.timeout));
     m_command

@@ -90,7 +90,7 @@ HistoryParser::HistoryParser(cli::Command program, DisplayOptions& display)
     requests.addOption("--slower-than", "DURATION", "Only requests that took longer",
                        storedBy(latency, u"a duration such as 100ms or 1.5s"_s));
     const auto path = [this](const QString& text) { return (m_options.pathGlob = text).startsWith(u'/'); };
-    requests.addOption("--path", "GLOB", "Only requests for these paths; * matches any text, including slashes",
+    requests.addOption("--path", "PATTERN", "Only requests for these paths; * matches any text, including slashes",
                        storedBy(path, u"a path that starts with /, such as '/orders/*'"_s));
     requests.addFlag("--failed", "Only requests that returned an error or lost their connection",
                      m_options.selectsFailed);

@@ -42,7 +42,7 @@ void addInstanceOptions(cli::Command command, std::size_t& count, std::optional<
         add("--is-leader", "COMMAND",
             "A shell command that succeeds if the instance in QUORUMSCOPE_INSTANCE leads. Two leaders fail the test",
             probeCommand(probes, testing::Probe::IsLeader));
-    add("--step-down", "TIME",
+    add("--step-down", "DURATION",
         "How long an instance may still lead after a pause, a restart or a forced expiry (default: its session "
         "timeout)",
         virtualTime(stepDownTime))

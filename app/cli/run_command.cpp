@@ -55,11 +55,12 @@ RunParser::RunParser(cli::Command program, QString& junitReportPath)
     m_command.addFlag("--fast", "Run the scenario in the simulator at full speed, without external clients", m_isFast);
     cli::addFastRunOptions(m_command, m_fastOptions);
 
-    m_command.addOption("--junit", "OUT", "Write the result as JUnit XML", fileName(junitReportPath));
-    m_command.addOption("--trace", "FILE", "Write a recording of the run to FILE", anyText(m_options.traceFile));
-    m_command.addOption("--failure-trace", "FILE",
+    m_command.addOption("--junit", "FILE", "Write the result as JUnit XML", fileName(junitReportPath));
+    m_command.addOption("--recording", "FILE", "Write a recording of the run to FILE",
+                        anyText(m_options.recordingFile));
+    m_command.addOption("--failure-recording", "FILE",
                         "Keep the recording of a failed run as FILE (default: in ./quorumscope-failures)",
-                        fileName(m_options.failureTraceFile));
+                        fileName(m_options.failureRecordingFile));
 
     m_command.addFlag("--terminate",
                       "Stop the program with SIGTERM once the scenario has ended and the program has had time to react",
@@ -90,7 +91,7 @@ RunParser::RunParser(cli::Command program, QString& junitReportPath)
 }
 
 const char* RunParser::fastOption() const {
-    for (const char* option : {"--fast", "--transcript", "--trace-json"})
+    for (const char* option : {"--fast", "--transcript"})
         if (isGiven(m_command, option)) return option;
     return nullptr;
 }
@@ -144,7 +145,8 @@ testing::RunOptions RunParser::finish(const QStringList& program) const {
         forbid(m_command, {"--servers", "--observers", "--protocol"}, scenarioDefinesEnsemble());
         forbid(m_command, {"--seed"}, u"a scenario, except with --fast; use seed= in its first line"_s);
     }
-    forbidOverwriting(m_command, {"--trace", "--failure-trace", "--junit", "--program-output"}, out.scenarioPath);
+    forbidOverwriting(m_command, {"--recording", "--failure-recording", "--junit", "--program-output"},
+                      out.scenarioPath);
     return out;
 }
 
@@ -158,7 +160,7 @@ cli::FastRunOptions RunParser::finishFast(const QStringList& program) const {
     forbid(m_command,
            {"--cluster",
             "--junit",
-            "--failure-trace",
+            "--failure-recording",
             "--terminate",
             "--ready",
             "--workload",
@@ -181,7 +183,7 @@ cli::FastRunOptions RunParser::finishFast(const QStringList& program) const {
 
     cli::FastRunOptions out = m_fastOptions;
     out.scenarioFile = resolveScenario(m_options.scenarioPath).toStdString();
-    out.traceFile = m_options.traceFile.toStdString();
+    out.recordingFile = m_options.recordingFile.toStdString();
     if (isGiven(m_command, "--seed")) out.selection.seed = m_ensemble.seed;
     return out;
 }

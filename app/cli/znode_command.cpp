@@ -121,8 +121,8 @@ void ZnodeParser::addWatch() {
 
 void ZnodeParser::addExportAndImport() {
     const cli::Command save = addAction(ZnodeAction::Export, "export", "Save a subtree as JSON, with mode 0600",
-                                        "  quorumscope znode export demo /app app.json");
-    save.addOption("FILE", "", "The file to write (default: standard output)", fileName(m_options.file));
+                                        "  quorumscope znode export demo /app --output app.json");
+    save.addOption("--output", "FILE", "The file to write (default: standard output)", fileName(m_options.file));
     save.addFlag("--skip-unreadable", "Save the rest if some znodes cannot be read; the exit code is still 1",
                  m_options.skipsUnreadable);
 

@@ -218,7 +218,7 @@ int countLeaderLines(const ManagedCluster& cluster) {
 void measureLargeTree(const std::string& program, const char* protocol, int limitMiB, int perSecond, int seconds) {
     constexpr int DefaultLimitMiB = 512;
     constexpr int StopSeconds = 30;
-    const ManagedCluster cluster(program, fmt::format("--protocol {} --history {}", protocol, limitMiB));
+    const ManagedCluster cluster(program, fmt::format("--protocol {} --history-size {}", protocol, limitMiB));
     waitUntilServing(cluster.ports());
     const int leaderLines = countLeaderLines(cluster);
     QS_CHECK(leaderLines > 0);

@@ -163,9 +163,9 @@ class Bundle(unittest.TestCase):
             with open(file, encoding="utf-8") as text:
                 branches = re.findall(r'^branch "?([^"\n]*)', text.read(), re.MULTILINE)
             for branch in [["--branch", name] for name in branches] or [[]]:
-                host(ROOT + "/build/release/bin/quorumscope-sim", "run", file, *branch, "--trace", BARE + "/expected")
+                host(ROOT + "/build/release/bin/quorumscope-sim", "run", file, *branch, "--recording", BARE + "/expected")
                 inside("--user", BUNDLE + "/bin/quorumscope", "run", "--fast",
-                       BUNDLE + "/share/quorumscope/scenarios/" + os.path.basename(file), *branch, "--trace", "actual")
+                       BUNDLE + "/share/quorumscope/scenarios/" + os.path.basename(file), *branch, "--recording", "actual")
                 self.assertTrue(host("cat", BARE + "/expected") == host("cat", BARE + HOME + "/actual"), [file, branch])
 
     def test_installs_and_removes_the_desktop_entry(self):

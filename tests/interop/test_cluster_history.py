@@ -88,7 +88,7 @@ class History(HistoryCase):
     def test_trace_option_writes_a_recording_that_can_be_exported(self):
         since = time.time()
         trace, diagram = os.path.join(self.home, "run.qsrec"), pathlib.Path(self.home, "run.mmd")
-        with Headless(backend="local", arguments=["--trace", trace]) as local:
+        with Headless(backend="local", arguments=["--recording", trace]) as local:
             local.ok("client a at 1")
             local.ok("client a: create /exported")
             local.ok("expect committed path=/exported")
@@ -101,7 +101,7 @@ class History(HistoryCase):
 
     def test_oldest_files_give_way(self):
         """Also covers a run that follows the cluster through many checkpoints, and one that attaches afterwards."""
-        self.cluster.ok("create", "--port", self.port, "--protocol", PROTOCOL, "--history", 2)
+        self.cluster.ok("create", "--port", self.port, "--protocol", PROTOCOL, "--history-size", 2)
         with Headless(cluster=self.cluster) as attached:
             attached.ok("client a at 1")
             attached.ok("client a: create /early")

@@ -32,7 +32,7 @@ class Code(unittest.TestCase):
         self.folder = tempfile.mkdtemp(prefix="code-")
         self.addCleanup(shutil.rmtree, self.folder, True)
         self.trace = os.path.join(self.folder, "trace")
-        self.servers = Headless(arguments=["--trace", self.trace], backend="local")
+        self.servers = Headless(arguments=["--recording", self.trace], backend="local")
         self.servers.serving()
 
     def program(self, name):

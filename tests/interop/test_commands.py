@@ -31,11 +31,12 @@ class Subcommands(Case):
     def test_fast_run_matches_the_test_driver(self):
         results = []
         for name in "quorumscope", "quorumscope-sim":
-            output = self.execute("run", "two.scenario", "--branch", "a", "--param", "who=2", "--seed", "7", "--trace", "1",
-                                  "--trace-json", "2", "--transcript", "3", program=BUILT / name)
-            results.append([output, *((self.folder / file).read_bytes() for file in "123")])
+            output = self.execute("run", "two.scenario", "--branch", "a", "--param", "who=2", "--seed", "7", "--recording", "1",
+                                  "--transcript", "2", program=BUILT / name)
+            results.append([output, *((self.folder / file).read_bytes() for file in "12")])
         self.assertEqual(*results)
         self.assertIn("\nok: ", self.execute("check", "1"))
+        self.execute("run", "two.scenario", "--branch", "a", "--recording", "1", "--trace-json", "2", program=BUILT / "quorumscope-sim")
         self.assertEqual(self.execute("trace", "1", "--json"), (self.folder / "2").read_text())
 
     def test_fast_run_accepts_built_in_scenario(self):
@@ -50,12 +51,12 @@ class Subcommands(Case):
                 self.execute("run", "two.scenario", *mode, "--branch", "a", "--param", "who=9", status=1)
                 self.assertEqual(self.execute("run", "two.scenario", *mode, "--branch", "c", status=2),
                                  "quorumscope: two.scenario: no such branch: c\n")
-                self.assertIn("select one with --branch", self.execute("run", "two.scenario", *mode, "--trace", "t", status=2))
+                self.assertIn("select one with --branch", self.execute("run", "two.scenario", *mode, "--recording", "t", status=2))
 
     def test_every_run_fails_if_a_fault_never_fires(self):
         for fault in "inject response-lost client c on create /b", "drop response client c":
             (self.folder / "missed").write_text(f"ensemble zab replicas=3\nclient c at 1\nclient c: create /a 1\nwait 5s\n{fault}\nwait 1s\n")
-            for mode in ["--fast"], ["--fast", "--trace", "t"], ["--speed", "100"]:
+            for mode in ["--fast"], ["--fast", "--recording", "t"], ["--speed", "100"]:
                 with self.subTest(fault=fault, mode=mode):
                     self.assertIn("reached nobody: it never fired", self.execute("run", "missed", *mode, status=1))
 

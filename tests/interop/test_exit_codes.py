@@ -83,18 +83,18 @@ class Streams(Case):
             self.assertEqual(servers.terminate(1), 0)
 
     def test_fails_when_trace_exceeds_file_size_limit(self):
-        done = execute(headless(self.passing, "--trace", self.out), preexec_fn=limit_file_size(100))
+        done = execute(headless(self.passing, "--recording", self.out), preexec_fn=limit_file_size(100))
         self.assertEqual(done.returncode, 2, done.stderr)
 
 
 class Results(Case):
     def commands(self, scenario, lesson, comparison):
         """Returns one command for each kind of result file. Each writes to self.out."""
-        return [headless(scenario, "--junit", self.out), headless(scenario, "--trace", self.out),
+        return [headless(scenario, "--junit", self.out), headless(scenario, "--recording", self.out),
                 [PROGRAM, scenario, "--at", "1s", "--screenshot", self.out], [PROGRAM, lesson, "--worksheet", self.out],
                 [PROGRAM, "compare", comparison, "--report", self.out],
-                *([PROGRAM, "run", "--fast", scenario, option, self.out] for option in ("--trace", "--trace-json", "--transcript")),
-                [PROGRAM, "compare", comparison, "--history", self.folder / "out"]]
+                *([PROGRAM, "run", "--fast", scenario, option, self.out] for option in ("--recording", "--transcript")),
+                [PROGRAM, "compare", comparison, "--jepsen", self.folder / "out"]]
 
     def assert_previous_report_renamed(self):
         self.assertFalse(self.out.exists())
@@ -151,7 +151,7 @@ class Results(Case):
     def test_writes_result_to_stdout(self):
         self.out.write_text(PREVIOUS_REPORT)
         with open(self.out, "ab") as log:
-            self.assertEqual(execute([PROGRAM, "run", "--fast", self.passing, "--trace-json", "/dev/stdout"], stdout=log).returncode, 0)
+            self.assertEqual(execute([PROGRAM, "run", "--fast", self.passing, "--transcript", "/dev/stdout"], stdout=log).returncode, 0)
         self.assertIn("ok: ", self.out.read_text())
 
     def test_needs_no_system_font(self):

@@ -68,11 +68,11 @@ class Files(unittest.TestCase):
         comparison = self.home / "short.comparison"
         comparison.write_text('scenario "short"\nsystem zab replicas=3\nsystem eventual replicas=3\nat 1s\n')
         headless = [PROGRAM, "run", "--port", self.port]
-        for command in (headless + [scenario, "--trace"],
+        for command in (headless + [scenario, "--recording"],
                         [PROGRAM, "compare", comparison, "--report"],
                         [PROGRAM, LESSON, "--worksheet"],
                         [PROGRAM, LESSON, "--at", "1s", "--screenshot"],
-                        [PROGRAM, "run", "--fast", LESSON, "--trace"],
+                        [PROGRAM, "run", "--fast", LESSON, "--recording"],
                         [PROGRAM, "run", "--fast", LESSON, "--transcript"]):
             with self.subTest(command=command):
                 output = self.home / "output"
@@ -112,7 +112,7 @@ class Files(unittest.TestCase):
     def test_output_never_replaces_the_input(self):
         scenario = self.home / "short.scenario"
         scenario.write_text("wait 10ms\n")
-        for command in [PROGRAM, "run", scenario, "--junit"], [PROGRAM, "run", "--fast", scenario, "--trace"]:
+        for command in [PROGRAM, "run", scenario, "--junit"], [PROGRAM, "run", "--fast", scenario, "--recording"]:
             self.assertIn("would overwrite", self.run_program(command + [scenario]).stderr)
         self.assertEqual(scenario.read_text(), "wait 10ms\n")
 

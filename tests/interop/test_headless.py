@@ -62,7 +62,7 @@ class Arguments(unittest.TestCase):
         self.assertIn("--backend expects", self.refused("run", "-", "--backend", "mars"))
 
     def test_rejects_unwritable_trace_file(self):
-        self.assertIn("/nowhere", self.refused("run", "-", "--port", str(free_block(3)), "--trace",
+        self.assertIn("/nowhere", self.refused("run", "-", "--port", str(free_block(3)), "--recording",
                                                "/nowhere/at/all.trace"))
 
     def test_busy_port_error_suggests_free_range(self):
@@ -97,7 +97,7 @@ class Scenarios(unittest.TestCase):
 
     def test_rejects_trace_of_multiple_branches(self):
         with tempfile.NamedTemporaryFile() as trace:
-            status, out, err = self.play("branch \"one\"\n  kill 1\nbranch \"two\"\n  kill 2\n", "--trace", trace.name)
+            status, out, err = self.play("branch \"one\"\n  kill 1\nbranch \"two\"\n  kill 2\n", "--recording", trace.name)
         self.assertEqual((status, out), (2, []))
         self.assertIn("cannot write a trace for a scenario with several branches", err[0])
 
@@ -274,7 +274,7 @@ class Trace(unittest.TestCase):
         import tempfile
         with tempfile.TemporaryDirectory() as folder:
             name = os.path.join(folder, "run.trace")
-            with Headless(arguments=["--trace", name]) as sim:
+            with Headless(arguments=["--recording", name]) as sim:
                 sim.ok("kill leader")
                 sim.leader()
                 sim.ok("restart all")

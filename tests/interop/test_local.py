@@ -106,7 +106,7 @@ class Local(unittest.TestCase):
 
     def test_server_traces_pass_invariant_checks(self):
         trace = os.path.join(self.folder, "trace")
-        with self.ensemble(observers=1, arguments=["--trace", trace]) as local:
+        with self.ensemble(observers=1, arguments=["--recording", trace]) as local:
             local.serving()
             leader = local.leader()
             survivor = local.follower()  # no fault targets this server
@@ -140,7 +140,7 @@ class Local(unittest.TestCase):
             self.assertGreater(premises[check], 0, check)
         self.assertGreaterEqual(premises["Z-11"], 200)
         # A later trace starts with the disk contents, so it can also be checked.
-        with self.ensemble(observers=1, arguments=["--trace", trace]) as local:
+        with self.ensemble(observers=1, arguments=["--recording", trace]) as local:
             zk = client(local.servers)
             self.assertEqual(len([c for c in zk.get_children("/") if c.startswith("n")]), 200)
             zk.create("/once-more")
@@ -149,7 +149,7 @@ class Local(unittest.TestCase):
 
     def test_time_sliced_writes_pass_invariant_checks(self):
         trace = os.path.join(self.folder, "trace")
-        with Headless(3, 1, ["--trace", trace, "--production-times"], backend="local") as local:
+        with Headless(3, 1, ["--recording", trace, "--production-times"], backend="local") as local:
             local.serving()
             received, expected = long_writes([int(local.server(n).split(":")[1]) for n in (1, 2, 3, 4)])
             self.assertEqual(received, {expected})
@@ -159,7 +159,7 @@ class Local(unittest.TestCase):
 
     def test_isolated_leader_is_replaced(self):
         trace = os.path.join(self.folder, "trace")
-        with self.ensemble(arguments=["--trace", trace]) as local:
+        with self.ensemble(arguments=["--recording", trace]) as local:
             local.serving()
             leader = local.leader()
             others = [n for n in (1, 2, 3) if n != leader]
@@ -262,7 +262,7 @@ class Local(unittest.TestCase):
 
     def test_built_in_clients_run_requests(self):
         trace = os.path.join(self.folder, "trace")
-        with self.ensemble(arguments=["--trace", trace]) as local:
+        with self.ensemble(arguments=["--recording", trace]) as local:
             local.serving()
             leader = local.leader()
             first = self.epoch(local)
@@ -375,7 +375,7 @@ class Local(unittest.TestCase):
         before = self.config_files()
         trace = os.path.join(self.folder, "trace")
         self.cluster.ok("create", "--from-configs", self.folder)
-        with self.ensemble(arguments=["--trace", trace]) as local:
+        with self.ensemble(arguments=["--recording", trace]) as local:
             # These servers listen on all interfaces, so the host is this machine's address.
             self.assertRegex(local.first_line, "^serving %s$" % ",".join(r"[\d.]+:%d" % port for port in ports))
             self.assertEqual(len(servers_of(self.folder)), 3)

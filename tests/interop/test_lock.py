@@ -62,14 +62,14 @@ class Lock(unittest.TestCase):
             pass
 
     def test_recognizes_kazoo_lock_in_simulator(self):
-        sim = Headless(arguments=["--trace", self.trace])
+        sim = Headless(arguments=["--recording", self.trace])
         sim.serving()
         self.assertEqual(self.queue(sim, [("ada", "Lock"), ("bob", "Lock"), ("cem", "Lock")]),
                          ['python3 holds; data "ada"', 'python3-2 waits, watches python3; data "bob"',
                           'python3-3 waits, watches python3-2; data "cem"'])
 
     def test_recognizes_kazoo_lock_in_local_cluster(self):
-        local = Headless(arguments=["--trace", self.trace], backend="local")
+        local = Headless(arguments=["--recording", self.trace], backend="local")
         local.serving()
         self.assertEqual(self.queue(local, [("ada", "Lock"), ("bob", "Lock")]),
                          ['python3 holds; data "ada"', 'python3-2 waits, watches python3; data "bob"'])
@@ -118,13 +118,13 @@ class Lock(unittest.TestCase):
         self.assertEqual(subprocess.run(["grep", "-r", PASSWORD, self.folder], check=False).returncode, 1)
 
     def test_restarted_workers_keep_their_names_in_simulator(self):
-        self.restart_in_another_order(Headless(arguments=["--trace", self.trace]))
+        self.restart_in_another_order(Headless(arguments=["--recording", self.trace]))
 
     def test_restarted_workers_keep_their_names_in_local_cluster(self):
-        self.restart_in_another_order(Headless(arguments=["--trace", self.trace], backend="local"))
+        self.restart_in_another_order(Headless(arguments=["--recording", self.trace], backend="local"))
 
     def test_readers_share_the_lock(self):
-        sim = Headless(arguments=["--trace", self.trace])
+        sim = Headless(arguments=["--recording", self.trace])
         sim.serving()
         self.assertEqual(self.queue(sim, [("ada", "ReadLock"), ("bob", "ReadLock"), ("cem", "WriteLock")], holders=2),
                          ['python3 holds; data "ada"', 'python3-2 holds; data "bob"',

@@ -26,7 +26,7 @@ class Recipes(unittest.TestCase):
 
     def ensemble(self):
         """Starts a cluster in which the recipe clients have a 4 s session timeout."""
-        local = Headless(arguments=["--trace", self.trace, "--set", "tickTime=500"], backend="local")
+        local = Headless(arguments=["--recording", self.trace, "--set", "tickTime=500"], backend="local")
         local.serving()
         return local
 

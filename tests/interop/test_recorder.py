@@ -71,7 +71,7 @@ class Recorder(HistoryCase):
         self.assertTrue(300 * VALUE_BYTES < sum(file.stat().st_size for file in self.files()) < 2 * 300 * VALUE_BYTES)
 
     def test_tree_that_exceeds_the_limit_is_reported(self):
-        self.start("--history", 8)
+        self.start("--history-size", 8)
         self.write(60, znodes=60)
         require(lambda: "too large for the history's limit of 8 MiB" in self.cluster.ok("status"), "status reports it")
         self.assertIn("historyProblem", self.status())

@@ -300,7 +300,7 @@ class TemporaryCluster(Case, Rules):
                    "--terminate", "--", "sleep", "1000")
 
     def test_json_verdict(self):
-        lines = self.fails("hello", "expect leader\n", "--json", "--failure-trace", "a/b.qsrec", "--", "echo", "hello")
+        lines = self.fails("hello", "expect leader\n", "--json", "--failure-recording", "a/b.qsrec", "--", "echo", "hello")
         serving, verdict = map(json.loads, lines)
         self.assertEqual(serving["hosts"].count(","), 2)
         self.assertEqual((verdict["exitCode"], verdict["recording"]), (1, str(self.folder / "a/b.qsrec")))

@@ -156,7 +156,7 @@ class CopyCases:
                               check=False)
 
     def export(self, *arguments, **options):
-        done = self.znode("export", self.source, self.file, *arguments, **options)
+        done = self.znode("export", self.source, "--output", self.file, *arguments, **options)
         self.assertEqual(done.returncode, 0, done.stderr)
         return done
 
@@ -303,7 +303,7 @@ class CopyCases:
         def has_ancestor(path, condition):
             return any(path.startswith(each + "/") and condition(each) for each in source)
         unreadable = {path for path in source if is_unreadable(path) and not has_ancestor(path, is_unreadable)}
-        done = self.znode("export", self.source, self.file, "--skip-unreadable", user="alice")
+        done = self.znode("export", self.source, "--output", self.file, "--skip-unreadable", user="alice")
         self.assertEqual(done.returncode, 1 if unreadable else 0, done.stderr)
         if "" in unreadable:
             self.assertIn(self.source + ": ", done.stderr)
@@ -417,7 +417,7 @@ class CopyCases:
     def test_zookeeper_is_reserved_except_below_a_chroot(self):
         self.zk.create(self.source + "/zookeeper/mine", makepath=True)
         self.zk.create(self.copy)
-        self.assertEqual(self.znode("export", "/", self.file, address=self.address + self.source).returncode, 0)
+        self.assertEqual(self.znode("export", "/", "--output", self.file, address=self.address + self.source).returncode, 0)
         self.assertEqual(self.znode("import", self.file, address=self.address + self.copy).returncode, 0)
         self.assertEqual(self.read(self.copy), self.read(self.source))
 
@@ -441,7 +441,7 @@ class CopyCases:
         complete = self.file.read_bytes()
         for name in "ab":
             self.zk.create(self.source + "/" + name, acl=ONLY_ALICE)
-        done = self.znode("export", self.source, self.file)
+        done = self.znode("export", self.source, "--output", self.file)
         self.assertEqual((done.returncode, done.stderr.count("cannot read"), self.file.read_bytes()), (1, 2, complete))
 
 

@@ -31,14 +31,14 @@ class Portable(unittest.TestCase):
     def test_save_keeps_permissions_and_can_be_read_back(self):
         trace = self.folder / "trace"
         trace.touch(mode=0o600)
-        self.assertEqual(run("quorumscope-sim", "run", SCENARIO, "--trace", trace).returncode, 0)
+        self.assertEqual(run("quorumscope-sim", "run", SCENARIO, "--recording", trace).returncode, 0)
         self.assertEqual(trace.stat().st_mode & 0o777, 0o600)
         self.assertRegex(run("quorumscope-sim", "check", trace).stdout, r"\nok: \d{3,} records")
 
     def test_failed_save_keeps_the_old_file(self):
         trace = self.folder / "trace"
         trace.write_text("old")
-        done = run("quorumscope-sim", "run", SCENARIO, "--trace", trace,
+        done = run("quorumscope-sim", "run", SCENARIO, "--recording", trace,
                    preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (100, 100)))
         self.assertEqual(done.returncode, 2, done.stderr)
         self.assertEqual(trace.read_text(), "old")

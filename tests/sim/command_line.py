@@ -58,7 +58,7 @@ class CommandLine(unittest.TestCase):
                           ["list"], ["list", "mutants"],
                           ["model-check"], ["model-check", ZAB_OVERVIEW, "--depth", "-1"],
                           ["model-check", ZAB_OVERVIEW, "--states", "0"],
-                          ["fuzz", "--mutant", "EpochNotIncremented"], ["fuzz", "--protocol", "paxos", "--production"]):
+                          ["fuzz", "--mutant", "EpochNotIncremented"], ["fuzz", "--protocol", "paxos", "--server-settings"]):
             with self.subTest(arguments=arguments):
                 self.error_of(*arguments)
 
@@ -97,7 +97,7 @@ class CommandLine(unittest.TestCase):
     def test_compare_reports_metrics_and_history(self):
         plan = os.path.join(ROOT, "resources/comparisons/one_partition_two_outcomes.comparison")
         out = os.path.join(self.folder, "history")
-        done = sim("compare", plan, "--json", "--history", out)
+        done = sim("compare", plan, "--json", "--jepsen", out)
         self.assertEqual(done.returncode, 0, done)
         zab, store = json.loads(done.stdout)["systems"]
         self.assertEqual((zab["atRisk"], zab["lost"]["toOtherSide"], zab["violations"]), (0, 0, 0))
@@ -120,7 +120,7 @@ class CommandLine(unittest.TestCase):
         metrics and history of each system."""
         plan = self.scenario(("system zab\nsystem eventual %s\nload %s\n%s\nat 9s\n" % (store, load, faults)).encode())
         out = os.path.join(self.folder, "history")
-        systems = json.loads(sim("compare", plan, "--json", "--history", out).stdout)["systems"]
+        systems = json.loads(sim("compare", plan, "--json", "--jepsen", out).stdout)["systems"]
         for number, system in enumerate(systems, 1):
             began, system["history"] = {}, []
             with open("%s-%d" % (out, number), encoding="utf-8") as file:
@@ -198,7 +198,7 @@ class CommandLine(unittest.TestCase):
         self.assertEqual(self.error_of("run", path, "--param", "x=1"), path + ': cannot set unknown parameter "x"')
         self.assertEqual(self.error_of("run", path, "--param", "x"), "--param expects NAME=VALUE, but got 'x'")
         out = os.path.join(self.folder, "trace")
-        self.assertEqual(self.error_of("run", path, "--trace", out),
+        self.assertEqual(self.error_of("run", path, "--recording", out),
                          path + ": a trace can record only one branch; select one with --branch")
         self.assertFalse(os.path.exists(out))
 
@@ -211,14 +211,14 @@ class CommandLine(unittest.TestCase):
         self.assertLess(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss, 3 << 20)  # in KiB
 
     def test_reports_unwritable_output(self):
-        for option in ("--trace", "--trace-json", "--transcript"):
+        for option in ("--recording", "--trace-json", "--transcript"):
             done = sim("run", ZAB_OVERVIEW, option, "/nowhere/out")
             self.assertEqual(done.returncode, 2)
             self.assertEqual(done.stderr, "quorumscope-sim: /nowhere/out: No such file or directory\n")
 
     def test_rejects_invalid_trace_files(self):
         out = os.path.join(self.folder, "trace")
-        self.assertEqual(sim("run", ZAB_OVERVIEW, "--trace", out).returncode, 0)
+        self.assertEqual(sim("run", ZAB_OVERVIEW, "--recording", out).returncode, 0)
         with open(out, "rb") as file:
             complete = file.read()
         self.assertEqual(os.stat(out).st_mode & 0o777, 0o600)
@@ -236,7 +236,7 @@ class CommandLine(unittest.TestCase):
 
     def test_reads_trace_larger_than_2_gib(self):
         path = os.path.join(self.folder, "trace")
-        sim("run", ZAB_OVERVIEW, "--trace", path)
+        sim("run", ZAB_OVERVIEW, "--recording", path)
         complete = sim("trace", path).stdout
         size = os.path.getsize(path)
         os.truncate(path, (2 << 30) + 100)
@@ -289,7 +289,7 @@ class CommandLine(unittest.TestCase):
         traces = []
         for arguments in (["--seed", "1"], ["--seed", "1"], ["--seed", "2"]):
             out = os.path.join(self.folder, "trace")
-            self.assertEqual(sim("run", ZAB_OVERVIEW, "--trace", out, *arguments).returncode, 0)
+            self.assertEqual(sim("run", ZAB_OVERVIEW, "--recording", out, *arguments).returncode, 0)
             with open(out, "rb") as trace:
                 traces.append(trace.read())
         self.assertEqual(traces[0], traces[1])

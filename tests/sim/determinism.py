@@ -24,7 +24,7 @@ def branch_arguments(scenario):
 
 def run(sim, scenario, branch, folder):
     trace, text, lines = (os.path.join(folder, name) for name in ("trace", "transcript", "trace.json"))
-    done = subprocess.run([sim, "run", scenario] + branch + ["--trace", trace, "--transcript", text, "--trace-json", lines],
+    done = subprocess.run([sim, "run", scenario] + branch + ["--recording", trace, "--transcript", text, "--trace-json", lines],
                           capture_output=True, text=True)
     if done.returncode != 0:
         sys.exit("%s run %s: exit %d\n%s%s" % (sim, scenario, done.returncode, done.stdout, done.stderr))

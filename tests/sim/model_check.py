@@ -60,7 +60,7 @@ def check_unmodified_engine(sim, root):
 
 
 def kill(mutants, root, mutant, name, bounds, check, folder):
-    code, report = model_check(mutants, root, name, 60, bounds, ["--mutant", mutant, "--out", folder])
+    code, report = model_check(mutants, root, name, 60, bounds, ["--mutant", mutant, "--output", folder])
     if code != VIOLATION or report["violation"]["check"] != check:
         fail("%s: expected %s: %s" % (mutant, check, report))
     file = report["violation"]["scenario"]

@@ -71,7 +71,7 @@ def kill(sim, name, check, description, folder):
         elif check[:2] in PROTOCOLS:
             campaign += ["--protocol", PROTOCOLS[check[:2]]]
         command = [sim, *campaign, "--seeds", seeds, "--json", "--mutant", name]
-        done = subprocess.run(command + (["--out", folder] if folder else []), capture_output=True, text=True)
+        done = subprocess.run(command + (["--output", folder] if folder else []), capture_output=True, text=True)
         if done.returncode not in (0, 1, VIOLATION):
             sys.exit("%s: exit %d\n%s" % (name, done.returncode, done.stderr))
         for failure in json.loads(done.stdout)["failures"]:

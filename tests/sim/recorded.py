@@ -20,7 +20,7 @@ def main(root, sim):
     with tempfile.TemporaryDirectory() as folder:
         stream, lines = os.path.join(folder, "trace"), os.path.join(folder, "lines")
         for scenario, branch in [(scenario, branch) for scenario in scenarios for branch in branch_arguments(scenario)]:
-            run = subprocess.run([sim, "run", scenario] + branch + ["--trace", stream, "--trace-json", lines],
+            run = subprocess.run([sim, "run", scenario] + branch + ["--recording", stream, "--trace-json", lines],
                                  capture_output=True, text=True)
             read = subprocess.run([sim, "trace", stream, "--json"], capture_output=True)
             with open(lines, "rb") as file:

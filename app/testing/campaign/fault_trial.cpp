@@ -61,7 +61,7 @@ QStringList trialCommand(const FaultTestOptions& options, const QString& scenari
     if (options.isService()) out << u"--terminate"_s;
     if (options.instanceCount > 0) add(u"--instances"_s, QString::number(options.instanceCount));
     if (options.stepDownTime) add(u"--step-down"_s, u"%1ms"_s.arg(options.stepDownTime->ms()));
-    add(u"--trace"_s, trace);
+    add(u"--recording"_s, trace);
     if (!isForUser) add(u"--program-output"_s, outputFileFor(trace));
     for (const auto& [probe, command] : options.probes)
         add(optionOf(probe), command);

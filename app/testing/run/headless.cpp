@@ -82,8 +82,8 @@ int runOnce(const RunOptions& options, const std::optional<scenario::Scenario>& 
     }
 
     std::unique_ptr<recording::TraceFile> trace;
-    if (!options.traceFile.isEmpty()) {
-        trace = std::make_unique<recording::TraceFile>(options.traceFile);
+    if (!options.recordingFile.isEmpty()) {
+        trace = std::make_unique<recording::TraceFile>(options.recordingFile);
         if (!trace->error().empty()) return process::failWith(trace->error());
     }
 

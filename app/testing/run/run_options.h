@@ -27,17 +27,17 @@ struct RunOptions {
     bool terminatesProgram = false;  ///< The program is stopped when the scenario ends.
     bool allowsErrors = false;       ///< An error of the program or its workload does not fail the run.
     ProbeCommands probes;
-    QString programOutputFile;  ///< The file for the program's standard output, or empty.
-    qint64 ownerPid = 0;        ///< If not 0, this process is the program under test, and the run ends with it.
-    QString traceFile;          ///< The file for the recording, or empty.
-    QString failureTraceFile;   ///< The file for the recording of a failed run, or empty for the default.
+    QString programOutputFile;     ///< The file for the program's standard output, or empty.
+    qint64 ownerPid = 0;           ///< If not 0, this process is the program under test, and the run ends with it.
+    QString recordingFile;         ///< The file for the recording, or empty.
+    QString failureRecordingFile;  ///< The file for the recording of a failed run, or empty for the default.
     bool printsJson = false;
     bool isVerbose = false;
 
     bool readsStatements() const { return scenarioPath == u"-"; }
     bool hasProgram() const { return !program.isEmpty() || ownerPid != 0; }
     /// Returns false if the run is only an interactive console, which keeps no recording after an error.
-    bool isTest() const { return !readsStatements() || hasProgram() || !failureTraceFile.isEmpty(); }
+    bool isTest() const { return !readsStatements() || hasProgram() || !failureRecordingFile.isEmpty(); }
 };
 
 }  // namespace qs::testing

@@ -193,7 +193,7 @@ ProgramUnderTest programUnderTest(const RunOptions& options) {
 
 Result<void> checkBranches(const RunOptions& options, const std::vector<scenario::Scenario>& branches) {
     const std::string file = options.scenarioPath.toStdString();
-    if (branches.size() > 1 && !options.traceFile.isEmpty())
+    if (branches.size() > 1 && !options.recordingFile.isEmpty())
         return Error{file, "cannot write a trace for a scenario with several branches; select one with --branch"};
     if (branches.size() > 1 && isOneOf<NamedCluster>(options.ensemble))
         return Error{file, "a named cluster cannot play several branches, because its data persists between them"};

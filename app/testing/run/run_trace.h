@@ -1,4 +1,4 @@
-// The trace of one run. It is kept as a recording of limited size, and is also written to the file of --trace.
+// The trace of one run. It is kept as a recording of limited size, and is also written to the file of --recording.
 #pragma once
 
 #include <QObject>

@@ -680,20 +680,20 @@ void TestRun::report(RunOutcome outcome) {
     outcome.faults = m_audit->faults();
     outcome.areInvariantsChecked = m_trace.areInvariantsChecked();
     const bool keepsRecording = outcome.exitCode != 0 && m_options.isTest();
-    const bool isKeptInTraceFile = m_trace.hasFile() && m_options.failureTraceFile.isEmpty();
+    const bool isKeptInTraceFile = m_trace.hasFile() && m_options.failureRecordingFile.isEmpty();
     if (keepsRecording)
         m_trace.recording()->setVerdict({outcome.verdict.time, outcome.verdict.message, outcome.faults});
     closeTraceFile();
 
     if (keepsRecording && isKeptInTraceFile) {
-        outcome.recording = m_options.traceFile;
+        outcome.recording = m_options.recordingFile;
     } else if (keepsRecording) {
         const QString name = m_scenario ? QFileInfo(m_options.scenarioPath).completeBaseName() : u"run"_s;
-        if (const auto saved = recording::saveFailedRun(*m_trace.recording(), m_options.failureTraceFile, name)) {
+        if (const auto saved = recording::saveFailedRun(*m_trace.recording(), m_options.failureRecordingFile, name)) {
             outcome.recording = *saved;
         } else {
             process::printError("cannot keep the recording: " + saved.error().message() +
-                                "; choose another place with --failure-trace");
+                                "; choose another place with --failure-recording");
         }
     }
 

@@ -326,8 +326,8 @@ Result<std::string> CommandLine::parse(const std::vector<std::string>& arguments
 
     std::vector<std::string> tokens;
     for (const std::string& argument : *expanded) {
-        // Handle an empty value such as "--trace=" here. CLI11 would consume the next argument as the value, and that
-        // argument may be the input file.
+        // Handle an empty value such as "--recording=" here. CLI11 would consume the next argument as the value, and
+        // that argument may be the input file.
         const bool hasEmptyValue = argument.starts_with("--") && argument.find('=') == argument.size() - 1;
         tokens.push_back(argument.substr(0, argument.size() - (hasEmptyValue ? 1 : 0)));
         if (hasEmptyValue) tokens.emplace_back();

@@ -15,7 +15,7 @@ namespace {
 struct CompareOptions {
     std::string file;
     std::vector<std::string> deployments;
-    std::string historyPrefix;
+    std::string jepsenPrefix;
     bool printsJson = false;
 };
 
@@ -34,10 +34,10 @@ Result<int> compareSystems(const CompareOptions& options) {
     } while (comparison.now() < plan->endTime);
 
     std::cout << (options.printsJson ? toJson(comparison) + "\n" : describe(comparison));
-    if (!options.historyPrefix.empty()) {
+    if (!options.jepsenPrefix.empty()) {
         int number = 0;
         for (const compare::ComparedSystem& system : comparison.systems())
-            QS_TRY(io::saveFile(options.historyPrefix + "-" + std::to_string(++number), historyJsonLines(system)));
+            QS_TRY(io::saveFile(options.jepsenPrefix + "-" + std::to_string(++number), historyJsonLines(system)));
     }
     return comparison.hasViolation() ? ExitViolation : 0;
 }
@@ -75,15 +75,15 @@ CompareCommand addCompareCommand(Command program) {
         "  quorumscope compare partition.comparison --report report.html\n"
         "  quorumscope compare --sites 3+2 --sites 2+2+1");
     const Option file = command.addOption("FILE", "", "Comparison file", fileName(options->file));
-    const Option history = command.addOption(
-        "--history", "PREFIX", "Write each system's client history in Jepsen format to files with this prefix",
-        fileName(options->historyPrefix));
+    const Option jepsen = command.addOption(
+        "--jepsen", "PREFIX", "Write each system's client history in Jepsen format to files with this prefix",
+        fileName(options->jepsenPrefix));
     command
         .addOption("--sites", "DEPLOYMENT", "Fail and isolate each site of this deployment; may be given twice",
                    appendedTo(options->deployments))
         .repeatable()
         .excludes(file)
-        .excludes(history);
+        .excludes(jepsen);
     command.addFlag("--json", "Print JSON instead of text", options->printsJson);
     return {.subcommand = {command, [options] { return runComparison(*options); }},
             .deployments = {options, &options->deployments}};

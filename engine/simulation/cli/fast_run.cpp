@@ -19,15 +19,15 @@ namespace {
 constexpr std::uint64_t MaxTraceRecords = 10'000'000;
 
 bool keepsTrace(const FastRunOptions& options) {
-    return !options.traceFile.empty() || !options.traceJsonFile.empty();
+    return !options.recordingFile.empty() || !options.traceJsonFile.empty();
 }
 
 Result<void> saveTrace(const FastRunOptions& options, const trace::EnsembleSettings& settings,
                        const trace::Batch& batch, const trace::Tables& tables) {
-    if (!options.traceFile.empty()) {
+    if (!options.recordingFile.empty()) {
         const auto recording = trace::encodeRecording(settings, batch);
-        if (!recording) return Error{options.traceFile, recording.error().message()};
-        QS_TRY(io::saveFile(options.traceFile, *recording, io::FileAccess::OwnerOnly));
+        if (!recording) return Error{options.recordingFile, recording.error().message()};
+        QS_TRY(io::saveFile(options.recordingFile, *recording, io::FileAccess::OwnerOnly));
     }
     if (options.traceJsonFile.empty()) return {};
     return io::saveFile(options.traceJsonFile, toJsonLines(batch, tables));
@@ -38,7 +38,7 @@ Result<int> playBranch(const FastRunOptions& options, const scenario::Scenario& 
     using enum scenario::ScenarioRunner::TranscriptMode;
     scenario::ScenarioRunner runner(branch, options.transcriptFile.empty() ? Narration : Full);
     const bool isTraced = keepsTrace(options);
-    if (isTraced) runner.setTraceLimit(MaxTraceRecords, "for --trace and --trace-json");
+    if (isTraced) runner.setTraceLimit(MaxTraceRecords, "for --recording");
 
     analysis::FaultAudit audit({.hasProgram = false});
     while (!runner.finished()) {
@@ -77,14 +77,12 @@ void addFastRunOptions(Command run, FastRunOptions& out) {
     run.addOption("--param", "NAME=VALUE", "Override a parameter of the scenario; may be repeated",
                   parameterOverride(out.selection.parameters))
         .repeatable();
-    run.addOption("--transcript", "OUT", "Write a human-readable transcript to OUT; implies --fast",
+    run.addOption("--transcript", "FILE", "Write a human-readable transcript to FILE; implies --fast",
                   fileName(out.transcriptFile));
-    run.addOption("--trace-json", "OUT", "Write the trace to OUT as JSON Lines; implies --fast",
-                  fileName(out.traceJsonFile));
 }
 
 Result<int> playAtFullSpeed(const FastRunOptions& options, const std::vector<scenario::Scenario>& branches) {
-    for (const std::string& output : {options.traceFile, options.traceJsonFile, options.transcriptFile}) {
+    for (const std::string& output : {options.recordingFile, options.traceJsonFile, options.transcriptFile}) {
         std::error_code missing;
         if (std::filesystem::equivalent(options.scenarioFile, output, missing))
             return Error{output, "the output would overwrite the scenario"};

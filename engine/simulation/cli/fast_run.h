@@ -14,12 +14,12 @@ namespace qs::cli {
 struct FastRunOptions {
     std::string scenarioFile;
     scenario::Selection selection;
-    std::string traceFile;
-    std::string traceJsonFile;
+    std::string recordingFile;
+    std::string traceJsonFile;  ///< Only the test driver sets this, to compare a recording with the original trace.
     std::string transcriptFile;
 };
 
-/// Adds --branch, --param, --transcript and --trace-json. The caller adds the scenario file, --seed and --trace, which
+/// Adds --branch, --param and --transcript. The caller adds the scenario file, --seed and --recording, which
 /// the other kinds of run have too.
 void addFastRunOptions(Command run, FastRunOptions& out);
 

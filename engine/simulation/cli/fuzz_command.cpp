@@ -49,7 +49,7 @@ Result<fuzz::FuzzOptions> campaignOf(const FuzzCommandOptions& options) {
 
     const std::string requirement = " requires --protocol " + protocolKeywords(&ProtocolTraits::hasLeader);
     if (out.useRecipes) return Error{{}, "--recipes" + requirement};
-    if (out.isProductionOnly) return Error{{}, "--production" + requirement};
+    if (out.isProductionOnly) return Error{{}, "--server-settings" + requirement};
     if (out.injectsAtRequests) return Error{{}, "--inject" + requirement};
     return out;
 }
@@ -60,7 +60,7 @@ std::string replayCommandOf(const fuzz::FuzzOptions& campaign) {
     std::string out = mutant ? "quorumscope-sim-mutants" : "quorumscope";
     out += " fuzz --servers " + std::to_string(campaign.replicaCount);
     if (campaign.protocol != DefaultProtocol) out += " --protocol " + std::string(toString(campaign.protocol));
-    if (campaign.isProductionOnly) out += " --production";
+    if (campaign.isProductionOnly) out += " --server-settings";
     if (campaign.injectsAtRequests) out += " --inject";
     if (campaign.useRecipes) out += " --recipes";
     if (mutant) out += " --mutant " + std::string(mutant->name);
@@ -106,7 +106,7 @@ Subcommand addFuzzCommand(Command program) {
         program.addCommand("fuzz", "Inject random faults into simulated ensembles, one run per seed",
                            "Examples:\n"
                            "  quorumscope fuzz --seeds 1..500 --servers 5\n"
-                           "  quorumscope fuzz --protocol raft --seeds 1..100 --out failures\n\n"
+                           "  quorumscope fuzz --protocol raft --seeds 1..100 --output failures\n\n"
                            "Each run has client load, and is checked against all invariants. The report gives\n"
                            "the command that replays each failed seed. To test your own program, use fault-test.\n\n"
                            "Exit codes:\n"
@@ -125,9 +125,11 @@ Subcommand addFuzzCommand(Command program) {
                       oneOf(options->protocol, protocols));
     command.addFlag("--recipes", "Run recipe clients and check for stale fencing tokens and duplicate names",
                     campaign.useRecipes);
-    command.addFlag("--production", "Use only the settings and limits of a server process", campaign.isProductionOnly);
+    command.addFlag("--server-settings", "Use only the settings and limits of a server process",
+                    campaign.isProductionOnly);
     command.addFlag("--inject", "Also inject faults at selected client requests", campaign.injectsAtRequests);
-    command.addOption("--out", "DIR", "Save failing seeds as scenarios in this directory and minimize the first three",
+    command.addOption("--output", "DIR",
+                      "Save failing seeds as scenarios in this directory and minimize the first three",
                       fileName(options->outputDirectory));
     command.addFlag("--hash", "Print a hash of each seed's trace", campaign.hashAllTraces);
     command.addFlag("--json", "Print JSON instead of text", options->printsJson);

@@ -33,7 +33,9 @@ cli::Subcommand addRunCommand(cli::Command program) {
     const cli::Command command = program.addCommand("run", "Run a scenario, as `quorumscope run --fast` does");
     command.addOption("FILE", "", "Scenario file", cli::anyText(options->scenarioFile)).required();
     command.addOption("--seed", "N", "Override the scenario's seed", seed);
-    command.addOption("--trace", "OUT", "Write a recording to OUT", cli::fileName(options->traceFile));
+    command.addOption("--recording", "FILE", "Write a recording to FILE", cli::fileName(options->recordingFile));
+    command.addOption("--trace-json", "FILE", "Write the trace to FILE as JSON Lines",
+                      cli::fileName(options->traceJsonFile));
     cli::addFastRunOptions(command, *options);
     return {command, [options] { return playFile(*options); }};
 }

@@ -76,7 +76,7 @@ Subcommand addModelCheckCommand(Command program) {
         .addOption("--param", "NAME=VALUE", "Override a bound in the scenario; may be repeated",
                    parameterOverride(options->bounds))
         .repeatable();
-    command.addOption("--out", "DIR", "Save the counterexample scenario in this directory",
+    command.addOption("--output", "DIR", "Save the counterexample scenario in this directory",
                       fileName(options->outputDirectory));
     command.addFlag("--json", "Print JSON instead of text", options->printsJson);
     return {command, [options] { return checkModel(*options); }};

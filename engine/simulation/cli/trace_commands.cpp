@@ -11,7 +11,7 @@ namespace qs::cli {
 namespace {
 
 constexpr std::size_t MaxPipedRecordingBytes = std::size_t{1} << 31U;
-constexpr const char* RecordingHelp = "A recording, such as a --trace file or a cluster's history";
+constexpr const char* RecordingHelp = "A recording, such as a --recording file or a cluster's history";
 
 struct TraceOptions {
     std::string file;

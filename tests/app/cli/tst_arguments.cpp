@@ -44,23 +44,23 @@ private slots:
 
     void parsesHeadlessEnsemble() {
         const auto options = optionsOf<RunOptions>(
-            u"run - --backend sim --servers 5 --observers 2 --port 3000 --seed 42 --speed 0.5 --trace t"_s);
+            u"run - --backend sim --servers 5 --observers 2 --port 3000 --seed 42 --speed 0.5 --recording t"_s);
         const auto& simulator = std::get<SimulatorBackendOptions>(options.ensemble);
         QCOMPARE(simulator.config.voterCount, 5);
         QCOMPARE(simulator.config.observerCount, 2);
         QCOMPARE(simulator.clientPort, 3000);
         QCOMPARE(simulator.config.seed, std::uint64_t{42});
         QCOMPARE(simulator.speed.factor, 0.5);
-        QCOMPARE(options.traceFile, u"t"_s);
+        QCOMPARE(options.recordingFile, u"t"_s);
     }
 
     void parsesFastRun() {
         const auto options =
-            optionsOf<cli::FastRunOptions>(u"run a --fast --seed 7 --branch b --param n=1 --trace t"_s);
+            optionsOf<cli::FastRunOptions>(u"run a --fast --seed 7 --branch b --param n=1 --recording t"_s);
         QCOMPARE(options.selection.seed, std::optional<std::uint64_t>(7));
         QCOMPARE(options.selection.branch, "b");
         QCOMPARE(options.selection.parameters.at("n"), "1");
-        QCOMPARE(options.traceFile, "t");
+        QCOMPARE(options.recordingFile, "t");
         QVERIFY(!optionsOf<cli::FastRunOptions>(u"run a --transcript t"_s).selection.seed);
     }
 
@@ -139,8 +139,8 @@ private slots:
     }
 
     void emptyValueDoesNotConsumeTheNextArgument() {
-        const auto options = optionsOf<RunOptions>(u"run --trace= a.scenario"_s);
-        QCOMPARE(options.traceFile, QString());
+        const auto options = optionsOf<RunOptions>(u"run --recording= a.scenario"_s);
+        QCOMPARE(options.recordingFile, QString());
         QCOMPARE(options.scenarioPath, u"a.scenario"_s);
     }
 
@@ -249,7 +249,7 @@ private slots:
         QTest::newRow("tiny window") << u"--scenario a --at 3s --screenshot o.png --size 1x1"_s << u"'1x1'"_s;
         QTest::newRow("unknown theme") << u"--theme pink"_s << u"'pink'"_s;
         QTest::newRow("headless screenshot") << u"run a --screenshot o.png --at 3s"_s << u"--screenshot"_s;
-        QTest::newRow("trace without headless") << u"--trace t"_s << u"--trace"_s;
+        QTest::newRow("trace without headless") << u"--recording t"_s << u"--recording"_s;
         QTest::newRow("report as JSON") << u"compare a --report o.html --json"_s << u"--json"_s;
         QTest::newRow("fast run with a program") << u"run a --fast -- b"_s << u"a program"_s;
         QTest::newRow("fast run with a port") << u"run a --transcript t --port 3000"_s << u"--transcript"_s;

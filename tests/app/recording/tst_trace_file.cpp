@@ -1,4 +1,4 @@
-// Tests TraceFile, which writes the recording of the --trace option.
+// Tests TraceFile, which writes the recording of the --recording option.
 #include <QFileInfo>
 #include <QTemporaryDir>
 #include <QTest>

@@ -93,7 +93,7 @@ class ZooKeeperCluster:
         :param recording: The file to write if the test fails. The default is a new file in quorumscope-failures.
         :param trace: A file for a recording that is written even if the test passes."""
         path = os.path.abspath(recording or f"{RECORDINGS}/run-{uuid.uuid4().hex[:8]}.qsrec")
-        options = [f"--servers={servers}", f"--observers={observers}", f"--protocol={protocol}", "--failure-trace", path]
+        options = [f"--servers={servers}", f"--observers={observers}", f"--protocol={protocol}", "--failure-recording", path]
         for key, value in (settings or {}).items():
             options += ["--set", f"{key}={str(value).lower() if isinstance(value, bool) else value}"]
         if apache:
@@ -101,7 +101,7 @@ class ZooKeeperCluster:
         if listen:
             options.append(f"--listen={listen}")
         if trace:
-            options += ["--trace", os.fspath(trace)]
+            options += ["--recording", os.fspath(trace)]
         if production_times:
             options.append("--production-times")
         self.recording: Path | None = None

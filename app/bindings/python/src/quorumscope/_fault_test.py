@@ -89,7 +89,7 @@ def run_fault_test(item: Any, options: Sequence[str], output: Path) -> subproces
 
     shutil.rmtree(output, ignore_errors=True)
     command = [find_program(), "fault-test", "--pytest", f"--owner={os.getpid()}", *options,
-               "--output=" + os.path.relpath(output, directory), "--", *program]
+               "--failure-files=" + os.path.relpath(output, directory), "--", *program]
     return subprocess.run(command, cwd=directory, env=environment, stdin=subprocess.DEVNULL, capture_output=True,
                           encoding="utf-8", errors="replace", check=False)
 
