@@ -63,6 +63,7 @@ private:
     void checkFirstWord() const;
     void checkEarlyOptions(cli::Command subcommand) const;
     decltype(Invocation::options) finish(const QStringList& program) const;
+    decltype(Invocation::options) finishWindow() const;
     std::string complete(const QStringList& words) const;
 
     cli::CommandLine m_line{"quorumscope", ProgramDescription, std::string(ProgramHelp) + ExitCodesHelp};
@@ -81,7 +82,7 @@ private:
     ConnectParser m_connect{m_root, m_display};
     CompareParser m_compare{m_root, m_display};
     const std::vector<cli::Subcommand> m_engineCommands{cli::addFuzzCommand(m_root), cli::addModelCheckCommand(m_root),
-                                                        cli::addTraceCommand(m_root), cli::addCheckCommand(m_root),
+
                                                         cli::addListCommand(m_root)};
 };
 
@@ -153,7 +154,8 @@ QString ArgumentParser::explainMissingSeparator(QStringList ours, QStringList pr
 /// A misspelled subcommand is parsed as the file that the window should open.
 void ArgumentParser::checkFirstWord() const {
     const std::string word = m_root.valueOf("FILE").value_or("");
-    if (!isUnknownWord(resolveScenario(QString::fromStdString(word)))) return;
+    const QString path = resolveScenario(QString::fromStdString(word));
+    if (!isUnknownWord(path) || cluster::Cluster::names().contains(path)) return;
 
     if (m_root.findCommand(word)) return;  // The word follows "--", so it is a file name.
 
@@ -171,7 +173,7 @@ void ArgumentParser::checkEarlyOptions(cli::Command subcommand) const {
 
 decltype(Invocation::options) ArgumentParser::finish(const QStringList& program) const {
     const std::optional<cli::Command> selected = m_root.selectedCommand();
-    if (!selected) return m_window.finish();
+    if (!selected) return finishWindow();
     checkEarlyOptions(*selected);
 
     if (selected == m_cluster.command()) return m_cluster.finish();
@@ -184,6 +186,17 @@ decltype(Invocation::options) ArgumentParser::finish(const QStringList& program)
     if (selected == m_connect.command()) return m_connect.finish();
     if (selected == m_compare.command()) return m_compare.finish();
     return std::ranges::find(m_engineCommands, *selected, &cli::Subcommand::command)->action;
+}
+
+/// Like every command that reads a recording, the window also takes the name of a cluster.
+decltype(Invocation::options) ArgumentParser::finishWindow() const {
+    const WindowOptions window = m_window.finish();
+    if (!isUnknownWord(window.path) || !cluster::Cluster::names().contains(window.path)) return window;
+
+    ClusterOptions out;
+    out.action = ClusterAction::Open;
+    out.name = window.path;
+    return out;
 }
 
 /// Returns nothing where a file name is expected, which the shell then completes itself.

@@ -1,18 +1,16 @@
 #include "app/cli/cluster_actions.h"
 
-#include <QDateTime>
 #include <algorithm>
 
 #include "app/cli/cluster_queries.h"
 #include "app/cluster/backup/backup.h"
-#include "app/cluster/daemon/latest_run.h"
+#include "app/cluster/daemon/daemon_connection.h"
 #include "app/cluster/files/cluster_config.h"
 #include "app/cluster/lifecycle/cluster_lifecycle.h"
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "app/net/listen_address.h"
 #include "app/process/diagnostic.h"
-#include "app/recording/recording_files.h"
 #include "app/testing/run/statement_reader.h"
 #include "engine/base/io/read_file.h"
 
@@ -60,7 +58,6 @@ public:
         if (action == Config && !changesConfig)
             return printClusterConfig(m_cluster, m_options.settings, m_options.printsJson);
         if (action == Exec) return execute();
-        if (action == Record) return record();
         if (action == RecordReads) return recordReads();
         if (action == Create && !m_options.startsCluster)
             return succeed(tr("Created cluster '%1'.").arg(m_cluster.name()));
@@ -203,24 +200,6 @@ private:
 
         const bool isOk = response->error == tree::ErrorCode::Ok && !response->connectionLoss && !response->withdrawn;
         return isOk ? succeed(model::translated(response->summary)) : refuse(model::translated(response->summary));
-    }
-
-    int record() const {
-        const auto recording = cluster::readLatestRun(m_cluster);
-        if (!recording) return report(recording.error(), process::ExitRefused);
-        const auto contents = (*recording)->contents();
-        const auto error =
-            contents ? recording::saveRecording(*contents, m_options.recordingPath, [](int) { return true; }).failure()
-                     : contents.error();
-        if (error) return report(*error, process::ExitBadInput);
-        trace::Recording& saved = **recording;
-        const auto wallTime = [&saved](VirtualTime time) {
-            return QDateTime::fromMSecsSinceEpoch(saved.header().startUnixMs + time.ms())
-                .toString(u"yyyy-MM-dd HH:mm:ss");
-        };
-        return succeed(tr("Saved %1, from %2 to %3.")
-                           .arg(m_options.recordingPath, wallTime(saved.summary(saved.firstSegment()).startTime),
-                                wallTime(saved.summary(saved.lastSegment()).endTime)));
     }
 
     int recordReads() const {

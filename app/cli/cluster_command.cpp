@@ -197,11 +197,6 @@ void ClusterParser::addOtherActions() {
                                         "  quorumscope cluster exec demo help");
     exec.addOption("COMMAND", "", "The command; \"help\" lists all commands", anyText(m_options.command));
 
-    const cli::Command record =
-        addAction(Record, "record", UseGroup, "Save the stored history of the latest run, also after a stop or a crash",
-                  "  quorumscope cluster record demo failover.qsrec\n  quorumscope failover.qsrec");
-    record.addOption("FILE", "", "The recording to write", fileName(m_options.recordingPath)).required();
-
     const auto onOrOff = [this](const QString& text) {
         m_options.recordsReads = text == u"on";
         return m_options.recordsReads || text == u"off";

@@ -21,7 +21,6 @@ enum class ClusterAction {
     Config,
     Logs,
     Exec,
-    Record,
     RecordReads,
     Open,
     Remove,
@@ -47,7 +46,6 @@ struct ClusterOptions {
     QStringList removedKeys;
 
     QString command;              ///< For `exec`.
-    QString recordingPath;        ///< For `record`.
     bool recordsReads = false;    ///< For `record-reads`.
     bool addsObserver = false;    ///< For `add-server`.
     bool isRolling = false;       ///< For `restart`.

@@ -5,6 +5,7 @@
 
 #include <QFileInfo>
 #include <QThread>
+#include <iostream>
 
 #include "app/cli/history_coverage.h"
 #include "app/cli/history_explanation.h"
@@ -13,8 +14,12 @@
 #include "app/cli/option_values.h"
 #include "app/common/plain_error.h"
 #include "app/model/store/text.h"
+#include "app/process/diagnostic.h"
 #include "app/process/quit_signals.h"
+#include "app/recording/recording_files.h"
 #include "engine/base/phrases.h"
+#include "engine/simulation/cli/subcommand.h"
+#include "engine/simulation/cli/trace_file.h"
 
 namespace qs::cli {
 
@@ -301,9 +306,39 @@ private:
     bool m_lacksDaemon = false;  ///< The cluster is running, but its daemon has not responded.
 };
 
+Result<void> saveRun(trace::Recording& run, const QString& path, HistoryOutput& output) {
+    const auto contents = run.contents();
+    if (!contents) return contents.error();
+    QS_TRY(recording::saveRecording(*contents, path, [](int) { return true; }));
+
+    const analysis::WallClock clock(run.header().startUnixMs);
+    const QString from = diagnostics::HistoryText::time(run.summary(run.firstSegment()).startTime, clock);
+    const QString to = diagnostics::HistoryText::time(run.summary(run.lastSegment()).endTime, clock);
+    output.printLine(HistoryCommand::tr("Saved %1, from %2 to %3.").arg(path, from, to));
+    return {};
+}
+
+/// Runs `trace`, `check` or `record`, and returns the exit code.
+int runOnLatestRun(const HistoryOptions& options, HistoryOutput& output) {
+    const auto run = openLatestRun(options.source);
+    if (!run) return process::failWith(model::translated(run.error()).toStdString());
+    if (options.action == HistoryAction::Record) return process::exitCodeOf(saveRun(**run, options.outputPath, output));
+
+    return runAction("quorumscope", [&]() -> Result<int> {
+        const auto read = options.action == HistoryAction::Trace ? printTrace : checkTrace;
+        const Result<int> exitCode = read(**run, options.printsJson, std::cout);
+        if (!exitCode) return Error{options.source.toStdString(), exitCode.error().message()};
+        return *exitCode;
+    });
+}
+
 }  // namespace
 
 int runHistoryCommand(const HistoryOptions& options, HistoryOutput& output) {
+    using enum HistoryAction;
+    if (options.action == Trace || options.action == Check || options.action == Record)
+        return runOnLatestRun(options, output);
+
     const auto source = HistorySource::open(options.source);
     const Result<void> result = source ? HistoryCommand(**source, options, output).run() : source.error();
     if (!result) output.fail(result.error());

@@ -50,6 +50,21 @@ constexpr const char* ExplainHelp =
     "  0x200000011, 2:17, 17   A transaction, by its zxid or its position in the log\n"
     "  14:09:12.345            What happened at about that time. A date may precede it";
 
+constexpr const char* TraceHelp =
+    "  quorumscope history trace demo\n"
+    "  quorumscope history trace failover.qsrec --json";
+
+constexpr const char* RecordHelp =
+    "  quorumscope history record demo --output failover.qsrec\n"
+    "  quorumscope failover.qsrec";
+
+constexpr const char* CheckExitCodesHelp =
+    "\n\nExit codes:\n"
+    "  0  No invariant was violated\n"
+    "  1  No invariant could be checked\n"
+    "  2  The input is invalid, or the output cannot be written\n"
+    "  3  An invariant was violated";
+
 cli::OptionValue historyTime(QString& out) {
     return storedBy([&out](const QString& text) { return isHistoryTime(out = text); },
                     u"a duration such as 90s, 10m or 1h, or a time such as 14:09:12"_s);
@@ -80,9 +95,11 @@ HistoryParser::HistoryParser(cli::Command program, DisplayOptions& display)
       m_command(program.addCommand("history", "Find out what went wrong in a local cluster or a recording, and why",
                                    std::string(HistoryHelp) + HistoryExitCodesHelp)) {
     using enum HistoryAction;
-    addListOptions(addAction(Incidents, "incidents", "List what went wrong, with the causes", IncidentsHelp));
+    addListOptions(addAction(Incidents, "incidents", "List what went wrong, with the causes", IncidentsHelp,
+                             HistoryExitCodesHelp));
 
-    const cli::Command requests = addAction(Requests, "requests", "List the requests of clients", RequestsHelp);
+    const cli::Command requests =
+        addAction(Requests, "requests", "List the requests of clients", RequestsHelp, HistoryExitCodesHelp);
     addListOptions(requests);
     const auto latency = [this](const QString& text) {
         return (m_options.slowerThan = parseDuration(text.toStdString())).has_value();
@@ -96,8 +113,8 @@ HistoryParser::HistoryParser(cli::Command program, DisplayOptions& display)
                      m_options.selectsFailed);
     addClientOptions(requests);
 
-    const cli::Command sessions =
-        addAction(Sessions, "sessions", "List the open and ended sessions, by process", SessionsHelp);
+    const cli::Command sessions = addAction(Sessions, "sessions", "List the open and ended sessions, by process",
+                                            SessionsHelp, HistoryExitCodesHelp);
     addListOptions(sessions);
     addClientOptions(sessions);
 
@@ -105,20 +122,27 @@ HistoryParser::HistoryParser(cli::Command program, DisplayOptions& display)
         m_options.subject = text;
         return isIncidentId(text) || parseTransactionId(text) || isHistoryTime(text);
     };
-    addAction(Explain, "explain", "Explain an incident, a session, a transaction or a moment", ExplainHelp)
+    addAction(Explain, "explain", "Explain an incident, a session, a transaction or a moment", ExplainHelp,
+              HistoryExitCodesHelp)
         .addOption("WHAT", "", "The ID of an incident or a session, a zxid, or a time",
                    storedBy(subject, u"an incident such as i3f9a1c, a session ID, a zxid or a time"_s))
         .required();
+
+    addAction(Trace, "trace", "Print the latest run, one record per line", TraceHelp, "");
+    addAction(Check, "check", "Check the latest run against all invariants", "  quorumscope history check demo",
+              CheckExitCodesHelp);
+    addAction(Record, "record", "Save the latest run as one recording, also after a stop or a crash", RecordHelp, "")
+        .addOption("--output", "FILE", "The recording to write", fileName(m_options.outputPath))
+        .required();
 }
 
-cli::Command HistoryParser::addAction(HistoryAction action, const char* name, const char* description,
-                                      const char* help) {
-    const cli::Command out =
-        m_command.addCommand(name, description, std::string("Examples:\n") + help + HistoryExitCodesHelp);
+cli::Command HistoryParser::addAction(HistoryAction action, const char* name, const char* description, const char* help,
+                                      const char* exitCodesHelp) {
+    const cli::Command out = m_command.addCommand(name, description, std::string("Examples:\n") + help + exitCodesHelp);
     m_actions[out] = action;
 
     out.addOption("SOURCE", "", "A cluster, running or stopped, or a recording", fileName(m_options.source)).required();
-    out.addFlag("--json", "Print JSON, one object per line", m_options.printsJson);
+    if (action != HistoryAction::Record) out.addFlag("--json", "Print JSON, one object per line", m_options.printsJson);
     addLanguageOption(out, m_display);
     return out;
 }
@@ -147,6 +171,7 @@ HistoryOptions HistoryParser::finish() const {
     const std::optional<cli::Command> subcommand = m_command.selectedCommand();
     if (!subcommand) throw UsageError{u"expected a subcommand; see 'quorumscope history --help'"_s};
     if (m_options.follows) forbid(*subcommand, {"--until"}, u"--follow"_s);
+    forbidOverwriting(*subcommand, {"--output"}, m_options.source);
 
     HistoryOptions out = m_options;
     out.action = m_actions.at(*subcommand);

@@ -10,7 +10,7 @@
 
 namespace qs::cli {
 
-enum class HistoryAction { Incidents, Requests, Sessions, Explain };
+enum class HistoryAction { Incidents, Requests, Sessions, Explain, Trace, Check, Record };
 
 struct HistoryOptions {
     HistoryAction action = HistoryAction::Incidents;
@@ -32,7 +32,8 @@ struct HistoryOptions {
     QString pathGlob;
     bool selectsFailed = false;
 
-    QString subject;  ///< For `explain`.
+    QString subject;     ///< For `explain`.
+    QString outputPath;  ///< For `record`.
 };
 
 /// Returns true if the text has the form of an incident's ID.
@@ -54,7 +55,8 @@ public:
     HistoryOptions finish() const;
 
 private:
-    cli::Command addAction(HistoryAction action, const char* name, const char* description, const char* help);
+    cli::Command addAction(HistoryAction action, const char* name, const char* description, const char* help,
+                           const char* exitCodesHelp);
     void addListOptions(cli::Command list);
     void addClientOptions(cli::Command list);
 

@@ -9,6 +9,17 @@
 
 namespace qs::cli {
 
+namespace {
+
+/// A word that names neither a cluster nor a file counts as a cluster, so that the error says so.
+bool isClusterSource(const QString& name) {
+    const bool isValidName = cluster::Cluster::nameError(name).isEmpty();
+    const bool isFile = QFileInfo(name).isFile() || name.endsWith(u".qsrec") || !isValidName;
+    return !isFile || cluster::Cluster::names().contains(name);
+}
+
+}  // namespace
+
 HistoryRun::HistoryRun(cluster::HistoryPart part, bool isLive)
     : m_part(std::move(part)), m_isLive(isLive), m_start(recording().summary(recording().firstSegment()).startTime) {
     m_context.settings = recording().header().settings;
@@ -34,26 +45,34 @@ Period HistoryRun::periodOf(VirtualTime start, VirtualTime end) const {
     return {std::min(startMs, endMs), std::max(startMs, endMs)};  // The clock may have been set back.
 }
 
+Result<std::shared_ptr<trace::Recording>> openLatestRun(const QString& name) {
+    if (isClusterSource(name)) {
+        const auto cluster = cluster::Cluster::open(name);
+        return cluster ? cluster::readLatestRun(*cluster) : cluster.error();
+    }
+
+    auto opened = recording::openTrace(name);
+    if (!opened) return opened.error();
+    return std::make_shared<trace::Recording>(std::move(opened).value());
+}
+
 Result<std::shared_ptr<HistorySource>> HistorySource::open(const QString& name) {
-    const bool isValidName = cluster::Cluster::nameError(name).isEmpty();
-    const bool isFile = QFileInfo(name).isFile() || name.endsWith(u".qsrec") || !isValidName;
-    if (!isFile || cluster::Cluster::names().contains(name)) {
+    if (isClusterSource(name)) {
         const auto cluster = cluster::Cluster::open(name);
         if (!cluster) return cluster.error();
         return std::make_shared<HistorySource>(*cluster, cluster::historyFiles(cluster->historyDirectory()));
     }
 
-    auto opened = recording::openTrace(name);
-    if (!opened) return opened.error();
-    const auto saved = std::make_shared<trace::Recording>(std::move(opened).value());
+    const auto saved = openLatestRun(name);
+    if (!saved) return saved.error();
 
-    const Protocol protocol = saved->header().settings.protocol;
+    const Protocol protocol = (*saved)->header().settings.protocol;
     if (!analysis::hasIncidents(protocol)) {
         return plainError(tr("%1: the protocol '%2' has no leader or sessions, and therefore no incidents; use "
-                             "'quorumscope trace' to print its events")
+                             "'quorumscope history trace' to print its events")
                               .arg(name, model::toQString(protocol)));
     }
-    return std::make_shared<HistorySource>(cluster::HistoryPart{saved, {{VirtualTime{}, name}}});
+    return std::make_shared<HistorySource>(cluster::HistoryPart{*saved, {{VirtualTime{}, name}}});
 }
 
 HistorySource::HistorySource(cluster::Cluster cluster, QStringList paths)

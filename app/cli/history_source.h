@@ -57,6 +57,9 @@ private:
     std::optional<Error> m_logDamage;
 };
 
+/// Opens the latest run of the cluster `name`, or else the recording with that path.
+Result<std::shared_ptr<trace::Recording>> openLatestRun(const QString& name);
+
 class HistorySource {
     Q_DECLARE_TR_FUNCTIONS(HistorySource)
 public:

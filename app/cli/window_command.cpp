@@ -35,10 +35,10 @@ cli::OptionValue windowSize(QSize& out) {
 
 WindowParser::WindowParser(cli::Command program, DisplayOptions& display) : m_command(program) {
     WindowOptions& out = m_options;
-    m_command.addOption(
-        "FILE", "",
-        "Scenario, lesson, saved run, recording, trace or data directory to open, or the name of a built-in lesson",
-        anyText(out.path));
+    m_command.addOption("FILE", "",
+                        "Scenario, lesson, saved run, recording or data directory to open, or the name of a built-in "
+                        "lesson or a cluster",
+                        anyText(out.path));
     m_command.addOption("--scenario", "FILE", "Same as FILE", anyText(out.path));
     addThemeOption(m_command, display);
     addLanguageOption(m_command, display);

@@ -74,7 +74,7 @@ run() {
     local argument
     for argument in "$@"; do
         case $argument in
-            run | cluster | znode | history | fault-test | compare | export | fuzz | model-check | trace | check | \
+            run | cluster | znode | history | fault-test | compare | export | fuzz | model-check | \
                 list | help | --screenshot* | --help | --version)
                 exec "$build/bin/quorumscope" "$@"
                 ;;

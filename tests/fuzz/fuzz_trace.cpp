@@ -43,9 +43,9 @@ void fuzz::run(std::string_view stream) {
     std::string twice;
     QS_CHECK(copy(once, twice).ok() && once == twice);
 
-    const std::string recording = recordingOf(stream);
+    trace::Recording recording = cli::parseRecording(recordingOf(stream)).value();
     std::ostringstream printed;
     QS_CHECK(cli::printTrace(recording, false, printed).ok());
     QS_CHECK(cli::printTrace(recording, true, printed).ok());
-    QS_CHECK(cli::checkTrace(recording).ok());
+    QS_CHECK(cli::checkTrace(recording, false, printed).ok());
 }

@@ -129,6 +129,11 @@ class Cluster:
         assert done.returncode == 0, "%s: %d %s" % (action, done.returncode, done.stderr)
         return done.stdout.strip()
 
+    def history(self, action, *arguments):
+        """Runs a `quorumscope history` command, which must succeed, and returns its output."""
+        return subprocess.check_output([PROGRAM, "history", action, self.name, *map(str, arguments)], env=self.environment,
+                                       text=True, timeout=DEADLINE)
+
     def znode(self, action, *arguments, **options):
         """Runs a `quorumscope znode` command. Its input and output are bytes."""
         return subprocess.run([PROGRAM, "znode", action, self.name, *map(str, arguments)], env=self.environment,

@@ -65,7 +65,7 @@ class Inference(ApacheCase):
         self.assertRegex(self.log(second), "Truncating log|Getting a snapshot from leader")
 
         recording = os.path.join(self.home, "run.qsrec")
-        self.cluster.ok("record", recording)
+        self.cluster.history("record", "--output", recording)
         Window(self, self.cluster.environment, recording).shows("protocolChooser", "Apache (state inferred)")
         self.assertEqual(sorted(self.processes().values()), ["java"] * 3 + ["quorumscope-proxy"] * 3)
 

@@ -45,11 +45,11 @@ class HistoryCase(ClusterCase):
 
     def record(self):
         path = os.path.join(self.home, "saved.qsrec")
-        self.cluster.ok("record", path)
+        self.cluster.history("record", "--output", path)
         return path
 
-    def simulator(self, *arguments):
-        done = run(PROGRAM, *arguments)
+    def history(self, *arguments):
+        done = run(PROGRAM, "history", *arguments)
         self.assertEqual(done.returncode, 0, done.stdout[-2000:] + done.stderr)
         return done.stdout
 
@@ -65,19 +65,19 @@ class History(HistoryCase):
         since = time.time()
         self.create()
         self.znode("create", "/before-stop")
-        self.assertIn("/before-stop", self.simulator("trace", self.record()))
+        self.assertIn("/before-stop", self.history("trace", self.record()))
         self.cluster.ok("stop")
-        self.assertIn("/before-stop", self.simulator("trace", self.record()))
+        self.assertIn("/before-stop", self.history("trace", self.record()))
         self.cluster.start()
         self.znode("create", "/before-crash")
-        require(lambda: "/before-crash" in run(PROGRAM, "trace", self.files()[-1]).stdout, "the write is in the history")
+        require(lambda: "/before-crash" in run(PROGRAM, "history", "trace", self.files()[-1]).stdout, "the write is in the history")
         os.kill(self.cluster.daemon(), signal.SIGKILL)
         require(lambda: "crashed" in self.cluster("status").stdout, "the daemon has exited")
         saved = self.record()
-        self.assertIn("/before-crash", self.simulator("trace", saved))
-        self.assertRegex(self.simulator("trace", saved), time.strftime(r"(?m)^\d+  %Y-[\d-]+ [\d:,]+ .*/before-crash"))
-        self.assertRegex(self.simulator("check", self.files()[0]), r"\nok: \d+ records")
-        self.assertRegex(self.simulator("check", self.files()[1]), r"was killed\nok: \d+ records")
+        self.assertIn("/before-crash", self.history("trace", saved))
+        self.assertRegex(self.history("trace", saved), time.strftime(r"(?m)^\d+  %Y-[\d-]+ [\d:,]+ .*/before-crash"))
+        self.assertRegex(self.history("check", self.files()[0]), r"\nok: \d+ records")
+        self.assertRegex(self.history("check", self.files()[1]), r"was killed\nok: \d+ records")
         for path in saved, *self.files():
             self.assert_private_with_wall_clock(path, since)
         self.cluster.start()
@@ -114,7 +114,7 @@ class History(HistoryCase):
                 attached.ok(statement)
             self.play("wait client a", "expect present path=/early on all", "client b at 2", "client b: create /late",
                       "expect committed path=/late", "verify S-01")
-            self.assertRegex(self.simulator("check", self.record()), r"lacks the beginning.*\nok: ")
+            self.assertRegex(self.history("check", self.record()), r"lacks the beginning.*\nok: ")
 
     def test_memory_is_bounded_in_bytes(self):
         if "libasan" in run("ldd", PROGRAM).stdout or "libtsan" in run("ldd", PROGRAM).stdout:
@@ -208,7 +208,7 @@ class Recovery(HistoryCase):
             if tag == "third":
                 earlier.restart()  # This deletes an ephemeral znode that only the snapshots have.
             self.play("expect converged", "verify", "verify " + self.CHECKS)
-            self.assertRegex(self.simulator("check", self.record()), r"S-01.*holds[\s\S]*\nok: ")
+            self.assertRegex(self.history("check", self.record()), r"S-01.*holds[\s\S]*\nok: ")
             self.assertIn('"invariantsChecked": true', self.cluster.ok("status", "--json"))
 
 

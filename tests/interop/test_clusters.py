@@ -103,7 +103,7 @@ class Subcommands(Case):
         window.shows("clusterServers", "|%d|" % demo.servers()[0]["pid"])
 
         recording = os.path.join(self.home, "run.qsrec")
-        demo.ok("record", recording)
+        demo.history("record", "--output", recording)
         Window(self, self.cluster.environment, recording).shows("nodeCount", "3 nodes")
         lines = [json.loads(line) for line in demo.ok("logs", 3, "--json").splitlines()]
         self.assertEqual({line["server"] for line in lines}, {3})
@@ -142,7 +142,7 @@ class Subcommands(Case):
         self.assertEqual(sorted(os.listdir(demo.directory + "/1")), ["log"])
         self.refused(2, "has no server 1", "remove-server", 1)
         recording = os.path.join(self.home, "run.qsrec")
-        demo.ok("record", recording)
+        demo.history("record", "--output", recording)
         Window(self, self.cluster.environment, recording).shows("recorded", "Recording")
         late = Window(self, self.cluster.environment, "cluster", "open", "demo")
         late.shows("nodeCount", "3 + 1 nodes")
@@ -221,8 +221,7 @@ class BadInput(Case):
                     ["exec", "kill leader"], ["add-server"], ["remove-server", 1])
 
     def test_missing_or_stopped_cluster(self):
-        for arguments in (*self.RUNNING_ONLY, ["start"], ["stop"], ["status"], ["config"], ["logs"], ["remove"],
-                          ["record", "/dev/null"]):
+        for arguments in (*self.RUNNING_ONLY, ["start"], ["stop"], ["status"], ["config"], ["logs"], ["remove"]):
             self.refused(2, "no cluster is named 'demo'", *arguments)
         self.assertEqual(self.play("kill leader\n").wait(DEADLINE), 2)
         self.assertEqual(os.listdir(self.home), ["test.scenario"])
@@ -231,7 +230,6 @@ class BadInput(Case):
             self.refused(1, "cluster 'demo' is stopped", *arguments)
         self.assertEqual(self.play("kill leader\n").wait(DEADLINE), 2)
         self.assertEqual(self.cluster.ok("stop"), "Cluster 'demo' is already stopped.")
-        self.refused(1, "the cluster has no history", "record", "/dev/null")
         self.refused(2, "already exists", "create")
         self.refused(2, "has no server 4", "stop", 4)
         self.refused(2, "not a valid cluster name", "create", cluster=Cluster(self.home, "../up"))

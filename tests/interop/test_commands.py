@@ -35,9 +35,18 @@ class Subcommands(Case):
                                   "--transcript", "2", program=BUILT / name)
             results.append([output, *((self.folder / file).read_bytes() for file in "12")])
         self.assertEqual(*results)
-        self.assertIn("\nok: ", self.execute("check", "1"))
+        self.assertIn("\nok: ", self.execute("history", "check", "1"))
         self.execute("run", "two.scenario", "--branch", "a", "--recording", "1", "--trace-json", "2", program=BUILT / "quorumscope-sim")
-        self.assertEqual(self.execute("trace", "1", "--json"), (self.folder / "2").read_text())
+        self.assertEqual(self.execute("history", "trace", "1", "--json"), (self.folder / "2").read_text())
+
+    def test_reads_recording_larger_than_2_gib(self):
+        path = self.folder / "large.qsrec"
+        self.execute("run", "zab_overview", "--fast", "--recording", path)
+        complete = self.execute("history", "trace", path)
+        size = path.stat().st_size
+        os.truncate(path, (2 << 30) + 100)
+        error = "quorumscope: %s: byte %d: expected the start of a block" % (path, size - 4)
+        self.assertTrue(self.execute("history", "trace", path, status=2).startswith(complete + error))
 
     def test_fast_run_accepts_built_in_scenario(self):
         self.assertIn("\nok: ZAB overview, ", self.execute("run", "zab_overview", "--fast"))

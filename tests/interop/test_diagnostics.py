@@ -34,9 +34,7 @@ class Diagnostics(ClusterCase):
         return self.follower["clientPort"]
 
     def trace(self):
-        path = os.path.join(self.home, "saved.qsrec")
-        self.cluster.ok("record", path)
-        return subprocess.check_output([PROGRAM, "trace", path], text=True, timeout=DEADLINE)
+        return self.cluster.history("trace")
 
     def require_logged(self, server, pattern):
         require(lambda: re.search(pattern, self.cluster.ok("logs", server["id"])), "the log has " + pattern)

@@ -35,7 +35,7 @@ class Incidents(HistoryQueries, ClusterCase):
         self.assertIn(incident, [each["id"] for each in json.loads(self.cluster("status", "--json").stdout)["recentIncidents"]])
 
         recording = os.path.join(self.home, "saved.qsrec")
-        self.cluster.ok("record", recording)
+        self.cluster.history("record", "--output", recording)
         self.assertIn(effect, self.effects("leader-changed", source=recording))
         self.cluster.ok("restart")
         self.assertIn(effect["id"], [each["id"] for each in self.effects("leader-changed")])

@@ -97,9 +97,9 @@ class Local(unittest.TestCase):
             self.assertEqual((local.port, local.first_line), (port, "serving " + local.servers))
 
     def check_trace(self, trace):
-        """Checks a trace with `quorumscope check` and fails if the servers violated an invariant. Returns, for each
+        """Checks a trace with `quorumscope history check` and fails if the servers violated an invariant. Returns, for each
         checker, how often its premise was true."""
-        done = subprocess.run([PROGRAM, "check", trace], capture_output=True, text=True, timeout=120)
+        done = subprocess.run([PROGRAM, "history", "check", trace], capture_output=True, text=True, timeout=120)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         return {name: int(count) for name, count in
                 re.findall(r"^(\S+) .*premise true (\d+)\)$", done.stdout, re.MULTILINE)}
@@ -297,7 +297,7 @@ class Local(unittest.TestCase):
             self.assertEqual(local.execute("client ada: get /a"), "error client ada has closed its session")
             self.assertEqual(local.execute("reset client ada"), "error client ada is not connected")
             stop(zk)
-        output = subprocess.run([PROGRAM, "trace", trace], capture_output=True, text=True, timeout=120, check=True).stdout
+        output = subprocess.run([PROGRAM, "history", "trace", trace], capture_output=True, text=True, timeout=120, check=True).stdout
         # The trace contains reads that set a watch, but no plain reads.
         self.assertEqual(re.findall(r"requested getData /a$", output, re.MULTILINE), ["requested getData /a"])
         # External clients appear in the trace by connection number.

@@ -111,7 +111,7 @@ class Shared(ProjectCase):
 
         first, last, missed = self.recordings()
         for path, verdict in (first, "first"), (last, "second"), (missed, "reached nobody"):
-            self.assertRegex(self.expect(0, "quorumscope", "trace", path), "(?s)failed at .*" + verdict)
+            self.assertRegex(self.expect(0, "quorumscope", "history", "trace", path), "(?s)failed at .*" + verdict)
 
     def test_each_class_has_own_cluster(self):
         self.write("test_classes.py", CLASSES)

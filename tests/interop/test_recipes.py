@@ -34,7 +34,7 @@ class Recipes(unittest.TestCase):
         """Stops the cluster and returns its trace as text, one record per line."""
         stop(*clients)
         local.quit_cleanly()
-        done = subprocess.run([PROGRAM, "trace", self.trace], capture_output=True, text=True, timeout=60, check=True)
+        done = subprocess.run([PROGRAM, "history", "trace", self.trace], capture_output=True, text=True, timeout=60, check=True)
         return done.stdout
 
     @staticmethod

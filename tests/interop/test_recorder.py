@@ -91,7 +91,7 @@ class Recorder(HistoryCase):
             wait_for_quorum(self.zk)
             self.write(2)
         self.assert_checked(True)
-        self.assertIn("/from-new-session", self.simulator("trace", self.record()))
+        self.assertIn("/from-new-session", self.history("trace", self.record()))
 
     def test_long_stall_leaves_a_gap(self):
         self.start()
@@ -117,8 +117,8 @@ class Recorder(HistoryCase):
         self.assertFalse(json.loads(done.stdout.splitlines()[-1])["invariantsChecked"])
         self.assertEqual(done.returncode, 0, done.stderr)
         saved = self.record()
-        self.assertRegex(self.simulator("trace", saved), r"stopped tracing[\s\S]*resumed tracing[\s\S]*/after")
-        self.assertNotIn("\nok: ", run(PROGRAM, "check", saved).stdout)
+        self.assertRegex(self.history("trace", saved), r"stopped tracing[\s\S]*resumed tracing[\s\S]*/after")
+        self.assertNotIn("\nok: ", run(PROGRAM, "history", "check", saved).stdout)
 
         self.cluster.ok("restart")
         wait_for_quorum(self.zk)

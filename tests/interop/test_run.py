@@ -275,8 +275,8 @@ class TemporaryCluster(Case, Rules):
         lines = self.fails("does not exist", AGAIN % 3, "--terminate", *python("zk = connect(); zk.exists('/read'); zk.stop()" + BROKEN_SERVICE))
         recording = self.folder / lines[-1].split("run: quorumscope ")[1]
         self.assertEqual(recording.stat().st_mode & 0o777, 0o600)
-        events = subprocess.check_output([PROGRAM, "trace", "--json", recording], text=True)
-        self.assertIn("failed at ", subprocess.check_output([PROGRAM, "trace", recording], text=True))
+        events = subprocess.check_output([PROGRAM, "history", "trace", "--json", recording], text=True)
+        self.assertIn("failed at ", subprocess.check_output([PROGRAM, "history", "trace", recording], text=True))
         self.assertIn("NodeStarted", events)
         self.assertNotIn("NodeKilled", events)
         window = Window(self, self.environment, str(recording))

@@ -52,7 +52,7 @@ class Wheel(unittest.TestCase):
         output = shell("sed -i /add_listener/d service.py; python3 -m pytest test_service.py", 1)
         recording, = (path.relative_to(HOME) for path in HOME.glob("quorumscope-failures/test_*"))
         self.assertIn("\nquorumscope %s\n" % recording, output)
-        shell("quorumscope check %s" % recording)
+        shell("quorumscope history check %s" % recording)
         self.assertIn("needs the desktop application", shell("quorumscope %s" % recording, 2))
 
     def test_runs_scenarios(self):

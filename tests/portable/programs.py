@@ -33,7 +33,7 @@ class Portable(unittest.TestCase):
         trace.touch(mode=0o600)
         self.assertEqual(run("quorumscope-sim", "run", SCENARIO, "--recording", trace).returncode, 0)
         self.assertEqual(trace.stat().st_mode & 0o777, 0o600)
-        self.assertRegex(run("quorumscope-sim", "check", trace).stdout, r"\nok: \d{3,} records")
+        self.assertRegex(run("quorumscope-sim", "history", "check", trace).stdout, r"\nok: \d{3,} records")
 
     def test_failed_save_keeps_the_old_file(self):
         trace = self.folder / "trace"

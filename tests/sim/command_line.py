@@ -41,7 +41,7 @@ class CommandLine(unittest.TestCase):
         return done.stderr[len("quorumscope-sim: "):-1]
 
     def test_prints_help_and_version(self):
-        for arguments in (["--help"], ["run", "--help"], ["trace", "--help"], ["check", "--help"], ["fuzz", "--help"],
+        for arguments in (["--help"], ["run", "--help"], ["history", "trace", "--help"], ["fuzz", "--help"],
                           ["model-check", "--help"], ["list", "--help"]):
             done = sim(*arguments)
             self.assertEqual(done.returncode, 0)
@@ -180,8 +180,8 @@ class CommandLine(unittest.TestCase):
                       sim("compare", plan).stdout)
 
     def test_rejects_invalid_scenario_files(self):
-        self.assertEqual(self.error_of("run", "/nowhere.scenario"), "/nowhere.scenario: cannot be read")
-        self.assertEqual(self.error_of("run", self.folder), self.folder + ": is a directory, not a scenario file")
+        self.assertEqual(self.error_of("run", "/nowhere.scenario"), "/nowhere.scenario: cannot be read: No such file or directory")
+        self.assertEqual(self.error_of("run", self.folder), self.folder + ": is a directory")
         path = self.scenario(b"expect leader\n\nkill nobody\n")
         self.assertEqual(self.error_of("run", path),
                          path + ':3:6: expected a node (1 to 63, leader, followers, follower, observers, minority, majority, '
@@ -223,26 +223,16 @@ class CommandLine(unittest.TestCase):
             complete = file.read()
         self.assertEqual(os.stat(out).st_mode & 0o777, 0o600)
         for command in ("trace", "check"):
-            self.assertEqual(self.error_of(command, self.folder), self.folder + ": is a directory, not a trace file")
-            self.assertEqual(self.error_of(command, "/nowhere"), "/nowhere: cannot be read")
-            self.assertEqual(self.error_of(command, ZAB_OVERVIEW),
+            self.assertEqual(self.error_of("history", command, self.folder), self.folder + ": is a directory")
+            self.assertEqual(self.error_of("history", command, "/nowhere"), "/nowhere: cannot be read: No such file or directory")
+            self.assertEqual(self.error_of("history", command, ZAB_OVERVIEW),
                              ZAB_OVERVIEW + ": byte 0: not a recording: missing QSRECORD signature")
         with open(out, "wb") as file:
             file.write(complete[:-2])
-        done = sim("trace", out)
+        done = sim("history", "trace", out)
         self.assertEqual(done.returncode, 2)
         self.assertEqual(done.stderr, "quorumscope-sim: %s: byte %d: the file is truncated\n" % (out, len(complete) - 4))
-        self.assertEqual(sim("check", out).returncode, 2)
-
-    def test_reads_trace_larger_than_2_gib(self):
-        path = os.path.join(self.folder, "trace")
-        sim("run", ZAB_OVERVIEW, "--recording", path)
-        complete = sim("trace", path).stdout
-        size = os.path.getsize(path)
-        os.truncate(path, (2 << 30) + 100)
-        done = sim("trace", path)
-        self.assertEqual(done.stdout, complete)
-        self.assertTrue(done.stderr.startswith("quorumscope-sim: %s: byte %d: expected the start of a block" % (path, size - 4)), done.stderr)
+        self.assertEqual(sim("history", "check", out).returncode, 2)
 
     def test_external_text_is_escaped(self):
         name = rb'scenario "\xff\x1b\x7f\xc2\x9b\n"' + b"\n"
@@ -255,7 +245,7 @@ class CommandLine(unittest.TestCase):
         os.mkdir(os.path.join(self.folder, "resources"))
         os.symlink(self.folder, os.path.join(self.folder, "resources/scenarios"))
         self.assertIn(escaped, sim("list", "scenarios", cwd=self.folder).stdout)
-        self.assertEqual(self.error_of("run", b"/\xff\x1b\n"), r"/\xff\x1b\x0a: cannot be read")
+        self.assertEqual(self.error_of("run", b"/\xff\x1b\n"), r"/\xff\x1b\x0a: cannot be read: No such file or directory")
         self.assertIn(r"--\x1b", self.error_of("run", path, "--\x1b"))
         done = sim("compare", self.scenario(name + b"system zab\nsystem eventual\nat 4s\n"), "--json")
         self.assertRegex(done.stdout, r"^[ -~]+\n$")
@@ -271,8 +261,8 @@ class CommandLine(unittest.TestCase):
         self.assertIn(path + ":4: the run exceeds the limit of 1000000 messages in flight", done.stdout)
 
     def test_rejects_device_file(self):
-        for command in ("run", "compare", "trace", "check"):
-            self.assertEqual(self.error_of(command, "/dev/zero"), "/dev/zero: not a regular file")
+        for command in ["run"], ["compare"], ["history", "trace"], ["history", "check"]:
+            self.assertEqual(self.error_of(*command, "/dev/zero"), "/dev/zero: not a regular file")
 
     def test_accepts_large_scenario(self):
         """A saved run can be as large as 16 MiB."""

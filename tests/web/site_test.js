@@ -199,7 +199,7 @@ test("a long run keeps its whole history", async () => {
   await tab.open(`${server.url}#run/0/${deflateSync(text).toString("base64url")}`);
   await tab.find(/^1\.500 s/);
   await tab.click(/^File$/, "saveRecording");
-  const report = execFileSync(`${root}/build/release/bin/quorumscope-sim`, ["check", await tab.download(".qsrec")]);
+  const report = execFileSync(`${root}/build/release/bin/quorumscope-sim`, ["history", "check", await tab.download(".qsrec")]);
   assert.match(report.toString(), /\nok: \d{6,} records/);
 });
 

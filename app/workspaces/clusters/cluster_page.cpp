@@ -130,7 +130,8 @@ QWidget* ClusterPage::createRecordings() {
     connect(m_record, &QPushButton::clicked, this, [this] {
         const QString folder = cluster::Cluster(m_details.directory).recordingsDirectory();
         QDir().mkdir(folder);
-        request(u"record"_s, {folder + QDateTime::currentDateTime().toString(u"/yyyy-MM-dd-HHmmss") + u".qsrec"_s});
+        const QString file = folder + QDateTime::currentDateTime().toString(u"/yyyy-MM-dd-HHmmss") + u".qsrec"_s;
+        request(u"record"_s, {u"--output"_s, file});
     });
     connect(m_recordings, &QListWidget::itemActivated, this, [this](const QListWidgetItem* item) {
         emit recordingRequested(m_details.directory + u'/' + item->text());

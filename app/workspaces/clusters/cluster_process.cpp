@@ -25,6 +25,12 @@ QByteArray takeSecrets(QStringList& arguments) {
     return out;
 }
 
+/// Returns the command that has the subcommand.
+QString parentCommandOf(const QStringList& arguments) {
+    if (arguments.first() == u"record") return u"history"_s;
+    return u"cluster"_s;
+}
+
 }  // namespace
 
 void runClusterProcess(const QStringList& arguments, QObject* context,
@@ -47,7 +53,8 @@ void runClusterProcess(const QStringList& arguments, QObject* context,
         process->terminate();
         process->waitForFinished();
     });
-    QStringList all = QStringList{u"cluster"_s, arguments.first()} + languageArguments() + arguments.mid(1);
+    QStringList all =
+        QStringList{parentCommandOf(arguments), arguments.first()} + languageArguments() + arguments.mid(1);
     const QByteArray secrets = takeSecrets(all);
     process::requestStructuredError(*process);
     process->start(cluster::quorumscopeProgramPath(), all);
@@ -59,7 +66,7 @@ QString clusterCommandLine(const QStringList& arguments) {
     QStringList words = arguments;
     takeSecrets(words);
     if (const qsizetype owner = words.indexOf(u"--owner"); owner >= 0) words.remove(owner, 2);
-    return u"quorumscope cluster "_s + shellCommand(words);
+    return u"quorumscope %1 %2"_s.arg(parentCommandOf(words), shellCommand(words));
 }
 
 bool keepsClustersRunning() {

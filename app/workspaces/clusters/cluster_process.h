@@ -8,8 +8,9 @@
 
 namespace qs::workspaces {
 
-/// Runs the command in the background. `arguments` follow the word "cluster". `done` receives the command's output, or
-/// its error message, unless `context` has been deleted. The command then still runs to its end.
+/// Runs the command in the background. `arguments` follow the word "cluster", or "history" for `record`. `done`
+/// receives the command's output, or its error message, unless `context` has been deleted. The command then still runs
+/// to its end.
 void runClusterProcess(const QStringList& arguments, QObject* context,
                        const std::function<void(bool ok, const QString& message)>& done);
 /// Returns the command as a user would type it in a shell. Secrets are left out.

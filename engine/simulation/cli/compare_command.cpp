@@ -2,9 +2,9 @@
 #include <iostream>
 
 #include "engine/base/io/output_file.h"
+#include "engine/base/io/read_file.h"
 #include "engine/simulation/cli/compare_report.h"
 #include "engine/simulation/cli/deployment_report.h"
-#include "engine/simulation/cli/input_file.h"
 #include "engine/simulation/cli/subcommand.h"
 #include "engine/simulation/scenario/scenario.h"
 
@@ -20,9 +20,9 @@ struct CompareOptions {
 };
 
 Result<int> compareSystems(const CompareOptions& options) {
-    const auto text = InputFile::open(options.file, "comparison", scenario::MaxScenarioBytes);
+    const auto text = io::readFile(options.file, scenario::MaxScenarioBytes, io::PipePolicy::Allow);
     if (!text) return text.error();
-    const auto plan = compare::parsePlan(text->bytes(), options.file);
+    const auto plan = compare::parsePlan(*text, options.file);
     if (!plan) return plan.error();
 
     compare::Comparison comparison(*plan);

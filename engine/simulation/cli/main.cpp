@@ -1,12 +1,14 @@
 // quorumscope-sim, the test driver. It offers the subcommands of `quorumscope` that need only the engine, for builds
 // without Qt, with other compilers, or with mutants. Its `run` is `quorumscope run --fast`. It is not installed.
 #include <clocale>
+#include <iostream>
 
+#include "engine/base/io/read_file.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/mutant.h"
 #include "engine/simulation/cli/fast_run.h"
-#include "engine/simulation/cli/input_file.h"
 #include "engine/simulation/cli/subcommand.h"
+#include "engine/simulation/cli/trace_file.h"
 
 namespace {
 
@@ -19,9 +21,9 @@ constexpr const char* Program = "quorumscope-sim";
 #endif
 
 Result<int> playFile(const cli::FastRunOptions& options) {
-    const auto text = cli::InputFile::open(options.scenarioFile, "scenario", scenario::MaxScenarioBytes);
+    const auto text = io::readFile(options.scenarioFile, scenario::MaxScenarioBytes, io::PipePolicy::Allow);
     if (!text) return text.error();
-    const auto branches = scenario::parseBranches(text->bytes(), options.scenarioFile, options.selection);
+    const auto branches = scenario::parseBranches(*text, options.scenarioFile, options.selection);
     if (!branches) return branches.error();
     return cli::playAtFullSpeed(options, *branches);
 }
@@ -40,14 +42,42 @@ cli::Subcommand addRunCommand(cli::Command program) {
     return {command, [options] { return playFile(*options); }};
 }
 
+using RecordingReader = decltype(&cli::printTrace);
+
+/// `quorumscope` also takes the name of a cluster, and does not load the whole file.
+Result<int> readRecording(const std::string& file, RecordingReader read, bool asJson) {
+    constexpr std::size_t MaxBytes = std::size_t{1} << 31U;
+    auto bytes = io::readFile(file, MaxBytes);
+    if (!bytes) return bytes.error();
+    auto parsed = cli::parseRecording(std::move(bytes).value());
+    if (!parsed) return Error{file, parsed.error().message()};
+
+    trace::Recording recording = std::move(parsed).value();
+    const Result<int> exitCode = read(recording, asJson, std::cout);
+    if (!exitCode) return Error{file, exitCode.error().message()};
+    return *exitCode;
+}
+
+cli::Subcommand addHistoryCommand(cli::Command history, const char* name, RecordingReader read) {
+    const auto file = std::make_shared<std::string>();
+    const auto asJson = std::make_shared<bool>();
+    const cli::Command command = history.addCommand(name, "See `quorumscope help history`");
+    command.addOption("FILE", "", "A recording", cli::anyText(*file)).required();
+    command.addFlag("--json", "Print JSON", *asJson);
+    return {command, [=] { return readRecording(*file, read, *asJson); }};
+}
+
 int dispatch(int argc, char** argv) {
     cli::CommandLine line(Program, "Runs the simulator's subcommands of quorumscope in tests.");
     const cli::Command program = line.root();
-    const std::vector<cli::Subcommand> subcommands{
-        addRunCommand(program),        cli::addCompareCommand(program).subcommand,
-        cli::addFuzzCommand(program),  cli::addModelCheckCommand(program),
-        cli::addTraceCommand(program), cli::addCheckCommand(program),
-        cli::addListCommand(program)};
+    const cli::Command history = program.addCommand("history", "Read a recording");
+    const std::vector<cli::Subcommand> subcommands{addRunCommand(program),
+                                                   cli::addCompareCommand(program).subcommand,
+                                                   cli::addFuzzCommand(program),
+                                                   cli::addModelCheckCommand(program),
+                                                   addHistoryCommand(history, "trace", cli::printTrace),
+                                                   addHistoryCommand(history, "check", cli::checkTrace),
+                                                   cli::addListCommand(program)};
     std::string mutant;
     if (!mutants().empty()) {
         for (const cli::Subcommand& each : subcommands)

@@ -3,8 +3,8 @@
 #include <filesystem>
 
 #include "engine/base/io/output_file.h"
+#include "engine/base/io/read_file.h"
 #include "engine/base/platform/installation.h"
-#include "engine/simulation/cli/input_file.h"
 
 namespace qs::cli {
 
@@ -33,9 +33,9 @@ std::filesystem::path findResourceDirectory(const std::string& name) {
 }
 
 Result<scenario::Scenario> readScenario(const std::string& file, const scenario::ParameterOverrides& parameters) {
-    const auto text = InputFile::open(file, "scenario", scenario::MaxScenarioBytes);
+    const auto text = io::readFile(file, scenario::MaxScenarioBytes, io::PipePolicy::Allow);
     if (!text) return text.error();
-    return scenario::parse(text->bytes(), file, parameters);
+    return scenario::parse(*text, file, parameters);
 }
 
 Result<std::string> saveScenario(const std::string& directory, const std::string& name, const std::string& text) {

@@ -33,8 +33,6 @@ struct CompareCommand {
 CompareCommand addCompareCommand(Command program);
 Subcommand addFuzzCommand(Command program);
 Subcommand addModelCheckCommand(Command program);
-Subcommand addTraceCommand(Command program);
-Subcommand addCheckCommand(Command program);
 Subcommand addListCommand(Command program);
 
 /// Runs the action with control characters escaped in standard output, and returns the exit code. Prints an error or a

@@ -4,11 +4,14 @@
 
 #include <ctime>
 #include <functional>
+#include <nlohmann/json.hpp>
 
 #include "engine/base/format.h"
 #include "engine/base/printable.h"
 #include "engine/invariants/checker.h"
+#include "engine/simulation/cli/subcommand.h"
 #include "engine/simulation/cli/trace_json.h"
+#include "engine/simulation/scenario/report.h"
 #include "engine/trace/recording/trace_window.h"
 #include "engine/trace/text/transcript.h"
 
@@ -17,29 +20,6 @@ namespace qs::cli {
 namespace {
 
 constexpr std::size_t RecordsPerBatch = 10000;
-
-/// A file whose bytes belong to the caller.
-class ViewedFile final : public trace::RecordingFile {
-public:
-    explicit ViewedFile(std::string_view bytes) : m_bytes(bytes) {}
-
-    std::uint64_t size() const override { return m_bytes.size(); }
-    Result<std::string> read(std::uint64_t offset, std::size_t count) const override {
-        return std::string(m_bytes.substr(std::min(offset, size()), count));
-    }
-    Result<void> append(std::string_view) override { return Error{{}, "the file is read-only"}; }
-
-private:
-    std::string_view m_bytes;
-};
-
-Result<trace::Recording> open(std::string_view bytes) {
-    const auto file = std::make_shared<ViewedFile>(bytes);
-    const auto header = trace::readRecordingHeader(*file);
-    if (!header) return header.error();
-
-    return trace::Recording::open({file}, invariants::CheckerSuite(header->settings).statuses());
-}
 
 /// Uses the format of the servers' logs. It is not thread-safe, because localtime_r() is not portable.
 std::string localTime(std::int64_t unixMs) {
@@ -62,39 +42,41 @@ Result<void> readAll(trace::Recording& recording, const BatchHandler& handle) {
     return window.error() || recording.isUnfinished() ? window.error() : recording.problem();
 }
 
-}  // namespace
+struct TraceCheckResult {
+    std::uint64_t recordCount = 0;
+    VirtualTime endTime;
+    std::vector<trace::CheckerStatus> checkerStatuses;
+    std::vector<trace::Violation> violations;  ///< In record order.
+    bool hasBeginning = true;                  ///< If not, the results are those that were found while recording.
+    bool isUnfinished = false;                 ///< See trace::Recording::isUnfinished().
 
-Result<void> printTrace(std::string_view bytes, bool json, std::ostream& out) {
-    auto opened = open(bytes);
-    if (!opened) return opened.error();
-    trace::Recording recording = std::move(opened).value();
-    const std::int64_t startUnixMs = recording.header().startUnixMs;
-    Result<void> read = readAll(recording, [&](const trace::Batch& batch, const trace::Tables& tables) {
-        if (json) {
-            out << toJsonLines(batch, tables, startUnixMs);
-            return;
-        }
-        for (const trace::Record& r : batch.records)
-            out << r.seq << "  " << (startUnixMs == 0 ? "" : localTime(startUnixMs + r.at.ms()) + "  ")
-                << trace::transcriptLine(r, tables) << "\n";
-    });
-    if (const auto& verdict = recording.verdict(); verdict && !json)
-        out << fmt::format("failed at {}: {}\n", verdict->time, toPrintable(verdict->message));
-    return read;
-}
+    int exitCode() const {
+        if (std::ranges::any_of(checkerStatuses, &trace::CheckerStatus::violationCount)) return ExitViolation;
+        return std::ranges::any_of(checkerStatuses, &trace::CheckerStatus::isObservable) ? 0 : ExitFailed;
+    }
 
-Result<TraceCheckResult> checkTrace(std::string_view bytes) {
-    auto opened = open(bytes);
-    if (!opened) return opened.error();
-    trace::Recording recording = std::move(opened).value();
-    const auto last = recording.problem() && !recording.isUnfinished() ? *recording.problem()
-                                                                       : recording.segment(recording.lastSegment());
+    const char* verdict() const {
+        if (exitCode() == ExitViolation) return "violated";
+        if (exitCode() == ExitFailed) return "not checked";
+        return "ok";
+    }
+};
+
+Result<TraceCheckResult> runCheckers(trace::Recording& recording) {
+    if (recording.problem() && !recording.isUnfinished()) return *recording.problem();
+    const auto last = recording.segment(recording.lastSegment());
     if (!last) return last.error();
+
     const std::uint64_t firstSeq = recording.summary(recording.firstSegment()).firstSeq;
     const trace::SegmentSummary& end = (*last)->summary;
-    TraceCheckResult out{end.lastSeq + 1 - firstSeq, end.endTime,  (*last)->checkerStatuses,
-                         recording.violations(),     firstSeq > 1, recording.isUnfinished()};
-    if (out.isFromRecording) return out;
+    TraceCheckResult out{.recordCount = end.lastSeq + 1 - firstSeq,
+                         .endTime = end.endTime,
+                         .checkerStatuses = (*last)->checkerStatuses,
+                         .violations = recording.violations(),
+                         .hasBeginning = firstSeq <= 1,
+                         .isUnfinished = recording.isUnfinished()};
+    if (!out.hasBeginning) return out;
+
     invariants::CheckerSuite suite(recording.header().settings);
     out.violations.clear();
     const Result<void> read = readAll(recording, [&](trace::Batch& batch, const trace::Tables& tables) {
@@ -104,6 +86,74 @@ Result<TraceCheckResult> checkTrace(std::string_view bytes) {
     QS_TRY(read);
     out.checkerStatuses = suite.statuses();
     return out;
+}
+
+void printCheckText(const TraceCheckResult& result, std::ostream& out) {
+    for (const trace::CheckerStatus& check : result.checkerStatuses)
+        out << scenario::formatCheckStatus(check) << "\n";
+    for (const trace::Violation& each : result.violations)
+        out << fmt::format("record {} {}: {}\n", each.recordSeq, each.checkerId, each.text.english);
+
+    if (!result.hasBeginning)
+        out << "the file lacks the beginning of the run, so these results are those of the run itself\n";
+    if (result.isUnfinished) out << "the file ends before the run, which is still running or was killed\n";
+    out << fmt::format("{}: {} records, {} of virtual time\n", result.verdict(), result.recordCount, result.endTime);
+}
+
+void printCheckJson(const TraceCheckResult& result, std::ostream& out) {
+    nlohmann::ordered_json json{{"verdict", result.verdict()},
+                                {"recordCount", result.recordCount},
+                                {"hasBeginning", result.hasBeginning},
+                                {"unfinished", result.isUnfinished},
+                                {"violations", nlohmann::ordered_json::array()}};
+    for (const trace::CheckerStatus& check : result.checkerStatuses)
+        json["checks"][std::string(check.id)] = scenario::statusText(check);
+    for (const trace::Violation& each : result.violations)
+        json["violations"].push_back(
+            {{"check", each.checkerId}, {"seq", each.recordSeq}, {"message", each.text.english}});
+
+    out << toPrintableJson(json) << "\n";
+}
+
+}  // namespace
+
+Result<int> printTrace(trace::Recording& recording, bool asJson, std::ostream& out) {
+    const std::int64_t startUnixMs = recording.header().startUnixMs;
+    const Result<void> read = readAll(recording, [&](const trace::Batch& batch, const trace::Tables& tables) {
+        if (asJson) {
+            out << toJsonLines(batch, tables, startUnixMs);
+            return;
+        }
+        for (const trace::Record& r : batch.records)
+            out << r.seq << "  " << (startUnixMs == 0 ? "" : localTime(startUnixMs + r.at.ms()) + "  ")
+                << trace::transcriptLine(r, tables) << "\n";
+    });
+
+    if (const auto& verdict = recording.verdict(); verdict && !asJson)
+        out << fmt::format("failed at {}: {}\n", verdict->time, toPrintable(verdict->message));
+    out.flush();  // The records precede the error.
+    QS_TRY(read);
+    return 0;
+}
+
+Result<int> checkTrace(trace::Recording& recording, bool asJson, std::ostream& out) {
+    const auto result = runCheckers(recording);
+    if (!result) return result.error();
+
+    if (asJson) {
+        printCheckJson(*result, out);
+    } else {
+        printCheckText(*result, out);
+    }
+    return result->exitCode();
+}
+
+Result<trace::Recording> parseRecording(std::string bytes) {
+    const trace::RecordingFilePtr file = trace::makeMemoryFile(std::move(bytes));
+    const auto header = trace::readRecordingHeader(*file);
+    if (!header) return header.error();
+
+    return trace::Recording::open({file}, invariants::CheckerSuite(header->settings).statuses());
 }
 
 }  // namespace qs::cli

@@ -1,29 +1,23 @@
-// Reads a recording to print its records or check them against the invariants.
+// Prints the records of a recording, or checks them against the invariants. These are `quorumscope history trace` and
+// `quorumscope history check`.
 #pragma once
 
 #include <ostream>
-#include <string_view>
-#include <vector>
 
 #include "engine/base/result.h"
-#include "engine/trace/record/batch.h"
+#include "engine/trace/recording/recording.h"
 
 namespace qs::cli {
 
-/// Prints one line per record, as text (sequence number, time, node and event) or as a JSON object. Stops and returns
-/// an error if the file is corrupt.
-Result<void> printTrace(std::string_view bytes, bool json, std::ostream& out);
+// Both functions return the exit code, or an error if the recording is corrupt.
 
-struct TraceCheckResult {
-    std::uint64_t recordCount = 0;
-    VirtualTime endTime;
-    std::vector<trace::CheckerStatus> checkerStatuses;
-    std::vector<trace::Violation> violations;  ///< In record order.
-    /// The file lacks the beginning of the trace, so the results are those that were found while recording.
-    bool isFromRecording = false;
-    bool isUnfinished = false;  ///< See trace::Recording::isUnfinished().
-};
-/// Runs all checkers on the whole trace. Fails if the file is corrupt.
-Result<TraceCheckResult> checkTrace(std::string_view bytes);
+/// Prints one line per record, as text (sequence number, time, node and event) or as a JSON object.
+Result<int> printTrace(trace::Recording& recording, bool asJson, std::ostream& out);
+/// Runs all checkers, and prints their results. If the recording lacks the beginning of its run, prints the results
+/// that were found while recording.
+Result<int> checkTrace(trace::Recording& recording, bool asJson, std::ostream& out);
+
+/// Opens a recording in memory.
+Result<trace::Recording> parseRecording(std::string bytes);
 
 }  // namespace qs::cli

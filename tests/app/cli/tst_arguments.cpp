@@ -75,7 +75,7 @@ private slots:
     }
 
     void completesSubcommandsAndOptions() {
-        QCOMPARE(textOf(u"--complete cluster re"_s), "restart\nremove-server\nremove\nrecord\nrecord-reads\n");
+        QCOMPARE(textOf(u"--complete cluster re"_s), "restart\nremove-server\nremove\nrecord-reads\n");
         QCOMPARE(textOf(u"--complete cluster restart a --r"_s), "--rolling\n");
         QCOMPARE(textOf(u"--complete f"_s), "fault-test\nfuzz\n");
         QCOMPARE(textOf(u"--complete model-check --d"_s), "--depth\n");
@@ -170,6 +170,8 @@ private slots:
         add("faulttest -- ./app", "did you mean 'quorumscope fault-test'?");
         add("hlep", "did you mean 'quorumscope help'?");
         add("status demo", "did you mean 'quorumscope cluster status'?");
+        add("trace x", "did you mean 'quorumscope history trace'?");
+        add("cluster record demo x", "or 'quorumscope history record'?");
         add("cluster incidents demo", "did you mean 'quorumscope history incidents'?");
 
         add("--servres 5", "unknown option '--servres'; did you mean '--servers'?");

@@ -252,6 +252,13 @@ private slots:
         VERIFY_CONTAINS(ask(u"explain twice "_s + zxid).results, u"/second");
     }
 
+    void windowTakesNameOfCluster() {
+        const auto invocation = std::get<Invocation>(parseArguments({u"quorumscope"_s, u"twice"_s}));
+        const auto& options = std::get<ClusterOptions>(invocation.options);
+        QCOMPARE(options.action, ClusterAction::Open);
+        QCOMPARE(options.name, u"twice"_s);
+    }
+
     void statusListsNewestIncidentFirst() {
         const RecentIncidents recent = readRecentIncidents(cluster::Cluster::open(u"twice"_s).value());
         QCOMPARE(recent.lines.size(), 2);
