@@ -139,7 +139,7 @@ void printStatusText(const cluster::Cluster& cluster, const cluster::ClusterStat
     };
     if (!report.sites.isEmpty()) add(u"Sites:"_s, {report.sites});
     addLines(u"Faults:"_s, report.faults);
-    QStringList incidents = readRecentIncidents(cluster).lines;
+    QStringList incidents = readRecentIncidents(cluster);
     if (!incidents.isEmpty())
         incidents << u"For details, run 'quorumscope history incidents %1 --since 1h'."_s.arg(status.name);
     addLines(u"Incidents:"_s, incidents);
@@ -222,7 +222,6 @@ int printClusterStatus(const cluster::Cluster& cluster, bool asJson) {
                     status.state == cluster::Cluster::State::Running && status.report.uncheckedReason.isEmpty());
         if (!status.report.historyProblem.isEmpty()) json.insert(u"historyProblem"_s, status.report.historyProblem);
         json.insert(u"recordsReads"_s, status.report.tracesReads);
-        json.insert(u"recentIncidents"_s, readRecentIncidents(cluster).json);
         printJson(QJsonDocument(json));
     } else {
         printStatusText(cluster, status);
@@ -284,7 +283,9 @@ int printClusterLogs(const cluster::Cluster& cluster, const ClusterOptions& opti
                                                entry.message));
                 continue;
             }
-            QJsonObject json{{u"time"_s, entry.time}, {u"level"_s, entry.levelName()}, {u"message"_s, entry.message}};
+
+            const QString time = isoTime(QDateTime::fromString(entry.time, Qt::ISODateWithMs));
+            QJsonObject json{{u"time"_s, time}, {u"level"_s, entry.levelName()}, {u"message"_s, entry.message}};
             if (entry.server) json.insert(u"server"_s, entry.server.value);
             printJson(QJsonDocument(json), QJsonDocument::Compact);
         }

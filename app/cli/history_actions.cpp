@@ -9,10 +9,10 @@
 
 #include "app/cli/history_coverage.h"
 #include "app/cli/history_explanation.h"
-#include "app/cli/history_json.h"
 #include "app/cli/history_lists.h"
 #include "app/cli/option_values.h"
 #include "app/common/plain_error.h"
+#include "app/diagnostics/incident_text.h"
 #include "app/model/store/text.h"
 #include "app/process/diagnostic.h"
 #include "app/process/quit_signals.h"
@@ -345,8 +345,9 @@ int runHistoryCommand(const HistoryOptions& options, HistoryOutput& output) {
     return output.exitCode();
 }
 
-RecentIncidents readRecentIncidents(const cluster::Cluster& cluster) {
+QStringList readRecentIncidents(const cluster::Cluster& cluster) {
     constexpr int TimeoutMs = 1'000;
+    constexpr qsizetype MaxListed = 3;
     const QDateTime since = QDateTime::currentDateTime().addSecs(-3600);
     QStringList paths = cluster::historyFiles(cluster.historyDirectory());
     paths.removeIf([&since](const QString& path) { return QFileInfo(path).lastModified() < since; });
@@ -354,19 +355,17 @@ RecentIncidents readRecentIncidents(const cluster::Cluster& cluster) {
     HistorySource source(cluster, paths);
     if (paths.isEmpty() && !source.connect(TimeoutMs)) return {};
 
-    RecentIncidents out;
+    QStringList out;
     source.visit(HistorySource::Order::NewestFirst, [&](const HistoryRun& run) {
         std::vector<analysis::Incident> incidents = run.log().incidents();
         std::ranges::reverse(incidents);
         for (const analysis::Incident& incident : incidents) {
             if (run.periodOf(incident.start, incident.end).lastMs < since.toMSecsSinceEpoch()) continue;
-            if (out.json.size() == RecentIncidents::MaxListed) return false;
+            if (out.size() == MaxListed) return false;
 
-            const QJsonObject json = incidentJson(incident, run);
-            out.json << json;
-            out.lines << u"%1  %2  %3"_s.arg(model::toQString(incident.id),
-                                             diagnostics::HistoryText::time(incident.start, run.context().clock),
-                                             json.value(u"title").toString());
+            out << u"%1  %2  %3"_s.arg(model::toQString(incident.id),
+                                       diagnostics::HistoryText::time(incident.start, run.context().clock),
+                                       diagnostics::IncidentText(incident, run.context()).title());
         }
         return true;
     });

@@ -2,6 +2,7 @@
 
 #include <QJsonArray>
 
+#include "app/cli/history_output.h"
 #include "app/diagnostics/incident_text.h"
 #include "app/model/store/text.h"
 #include "engine/trace/record/multi_operations.h"
@@ -16,9 +17,7 @@ namespace {
 QJsonValue jsonOfTime(std::optional<qint64> ms, bool isClockTime) {
     if (!ms) return {};
     if (!isClockTime) return *ms;
-
-    const QDateTime local = QDateTime::fromMSecsSinceEpoch(*ms);
-    return local.toOffsetFromUtc(local.offsetFromUtc()).toString(Qt::ISODateWithMs);
+    return isoTime(QDateTime::fromMSecsSinceEpoch(*ms));
 }
 
 QJsonValue jsonOfTime(VirtualTime time, const HistoryRun& run) {

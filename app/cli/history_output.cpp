@@ -32,6 +32,10 @@ QByteArray printableJson(const QJsonDocument& document, QJsonDocument::JsonForma
     return text.toUtf8();
 }
 
+QString isoTime(const QDateTime& local) {
+    return local.toOffsetFromUtc(local.offsetFromUtc()).toString(Qt::ISODateWithMs);
+}
+
 void HistoryOutput::printLine(const QString& line) {
     if (!isClosed()) m_results.writeLine(printableBytes(line));
 }

@@ -2,6 +2,7 @@
 // is written at once, with its control characters escaped.
 #pragma once
 
+#include <QDateTime>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QSet>
@@ -14,6 +15,9 @@ namespace qs::cli {
 
 /// Serializes the document. Unlike Qt, also escapes DEL and the C1 control characters, which terminals interpret.
 QByteArray printableJson(const QJsonDocument& document, QJsonDocument::JsonFormat format);
+
+/// Formats a local time for JSON: ISO 8601 with milliseconds and the offset from UTC.
+QString isoTime(const QDateTime& local);
 
 class HistoryOutput {
 public:

@@ -158,32 +158,16 @@ cli::FastRunOptions RunParser::finishFast(const QStringList& program) const {
     requireThat(!m_options.readsStatements(), fast + u" cannot be used with standard input; use a scenario file"_s);
     forbid(m_command, {"--set"}, fast + u"; use --param for a parameter of the scenario"_s);
     forbid(m_command,
-           {"--cluster",
-            "--junit",
-            "--failure-recording",
-            "--terminate",
-            "--ready",
-            "--workload",
-            "--check",
-            "--allow-errors",
-            "--program-output",
-            "--owner",
-            "--verbose",
-            "--json",
-            "--port",
-            "--listen",
-            "--speed",
-            "--apache",
-            "--production-times",
-            "--instances",
-            "--is-leader",
-            "--invariant"},
+           {"--cluster", "--junit", "--failure-recording", "--terminate", "--ready", "--workload", "--check",
+            "--allow-errors", "--program-output", "--owner", "--verbose", "--port", "--listen", "--speed", "--apache",
+            "--production-times", "--instances", "--is-leader", "--invariant"},
            context);
     forbid(m_command, {"--servers", "--observers", "--protocol"}, scenarioDefinesEnsemble());
 
     cli::FastRunOptions out = m_fastOptions;
     out.scenarioFile = resolveScenario(m_options.scenarioPath).toStdString();
     out.recordingFile = m_options.recordingFile.toStdString();
+    out.printsJson = m_options.printsJson;
     if (isGiven(m_command, "--seed")) out.selection.seed = m_ensemble.seed;
     return out;
 }

@@ -13,6 +13,7 @@
 #include <set>
 
 #include "app/cli/cluster_queries.h"
+#include "app/cli/history_output.h"
 #include "app/cli/znode_watch.h"
 #include "app/client/subtree_walk.h"
 #include "app/cluster/daemon/daemon_connection.h"
@@ -69,9 +70,9 @@ std::string importCredentialsOf(QByteArrayView file) {
 std::vector<std::pair<QString, QJsonValue>> statFields(const tree::Stat& stat) {
     const auto hex = [](auto value) { return u"0x%1"_s.arg(static_cast<quint64>(value), 0, 16); };
     return {{u"czxid"_s, hex(stat.czxid.value)},
-            {u"ctime"_s, qint64{stat.ctimeMs}},
+            {u"ctime"_s, isoTime(QDateTime::fromMSecsSinceEpoch(stat.ctimeMs))},
             {u"mzxid"_s, hex(stat.mzxid.value)},
-            {u"mtime"_s, qint64{stat.mtimeMs}},
+            {u"mtime"_s, isoTime(QDateTime::fromMSecsSinceEpoch(stat.mtimeMs))},
             {u"pzxid"_s, hex(stat.pzxid.value)},
             {u"cversion"_s, stat.cversion},
             {u"version"_s, stat.version},

@@ -49,7 +49,7 @@ QByteArray changeLine(const client::WatchEvent& event, bool asJson) {
         return u"%1  %2  %3"_s.arg(watchTimeText(), changeKeyword(event.type).leftJustified(8), path).toUtf8();
     }
 
-    const QJsonObject json{{u"time"_s, QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs)},
+    const QJsonObject json{{u"time"_s, isoTime(QDateTime::currentDateTime())},
                            {u"event"_s, changeKeyword(event.type)},
                            {u"path"_s, QString::fromStdString(event.path)}};
     return printableJson(QJsonDocument(json), QJsonDocument::Compact);

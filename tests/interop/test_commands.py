@@ -68,6 +68,7 @@ class Subcommands(Case):
             for mode in ["--fast"], ["--fast", "--recording", "t"], ["--speed", "100"]:
                 with self.subTest(fault=fault, mode=mode):
                     self.assertIn("reached nobody: it never fired", self.execute("run", "missed", *mode, status=1))
+            self.assertEqual(json.loads(self.execute("run", "missed", "--fast", "--json", status=1))["kind"], "fault-missed")
 
     def test_simulator_refuses_to_probe_a_program_before_it_starts(self):
         (self.folder / "exits").write_text("expect exit within 1s\n")

@@ -32,7 +32,7 @@ class Incidents(HistoryQueries, ClusterCase):
 
         incident = self.explained(effect["id"])["incidents"][0]["id"]
         require(lambda: incident in self.cluster("status").stdout, "the status mentions the incident")
-        self.assertIn(incident, [each["id"] for each in json.loads(self.cluster("status", "--json").stdout)["recentIncidents"]])
+        self.assertNotIn(incident, self.cluster("status", "--json").stdout)
 
         recording = os.path.join(self.home, "saved.qsrec")
         self.cluster.history("record", "--output", recording)

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <iostream>
+#include <nlohmann/json.hpp>
 
 #include "engine/analysis/fault_audit.h"
 #include "engine/base/io/output_file.h"
@@ -31,6 +32,20 @@ Result<void> saveTrace(const FastRunOptions& options, const trace::EnsembleSetti
     }
     if (options.traceJsonFile.empty()) return {};
     return io::saveFile(options.traceJsonFile, toJsonLines(batch, tables));
+}
+
+/// Has the members of the verdict of any other run that apply without a program.
+std::string verdictJson(const scenario::Scenario& branch, const scenario::ScenarioReport& report, bool hasMissedFault) {
+    const char* kind = "passed";
+    if (report.failure) kind = "step-failed";
+    if (hasMissedFault) kind = "fault-missed";
+    if (report.unexpectedViolationCount > 0) kind = "invariant-violated";
+
+    return toPrintableJson(nlohmann::ordered_json{{"type", "verdict"},
+                                                  {"exitCode", report.exitCode()},
+                                                  {"kind", kind},
+                                                  {"message", report.failure ? report.failure->message() : ""},
+                                                  {"name", branch.name.text}});
 }
 
 /// Plays one branch, saves its trace, appends to `transcript` and prints the result. Returns the exit code.
@@ -65,8 +80,14 @@ Result<int> playBranch(const FastRunOptions& options, const scenario::Scenario& 
 
     scenario::ScenarioReport report = runner.report();
     const auto missed = audit.missedFault(report.endTime);
-    if (missed && report.exitCode() == 0) report.failure = Error{{}, missed->describe()};
-    std::cout << scenario::toText(branch, report);
+    const bool hasMissedFault = missed && report.exitCode() == 0;
+    if (hasMissedFault) report.failure = Error{{}, missed->describe()};
+
+    if (options.printsJson) {
+        std::cout << verdictJson(branch, report, hasMissedFault) << "\n";
+    } else {
+        std::cout << scenario::toText(branch, report);
+    }
     return report.exitCode();
 }
 

@@ -17,6 +17,7 @@ struct FastRunOptions {
     std::string recordingFile;
     std::string traceJsonFile;  ///< Only the test driver sets this, to compare a recording with the original trace.
     std::string transcriptFile;
+    bool printsJson = false;
 };
 
 /// Adds --branch, --param and --transcript. The caller adds the scenario file, --seed and --recording, which

@@ -1,7 +1,9 @@
 // `quorumscope list`, which prints the built-in scenarios or the checks.
 #include <filesystem>
 #include <iostream>
+#include <nlohmann/json.hpp>
 
+#include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/base/printable.h"
 #include "engine/simulation/cli/scenario_files.h"
@@ -15,9 +17,14 @@ namespace {
 
 struct ListOptions {
     std::string what;
+    bool printsJson = false;
 };
 
-Result<int> listScenarios() {
+void printEntry(const std::string& text, const nlohmann::ordered_json& json, bool asJson) {
+    std::cout << (asJson ? toPrintableJson(json) : toPrintable(text)) << "\n";
+}
+
+Result<int> listScenarios(bool asJson) {
     const std::string directory = findResourceDirectory("scenarios").string();
     std::vector<std::string> files;
     std::error_code error;
@@ -29,12 +36,12 @@ Result<int> listScenarios() {
     for (const std::string& file : files) {
         const auto parsed = readScenario(file);
         if (!parsed) return parsed.error();
-        std::cout << toPrintable(file + "  " + parsed->name.text) << "\n";
+        printEntry(file + "  " + parsed->name.text, {{"file", file}, {"title", parsed->name.text}}, asJson);
     }
     return 0;
 }
 
-int listChecks() {
+int listChecks(bool asJson) {
     std::vector<trace::CheckerStatus> checks;
     for (const Protocol protocol : AllProtocols) {
         for (const trace::CheckerStatus& each : invariants::initialStatuses(protocol))
@@ -43,8 +50,10 @@ int listChecks() {
     const fuzz::FuzzerSelfChecks selfChecks;
     checks.insert(checks.end(), selfChecks.statuses().begin(), selfChecks.statuses().end());
 
-    for (const trace::CheckerStatus& check : checks)
-        std::cout << check.id << "  " << check.name << ": " << check.description << "\n";
+    for (const trace::CheckerStatus& check : checks) {
+        printEntry(fmt::format("{}  {}: {}", check.id, check.name, check.description),
+                   {{"id", check.id}, {"name", check.name}, {"description", check.description}}, asJson);
+    }
     return 0;
 }
 
@@ -59,8 +68,8 @@ int listMutants() {
 }
 
 Result<int> printList(const ListOptions& options) {
-    if (options.what == "scenarios") return listScenarios();
-    if (options.what == "checks") return listChecks();
+    if (options.what == "scenarios") return listScenarios(options.printsJson);
+    if (options.what == "checks") return listChecks(options.printsJson);
     if (options.what == "mutants") return listMutants();
     return Error{{}, "expected scenarios or checks; to list clusters, run 'quorumscope cluster list'"};
 }
@@ -76,6 +85,7 @@ Subcommand addListCommand(Command program) {
     std::vector<std::string> kinds{"scenarios", "checks"};
     if (!mutants().empty()) kinds.emplace_back("mutants");
     command.addOption("WHAT", "", "scenarios or checks", oneOf(options->what, kinds));
+    command.addFlag("--json", "Print JSON, one object per line", options->printsJson);
     return {command, [options] { return printList(*options); }};
 }
 

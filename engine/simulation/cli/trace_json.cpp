@@ -1,5 +1,7 @@
 #include "engine/simulation/cli/trace_json.h"
 
+#include <fmt/chrono.h>
+
 #include <nlohmann/json.hpp>
 
 #include "engine/base/printable.h"
@@ -11,6 +13,15 @@ namespace qs::cli {
 namespace {
 
 using Json = nlohmann::ordered_json;
+
+/// Returns ISO 8601 with milliseconds.
+std::string utcTime(std::int64_t unixMs) {
+    const auto seconds = static_cast<std::time_t>(unixMs / 1000);
+    const std::tm* utc = std::gmtime(&seconds);
+    if (!utc) return "?";
+
+    return fmt::format("{:%Y-%m-%dT%H:%M:%S}.{:03}Z", *utc, unixMs % 1000);
+}
 
 Json txnJson(trace::TxnRef ref, const trace::Tables& tables) {
     if (!ref) return nullptr;
@@ -51,7 +62,7 @@ std::string toJsonLines(const trace::Batch& batch, const trace::Tables& tables, 
     std::string out;
     for (const trace::Record& r : batch.records) {
         Json line = {{"seq", r.seq}, {"us", r.at.us}, {"cause", r.cause}, {"node", r.node.toByte()}};
-        if (startUnixMs != 0) line["unixMs"] = startUnixMs + r.at.ms();
+        if (startUnixMs != 0) line["time"] = utcTime(startUnixMs + r.at.ms());
         line["event"] = std::string(trace::eventName(r.event));
         trace::Event event = r.event;
         trace::visitFields(event, [&](const char* name, const auto& field) { line[name] = value(field, tables); });

@@ -9,7 +9,7 @@
 namespace qs::cli {
 
 /// Returns one line of JSON per record. `tables` must contain all entries up to the end of the batch.
-/// If `startUnixMs` is not 0, "unixMs" has the wall-clock time of each record.
+/// If `startUnixMs` is not 0, "time" has the wall-clock time of each record, in ISO 8601.
 std::string toJsonLines(const trace::Batch& batch, const trace::Tables& tables, std::int64_t startUnixMs = 0);
 
 }  // namespace qs::cli

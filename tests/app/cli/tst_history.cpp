@@ -260,10 +260,10 @@ private slots:
     }
 
     void statusListsNewestIncidentFirst() {
-        const RecentIncidents recent = readRecentIncidents(cluster::Cluster::open(u"twice"_s).value());
-        QCOMPARE(recent.lines.size(), 2);
-        QCOMPARE(recent.json[0][u"kind"].toString(), u"session-expired"_s);
-        QVERIFY(readRecentIncidents(createCluster(u"old"_s, {bytesOf(troubledRun(), unixMs(-7200))})).lines.isEmpty());
+        const QStringList recent = readRecentIncidents(cluster::Cluster::open(u"twice"_s).value());
+        QCOMPARE(recent.size(), 2);
+        VERIFY_CONTAINS(recent.first(), u"expired");
+        QVERIFY(readRecentIncidents(createCluster(u"old"_s, {bytesOf(troubledRun(), unixMs(-7200))})).isEmpty());
     }
 
     void reportsWhatIsNotInHistory() {
