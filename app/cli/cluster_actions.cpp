@@ -13,6 +13,7 @@
 #include "app/process/diagnostic.h"
 #include "app/testing/run/statement_reader.h"
 #include "engine/base/io/read_file.h"
+#include "engine/base/phrases.h"
 
 namespace qs::cli {
 
@@ -34,6 +35,53 @@ Result<QStringList> withStandardInput(QStringList settings) {
         if (!line.trimmed().isEmpty() && !line.trimmed().startsWith(u'#')) settings << line.trimmed();
     if (settings.size() == given) return Error{"standard input", "expected KEY=VALUE, found no settings"};
     return settings;
+}
+
+/// Naming something that does not exist is invalid input, as in the other commands.
+int exitCodeOfRefusal(const Text& refusal) {
+    constexpr std::array Unknown{Phrase::NoSuchNode, Phrase::NoSuchSite, Phrase::NoSuchClient,
+                                 Phrase::NoSuchClientAmong, Phrase::NoSuchSession};
+    return std::ranges::count(Unknown, refusal.phrase) > 0 ? process::ExitBadInput : process::ExitRefused;
+}
+
+/// Returns false if one of the servers may be down.
+bool areRunning(const command::NodeSelection& servers, cluster::DaemonConnection& daemon) {
+    const auto isSelectedAndDown = [&servers](const ServerStatus& server) {
+        return server.pid == 0 && (servers.isGroup() || servers == command::selectNode(server.id));
+    };
+    const auto status = daemon.report();
+    return status && std::ranges::none_of(status->servers, isSelectedAndDown);
+}
+
+/// Returns true if the daemon has refused the command only because the requested state holds. The daemon must refuse
+/// such a command, because it would test nothing in a scenario.
+bool alreadyHolds(const command::Command& command, const Text& refusal, cluster::DaemonConnection& daemon) {
+    const bool isAboutOneServer = refusal.phrase == Phrase::NodeNotEligible;
+    const bool hasReason = isAboutOneServer || refusal.phrase == Phrase::NoEligibleNode;
+    const Phrase reason = hasReason ? refusal.parts.back().phrase : refusal.phrase;
+
+    // One server of a list makes the whole command fail, so the others may still need the change.
+    const auto coversAll = [&](const command::NodeSelection& servers) {
+        return !isAboutOneServer || servers.set.size() == 1;
+    };
+
+    if (const auto* kill = std::get_if<command::Kill>(&command))
+        return reason == Phrase::IsAlreadyDown && coversAll(kill->nodes);
+    if (const auto* stop = std::get_if<command::Stop>(&command))
+        return reason == Phrase::IsAlreadyDown && coversAll(stop->nodes);
+    if (const auto* start = std::get_if<command::Restart>(&command)) {
+        if (reason == Phrase::IsRunningOrCannotStart) return areRunning(start->nodes, daemon);
+        return reason == Phrase::IsRunning && coversAll(start->nodes);
+    }
+
+    const auto* change = std::get_if<command::SetFault>(&command);
+    if (!change || reason == Phrase::None || !coversAll(change->from)) return false;
+    if (reason == Phrase::IsDownOrFrozen) return areRunning(change->from, daemon);
+
+    const FaultResponses& own = change->fault.type().responses;
+    const std::array unchanged{own.alreadyActive, own.notActive, Phrase::AlreadyInEffect, Phrase::LacksFault,
+                               Phrase::FaultNotActive};
+    return std::ranges::count(unchanged, reason) > 0;
 }
 
 /// One command for one existing cluster.
@@ -66,6 +114,9 @@ public:
         if (!lock) return report(lock.error(), process::ExitRefused);
         if (!*lock) return refuse(tr("cluster '%1' is busy with another command; try again").arg(m_cluster.name()));
         m_cluster.finishInterruptedChange();
+        if (action == Stop && m_cluster.state() != cluster::Cluster::State::Running)
+            return succeed(tr("Cluster '%1' is already stopped.").arg(m_cluster.name()));
+
         cluster::ClusterLifecycle lifecycle(m_cluster, **lock);
         if (m_options.selectsLeader) {
             const auto leader = lifecycle.findLeader();
@@ -126,12 +177,14 @@ private:
     }
 
     int stop(cluster::ClusterLifecycle& lifecycle) const {
-        if (!m_server && m_cluster.state() == cluster::Cluster::State::Stopped)
-            return succeed(tr("Cluster '%1' is already stopped.").arg(m_cluster.name()));
-        if (const auto error = (m_server ? lifecycle.stopServer(m_server) : lifecycle.stop()).failure())
-            return report(*error, process::ExitRefused);
-        return succeed(m_server ? tr("Stopped server %1.").arg(m_server.value)
-                                : tr("Stopped cluster '%1'.").arg(m_cluster.name()));
+        if (m_server) {
+            const auto wasUp = lifecycle.stopServer(m_server);
+            if (!wasUp) return report(wasUp.error(), process::ExitRefused);
+            return succeed((*wasUp ? tr("Stopped server %1.") : tr("Server %1 is already down.")).arg(m_server.value));
+        }
+
+        if (const auto error = lifecycle.stop().failure()) return report(*error, process::ExitRefused);
+        return succeed(tr("Stopped cluster '%1'.").arg(m_cluster.name()));
     }
 
     int resize(cluster::ClusterLifecycle& lifecycle) const {
@@ -190,7 +243,9 @@ private:
 
         const cluster::daemon_protocol::Request request{isStatus ? QString() : m_options.command};
         const auto result = (*daemon)->execute(request);
-        if (!result) return report(result.error(), process::ExitRefused);
+        if (!result && command && alreadyHolds(*command, result.error().text, **daemon))
+            return succeed(model::translated(result.error()));
+        if (!result) return report(result.error(), exitCodeOfRefusal(result.error().text));
 
         const bool awaitsResponse = command && std::holds_alternative<command::ClientRequest>(*command);
         if (!awaitsResponse) return succeed(model::translated(*result));

@@ -67,7 +67,7 @@ class Subcommands(Case):
         self.assertEqual(self.cluster.states()[1], "stopped")
         window.shows("clusterServers", "2|Stopped")
         window.shows("clusterList", "Degraded")
-        self.refused(1, "already down", "stop", 2)
+        self.assertEqual(demo.ok("stop", 2), "Server 2 is already down.")
         self.refused(1, "keep a quorum", "restart", "--rolling")
         demo.ok("stop", 3)
         window.shows("clusterSummary", "No quorum")
@@ -79,7 +79,7 @@ class Subcommands(Case):
         window.shows("clusterLog", "kill 1")
         window.shows("clusterServers", "1|Crashed")
         self.assertEqual(self.cluster.states()[0], "crashed")
-        self.refused(1, "already down", "exec", "kill 1")
+        self.assertEqual(demo.ok("exec", "kill 1"), "1 is already down")
         self.refused(2, "expected", "exec", "kil 1")
         demo.ok("restart", 1)
         demo.ok("start")
@@ -217,11 +217,11 @@ class Subcommands(Case):
 
 
 class BadInput(Case):
-    RUNNING_ONLY = (["stop", 1], ["start", 1], ["restart"], ["restart", "--rolling"], ["address"],
+    RUNNING_ONLY = (["start", 1], ["restart"], ["restart", "--rolling"], ["address"],
                     ["exec", "kill leader"], ["add-server"], ["remove-server", 1])
 
     def test_missing_or_stopped_cluster(self):
-        for arguments in (*self.RUNNING_ONLY, ["start"], ["stop"], ["status"], ["config"], ["logs"], ["remove"]):
+        for arguments in (*self.RUNNING_ONLY, ["start"], ["stop"], ["stop", 1], ["status"], ["config"], ["logs"], ["remove"]):
             self.refused(2, "no cluster is named 'demo'", *arguments)
         self.assertEqual(self.play("kill leader\n").wait(DEADLINE), 2)
         self.assertEqual(os.listdir(self.home), ["test.scenario"])

@@ -231,15 +231,18 @@ Result<void> ClusterLifecycle::startServer(NodeId server) {
     return launchServers(NodeSet::of(server));
 }
 
-Result<void> ClusterLifecycle::stopServer(NodeId server) {
-    return execute(command::Stop{command::selectNode(server)});
+Result<bool> ClusterLifecycle::stopServer(NodeId server) {
+    const auto now = report();
+    if (!now) return now.error();
+    if (!serversWhere(*now, isUp).contains(server)) return false;
+
+    QS_TRY(execute(command::Stop{command::selectNode(server)}));
+    return true;
 }
 
 Result<void> ClusterLifecycle::restartServer(NodeId server) {
     QS_TRY(checkConfig(NodeSet::of(server)));
-    const auto now = report();
-    if (!now) return now.error();
-    if (serversWhere(*now, isUp).contains(server)) QS_TRY(stopServer(server));
+    QS_TRY(stopServer(server));
     return launchServers(NodeSet::of(server));
 }
 

@@ -22,7 +22,8 @@ public:
     Result<void> restartRolling();
     /// Waits until the server is serving, unless too few servers are running for a quorum.
     Result<void> startServer(NodeId server);
-    Result<void> stopServer(NodeId server);
+    /// Returns false if the server was already down.
+    Result<bool> stopServer(NodeId server);
     Result<void> restartServer(NodeId server);
     /// Returns the new server once it is a member and is serving. Removes the server again if it fails to join.
     Result<NodeId> addServer(bool isObserver);
