@@ -13,6 +13,7 @@
 #include "app/cluster/files/cluster_log.h"
 #include "app/model/store/text.h"
 #include "app/process/diagnostic.h"
+#include "engine/base/io/standard_streams.h"
 #include "engine/base/phrases.h"
 #include "engine/base/printable.h"
 #include "engine/server/control/apache_installation.h"
@@ -289,7 +290,9 @@ int printClusterLogs(const cluster::Cluster& cluster, const ClusterOptions& opti
             if (entry.server) json.insert(u"server"_s, entry.server.value);
             printJson(QJsonDocument(json), QJsonDocument::Compact);
         }
-        if (!options.follows || std::fflush(stdout) != 0 || !QFileInfo::exists(cluster.directory())) return 0;
+
+        const bool isAbandoned = std::fflush(stdout) != 0 || io::isOutputClosed();
+        if (!options.follows || isAbandoned || !QFileInfo::exists(cluster.directory())) return 0;
     }
 }
 

@@ -64,7 +64,6 @@ void resetSignals() {
     ::sigemptyset(&none);
     ::sigprocmask(SIG_SETMASK, &none, nullptr);
     std::signal(SIGCHLD, SIG_DFL);
-    std::signal(SIGPIPE, SIG_IGN);  // Writing to a closed pipe returns an error instead of killing the process.
 }
 
 /// Checks the name of the file that the command reads, and that it is no recording if a scenario is required.
@@ -186,7 +185,9 @@ int runCommandLine(int argc, char** argv, DrawingCommand draw) {
         arguments.append(QString::fromLocal8Bit(argv[i]));
         maskSecret(argv[i]);
     }
-    return io::finishStandardOutput(ProgramName, dispatch(argc, argv, parseArguments(arguments), draw));
+
+    const int exitCode = dispatch(argc, argv, parseArguments(arguments), draw);
+    return io::finishStandardOutput(ProgramName, exitCode, process::standardOutput().error());
 }
 
 }  // namespace qs::cli

@@ -1,8 +1,5 @@
 #include "app/cli/history_actions.h"
 
-#include <poll.h>
-#include <unistd.h>
-
 #include <QFileInfo>
 #include <QThread>
 #include <iostream>
@@ -17,6 +14,7 @@
 #include "app/process/diagnostic.h"
 #include "app/process/quit_signals.h"
 #include "app/recording/recording_files.h"
+#include "engine/base/io/standard_streams.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/cli/subcommand.h"
 #include "engine/simulation/cli/trace_file.h"
@@ -26,13 +24,6 @@ namespace qs::cli {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// Returns true if standard output is a pipe whose reader has exited. A quiet cluster may never cause the write that
-/// would reveal this.
-bool isOutputPipeClosed() {
-    pollfd output{.fd = STDOUT_FILENO, .events = 0, .revents = 0};
-    return ::poll(&output, 1, 0) > 0;
-}
 
 class HistoryCommand {
     Q_DECLARE_TR_FUNCTIONS(HistoryCommand)
@@ -155,7 +146,8 @@ private:
         }
     }
 
-    bool isAbandoned() const { return m_output.isClosed() || isOutputPipeClosed(); }
+    /// A quiet cluster may never cause the write that would reveal a closed pipe.
+    bool isAbandoned() const { return m_output.isClosed() || io::isOutputClosed(); }
 
     Result<void> follow(HistoryList& list, HistoryCoverage& coverage) {
         if (m_source.daemon()) followRun(list, coverage);

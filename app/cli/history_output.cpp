@@ -2,7 +2,6 @@
 
 #include <QJsonDocument>
 #include <QRegularExpression>
-#include <cerrno>
 
 #include "app/model/store/text.h"
 #include "app/process/diagnostic.h"
@@ -88,13 +87,6 @@ void HistoryOutput::fail(const Error& error) {
 
 bool HistoryOutput::isClosed() const {
     return m_results.error() != 0 || process::QuitSignals::lastSignalNumber() != 0;
-}
-
-int HistoryOutput::exitCode() const {
-    const int error = m_results.error();
-    const bool hasReaderLeft = error == EPIPE || error == EINTR;
-    if (error == 0 || hasReaderLeft) return m_exitCode;
-    return process::failWith("cannot write to standard output: " + qt_error_string(error).toStdString());
 }
 
 }  // namespace qs::cli

@@ -44,7 +44,7 @@ public:
 
     /// Returns true if nobody reads the results any more, or Ctrl+C has been pressed.
     bool isClosed() const;
-    int exitCode() const;
+    int exitCode() const { return m_exitCode; }
 
 private:
     void printCells(const QStringList& cells);

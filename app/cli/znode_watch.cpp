@@ -4,8 +4,6 @@
 #include <QEventLoop>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <cerrno>
-#include <cstring>
 
 #include "app/cli/history_output.h"
 #include "app/client/remote_client.h"
@@ -13,6 +11,7 @@
 #include "app/process/diagnostic.h"
 #include "app/process/output_stream.h"
 #include "app/process/quit_signals.h"
+#include "engine/base/io/standard_streams.h"
 #include "engine/base/printable.h"
 
 namespace qs::cli {
@@ -24,6 +23,7 @@ namespace {
 /// The session timeout, and the time allowed for setting the first watch. Both match the other subcommands.
 constexpr int WatchTimeoutMs = 10'000;
 constexpr int WatchCloseTimeoutMs = 2000;
+constexpr int PipeCheckIntervalMs = 200;
 
 QString changeKeyword(tree::WatchEventType type) {
     switch (type) {
@@ -82,6 +82,13 @@ public:
         QTimer::singleShot(WatchTimeoutMs, &m_loop, [this] {
             if (m_state == State::Starting) fail(u"no server is reachable, or the ensemble has no quorum"_s);
         });
+
+        // A quiet znode may never cause the write that would reveal a closed pipe.
+        QTimer pipeCheck;
+        pipeCheck.callOnTimeout([this] {
+            if (io::isOutputClosed()) finish(0);
+        });
+        pipeCheck.start(PipeCheckIntervalMs);
 
         m_socket.start();
         for (const std::string& each : credentials)
@@ -153,12 +160,8 @@ private:
         process::OutputStream& output = process::standardOutput();
         output.writeLine(changeLine(event, m_options.printsJson));
 
-        // A reader such as head closes the pipe when it has enough. EINTR means a signal while the pipe was full.
-        if (output.error() == EPIPE || output.error() == EINTR) return finish(0);
-        if (output.error() != 0)
-            return finish(
-                process::failWith(std::string("cannot write to standard output: ") + std::strerror(output.error())));
-        if (++m_changeCount == m_options.maxChanges) finish(0);
+        const bool isLast = ++m_changeCount == m_options.maxChanges;
+        if (isLast || output.error() != 0) finish(0);
     }
 
     static void report(const QString& text) { process::printDiagnostic(watchTimeText() + u"  "_s + text); }

@@ -63,12 +63,6 @@ class Streams(Case):
     def test_reports_closed_stdout(self):
         self.assert_write_error(preexec_fn=lambda: os.close(1))
 
-    def test_reports_broken_pipe(self):
-        reader, writer = os.pipe()
-        os.close(reader)
-        self.addCleanup(os.close, writer)
-        self.assert_write_error(stdout=writer, restore_signals=False)  # The programs inherit an ignored SIGPIPE.
-
     def test_reports_closed_stdin(self):
         done = execute(headless(), preexec_fn=lambda: os.close(0))
         self.assertEqual(done.returncode, 2, done.stderr)

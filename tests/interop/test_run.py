@@ -225,7 +225,7 @@ class Output(Case):
         process = self.start(self.CONNECTED, "--", "yes")
         process.stdout.close()
         self.assertNotEqual(process.wait(DEADLINE), 0)
-        self.assertIn("cannot write to standard output", process.stderr.read())
+        self.assertNotIn("cannot write to standard output", process.stderr.read())
 
     def test_slow_reader_does_not_delay_the_scenario(self):
         self.backend = []

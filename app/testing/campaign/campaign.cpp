@@ -132,9 +132,12 @@ int Campaign::exec(JunitFile& junit) {
     const auto saved = junit.save(m_report.toJunitXml(shellCommand(m_options.program)).toStdString());
     if (!saved.ok() && m_report.error.isEmpty()) m_report.error = QString::fromStdString(saved.error().message());
 
+    const bool wasCutShort = m_output.abortCode() != 0 && !m_report.error.isEmpty();
+    if (wasCutShort) return m_output.abortCode();
+
     const int code = exitCode();
     m_output.printReport(code);
-    return m_output.hasFailed() ? std::max(code, process::ExitBadInput) : code;
+    return code;
 }
 
 int Campaign::exitCode() const {
@@ -568,7 +571,7 @@ Result<std::vector<std::size_t>> Campaign::runTasks(const QString& stage, const 
 
 bool Campaign::isInterrupted() const {
     const bool hasLostOwner = m_options.ownerPid != 0 && !net::isProcessRunning(m_owner);
-    return process::QuitSignals::lastSignalNumber() != 0 || m_output.hasFailed() || hasLostOwner;
+    return process::QuitSignals::lastSignalNumber() != 0 || m_output.abortCode() != 0 || hasLostOwner;
 }
 
 }  // namespace

@@ -12,13 +12,14 @@ public:
     void print(const std::string& lines);
     /// Adds the member "type" to the object.
     void print(const char* type, QJsonObject object);
-    /// Reports the first failure of a stream or a file.
+    /// Reports the first failure of a file. io::finishStandardOutput() reports that of standard output.
     void fail(const std::string& message);
     bool hasFailed() const { return m_hasFailed; }
+    /// Returns the exit code for a test that ends early because its output is lost, or 0 if nothing is lost. Such a
+    /// test has not passed, so a closed pipe counts as the signal SIGPIPE.
+    int abortCode() const;
 
 private:
-    void write(const QByteArray& bytes);
-
     bool m_hasFailed = false;
 };
 

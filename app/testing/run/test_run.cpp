@@ -179,7 +179,7 @@ void TestRun::connectStatements() {
                 if (!ok && !hasOwner && !m_steps.failure) m_steps.failure = {m_trace.now(), text.toStdString()};
                 details.insert(u"leader", idOrNull(m_ensemble.leader()));
                 m_output.printResponse(ok, text, details);
-                if (m_output.hasFailed()) abort(process::ExitBadInput);
+                if (const int exitCode = m_output.abortCode()) abort(exitCode);
             });
     connect(reader, &StatementReader::stepsRequested, this, &TestRun::playSteps);
     connect(reader, &StatementReader::queryReceived, this,
@@ -264,7 +264,7 @@ void TestRun::announce() {
     const QString hosts = m_ensemble.hosts();
     if (!hosts.isEmpty()) m_output.printServing(hosts);
     // A scenario continues after a write error, because its exit code still reports the result.
-    if (m_statements && m_output.hasFailed()) return abort(process::ExitBadInput);
+    if (m_statements && m_output.abortCode() != 0) return abort(m_output.abortCode());
     if (m_steps.failure) return;
 
     if (const auto started = m_program.start(hosts, *m_audit); !started.ok())

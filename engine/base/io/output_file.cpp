@@ -8,6 +8,8 @@
 #include <random>
 #include <utility>
 
+#include "engine/base/io/standard_streams.h"
+
 namespace qs::io {
 
 namespace fs = std::filesystem;
@@ -46,6 +48,7 @@ Result<void> OutputFile::write(std::string_view bytes) {
     constexpr std::size_t MaxWriteBytes = std::size_t{1} << 30U;
     while (!bytes.empty()) {
         const ssize_t count = ::write(m_fd, bytes.data(), static_cast<unsigned>(std::min(bytes.size(), MaxWriteBytes)));
+        if (count < 0 && errno == EPIPE && isOutputClosed()) break;  // The file is /dev/stdout.
         if (count < 0 && errno != EINTR) return systemError(m_path);
         if (count > 0) bytes.remove_prefix(static_cast<std::size_t>(count));
     }

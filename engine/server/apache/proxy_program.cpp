@@ -2,7 +2,6 @@
 
 #include <unistd.h>
 
-#include <csignal>
 #include <cstring>
 #include <iostream>
 
@@ -32,7 +31,6 @@ int failStartup(const Error& error) {
 
 /// Runs until the supervisor closes the control channel. If the proxy exits first, the supervisor kills the server.
 int runProxy(const config::ZooConfig& config, NodeId self, Result<storage::RecoveryResult> found) {
-    std::signal(SIGPIPE, SIG_IGN);
     server::raiseOpenFileLimit();
     asio::io_context loop(1);
     const auto link = server::ControlLink::open(loop, [&loop] { loop.stop(); });

@@ -128,7 +128,6 @@ int parseAndRun(int argc, char** argv) {
         .required();
     if (const auto exitCode = line.parseOrReport(argc, argv))
         return io::finishStandardOutput(line.root().name(), *exitCode);
-    std::signal(SIGPIPE, SIG_IGN);
     useBatchScheduling();
     raiseOpenFileLimit();
     return serve(file);

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "engine/base/format.h"
+#include "engine/base/io/standard_streams.h"
 #include "engine/base/printable.h"
 #include "engine/invariants/checker.h"
 #include "engine/simulation/cli/subcommand.h"
@@ -28,7 +29,8 @@ std::string localTime(std::int64_t unixMs) {
     return local ? fmt::format("{:%Y-%m-%d %H:%M:%S},{:03}", *local, unixMs % 1000) : "?";
 }
 
-using BatchHandler = std::function<void(trace::Batch&, const trace::Tables&)>;
+/// Returns false to stop reading.
+using BatchHandler = std::function<bool(trace::Batch&, const trace::Tables&)>;
 
 Result<void> readAll(trace::Recording& recording, const BatchHandler& handle) {
     trace::Tables tables;
@@ -37,7 +39,7 @@ Result<void> readAll(trace::Recording& recording, const BatchHandler& handle) {
     while (!window.isAtEnd() && !window.error()) {
         trace::Batch batch = window.read(RecordsPerBatch).batch;
         tables.append(batch.texts, batch.txns);
-        handle(batch, tables);
+        if (!handle(batch, tables)) return {};
     }
     return window.error() || recording.isUnfinished() ? window.error() : recording.problem();
 }
@@ -82,6 +84,7 @@ Result<TraceCheckResult> runCheckers(trace::Recording& recording) {
     const Result<void> read = readAll(recording, [&](trace::Batch& batch, const trace::Tables& tables) {
         suite.observe(batch, tables);
         out.violations.insert(out.violations.end(), batch.violations.begin(), batch.violations.end());
+        return true;
     });
     QS_TRY(read);
     out.checkerStatuses = suite.statuses();
@@ -122,11 +125,12 @@ Result<int> printTrace(trace::Recording& recording, bool asJson, std::ostream& o
     const Result<void> read = readAll(recording, [&](const trace::Batch& batch, const trace::Tables& tables) {
         if (asJson) {
             out << toJsonLines(batch, tables, startUnixMs);
-            return;
+        } else {
+            for (const trace::Record& r : batch.records)
+                out << r.seq << "  " << (startUnixMs == 0 ? "" : localTime(startUnixMs + r.at.ms()) + "  ")
+                    << trace::transcriptLine(r, tables) << "\n";
         }
-        for (const trace::Record& r : batch.records)
-            out << r.seq << "  " << (startUnixMs == 0 ? "" : localTime(startUnixMs + r.at.ms()) + "  ")
-                << trace::transcriptLine(r, tables) << "\n";
+        return !io::isOutputClosed();
     });
 
     if (const auto& verdict = recording.verdict(); verdict && !asJson)
