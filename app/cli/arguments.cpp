@@ -57,7 +57,6 @@ public:
     ParsedArguments parse(QStringList arguments);
 
 private:
-    bool asksForHelp(const QStringList& arguments) const;
     TrailingProgram takeProgram(QStringList& arguments) const;
     QString explainMissingSeparator(QStringList ours, QStringList program) const;
     void checkFirstWord() const;
@@ -90,7 +89,6 @@ ParsedArguments ArgumentParser::parse(QStringList arguments) try {
     if (arguments.value(0) == u"--complete") return TextRequested{complete(arguments.mid(1))};
 
     const QStringList earlyOptions = takeEarlyOptions(arguments);
-    if (asksForHelp(arguments)) arguments.last() = u"--help"_s;
     const TrailingProgram program = takeProgram(arguments);
     m_cluster.takeScenarioCommand(arguments);
     arguments = earlyOptions + arguments;
@@ -107,12 +105,6 @@ ParsedArguments ArgumentParser::parse(QStringList arguments) try {
     const cli::Command selected = m_line.selected();
     const std::optional<std::string> report = isGiven(selected, "--help") ? std::nullopt : selected.valueOf("--junit");
     return BadArguments{error.message, QString::fromStdString(report.value_or(""))};
-}
-
-/// Returns true for a line such as `quorumscope run help`, unless a file has that name.
-bool ArgumentParser::asksForHelp(const QStringList& arguments) const {
-    if (arguments.size() != 2 || arguments.last() != u"help" || QFileInfo::exists(arguments.last())) return false;
-    return m_root.findCommand(arguments.first().toStdString()).has_value();
 }
 
 /// Removes the program from the arguments of `run` and `fault-test`.

@@ -131,7 +131,7 @@ Subcommand addFuzzCommand(Command program) {
     command.addOption("--output", "DIR",
                       "Save failing seeds as scenarios in this directory and minimize the first three",
                       fileName(options->outputDirectory));
-    command.addFlag("--hash", "Print a hash of each seed's trace", campaign.hashAllTraces);
+    command.addFlag("--hash", "", campaign.hashAllTraces).group("");  // The tests compare the traces of two builds.
     command.addFlag("--json", "Print JSON instead of text", options->printsJson);
     return {command, [options] { return runCampaign(*options); }};
 }

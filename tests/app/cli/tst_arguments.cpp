@@ -203,8 +203,6 @@ private slots:
         QVERIFY2(message.endsWith(ending), qPrintable(message));
     }
 
-    void helpMayFollowSubcommand() { QCOMPARE(textOf(u"fault-test help"_s), textOf(u"help fault-test"_s)); }
-
     /// The report of the program under test must not be moved aside.
     void missingSeparatorDoesNotClaimTheProgramsOptions() {
         QCOMPARE(std::get<BadArguments>(parsed(u"run a --junit ours ./app --junit theirs"_s)).junitReportPath,
