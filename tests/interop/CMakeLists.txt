@@ -93,7 +93,7 @@ qs_interop_tests("interop;full" quorumscope code_raft lock_raft recipes_raft ora
                  cluster_history_raft inject_raft)
 qs_interop_tests("interop;full" quorumscope-replica kazoo_suite_raft burst_raft)
 qs_interop_tests(interop quorumscope-replica sessions sessions_multipaxos sessions_raft)
-qs_interop_tests(interop quorumscope commands)
+qs_interop_tests(interop quorumscope commands vocabulary)
 qs_interop_tests(interop quorumscope diagnostics diagnostics_multipaxos diagnostics_raft)
 
 # The examples of each client library take several minutes.
@@ -121,7 +121,7 @@ qs_interop_tests("interop;full" quorumscope sites_raft apache_sites)
 qs_interop_tests("interop;full" quorumscope workshop)
 
 # These tests use only subcommands that do not draw.
-set(headless commands diagnostics harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
+set(headless commands vocabulary diagnostics harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
              cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes
              apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers
