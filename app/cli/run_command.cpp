@@ -56,7 +56,7 @@ RunParser::RunParser(cli::Command program, QString& junitReportPath)
     cli::addFastRunOptions(m_command, m_fastOptions);
 
     m_command.addOption("--junit", "FILE", "Write the result as JUnit XML", fileName(junitReportPath));
-    m_command.addOption("--recording", "FILE", "Write a recording of the run to FILE",
+    m_command.addOption("--recording", "FILE", "Write the trace of the run to FILE, as a recording",
                         anyText(m_options.recordingFile));
     m_command.addOption("--failure-recording", "FILE",
                         "Keep the recording of a failed run as FILE (default: in ./quorumscope-failures)",

@@ -45,6 +45,12 @@ std::optional<std::string> similarOption(const std::string& typed, const std::ve
     return first ? first : similarWord(typed.substr(dash + 1), names);
 }
 
+/// Returns true if the option's help has this word. Its default value does not say what the option is.
+bool mentions(const CLI::Option& option, const std::string& word) {
+    const std::string& help = option.get_description();
+    return (help.substr(0, help.find("(default")) + " ").find(" " + word + " ") != std::string::npos;
+}
+
 }  // namespace
 
 // --- Values --------------------------------------------------------------------------------------------------------
@@ -246,11 +252,17 @@ std::optional<Error> Command::explainUnexpectedArgument() const {
         return Error{{}, fmt::format("unexpected argument '{}'; {}", first, helpHint())};
     }
 
-    std::vector<std::string> names;
-    for (const CLI::Option* each : m_app->get_options())
-        if (!each->get_group().empty()) names.insert(names.end(), each->get_lnames().begin(), each->get_lnames().end());
     const std::string typed = withoutValue(first);
-    const auto similar = similarOption(typed.substr(typed.starts_with("--") ? 2 : 1), names);
+    const std::string word = typed.substr(typed.starts_with("--") ? 2 : 1);
+    std::vector<std::string> names;
+    std::vector<std::string> described;
+    for (const std::string& option : visibleOptions()) {
+        names.push_back(option.substr(2));
+        if (mentions(*m_app->get_option(option), word)) described.push_back(names.back());
+    }
+
+    std::optional<std::string> similar = similarOption(word, names);
+    if (!similar && described.size() == 1) similar = described.front();
     if (!similar) return Error{{}, fmt::format("unknown option '{}'; {}", typed, helpHint())};
     if (typed == "--" + *similar) return std::nullopt;
     return Error{{}, fmt::format("unknown option '{}'; did you mean '--{}'?", typed, *similar)};

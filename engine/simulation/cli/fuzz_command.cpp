@@ -120,12 +120,13 @@ Subcommand addFuzzCommand(Command program) {
 
     fuzz::FuzzOptions& campaign = options->campaign;
     command.addOption("--seeds", "A..B", "Range of seeds (default: 1..20)", anyText(options->seeds));
-    command.addOption("--servers", "N", "Number of voters, 1 to 9 (default: 3)", integer(campaign.replicaCount, 1, 9));
+    command.addOption("--servers", "N", "Number of replicas that vote, 1 to 9 (default: 3)",
+                      integer(campaign.replicaCount, 1, 9));
     command.addOption("--protocol", "PROTOCOL", (protocolKeywords() + " (default: zab)").c_str(),
                       oneOf(options->protocol, protocols));
     command.addFlag("--recipes", "Run recipe clients and check for stale fencing tokens and duplicate names",
                     campaign.useRecipes);
-    command.addFlag("--server-settings", "Use only the settings and limits of a server process",
+    command.addFlag("--server-settings", "Use only the production settings and limits of a server process",
                     campaign.isProductionOnly);
     command.addFlag("--inject", "Also inject faults at selected client requests", campaign.injectsAtRequests);
     command.addOption("--output", "DIR",

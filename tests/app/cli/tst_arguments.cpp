@@ -179,6 +179,8 @@ private slots:
         add("cluster create demo --strat", "did you mean '--start'?");
         add("run a --junt=o.xml", "unknown option '--junt'; did you mean '--junit'?");
         add("run a --first-port 3000", "did you mean '--port'?");
+        add("cluster create demo --replicas 5", "did you mean '--servers'?");
+        add("run a --trace t", "did you mean '--recording'?");
         add("fuzz --seed 1", "did you mean '--seeds'?");
         add("fault-test --fautls outage -- ./app", "did you mean '--faults'?");
 
