@@ -55,7 +55,7 @@ set(linux_only server/files server/net server/process server/apache)
 set(precompiled std)
 qs_module(base LINKS fmt::fmt)
 qs_module(base/io USES base)
-qs_module(base/platform USES base)
+qs_module(base/platform LINKS fmt::fmt)  # The precompiled header needs the definitions of fmt.
 qs_module(base/cli USES base)
 
 qs_module(zookeeper/tree USES base LINKS PkgConfig::libdeflate PkgConfig::nettle)

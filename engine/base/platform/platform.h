@@ -5,10 +5,6 @@
 
 #include <cstdint>
 #include <filesystem>
-#include <memory>
-#include <string>
-
-#include "engine/base/result.h"
 
 namespace qs::platform {
 
@@ -18,15 +14,6 @@ inline constexpr bool HasLocalClusters = QS_LOCAL_CLUSTERS;
 
 /// Returns the path of the running program, or an empty path if it is unknown.
 std::filesystem::path executablePath();
-
-/// The read-only contents of a file.
-struct MappedFile {
-    std::shared_ptr<const char> data;
-    std::size_t size = 0;
-};
-
-/// Maps a regular file into memory. The portable implementation reads the whole file instead. Errors name the path.
-Result<MappedFile> mapFile(const std::string& path);
 
 // The following functions exist only if HasLocalClusters is true.
 

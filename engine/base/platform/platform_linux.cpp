@@ -1,9 +1,7 @@
-#include <fcntl.h>
 #include <linux/inet_diag.h>
 #include <linux/netlink.h>
 #include <linux/sock_diag.h>
 #include <netinet/in.h>
-#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -17,19 +15,6 @@ namespace qs::platform {
 std::filesystem::path executablePath() {
     std::error_code error;
     return std::filesystem::read_symlink("/proc/self/exe", error);
-}
-
-Result<MappedFile> mapFile(const std::string& path) {
-    const Error unreadable{path, "cannot be read"};
-    std::error_code error;
-    const std::size_t size = std::filesystem::file_size(path, error);
-    const int fd = error ? -1 : ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-    if (fd < 0) return unreadable;
-    void* const address = size == 0 ? nullptr : ::mmap(nullptr, size, PROT_READ, MAP_PRIVATE, fd, 0);
-    ::close(fd);
-    if (address == MAP_FAILED) return unreadable;
-    if (size == 0) return MappedFile{};
-    return MappedFile{{static_cast<const char*>(address), [=](const char*) { ::munmap(address, size); }}, size};
 }
 
 void exitWithParent(std::int64_t parentPid) {
