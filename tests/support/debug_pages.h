@@ -13,7 +13,7 @@
 
 namespace qs::test {
 
-/// `button` is "showIncidents", "showPrograms", "showRequests" or "showFaultTest".
+/// `button` is "showIncidents", "showPrograms" or "showFaultTest".
 inline void openDebugPage(shell::MainWindow& window, const char* button) {
     window.frame().open(QStringLiteral("debug"));
     window.findChild<QAbstractButton*>(QLatin1String(button))->click();
@@ -27,8 +27,8 @@ inline bool waitForReport(const QWidget& window, const char* view) {
     return QTest::qWaitFor([title] { return title->isVisible(); }, TimeoutMs);
 }
 
-/// Calls `visit` for the overview, for each incident, for the Requests page with a selected request, and for the
-/// Programs page. Requires: the run has sessions and a request.
+/// Calls `visit` for the overview, for each incident, for the explanation of a request, and for the Programs
+/// page. Requires: the run has sessions and a request.
 template <class Look>
 void eachDebugPage(shell::MainWindow& window, Look visit) {
     const auto settleAndVisit = [&] {
@@ -44,11 +44,14 @@ void eachDebugPage(shell::MainWindow& window, Look visit) {
         settleAndVisit();
     }
 
-    openDebugPage(window, "showRequests");
-    auto* requests = window.findChild<QTableView*>(QStringLiteral("foundRequests"));
-    QTRY_VERIFY_WITH_TIMEOUT(requests->model()->rowCount() > 0, 60'000);
-    requests->selectRow(requests->model()->rowCount() - 1);
-    QVERIFY(waitForReport(window, "requestDetails"));
+    openDebugPage(window, "showPrograms");
+    auto* requests = window.findChild<QTableView*>(QStringLiteral("requestTable"));
+    auto* explain = window.findChild<QAbstractButton*>(QStringLiteral("explainRequest"));
+    for (int row = 0; row < requests->model()->rowCount() && !explain->isEnabled(); ++row)
+        requests->selectRow(row);
+    QVERIFY(explain->isEnabled());
+    explain->click();
+    QVERIFY(waitForReport(window, "incidentDetails"));
     settleAndVisit();
 
     openDebugPage(window, "showPrograms");

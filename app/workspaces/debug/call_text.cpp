@@ -10,6 +10,7 @@
 #include "engine/base/phrases.h"
 #include "engine/trace/command/keywords.h"
 #include "engine/trace/record/multi_operations.h"
+#include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::workspaces {
 
@@ -178,18 +179,21 @@ void CallFormatter::formatRequest(const model::ClientCallEntry& call, const trac
     const bool isFinished = call.endSeq != 0 && call.endSeq <= m_run->index.shownState().seq();
     const VirtualTime receivedAt =
         isFinished ? records.at(call.endSeq).at + VirtualTime::ofMs(call.responseDelayMs) : VirtualTime::never();
+    out.latency = std::min(receivedAt, now) - sent;
+    out.latencyText = model::durationText(out.latency);
     if (receivedAt > now) {
         out.result = isFinished ? CallStrings::tr("in flight, delayed") : CallStrings::tr("pending");
-        out.latencyText = model::durationText(now - sent);
         return;
     }
-    out.latencyText = model::durationText(receivedAt - sent);
+
     const auto* response = trace::as<trace::ClientReturn>(records.at(call.endSeq));
     if (!response) {
         out.status = views::CardResponseStatus::Unknown;
         out.result = CallStrings::tr("connection lost; outcome unknown");
         return;
     }
+
+    if (codec::isWriteOpcode(clientCall.opcode)) out.zxid = response->zxid;
     tree::ErrorCode error = response->error;
     if (error == tree::ErrorCode::Ok && analysis::verbForOpcode(clientCall.opcode) == command::ClientVerb::Multi) {
         const tree::Txn* txn = txnOf(response->zxid, call.lastApplied, m_run->index.tables());
@@ -283,7 +287,8 @@ CallText CallFormatter::format(const model::ClientCallEntry& call) {
     const trace::Tables& tables = m_run->index.tables();
     CallText out;
     out.time = record.at;
-    out.clientName = model::clientListName(sessionOf(call), m_run->clients.requests);
+    out.session = sessionOf(call);
+    out.clientName = model::clientListName(out.session, m_run->clients.requests);
     out.status = views::CardResponseStatus::Success;
     const QString node = record.node ? CallStrings::tr("node %1").arg(record.node.value) : QString();
     if (const auto* clientCall = trace::as<trace::ClientCall>(record)) {

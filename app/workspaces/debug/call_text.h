@@ -20,6 +20,9 @@ struct CallText {
     views::CardResponseStatus status = views::CardResponseStatus::Pending;
     /// Time from request to response, or until now if still pending. Empty if the entry is not a request.
     QString latencyText;
+    VirtualTime latency;  ///< The duration in `latencyText`, or 0.
+    SessionId session;
+    Zxid zxid;                 ///< The transaction of an answered write, or 0.
     QStringList operations;    ///< All operations of a multi, such as "create /a".
     int failedOperation = -1;  ///< The index of the operation that made the multi fail, or -1.
 

@@ -11,12 +11,10 @@
 #include "app/ui/widgets/segmented_control.h"
 #include "app/ui/widgets/unavailable_page.h"
 #include "app/workspaces/debug/connect_string_bar.h"
-#include "app/workspaces/debug/read_tracing_bar.h"
 #include "app/workspaces/debug/verdict_bar.h"
 #include "app/workspaces/fault_test/fault_test_page.h"
 #include "app/workspaces/incidents/incidents_page.h"
 #include "app/workspaces/incidents/report_page.h"
-#include "app/workspaces/incidents/requests_page.h"
 
 namespace qs::workspaces {
 
@@ -69,8 +67,8 @@ DebugTab::DebugTab(const model::ViewContext& context, DebugTabHooks hooks)
 
 QWidget* DebugTab::createToolbar() {
     m_switch->addSegment(u"showIncidents"_s, tr("Incidents"), tr("Show what went wrong, and why"));
-    m_switch->addSegment(u"showPrograms"_s, tr("Programs"), tr("Show the connected programs, and inject faults"));
-    m_switch->addSegment(u"showRequests"_s, tr("Requests"), tr("Show the requests of the whole history"));
+    m_switch->addSegment(u"showPrograms"_s, tr("Programs"),
+                         tr("Show the programs and their requests, and inject faults"));
     m_switch->addSegment(u"showFaultTest"_s, tr("Fault test"), tr("Try every fault at every request of a program"));
     connect(m_switch, &ui::SegmentedControl::activated, this, [this](int page) {
         showPage(static_cast<Page>(page));
@@ -83,7 +81,7 @@ QWidget* DebugTab::createToolbar() {
     m_search->setMaxLength(MaxSearchLength);
     m_search->addAction(ui::lineIcon(ui::Icon::Search), QLineEdit::LeadingPosition);
     connect(m_search, &QLineEdit::textChanged, this, [this] { m_searchTimer.start(SearchDelayMs); });
-    connect(m_search, &QLineEdit::returnPressed, this, &DebugTab::search);
+    connect(m_search, &QLineEdit::returnPressed, this, &DebugTab::applyFilter);
 
     constexpr qint64 MinuteUs = 60'000'000;
     m_range->setAccessibleName(tr("Time range"));
@@ -135,7 +133,6 @@ QWidget* DebugTab::createPage(Page page) {
         connect(programs, &DebugPage::explanationRequested, this, &DebugTab::explain);
         return programs;
     }
-    if (page == Page::Requests) return new RequestsPage(m_context, *m_feed, new ReadTracingBar(m_context.live, this));
 
     QString earlierRuns;
     if (const QString cluster = m_hooks.clusterWithEarlierRuns(); !cluster.isEmpty())
@@ -166,7 +163,7 @@ void DebugTab::showPage(Page page) {
 
 void DebugTab::updateBars() {
     const bool showsEnsemble = m_hasSessions && m_page != Page::FaultTest;
-    const bool showsHistory = showsEnsemble && m_page != Page::Programs;
+    const bool showsHistory = showsEnsemble && m_page == Page::Incidents;
     m_feed->setActive(showsHistory && isVisible());
     m_search->setVisible(showsEnsemble);
     m_range->setVisible(showsHistory);
@@ -204,14 +201,7 @@ void DebugTab::applyFilter() {
     m_searchTimer.stop();
     QWidget* page = m_pages.at(m_page);
     if (auto* incidents = qobject_cast<IncidentsPage*>(page)) incidents->setFilter(filter());
-    if (auto* requests = qobject_cast<RequestsPage*>(page)) requests->setFilter(filter());
-    if (auto* programs = qobject_cast<DebugPage*>(page))
-        programs->setFilter(isTimeOrId(filter().text) ? QString() : filter().text);
-}
-
-void DebugTab::search() {
-    if (m_page == Page::Programs && isTimeOrId(filter().text)) return showPage(Page::Incidents);
-    applyFilter();
+    if (auto* programs = qobject_cast<DebugPage*>(page)) programs->setFilter(filter().text);
 }
 
 void DebugTab::focusSearchField() {
@@ -222,15 +212,13 @@ void DebugTab::focusSearchField() {
 }
 
 void DebugTab::explain(const model::CaptionSubject& subject) {
-    m_search->setText(subject.session ? model::toQString(subject.session) : QString());
-    showPage(subject.callSeq != 0 ? Page::Requests : Page::Incidents);
+    // A search for a request is kept, so that the user can return to its results.
+    if (subject.callSeq == 0) m_search->setText(subject.session ? model::toQString(subject.session) : QString());
+    showPage(Page::Incidents);
     setFocus();
 
-    if (auto* requests = qobject_cast<RequestsPage*>(m_pages.at(m_page))) {
-        requests->showRequest(subject.callSeq, subject.time);
-    } else if (auto* incidents = qobject_cast<IncidentsPage*>(m_pages.at(m_page)); incidents && !subject.session) {
-        incidents->showIncidentAt(subject.time);
-    }
+    auto* incidents = qobject_cast<IncidentsPage*>(m_pages.at(m_page));
+    if (incidents && !subject.session) incidents->explain(subject);
 }
 
 /// A failed test opens on its requests and faults, because most failures are not incidents of the ensemble.

@@ -23,7 +23,6 @@ class ConnectStringBar;
 class FaultTestSession;
 class IncidentFeed;
 class IncidentsPage;
-class RequestsPage;
 class VerdictBar;
 struct DebugTabState;
 
@@ -47,14 +46,14 @@ struct DebugTabHooks {
 class DebugTab : public QWidget, public ui::Searchable {
     Q_OBJECT
 public:
-    enum class Page { Incidents, Programs, Requests, FaultTest };
+    enum class Page { Incidents, Programs, FaultTest };
 
     DebugTab(const model::ViewContext& context, DebugTabHooks hooks);
 
     static ui::Workspace workspace(const model::ViewContext& context, const DebugTabHooks& hooks);
 
     void showPage(Page page);
-    /// Opens the page that explains the subject of a caption.
+    /// Explains the subject of a caption on the Incidents page.
     void explain(const model::CaptionSubject& subject);
     void focusSearchField() override;
 
@@ -71,8 +70,6 @@ private:
     void updateBars();
     HistoryFilter filter() const;
     void applyFilter();
-    /// Applies the filter, and leaves the Programs page if that cannot search for it.
-    void search();
     void followVerdict();
     void exportFailure();
 
@@ -91,7 +88,7 @@ private:
     Page m_framedPage = Page::Incidents;  ///< The page for which the window has arranged its bars.
     bool m_hasSeenVerdict = false;
     HistoryTask m_exportTask;
-    ui::SingleShotTimer m_searchTimer{this, &DebugTab::search};
+    ui::SingleShotTimer m_searchTimer{this, &DebugTab::applyFilter};
 };
 
 /// What the tab keeps when the main window is replaced.

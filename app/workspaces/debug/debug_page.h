@@ -36,7 +36,7 @@ class DebugPage : public QWidget {
 public:
     DebugPage(const model::ViewContext& context, DebugHooks hooks);
 
-    /// Lists only the activity whose client, request or result contains `text`.
+    /// See RequestModel::setFilter().
     void setFilter(const QString& text);
 
 signals:

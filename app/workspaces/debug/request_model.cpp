@@ -67,7 +67,11 @@ void RequestModel::setRows(int rows) {
 
 void RequestModel::setFilter(const QString& text) {
     if (text == m_filter) return;
+
     m_filter = text;
+    m_query.emplace(text, m_run.index);
+    m_minLatency.reset();
+    if (text.startsWith(u'>')) m_minLatency = parseDuration(text.mid(1).remove(u' ').toStdString());
     rebuild();
 }
 
@@ -84,6 +88,12 @@ void RequestModel::rebuild() {
 
 bool RequestModel::matchesFilter(const model::ClientCallEntry& call) {
     const CallText cells = m_formatter.format(call);
+    if (m_minLatency) return cells.latency > *m_minLatency;
+
+    const analysis::TracedRequest request{
+        .receivedAt = cells.time, .latency = cells.latency, .session = cells.session, .zxid = cells.zxid};
+    if (m_query->isExact() && m_query->matches(request)) return true;
+
     return std::ranges::any_of(QStringList{cells.clientName, cells.requestText(), cells.result} + cells.operations,
                                [this](const QString& text) { return text.contains(m_filter, Qt::CaseInsensitive); });
 }

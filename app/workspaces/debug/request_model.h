@@ -8,6 +8,7 @@
 
 #include "app/ui/widgets/single_shot_timer.h"
 #include "app/workspaces/debug/call_text.h"
+#include "app/workspaces/incidents/history_query.h"
 
 namespace qs::workspaces {
 
@@ -26,8 +27,9 @@ public:
 
     /// Updates the rows to match the displayed point in the run.
     void refresh();
-    /// Shows only calls whose client name, request or result contains `text`, ignoring case. Each call is matched
-    /// against its result at the time of filtering. An empty string clears the filter.
+    /// Shows only calls whose client name, request or result contains `text`, ignoring case. The text can also be a
+    /// time, a session ID, a zxid, or a minimum latency such as ">100ms". Each call is matched against its result at
+    /// the time of filtering. An empty string clears the filter.
     void setFilter(const QString& text);
     /// Returns true until the filter has examined all calls.
     bool isFiltering() const { return !m_filter.isEmpty() && m_scannedCount < calls().size(); }
@@ -59,7 +61,9 @@ private:
 
     const model::Run& m_run;
     QString m_filter;
-    std::vector<std::uint32_t> m_matches;  ///< Indexes of the calls that match the filter, in ascending order.
+    std::optional<HistoryQuery> m_query;      ///< The filter as a time or an ID. Set whenever there is a filter.
+    std::optional<VirtualTime> m_minLatency;  ///< Set if the filter selects slow requests.
+    std::vector<std::uint32_t> m_matches;     ///< Indexes of the calls that match the filter, in ascending order.
     /// Pending calls that did not match the filter. They are checked again when they complete.
     std::vector<std::uint32_t> m_pendingCalls;
     std::size_t m_scannedCount = 0;  ///< The number of calls that the filter has examined.

@@ -247,7 +247,7 @@ void RequestView::updatePlaceholder() {
                                               : tr("No matching requests up to this point."));
     } else if (index.hasEarlierHistory()) {
         m_placeholder->setText(tr("No matching requests from %1 to this point. Earlier history was not searched. To "
-                                  "search it, use the Requests page.")
+                                  "search it, use the command quorumscope history requests.")
                                    .arg(start));
     } else {
         m_placeholder->setText(

@@ -46,13 +46,16 @@ std::optional<Zxid> parseTransaction(const QString& text, Protocol protocol) {
     return parseZxid(id.toStdString());
 }
 
+HistorySummary emptySummaryOf(const model::TraceIndex& index) {
+    HistorySummary out;
+    out.run = {index.settings(), analysis::WallClock(index.extent().startUnixMs), index.extent().endTime};
+    return out;
+}
+
 }  // namespace
 
-bool isTimeOrId(const QString& text) {
-    const std::string id = text.toLower().toStdString();
-    return parseSessionId(id) || parseZxid(id) || parseVirtualTime(text) ||
-           diagnostics::parseClockTime(text, QDateTime::currentDateTime());
-}
+HistoryQuery::HistoryQuery(const QString& searchText, const model::TraceIndex& index)
+    : HistoryQuery(HistoryFilter{searchText}, emptySummaryOf(index)) {}
 
 HistoryQuery::HistoryQuery(const HistoryFilter& filter, const HistorySummary& history)
     : text(filter.text),

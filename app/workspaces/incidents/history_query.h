@@ -1,6 +1,7 @@
 // What the user looks for in the history: the text of the search field, and the selected time range.
 #pragma once
 
+#include "app/model/history/trace_index.h"
 #include "app/workspaces/incidents/history_summary.h"
 
 namespace qs::workspaces {
@@ -27,6 +28,8 @@ struct HistoryQuery {
 public:
     /// A search for a time or an ID ignores the filter's range.
     HistoryQuery(const HistoryFilter& filter, const HistorySummary& history);
+    /// Searches the whole of a run whose history has not been summarized.
+    HistoryQuery(const QString& searchText, const model::TraceIndex& index);
 
     bool hasId() const { return session || zxid; }
     bool isExact() const { return time || hasId(); }
@@ -44,8 +47,5 @@ public:
 private:
     bool isIn(const std::string& haystack) const;
 };
-
-/// Returns whether the text is a time, a session ID or a zxid, and not a part of a name or path.
-bool isTimeOrId(const QString& text);
 
 }  // namespace qs::workspaces

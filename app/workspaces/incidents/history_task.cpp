@@ -66,10 +66,10 @@ HistoryFollower::HistoryFollower(const model::TraceIndex& index, recording::Hist
     connect(&index, &model::TraceIndex::updated, this, &HistoryFollower::scheduleStep);
 }
 
-void HistoryFollower::restart(VirtualTime from, Reader reader) {
+void HistoryFollower::restart(Reader reader) {
     stop();
     m_reader = std::move(reader);
-    m_readUntil = from;
+    m_readUntil = {};
     m_runNumber.reset();
     m_seenEnd.reset();
     scheduleStep();

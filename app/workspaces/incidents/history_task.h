@@ -54,12 +54,12 @@ public:
     HistoryFollower(const model::TraceIndex& index, recording::HistorySource source, ErrorHandler onError);
 
     /// Replaces the reader. The owner must also do so when the run is replaced.
-    void restart(VirtualTime from, Reader reader);
-    void stop();
+    void restart(Reader reader);
     /// An inactive follower starts no step.
     void setActive(bool isActive);
 
 private:
+    void stop();
     void scheduleStep();
     void startStep();
     void finishStep(const Step& step, int runNumber);

@@ -21,7 +21,8 @@ IncidentFeed::IncidentFeed(const model::ViewContext& context, recording::History
     restart();
 }
 
-QString IncidentFeed::progressText(VirtualTime readUntil, const HistoryExtent& extent) {
+QString IncidentFeed::progressText(VirtualTime readUntil) const {
+    const HistoryExtent& extent = m_index.extent();
     const std::int64_t length = std::max<std::int64_t>((extent.endTime - extent.startTime).us, 1);
     const std::int64_t percent = std::clamp<std::int64_t>((readUntil - extent.startTime).us * 100 / length, 0, 99);
     return tr("Reading the history... %1%").arg(percent);
@@ -35,7 +36,7 @@ void IncidentFeed::restart() {
     m_startUnixMs = m_index.extent().startUnixMs;
 
     const auto log = std::make_shared<analysis::IncidentLog>();
-    m_follower.restart({}, [this, log](trace::Recording& recording) -> Result<HistoryFollower::Step> {
+    m_follower.restart([this, log](trace::Recording& recording) -> Result<HistoryFollower::Step> {
         const QDeadlineTimer deadline(HistoryFollower::StepMs);
         Result<bool> hasRead = true;
         while (hasRead && *hasRead && !deadline.hasExpired())
@@ -43,7 +44,7 @@ void IncidentFeed::restart() {
 
         HistoryFollower::Step step{log->endTime(), hasRead && *hasRead, !hasRead, {}};
         if (step.hasMore) {
-            step.present = [this, time = step.readUntil] { publish(m_summary, progressText(time, m_index.extent())); };
+            step.present = [this, time = step.readUntil] { publish(m_summary, progressText(time)); };
             return step;
         }
 
@@ -53,7 +54,7 @@ void IncidentFeed::restart() {
         };
         return step;
     });
-    publish(nullptr, progressText({}, m_index.extent()));
+    publish(nullptr, progressText({}));
 }
 
 void IncidentFeed::publish(HistorySummaryPtr summary, const QString& status) {

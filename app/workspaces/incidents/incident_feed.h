@@ -21,7 +21,6 @@ public:
     /// Says in sentences which parts of the past the summary lacks. Returns nothing if it has the whole run.
     QStringList limitations() const;
 
-    static QString progressText(VirtualTime readUntil, const HistoryExtent& extent);
     static QString errorText(const Error& error);
 
 signals:
@@ -30,6 +29,7 @@ signals:
     void restarted();
 
 private:
+    QString progressText(VirtualTime readUntil) const;
     void restart();
     void publish(HistorySummaryPtr summary, const QString& status);
 

@@ -131,7 +131,7 @@ IncidentList::IncidentList(QWidget* parent) : QListWidget(parent) {
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
 
-    addItem(tr("Overview"));
+    addItem(QString());
     setCurrentRow(0);
     connect(this, &QListWidget::currentRowChanged, this, [this] {
         if (!m_isUpdating) emit selected();

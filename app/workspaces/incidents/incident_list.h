@@ -15,8 +15,7 @@ public:
     /// Keeps the selection if its incident is still listed. `overview` is the summary in the first row.
     void setIncidents(const std::vector<const ListedIncident*>& incidents, const HistorySummary* history,
                       const QString& overview);
-    /// Changes the title of the first row.
-    void setSearching(bool isSearching) { item(0)->setText(isSearching ? tr("Search result") : tr("Overview")); }
+    void setFirstRowTitle(const QString& title) { item(0)->setText(title); }
     /// Returns the ID of the selected incident, or an empty string for the first row.
     std::string selectedId() const;
     /// Selects the first row if the incident is not listed. Does not emit selected().

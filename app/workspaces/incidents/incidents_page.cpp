@@ -8,6 +8,7 @@
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/workspaces/incidents/incident_list.h"
 #include "app/workspaces/incidents/report_view.h"
+#include "app/workspaces/incidents/request_search.h"
 
 namespace qs::workspaces {
 
@@ -54,14 +55,11 @@ IncidentsPage::IncidentsPage(const model::ViewContext& context, IncidentFeed& fe
     ui::onFontChange(this, fitList);
 
     connect(&feed, &IncidentFeed::changed, this, &IncidentsPage::refresh);
-    connect(&feed, &IncidentFeed::restarted, this, [this] {
-        m_askedTime.reset();
-        forgetDetails();
-    });
+    connect(&feed, &IncidentFeed::restarted, this, &IncidentsPage::forgetQuestion);
     connect(m_details, &ReportView::replayRequested, this, &IncidentsPage::replayRequested);
     connect(m_list, &IncidentList::selected, this, [this] {
-        m_askedTime.reset();
-        m_incidentCountAtLookup.reset();
+        forgetQuestion();
+        m_list->setFirstRowTitle(firstRowTitle());
         refreshDetails();
     });
 }
@@ -71,21 +69,34 @@ void IncidentsPage::setFilter(const HistoryFilter& filter) {
 
     m_selectsFirstMatch = filter.text != m_filter.text && !filter.text.isEmpty();
     m_filter = filter;
-    m_list->setSearching(!filter.text.isEmpty());
-    m_askedTime.reset();
-    forgetDetails();
+    forgetQuestion();
     refresh();
 }
 
-void IncidentsPage::showIncidentAt(VirtualTime time) {
-    m_askedTime = time;
-    forgetDetails();
+void IncidentsPage::explain(const model::CaptionSubject& subject) {
+    forgetQuestion();
+    m_selectsFirstMatch = false;
+
+    if (subject.callSeq == 0) {
+        m_askedTime = subject.time;
+    } else {
+        m_askedRequest = subject;
+        m_list->select({});
+        m_details->showMessage(tr("Searching..."));
+    }
     refresh();
 }
 
 void IncidentsPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     refresh();
+}
+
+void IncidentsPage::forgetQuestion() {
+    m_askedTime.reset();
+    m_askedRequest.reset();
+    m_isRequestExplained = false;
+    forgetDetails();
 }
 
 void IncidentsPage::forgetDetails() {
@@ -98,6 +109,7 @@ void IncidentsPage::forgetDetails() {
 void IncidentsPage::refresh() {
     if (!isVisible()) return;
 
+    m_list->setFirstRowTitle(firstRowTitle());
     QStringList limitations = m_feed.limitations();
     if (const HistorySummaryPtr& history = m_feed.summary()) {
         if (!m_earlierRunsNote.isEmpty()) limitations << m_earlierRunsNote;
@@ -138,6 +150,11 @@ void IncidentsPage::refreshList(const HistoryQuery& query) {
     }
 }
 
+QString IncidentsPage::firstRowTitle() const {
+    if (m_askedRequest) return tr("Selected request");
+    return m_filter.text.isEmpty() ? tr("Overview") : tr("Search result");
+}
+
 QString IncidentsPage::overviewText(const HistoryQuery& query, std::size_t matchCount) const {
     const HistorySummary& history = *m_feed.summary();
     if (const QString problem = query.timeProblem(history); !problem.isEmpty() && !query.hasId()) return problem;
@@ -164,6 +181,7 @@ QString IncidentsPage::overviewText(const HistoryQuery& query, std::size_t match
 void IncidentsPage::refreshDetails() {
     const HistorySummaryPtr& history = m_feed.summary();
     if (!history) return m_details->showMessage(m_feed.status());
+    if (m_askedRequest) return showRequest();
     if (const ListedIncident* listed = history->find(m_list->selectedId())) return showIncident(*listed);
 
     if (m_askedTime) {
@@ -224,6 +242,30 @@ void IncidentsPage::showId(const HistoryQuery& query) {
         QS_TRY(report);
         return Presenter([this, report = *report, history] { m_details->setReport(report, history); });
     });
+}
+
+void IncidentsPage::showRequest() {
+    if (m_isRequestExplained || m_task.isRunning()) return;
+
+    m_isRequestExplained = true;
+    const auto work = [this, history = m_feed.summary(), callSeq = m_askedRequest->callSeq](trace::Recording& recording,
+                                                                                            int) -> Result<Presenter> {
+        const auto found = findRequest(recording, callSeq);
+        QS_TRY(found);
+        if (!*found) return Presenter([this] { m_details->showMessage(tr("This request is no longer stored.")); });
+
+        const analysis::TracedRequest& request = **found;
+        const Result<Report> report = Reports::request(request, recording, *history);
+        QS_TRY(report);
+
+        // The response, or the incident that delayed it, may not be known yet.
+        const bool isFinal = request.end != analysis::RequestEnd::Pending && request.endTime() <= history->run.now;
+        return Presenter([this, history, isFinal, report = *report] {
+            m_isRequestExplained = isFinal;
+            m_details->setReport(report, history);
+        });
+    };
+    m_task.start(m_askedRequest->time, work);
 }
 
 }  // namespace qs::workspaces

@@ -1,9 +1,11 @@
 // The Incidents page of the Debug tab: the list of incidents, and the explanation of the selected one. While the search
-// field has a session ID or a zxid, the list's first row explains that instead of showing the charts.
+// field has a session ID or a zxid, the list's first row explains that instead of showing the charts. The same
+// place shows the waterfall of a request that the user has asked about.
 #pragma once
 
 #include <QWidget>
 
+#include "app/model/history/caption_causes.h"
 #include "app/workspaces/incidents/incident_feed.h"
 #include "app/workspaces/incidents/report.h"
 
@@ -25,8 +27,9 @@ public:
     IncidentsPage(const model::ViewContext& context, IncidentFeed& feed, QString earlierRunsNote);
 
     void setFilter(const HistoryFilter& filter);
-    /// Selects the incident that explains an event at `time`, or says that there is none.
-    void showIncidentAt(VirtualTime time);
+    /// Shows the steps of the subject's request. Without a request, selects the incident that explains the subject's
+    /// time, or says that there is none.
+    void explain(const model::CaptionSubject& subject);
 
 signals:
     void replayRequested(qs::VirtualTime time);
@@ -37,10 +40,13 @@ protected:
 private:
     void refresh();
     void refreshList(const HistoryQuery& query);
+    QString firstRowTitle() const;
     QString overviewText(const HistoryQuery& query, std::size_t matchCount) const;
     void refreshDetails();
     void showIncident(const ListedIncident& listed);
     void showId(const HistoryQuery& query);
+    void showRequest();
+    void forgetQuestion();
     void forgetDetails();
 
     IncidentFeed& m_feed;
@@ -50,8 +56,10 @@ private:
     ReportView* m_details;
     QSplitter* m_columns;
     HistoryFilter m_filter;
-    bool m_selectsFirstMatch = false;        ///< Set until the list shows the result of a new search.
-    std::optional<VirtualTime> m_askedTime;  ///< The argument of showIncidentAt(), until its incident is known.
+    bool m_selectsFirstMatch = false;                     ///< Set until the list shows the result of a new search.
+    std::optional<VirtualTime> m_askedTime;               ///< The time to explain, until its incident is known.
+    std::optional<model::CaptionSubject> m_askedRequest;  ///< The request to explain, until the user moves on.
+    bool m_isRequestExplained = false;                    ///< False while the request's steps must be read again.
 
     HistoryTask m_task;
     /// The slowest request of the selected incident, as ClientCall record and latency, and its steps once they are

@@ -57,16 +57,15 @@ VirtualTime replayTimeOf(VirtualTime start, const HistorySummary& history) {
 Result<QList<QStringList>> requestsBefore(VirtualTime time, trace::Recording& recording,
                                           const HistorySummary& history) {
     constexpr std::size_t MaxRows = 30;
-    HistoryQuery query({}, history);
-    query.time = {history.startTime, time};
-    RequestSearch search(query, {}, MaxRows);
-    QS_TRY(search.readMore(recording));
+    const auto requests = findLastRequests(recording, time, MaxRows);
+    QS_TRY(requests);
 
     QList<QStringList> out;
-    for (const analysis::TracedRequest& request : search.found().first)
-        out.prepend({HistoryText::time(request.receivedAt, history.run.clock, HistoryText::Precision::Milliseconds),
-                     HistoryText::process(request.client), RequestText::operation(request),
-                     RequestText::result(request), model::durationText(request.latency)});
+    for (const analysis::TracedRequest& request : *requests)
+        out << QStringList{
+            HistoryText::time(request.receivedAt, history.run.clock, HistoryText::Precision::Milliseconds),
+            HistoryText::process(request.client), RequestText::operation(request), RequestText::result(request),
+            model::durationText(request.latency)};
 
     if (!out.isEmpty())
         out.prepend({Reports::tr("Time"), Reports::tr("Program"), Reports::tr("Last requests"), Reports::tr("Result"),

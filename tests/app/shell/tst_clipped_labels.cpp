@@ -90,11 +90,9 @@ private slots:
                 scene->waitForStableLayout();
                 inspect();
             }
-            for (const char* page : {"showRequests", "showPrograms"}) {
-                test::openDebugPage(scene->window(), page);
-                scene->waitForStableLayout();
-                inspect();
-            }
+            test::openDebugPage(scene->window(), "showPrograms");
+            scene->waitForStableLayout();
+            inspect();
         }
         problems.removeDuplicates();
         QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));

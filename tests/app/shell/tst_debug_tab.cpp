@@ -1,4 +1,4 @@
-// Tests the Incidents and Requests pages of the Debug tab in a live window, and the ways that lead to them.
+// Tests the Incidents page of the Debug tab in a live window, and the ways that lead to it.
 #include <QAction>
 #include <QLineEdit>
 #include <QTest>
@@ -56,7 +56,7 @@ class TestDebugTab : public QObject {
         find<QLineEdit>("debugSearch")->setText(text);
         QTest::keyClick(find<QLineEdit>("debugSearch"), Qt::Key_Return);
     }
-    QString details(const char* view = "incidentDetails") { return find<QWidget>(view)->accessibleDescription(); }
+    QString details() { return find<QWidget>("incidentDetails")->accessibleDescription(); }
     void clickIn(const char* view, const char* button) {
         find<QWidget>(view)->findChild<QAbstractButton*>(QLatin1String(button))->click();
     }
@@ -130,9 +130,8 @@ private slots:
 
     void findsExpiredSessionAndRejectsBadInput() {
         open(SilentClient);
-        test::openDebugPage(window(), "showPrograms");
+        test::openDebugPage(window(), "showIncidents");
         search(sessionOfAmy());
-        QVERIFY(find<QWidget>("incidentsPage")->isVisible());
         QTRY_VERIFY2_WITH_TIMEOUT(details().contains(u"It expired at"), qPrintable(details()), TimeoutMs);
         QVERIFY2(details().contains(u"/lock"), qPrintable(details()));
 
@@ -163,24 +162,47 @@ private slots:
         QCOMPARE(activity->model()->index(0, 3).data().toString(), u"created"_s);
 
         window().captionController().goToCauseAction()->trigger();
-        QVERIFY(test::waitForReport(window(), "requestDetails"));
-        QVERIFY2(details("requestDetails").contains(u"/slow<b> took"), qPrintable(details("requestDetails")));
+        QVERIFY(test::waitForReport(window(), "incidentDetails"));
+        QVERIFY2(details().contains(u"/slow<b> took"), qPrintable(details()));
     }
 
-    void sortsAndSearchesRequests() {
+    void findsRequestsByLatencyTimeAndId() {
+        open(SlowWrite + "client bob at 2\nat 14s\n");
+        test::openDebugPage(window(), "showPrograms");
+        const QAbstractItemModel& rows = *find<QTableView>("requestTable")->model();
+        const auto found = [&](const QString& text) {
+            search(text);
+            test::finishSlicedWork();
+
+            QStringList out;
+            for (int row = 0; row < rows.rowCount(); ++row)
+                out << rows.index(row, 2).data().toString();
+            return out.join(u", "_s);
+        };
+
+        QCOMPARE(found(u">100ms"_s), u"create /slow<b>"_s);
+        QCOMPARE(found(u"10 s"_s), u"set /fast"_s);
+        QCOMPARE(found(u"1:2"_s), u"create /fast"_s);
+        QCOMPARE(found(sessionOfAmy()), u"connect node 1, create /fast, create /slow<b>, set /fast"_s);
+    }
+
+    void explainsSelectedRequestAndKeepsSearch() {
         open(SlowWrite);
-        test::openDebugPage(window(), "showRequests");
-        const QAbstractItemModel& rows = *find<QTableView>("foundRequests")->model();
-        const auto cell = [&rows](int column) { return rows.index(0, column).data().toString(); };
-        QTRY_COMPARE_WITH_TIMEOUT(cell(3), u"setData /fast"_s, TimeoutMs);
+        test::openDebugPage(window(), "showPrograms");
+        search(u"/fast"_s);
+        auto* activity = find<QTableView>("requestTable");
+        QTRY_COMPARE(activity->model()->rowCount(), 2);
 
-        find<QAction>("sortRequests6")->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(cell(3).endsWith(u"/slow<b>"), TimeoutMs);
+        for (int row = 0; const QString& title : {u"create /fast took"_s, u"setData /fast took"_s}) {
+            test::openDebugPage(window(), "showPrograms");
+            activity->selectRow(row++);
+            find<QAbstractButton>("explainRequest")->click();
+            QTRY_VERIFY2_WITH_TIMEOUT(details().startsWith(title), qPrintable(details()), TimeoutMs);
+            QVERIFY(find<QWidget>("waterfall")->isVisible());
+        }
 
-        search(cell(5));
-        QVERIFY(test::waitForReport(window(), "requestDetails"));
-        QCOMPARE(rows.rowCount(), 1);
-        QVERIFY(details("requestDetails").contains(u"/slow<b> took"));
+        search({});
+        QVERIFY2(details().startsWith(u"Activity from"), qPrintable(details()));
     }
 
     void replaysIncidentFromItsStart() {

@@ -370,12 +370,10 @@ private:
             m_inspector->inspectPage(window);
             m_inspector->inspectMenus(window);
         }
-        for (const char* page : {"showRequests", "showPrograms"}) {
-            test::openDebugPage(window, page);
-            scene.waitForStableLayout();
-            m_inspector->inspectPage(window);
-            m_inspector->inspectMenus(window);
-        }
+        test::openDebugPage(window, "showPrograms");
+        scene.waitForStableLayout();
+        m_inspector->inspectPage(window);
+        m_inspector->inspectMenus(window);
     }
 
     std::string m_text;

@@ -1,4 +1,4 @@
-// Tests the parts of the Incidents and Requests pages that need no window.
+// Tests the parts of the Incidents page that need no window.
 #include <QTest>
 
 #include "app/recording/history_source.h"
@@ -40,10 +40,6 @@ struct RecordedRun {
     trace::Recording copyFrom(VirtualTime time) const {
         return recording::openCopy(*recording::copyHistory(recorder.recording, time), [] { return false; }).value();
     }
-    HistorySummaryPtr summary() {
-        analysis::IncidentLog log;
-        return summarize(log, simulator.ensembleSettings(), log.read(recorder.recording).failure());
-    }
 };
 
 }  // namespace
@@ -52,22 +48,19 @@ class TstHistorySearch : public QObject {
     Q_OBJECT
 
 private slots:
-    void truncatedSearchFindsSlowestOfWholeHistory() {
+    void findsRequestsAcrossSegments() {
         RecordedRun run;
-        RequestSearch search({{u"/n"_s}, *run.summary()}, {RequestColumn::Latency, true}, 3);
-        for (bool hasMore = true; hasMore;) {
-            trace::Recording rest = run.copyFrom(search.readUntil());
-            hasMore = search.readMore(rest, QDeadlineTimer(0)).value();
-        }
+        const auto all = findLastRequests(run.recorder.recording, run.simulator.now(), 1000).value();
+        QCOMPARE(all.size(), std::size_t{WriteCount});
 
-        const FoundRequests found = search.found();
-        QCOMPARE(found.matchCount, std::uint64_t{WriteCount});
-        QCOMPARE(found.first.size(), std::size_t{3});
-        QCOMPARE(found.first.front().path, "/n" + std::to_string(SlowWriteNumber));
+        const analysis::TracedRequest& slow = all.at(SlowWriteNumber);
+        const auto last = findLastRequests(run.recorder.recording, slow.receivedAt, 3).value();
+        QCOMPARE(last.size(), std::size_t{3});
+        QCOMPARE(last.back().path, "/n" + std::to_string(SlowWriteNumber));
 
-        trace::Recording rest = run.copyFrom(found.first.front().receivedAt);
+        trace::Recording rest = run.copyFrom(slow.receivedAt);
         QVERIFY(rest.summary(rest.firstSegment()).firstSeq > 1);
-        QCOMPARE(findRequest(rest, found.first.front().callSeq).value()->latency.us, found.first.front().latency.us);
+        QCOMPARE(findRequest(rest, slow.callSeq).value()->latency.us, slow.latency.us);
     }
 
     void canceledCopyFailsToRead() {
@@ -91,12 +84,6 @@ private slots:
         QVERIFY(!HistoryQuery({{}, VirtualTime::ofMs(60'000)}, history).matches(request));
         QVERIFY(HistoryQuery({u"14:09:20"_s}, history).timeProblem(history).isEmpty());
         QVERIFY(!HistoryQuery({u"13:00:00"_s}, history).timeProblem(history).isEmpty());
-    }
-
-    void csvQuotesExternalText() {
-        const analysis::TracedRequest request{.client = {"a", "=cmd", 7}, .path = "/a\",b"};
-        const QByteArray csv = requestsToCsv({request}, analysis::WallClock());
-        QVERIFY2(csv.contains(",\"'=cmd\",7,") && csv.contains(",\"/a\"\",b\",pending,"), csv.constData());
     }
 
     void idleSecondsInterruptLatencyButNotCounts() {
