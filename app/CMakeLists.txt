@@ -111,7 +111,8 @@ qs_module(views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/
           engine/client/session common ui/widgets model/* views/znodes/editor)
 qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree engine/analysis common ui/* model/*
           views/znodes/editor views/znodes/actions)
-qs_module(views/clients USES engine/analysis engine/analysis/history common ui/widgets model/* diagnostics views/common)
+qs_module(views/clients USES engine/base engine/analysis engine/analysis/history common ui/widgets model/* diagnostics
+          views/common)
 qs_module(views/messages USES engine/trace/command ui/* model/* views/common)
 qs_module(views/faults USES engine/base ui/* model/* views/common views/messages)
 qs_module(views/playback USES engine/base engine/trace/* engine/analysis common ui/* model/* views/common)
@@ -154,7 +155,7 @@ qs_module(workspaces/debug USES engine/base engine/zookeeper/codec engine/trace/
           views/topology views/clients views/faults workspaces/fault_test workspaces/incidents)
 qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common ui/* net
           model/* client views/topology views/znodes/editor views/znodes/actions views/znodes/browser
-          views/history/charts)
+          views/clients views/history/charts)
 qs_module(workspaces/clusters USES engine/server/control engine/simulation/simulator common ui/* net process model/store
           client cluster/files cluster/daemon views/common workspaces/remote)
 qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/* model/store model/znodes cluster/backup

@@ -93,10 +93,10 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("attachAcl")->text(), u"world:anyone:r"_s, WaitTimeoutMs);
     }
 
-    void showsEphemeralCountsAndWhitelistHint() {
+    void showsEphemeralsAndWhitelistHint() {
         showSessions();
-        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTableModel::Ephemerals).contains(u"1"_s),
-                                 WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            columnOf("attachSessions", views::SessionRow::EphemeralsColumn).join(u' ').contains(u'/'), WaitTimeoutMs);
         const QString hint = part<QLabel>("sessionSilent")->text();
         QVERIFY2(hint.contains(u"4lw.commands.whitelist="_s), qPrintable(hint));
         QVERIFY2(hint.contains(qEnvironmentVariable("QS_SERVERS").section(u',', 2)), qPrintable(hint));

@@ -65,7 +65,7 @@ protected:
     }
     QStringList childNamesOf(const std::string& path) const { return textsOf(*m_tree->model(), rowOf(path)); }
     QStringList columnOf(const char* table, int column) const {
-        return textsOf(*part<QTableView>(table)->model(), {}, column);
+        return textsOf(*part<QAbstractItemView>(table)->model(), {}, column);
     }
     views::ZnodeEditor& editor() const { return *m_window->findChild<views::ZnodeEditor*>(); }
     QString statusMessage() const { return part<QLabel>("attachSaid")->text(); }

@@ -7,11 +7,9 @@
 #include <QPainter>
 #include <QStyledItemDelegate>
 #include <QToolTip>
-#include <QTreeView>
 #include <QValidator>
 #include <algorithm>
 
-#include "app/common/plain_text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/common/client_actions.h"
 
@@ -85,21 +83,16 @@ SessionView::SessionView(const model::TraceIndex& index, const model::ClientInfo
       m_client(client),
       m_model(new SessionModel(index, clientState, this)),
       m_placeholder(ui::named(ui::wrappingLabel(this), u"sessionCount"_s)),
-      m_view(ui::named(new QTreeView(this), u"sessionTree"_s)),
+      m_view(ui::named(new SessionList(m_model), u"sessionTree"_s)),
       m_rename(ui::named(new QAction(tr("&Rename"), this), u"sessionRename"_s)),
       m_reset(ui::named(new QAction(tr("&Break connection"), this), u"sessionReset"_s)),
       m_close(ui::named(new QAction(tr("&Close session"), this), u"sessionClose"_s)),
       m_expire(ui::named(new QAction(tr("&Expire session"), this), u"sessionExpire"_s)) {
-    m_view->setAccessibleName(tr("Sessions"));
-    m_view->setModel(m_model);
-    m_view->setUniformRowHeights(true);
     m_view->setEditTriggers(QAbstractItemView::DoubleClicked);
-    m_view->setItemDelegateForColumn(SessionModel::StateColumn, new SessionTimeoutDelegate(m_view));
-    m_view->setItemDelegateForColumn(SessionModel::NameColumn, new NameDelegate(m_view));
-    m_view->setTextElideMode(Qt::ElideMiddle);
-    m_view->setContextMenuPolicy(Qt::CustomContextMenu);
-    m_view->header()->setStretchLastSection(false);
-    setUpColumns();
+    m_view->setItemDelegateForColumn(SessionRow::StateColumn, new SessionTimeoutDelegate(m_view));
+    m_view->setItemDelegateForColumn(SessionRow::NameColumn, new NameDelegate(m_view));
+    m_view->hideColumn(SessionRow::IdColumn);
+    fitColumns();
     createActions();
     m_placeholder->setContentsMargins(6, 0, 16, 0);
     m_placeholder->setAlignment(Qt::AlignTop | Qt::AlignLeft);
@@ -108,8 +101,9 @@ SessionView::SessionView(const model::TraceIndex& index, const model::ClientInfo
     connect(m_model, &SessionModel::renameRequested, this, [this](ConnectionId connection, const std::string& name) {
         m_client.submit(command::NameClient{connection, name});
     });
-    connect(m_view, &QTreeView::activated, this, &SessionView::activate);
-    connect(m_view, &QTreeView::customContextMenuRequested, this, &SessionView::openMenu);
+    connect(m_view, &SessionList::znodeRequested, this,
+            [this](const QString& path) { emit znodeSelected(path.toStdString()); });
+    connect(m_view, &SessionList::menuRequested, this, &SessionView::fillMenu);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& now) {
         refreshActions();
         if (!m_refreshing && now.isValid()) m_state.selectClient(currentClientName());
@@ -128,9 +122,9 @@ void SessionView::fitColumns() {
              {Expiring, Long}, {Expiring, Long, true}, {Expiring, {}}, {NoLeader, {}}, {Expired, {}, true}})
         widest = std::max(widest, metrics.horizontalAdvance(model::lifetimeText(life)));
     QHeaderView& header = *m_view->header();
-    header.resizeSection(SessionModel::StateColumn, widest + 16);
-    header.resizeSection(SessionModel::NameColumn, 14 * metrics.averageCharWidth());
-    header.resizeSection(SessionModel::ServerColumn, 10 * metrics.averageCharWidth());
+    header.resizeSection(SessionRow::StateColumn, widest + 16);
+    header.resizeSection(SessionRow::NameColumn, 14 * metrics.averageCharWidth());
+    header.resizeSection(SessionRow::ServerColumn, 10 * metrics.averageCharWidth());
 }
 
 /// A narrow view hides some columns to make space for the Ephemerals column.
@@ -141,15 +135,15 @@ void SessionView::showColumnsThatFit() {
 
     int processWidth = 0;
     for (int row = 0; row < m_model->rowCount(); ++row) {
-        const QString process = m_model->index(row, SessionModel::ProcessColumn).data().toString();
+        const QString process = m_model->index(row, SessionRow::ProcessColumn).data().toString();
         if (!process.isEmpty()) processWidth = std::max(processWidth, fontMetrics().horizontalAdvance(process) + 16);
     }
     processWidth = std::min(processWidth, MaxProcessChars * charWidth);
 
-    m_view->setColumnHidden(SessionModel::ProcessColumn, processWidth == 0);
-    if (processWidth > 0) m_view->setColumnWidth(SessionModel::ProcessColumn, processWidth);
-    m_view->setColumnHidden(SessionModel::WatchesColumn, width() - processWidth / 2 < MinCharsForWatches * charWidth);
-    m_view->setColumnHidden(SessionModel::ServerColumn, width() - processWidth < MinCharsForWatches * charWidth);
+    m_view->setColumnHidden(SessionRow::ProcessColumn, processWidth == 0);
+    if (processWidth > 0) m_view->setColumnWidth(SessionRow::ProcessColumn, processWidth);
+    m_view->setColumnHidden(SessionRow::WatchesColumn, width() - processWidth / 2 < MinCharsForWatches * charWidth);
+    m_view->setColumnHidden(SessionRow::ServerColumn, width() - processWidth < MinCharsForWatches * charWidth);
 }
 
 void SessionView::changeEvent(QEvent* event) {
@@ -167,7 +161,7 @@ void SessionView::resizeEvent(QResizeEvent* event) {
 void SessionView::createActions() {
     m_rename->setShortcut(Qt::Key_F2);
     m_rename->setShortcutContext(Qt::WidgetShortcut);
-    connect(m_rename, &QAction::triggered, this, [this] { m_view->edit(m_model->indexOf(currentSession())); });
+    connect(m_rename, &QAction::triggered, this, [this] { m_view->edit(m_model->indexOfKey(current().id)); });
     connect(m_reset, &QAction::triggered, this, [this] {
         if (const auto wanted = disconnectCommand()) m_client.submit(*wanted);
     });
@@ -180,26 +174,8 @@ void SessionView::setPlaceholderText(const QString& text) {
     m_placeholder->setText(text);
 }
 
-void SessionView::setUpColumns() {
-    m_view->setRootIsDecorated(false);
-    m_view->setFrameShape(QFrame::NoFrame);
-    m_view->setAllColumnsShowFocus(true);
-    QHeaderView& header = *m_view->header();
-    header.moveSection(header.visualIndex(SessionModel::StateColumn), SessionModel::ColumnCount - 1);
-    header.moveSection(header.visualIndex(SessionModel::ProcessColumn), 0);
-    fitColumns();
-    for (const int column : {SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
-        header.setSectionResizeMode(column, QHeaderView::Stretch);
-    connect(m_view, &QTreeView::clicked, this, [this](const QModelIndex& cell) {
-        const QStringList paths = cell.data(SessionModel::PathsRole).toStringList();
-        if (!paths.isEmpty()) emit znodeSelected(paths.first().toStdString());
-    });
-}
-
 void SessionView::refresh(NodeId replica) {
-    m_refreshing = true;
     m_model->refresh(replica);
-    m_refreshing = false;
     showColumnsThatFit();
     syncWithViewState();
     const int sessions = m_model->rowCount();
@@ -225,61 +201,45 @@ void SessionView::setReadOnly(const QString& reason) {
     refreshActions();
 }
 
-/// Opens the context menu. Tooltips are enabled in the menu so that disabled items can explain why they are disabled.
-void SessionView::openMenu(QPoint pos) {
-    QMenu& menu = *new QMenu(this);
-    menu.setAttribute(Qt::WA_DeleteOnClose);
-    menu.setToolTipsVisible(true);
-    menu.addActions(m_view->actions());
-    const auto clientItems =
-        clientMenuItems(currentClientName(), m_model->externalConnectionOf(currentSession()), m_index.shownState());
-    menu.addSeparator();
+void SessionView::fillMenu(QMenu* menu) {
+    menu->addActions(m_view->actions());
+    menu->addSeparator();
+
+    const auto clientItems = clientMenuItems(currentClientName(), current().externalConnection, m_index.shownState());
     for (const ClientMenuItem& item : clientItems) {
         // Skip Break connection and Expire session, which the menu always contains.
         if (std::holds_alternative<command::ExpireSession>(item.command) || &item == &clientItems.front()) continue;
-        QAction* action = menu.addAction(item.text, this, [this, item] { m_client.submit(item.command); });
+        QAction* action = menu->addAction(item.text, this, [this, item] { m_client.submit(item.command); });
         action->setEnabled(m_readOnlyReason.isEmpty());
         action->setToolTip(m_readOnlyReason.isEmpty() ? model::commandText(item.command) : m_readOnlyReason);
     }
-    addPathActions(menu);
-    menu.popup(m_view->viewport()->mapToGlobal(pos));
-}
-
-/// Adds a "Go to" action for each znode of the selected session.
-void SessionView::addPathActions(QMenu& menu) {
-    constexpr qsizetype MaxPaths = 12;
-    const QModelIndex row = m_view->currentIndex();
-    if (!row.isValid()) return;
-    menu.addSeparator();
-    for (const int column : {SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
-        for (const QString& path :
-             row.siblingAtColumn(column).data(SessionModel::PathsRole).toStringList().mid(0, MaxPaths))
-            menu.addAction(tr("Go to %1").arg(toButtonText(path)), this,
-                           [this, path] { emit znodeSelected(path.toStdString()); });
 }
 
 /// Returns the command that breaks the selected session's connection, or nullopt if there is no such connection.
 std::optional<command::Command> SessionView::disconnectCommand() const {
-    const ConnectionId external = m_model->externalConnectionOf(currentSession());
+    const ConnectionId external = current().externalConnection;
     const std::string client = external ? currentClientName() : currentClient();
-    return client.empty() && !external ? std::nullopt : std::optional(model::resetConnectionCommand(client, external));
+    if (client.empty() && !external) return std::nullopt;
+    return model::resetConnectionCommand(client, external);
 }
 
-SessionId SessionView::currentSession() const {
-    return m_model->sessionAt(m_view->currentIndex());
+RunSession SessionView::current() const {
+    const RunSession* session = m_model->rowAt(m_view->currentIndex());
+    if (!session) return {};
+    return *session;
 }
 
 std::string SessionView::currentClient() const {
-    return m_clientState.requests.builtInClientNameOf(currentSession());
+    return m_clientState.requests.builtInClientNameOf(current().id);
 }
 
 /// Returns the name of the selected session's client, whether built-in or external.
 std::string SessionView::currentClientName() const {
-    return m_clientState.requests.clientNameOf(currentSession());
+    return m_clientState.requests.clientNameOf(current().id);
 }
 
 void SessionView::refreshActions() {
-    const QModelIndex row = m_model->indexOf(currentSession());
+    const QModelIndex row = m_model->indexOfKey(current().id);
     m_rename->setEnabled(m_model->flags(row).testFlag(Qt::ItemIsEditable));
     m_rename->setToolTip(m_rename->isEnabled() ? tr("The client keeps this name after a restart.")
                                                : tr("Only connected external clients can be renamed."));
@@ -289,20 +249,14 @@ void SessionView::refreshActions() {
     m_reset->setEnabled(disabledReason.isEmpty());
     m_reset->setToolTip(disabledReason.isEmpty() ? model::commandText(*disconnectCommand()) : disabledReason);
     const std::string client = currentClient();
-    const bool external = client.empty() || m_model->externalConnectionOf(currentSession());
+    const bool external = client.empty() || current().externalConnection;
     m_close->setEnabled(m_readOnlyReason.isEmpty() && !external);
     const QString refusal =
         m_readOnlyReason.isEmpty() ? tr("Only the client that opened the session can close it.") : m_readOnlyReason;
     m_close->setToolTip(m_close->isEnabled() ? model::commandText(model::closeRequest(client)) : refusal);
-    m_expire->setEnabled(m_readOnlyReason.isEmpty() && expireCommand().session &&
-                         !m_model->hasExpired(m_view->currentIndex()));
+    const bool isAlive = current().id && current().lifetime.state != model::SessionLifetime::State::Expired;
+    m_expire->setEnabled(m_readOnlyReason.isEmpty() && isAlive);
     m_expire->setToolTip(m_readOnlyReason.isEmpty() ? model::commandText(expireCommand()) : m_readOnlyReason);
-}
-
-void SessionView::activate(const QModelIndex& index) {
-    const QStringList owned =
-        index.siblingAtColumn(SessionModel::EphemeralsColumn).data(SessionModel::PathsRole).toStringList();
-    if (!owned.isEmpty()) emit znodeSelected(owned.first().toStdString());
 }
 
 }  // namespace qs::views

@@ -10,8 +10,6 @@
 
 class QAction;
 class QLabel;
-class QMenu;
-class QTreeView;
 
 namespace qs::views {
 
@@ -36,21 +34,19 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void setUpColumns();
     void fitColumns();
     void showColumnsThatFit();
     void createActions();
-    void activate(const QModelIndex& index);
-    void addPathActions(QMenu& menu);
     void syncWithViewState();
     void refreshActions();
-    SessionId currentSession() const;
+    /// Returns a session with a null ID if none is selected.
+    RunSession current() const;
     std::string currentClient() const;
     std::string currentClientName() const;
     /// Returns the command that expires the selected session. If no session is selected, the command has a null session
     /// ID.
-    command::ExpireSession expireCommand() const { return {{}, currentSession()}; }
-    void openMenu(QPoint pos);
+    command::ExpireSession expireCommand() const { return {{}, current().id}; }
+    void fillMenu(QMenu* menu);
     std::optional<command::Command> disconnectCommand() const;
 
     const model::TraceIndex& m_index;
@@ -59,7 +55,7 @@ private:
     model::GuiClient& m_client;
     SessionModel* m_model;
     QLabel* m_placeholder;
-    QTreeView* m_view;
+    SessionList* m_view;
     QAction* m_rename;
     QAction* m_reset;
     QAction* m_close;

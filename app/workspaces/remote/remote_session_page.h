@@ -1,5 +1,4 @@
-// Lists the clients of an external ensemble and the ephemeral znodes of the selected session. It polls the servers only
-// while visible.
+// Lists the clients of an external ensemble and their ephemeral znodes. It polls the servers only while visible.
 #pragma once
 
 #include <QTimer>
@@ -8,9 +7,7 @@
 #include "app/workspaces/remote/session_table.h"
 
 class QLineEdit;
-class QListWidget;
 class QSortFilterProxyModel;
-class QTableView;
 
 namespace qs::client {
 class RemoteClient;
@@ -42,16 +39,14 @@ protected:
 private:
     void poll();
     void onTableUpdated();
-    void updateEphemerals();
 
     const client::RemoteClient& m_client;
     SessionTableModel* m_table;
     QSortFilterProxyModel* m_proxy;
-    QTableView* m_view;
+    views::SessionList* m_view;
     QLineEdit* m_filter;
-    QListWidget* m_ephemerals;
     ui::WrappedLabel* m_warning;
-    SessionId m_selected;  ///< The selected session, which is preserved when the table is reloaded.
+    SessionId m_wanted;  ///< The argument of selectSession(), until any session is selected.
     QTimer m_timer;
 };
 

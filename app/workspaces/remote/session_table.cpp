@@ -7,8 +7,7 @@
 #include <utility>
 
 #include "app/client/four_letter_word.h"
-#include "app/model/store/text.h"
-#include "app/model/store/znode_text.h"
+#include "app/client/saved_connection.h"
 
 namespace qs::workspaces {
 
@@ -22,15 +21,10 @@ constexpr int AdminTimeoutMs = 4000;
 
 SessionTableModel::SessionTableModel(const std::vector<client::ServerAddress>& servers,
                                      const std::optional<net::TlsOptions>& tls, QObject* parent)
-    : ui::TableModel({tr("Client"), tr("Server"), tr("Session"), tr("Ephemerals"), tr("Requests"), tr("Last request"),
-                      tr("Latency")},
-                     parent),
-      m_tls(tls) {
+    : RowModel(views::SessionRow::titles(), parent), m_tls(tls) {
     for (const client::ServerAddress& server : servers)
         m_servers.push_back({server});
 }
-
-// --- Queries ---
 
 net::ServerEndpoint SessionTableModel::endpointOf(std::size_t server) const {
     const client::ServerAddress& address = m_servers[server].address;
@@ -124,21 +118,20 @@ void SessionTableModel::queryAdminServer(std::size_t server, const QString& comm
 void SessionTableModel::finishServer() {
     if (--m_pendingServers > 0) return;
     if (!m_hasOwners) m_owners.clear();
-    beginResetModel();
-    m_rows.clear();
+
+    std::vector<views::SessionRow> fresh;
     client::EphemeralsBySession others = m_owners;
     for (const ServerEntry& server : m_servers) {
         for (const client::ConnectedClient& client : server.clients) {
-            m_rows.push_back({client, nameOf(server.address)});
+            fresh.push_back(rowOf(client, server));
             others.erase(client.session);
         }
     }
-    for (const auto& [session, paths] : others) {
-        m_rows.push_back({});
-        m_rows.back().client.session = session;
-    }
-    std::ranges::sort(m_rows, {}, [](const Row& row) { return row.client.session; });
-    endResetModel();
+    for (const auto& [session, paths] : others)
+        fresh.push_back({.id = session, .name = tr("unknown"), .ephemerals = paths});
+
+    std::ranges::sort(fresh, {}, &views::SessionRow::id);
+    setRows(std::move(fresh));
     emit pollFinished();
 }
 
@@ -149,43 +142,16 @@ QStringList SessionTableModel::serversDenyingQueries() const {
     return out;
 }
 
-int SessionTableModel::rowOf(SessionId session) const {
-    const auto row = std::ranges::find(m_rows, session, [](const Row& each) { return each.client.session; });
-    return row == m_rows.end() ? -1 : static_cast<int>(row - m_rows.begin());
-}
-
-QStringList SessionTableModel::ephemeralsOf(SessionId session) const {
-    const auto found = m_owners.find(session);
-    return found == m_owners.end() ? QStringList() : found->second;
-}
-
-// --- Item data ------------------------------------------------------------------------------------------------------
-
-QVariant SessionTableModel::data(const QModelIndex& index, int role) const {
-    const bool isNumber = index.column() >= Ephemerals && index.column() != LastRequest;
-    if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
-    if (role != Qt::DisplayRole) return {};
-    return cellText(m_rows[static_cast<std::size_t>(index.row())], index.column());
-}
-
-QString SessionTableModel::cellText(const Row& row, int column) const {
+views::SessionRow SessionTableModel::rowOf(const client::ConnectedClient& client, const ServerEntry& server) const {
     const QLocale locale;
-    const client::ConnectedClient& client = row.client;
-    if (column == Session) return model::toQString(client.session);
-    if (column == Ephemerals) return locale.toString(ephemeralsOf(client.session).size());
-    if (row.serverName.isEmpty()) return column == Client ? tr("unknown") : QString();
-    switch (column) {
-        case Client:
-            return client.session == m_ownSession ? tr("%1 (this window)").arg(client.address) : client.address;
-        case Server:
-            return row.serverName;
-        case Requests:
-            return locale.toString(client.requestCount);
-        case LastRequest:
-            return client.lastOperation;
-        default:
-            return tr("%1 ms").arg(locale.toString(client.meanLatencyMs, 'f', 0));
-    }
+    views::SessionRow out{.id = client.session, .name = client.address, .server = nameOf(server.address)};
+    if (client.session == m_ownSession) out.name = tr("%1 (this window)").arg(client.address);
+
+    out.state = tr("Requests: %1, last: %2, mean latency: %3 ms")
+                    .arg(locale.toString(client.requestCount), client.lastOperation,
+                         locale.toString(client.meanLatencyMs, 'f', 0));
+    if (const auto owned = m_owners.find(client.session); owned != m_owners.end()) out.ephemerals = owned->second;
+    return out;
 }
 
 }  // namespace qs::workspaces

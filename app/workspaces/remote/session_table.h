@@ -8,15 +8,15 @@
 
 #include "app/client/session_report.h"
 #include "app/net/server_socket.h"
-#include "app/ui/widgets/table_model.h"
+#include "app/ui/widgets/row_model.h"
+#include "app/views/clients/session_list.h"
 #include "engine/client/session/connect_string.h"
 
 namespace qs::workspaces {
 
-class SessionTableModel : public ui::TableModel {
+class SessionTableModel : public ui::RowModel<views::SessionRow> {
     Q_OBJECT
 public:
-    enum Column { Client, Server, Session, Ephemerals, Requests, LastRequest, Latency };
     static constexpr int AdminPort = 8080;  ///< ZooKeeper's default.
 
     SessionTableModel(const std::vector<client::ServerAddress>& servers, const std::optional<net::TlsOptions>& tls,
@@ -31,14 +31,9 @@ public:
     /// Returns a message if a response was discarded because of its size, or an empty string otherwise.
     const QString& sizeLimitError() const { return m_limitError; }
 
-    SessionId sessionAt(int row) const { return m_rows[static_cast<std::size_t>(row)].client.session; }
-    /// Returns the session's row, or -1 if there is none.
-    int rowOf(SessionId session) const;
-    /// Returns the server-side paths of the session's ephemeral znodes.
-    QStringList ephemeralsOf(SessionId session) const;
-
-    std::size_t size() const override { return m_rows.size(); }
-    QVariant data(const QModelIndex& index, int role) const override;
+    QVariant data(const QModelIndex& index, int role) const override {
+        return rowAt(index)->data(index.column(), role);
+    }
 
 signals:
     /// Emitted when every server has responded or timed out.
@@ -50,11 +45,6 @@ private:
         bool isRestricted = false;  ///< True if the server does not allow session queries.
         QList<client::ConnectedClient> clients = {};
     };
-    struct Row {
-        client::ConnectedClient client;
-        /// The server that the session is connected to, or empty if no server reports a connection.
-        QString serverName;
-    };
 
     net::ServerEndpoint endpointOf(std::size_t server) const;
     void recordError(std::size_t server, const QString& problem);
@@ -63,7 +53,7 @@ private:
     void queryAdminServer(std::size_t server, const QString& command,
                           const std::function<void(const QByteArray&)>& then);
     void finishServer();
-    QString cellText(const Row& row, int column) const;
+    views::SessionRow rowOf(const client::ConnectedClient& client, const ServerEntry& server) const;
 
     std::vector<ServerEntry> m_servers;
     const std::optional<net::TlsOptions> m_tls;
@@ -74,7 +64,6 @@ private:
     client::EphemeralsBySession m_owners;
     QString m_limitError;
     SessionId m_ownSession;
-    std::vector<Row> m_rows;  ///< Sorted by session.
 };
 
 }  // namespace qs::workspaces

@@ -32,12 +32,11 @@ struct Fixture {
     /// Returns the server, the ephemerals and the watches of a session.
     QString details(int session) const {
         QStringList out;
-        for (const int column :
-             {SessionModel::ServerColumn, SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
+        for (const int column : {SessionRow::ServerColumn, SessionRow::EphemeralsColumn, SessionRow::WatchesColumn})
             out << model.index(session, column).data().toString();
         return out.join(u'|');
     }
-    QString stateText(int session) const { return model.index(session, SessionModel::StateColumn).data().toString(); }
+    QString stateText(int session) const { return model.index(session, SessionRow::StateColumn).data().toString(); }
 };
 
 }  // namespace
@@ -55,7 +54,7 @@ private slots:
         QVERIFY(b.model.index(0, 0).data().toString().contains(u"ada"_s));
         QCOMPARE(b.details(0), u"node 1|/e|/e"_s);
         QCOMPARE(b.stateText(0), u"connected"_s);
-        QVERIFY(!b.model.index(0, SessionModel::StateColumn).data(SessionModel::TimeoutFractionRole).isValid());
+        QVERIFY(!b.model.index(0, SessionRow::StateColumn).data(SessionModel::TimeoutFractionRole).isValid());
     }
 
     void firedWatchMovesFromSessionToFiredList() {
@@ -140,7 +139,7 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::TimerFired{});
         b.refresh();
         QVERIFY2(b.stateText(0).contains(u"2.5 s"_s), qPrintable(b.stateText(0)));
-        const QVariant fraction = b.model.index(0, SessionModel::StateColumn).data(SessionModel::TimeoutFractionRole);
+        const QVariant fraction = b.model.index(0, SessionRow::StateColumn).data(SessionModel::TimeoutFractionRole);
         QVERIFY(qAbs(fraction.toDouble() - 0.625) < 0.001);
         b.ensemble.pass(9000);
         const SessionId session = b.ensemble.sessionOf("ada");
@@ -178,7 +177,7 @@ private slots:
         b.refresh();
         QCOMPARE(b.model.rowCount(), 2);
         QCOMPARE(last.row(), 1);
-        QVERIFY(b.model.sessionAt(last) == b.ensemble.sessionOf("c"));
+        QVERIFY(b.model.rowAt(last)->id == b.ensemble.sessionOf("c"));
     }
 };
 

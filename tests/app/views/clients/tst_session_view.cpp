@@ -35,7 +35,7 @@ struct Fixture {
     }
     void select(SessionId session) {
         view.refresh(ensemble.Leader);
-        sessions->setCurrentIndex(view.findChild<SessionModel*>()->indexOf(session));
+        sessions->setCurrentIndex(view.findChild<SessionModel*>()->indexOfKey(session));
     }
 };
 
@@ -58,14 +58,14 @@ private slots:
         Fixture b;
         const int charWidth = b.view.fontMetrics().averageCharWidth();
         b.view.resize(50 * charWidth, 200);
-        QTRY_VERIFY(b.sessions->isColumnHidden(SessionModel::WatchesColumn));
+        QTRY_VERIFY(b.sessions->isColumnHidden(SessionRow::WatchesColumn));
         b.view.resize(100 * charWidth, 200);
-        QTRY_VERIFY(!b.sessions->isColumnHidden(SessionModel::WatchesColumn));
+        QTRY_VERIFY(!b.sessions->isColumnHidden(SessionRow::WatchesColumn));
 
         QFont doubled = b.view.font();
         doubled.setPixelSize(2 * b.view.fontInfo().pixelSize());
         b.view.setFont(doubled);
-        QVERIFY(b.sessions->isColumnHidden(SessionModel::WatchesColumn));
+        QVERIFY(b.sessions->isColumnHidden(SessionRow::WatchesColumn));
     }
 
     void breaksConnectionOfSimulatedClient() {
@@ -95,7 +95,7 @@ private slots:
                               test::clientLinkEvent(b.ensemble.text("billing"), cutFrom, VirtualTime::ofMs(delayMs)));
             b.ensemble.settle();
             b.select(session);
-            return b.sessions->currentIndex().siblingAtColumn(SessionModel::StateColumn).data().toString();
+            return b.sessions->currentIndex().siblingAtColumn(SessionRow::StateColumn).data().toString();
         };
         QCOMPARE(stateAfter(std::uint64_t{1} << b.ensemble.Leader.value, 0), u"isolated, ~4 s left"_s);
         QCOMPARE(stateAfter(std::uint64_t{1} << b.ensemble.Follower.value, 0), u"connected"_s);

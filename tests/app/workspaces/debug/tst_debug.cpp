@@ -129,9 +129,9 @@ private slots:
             who << model->index(row, RequestModel::Client).data().toString() + u' ' +
                        model->index(row, RequestModel::Request).data().toString();
         QVERIFY2(who.contains(u"you set /a"_s) && who.contains(u"billing event /a"_s), qPrintable(who.join(u'\n')));
-        QCOMPARE(b.session("billing", SessionModel::EphemeralsColumn), u"/a/l-0000000000"_s);
-        QCOMPARE(b.session("billing", SessionModel::ServerColumn), u"node 1"_s);
-        QCOMPARE(b.session("you", SessionModel::NameColumn), u"you"_s);
+        QCOMPARE(b.session("billing", SessionRow::EphemeralsColumn), u"/a/l-0000000000"_s);
+        QCOMPARE(b.session("billing", SessionRow::ServerColumn), u"node 1"_s);
+        QCOMPARE(b.session("you", SessionRow::NameColumn), u"you"_s);
     }
 
     void sizesFollowFont() {
@@ -204,7 +204,7 @@ private slots:
         QCOMPARE(b.run.viewState.selectedClient(), std::string("billing"));
         QCOMPARE(b.sessions->currentIndex().data().toString(), u"billing"_s);
         QCOMPARE(b.tested(), u"Test billing"_s);
-        const QModelIndex owned = b.sessions->currentIndex().siblingAtColumn(SessionModel::EphemeralsColumn);
+        const QModelIndex owned = b.sessions->currentIndex().siblingAtColumn(SessionRow::EphemeralsColumn);
         emit b.sessions->clicked(owned);
         QCOMPARE(b.chosen, QStringList{u"/a"_s});
         b.press("faultExpire");
@@ -224,10 +224,10 @@ private slots:
         b.executeCommand("client billing: create /a");
         b.advance(1000);
         b.run.viewState.selectClient("billing");
-        const QString before = b.session("billing", SessionModel::ServerColumn);
+        const QString before = b.session("billing", SessionRow::ServerColumn);
         b.press("faultCut");
         b.advance(20'000);
-        QVERIFY(b.session("billing", SessionModel::ServerColumn) != before);
+        QVERIFY(b.session("billing", SessionRow::ServerColumn) != before);
         QCOMPARE(b.button("faultCut").plainText(), u"Reconnect"_s);
         b.press("faultCrash");
         QCOMPARE(b.lines.last(), u"kill leader"_s);
@@ -247,20 +247,20 @@ private slots:
         b.press("faultCutAll");
         QCOMPARE(b.last(), u"billing | network fault | isolated from all servers"_s);
         QVERIFY(!b.button("faultCut").isEnabled());
-        QVERIFY2(b.session("billing", SessionModel::StateColumn).startsWith(u"isolated, "_s),
+        QVERIFY2(b.session("billing", SessionRow::StateColumn).startsWith(u"isolated, "_s),
                  "the session should be expiring");
         b.advance(30'000);
         QVERIFY2(status->text().startsWith(u"Lock / is not held.\nbilling lost the lock earlier."_s),
                  qPrintable(status->text()));
         QVERIFY2(status->text().contains(u"has not been notified"_s), qPrintable(status->text()));
-        QCOMPARE(b.session("billing", SessionModel::StateColumn), u"isolated, expired"_s);
+        QCOMPARE(b.session("billing", SessionRow::StateColumn), u"isolated, expired"_s);
         QCOMPARE(b.sessions->currentIndex().data().toString(), u"billing"_s);
         QCOMPARE(b.button("faultCutAll").plainText(), u"Reconnect"_s);
         b.press("faultCutAll");
         b.advance(10'000);
         QVERIFY2(status->text().contains(u"was notified at"_s), qPrintable(status->text()));
         QCOMPARE(b.sessions->model()->rowCount(), 1);
-        QCOMPARE(b.session("billing", SessionModel::StateColumn), u"connected"_s);
+        QCOMPARE(b.session("billing", SessionRow::StateColumn), u"connected"_s);
         QStringList rows;
         for (int row = 0; row < b.requests->model()->rowCount(); ++row)
             rows << b.rowAt(row);
@@ -337,7 +337,7 @@ private slots:
         b.press("faultCrash");
         QVERIFY(!b.run.index.leader());
         QVERIFY(b.sessions->isVisible());
-        QVERIFY(!b.session("billing", SessionModel::NameColumn).isEmpty());
+        QVERIFY(!b.session("billing", SessionRow::NameColumn).isEmpty());
     }
 
     /// Another user's process has no name that commands can refer to. The buttons must not act on the previously
@@ -462,7 +462,7 @@ private slots:
         QCOMPARE(b.page.findChild<QLabel*>(u"programCount"_s)->text(), u"2 program(s) connected"_s);
         QStringList processes;
         for (int row = 0; row < b.sessions->model()->rowCount(); ++row)
-            processes << b.sessions->model()->index(row, SessionModel::ProcessColumn).data().toString();
+            processes << b.sessions->model()->index(row, SessionRow::ProcessColumn).data().toString();
         QCOMPARE(processes.join(u'|'), u"worker.py (PID 71) ×3|||worker.py (PID 72)"_s);
     }
 };

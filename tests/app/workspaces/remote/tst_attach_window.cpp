@@ -470,11 +470,19 @@ private slots:
                                  WaitTimeoutMs);
     }
 
-    void sessionShowsEphemeralCount() {
+    void sessionLeadsToItsEphemeral() {
         execute("client ada: create -e /app/mine \"\"");
         showSessions();
-        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTableModel::Ephemerals).contains(u"1"_s),
-                                 WaitTimeoutMs);
+        const auto rowOfOwner = [this] {
+            return columnOf("attachSessions", views::SessionRow::EphemeralsColumn).indexOf(u"/app/mine"_s);
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(rowOfOwner() >= 0, WaitTimeoutMs);
+
+        auto* sessions = part<QTreeView>("attachSessions");
+        sessions->setCurrentIndex(sessions->model()->index(static_cast<int>(rowOfOwner()), 0));
+        QTest::keyClick(sessions, Qt::Key_Return);
+        QVERIFY(m_tree->isVisible());
+        QTRY_COMPARE_WITH_TIMEOUT(m_tree->currentIndex().data().toString(), u"mine"_s, WaitTimeoutMs);
     }
 
     void unreadableZnodeShowsReason() {
