@@ -9,8 +9,7 @@
 #include "app/views/history/events/event_list.h"
 #include "app/views/history/events/events_panel.h"
 #include "app/views/history/txn_log/ballot_grid.h"
-#include "app/views/messages/node_inbox_panel.h"
-#include "app/views/messages/paxos_inbox_panel.h"
+#include "app/views/messages/inbox_panel.h"
 #include "app/views/rules/rules_panel.h"
 #include "app/views/znodes/browser/znode_panel.h"
 
@@ -83,8 +82,7 @@ QWidget* WindowPanels::makeZnodes() {
 }
 
 QWidget* WindowPanels::makeMessages() {
-    if (hasRoles()) return new views::PaxosInboxPanel(m_context);
-    return new views::NodeInboxPanel(m_index, m_state, m_context.sink, m_live);
+    return new views::InboxPanel(m_index, m_state, m_context.sink, m_live);
 }
 
 QWidget* WindowPanels::makeCharts() {

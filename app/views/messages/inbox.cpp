@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <algorithm>
+#include <map>
 #include <set>
 #include <tuple>
 
@@ -100,9 +101,9 @@ QString messagesOnlyReason() {
     return Inbox::tr("Only messages can be dropped or duplicated.");
 }
 
-/// Identifies a FIFO message queue by sender, channel and connection. Datagrams can be reordered, so each datagram
-/// forms its own queue, identified by its sequence number.
-using Lane = std::tuple<NodeId, trace::Channel, std::uint64_t>;
+/// Identifies a FIFO message queue by sender, receiver, channel and connection. Datagrams can be reordered, so each
+/// datagram forms its own queue, identified by its sequence number.
+using Lane = std::tuple<NodeId, NodeId, trace::Channel, std::uint64_t>;
 
 /// Returns true if a Paxos timer appears to be canceled. The trace does not record cancellations, so a timer counts as
 /// canceled if it is overdue or if a quorum has already accepted the ballot that it would resend.
@@ -130,36 +131,53 @@ InboxItem::State stateOf(const model::InFlightMessage& flight, const InboxItem& 
     return first ? Held : QueuedBehindHeld;
 }
 
-}  // namespace
-
-std::vector<InboxItem> inboxOf(const model::TraceIndex& index, NodeId node, const model::ViewState& view) {
-    std::vector<InboxItem> out;
-    std::set<Lane> begun;
-    for (const auto& [sent, flight] : index.inFlightMessages()) {
-        if (flight.message.to != node) continue;
-        InboxItem item;
-        item.node = node;
-        item.sentSeq = sent;
-        item.message = flight.message;
-        item.sender = flight.from;
-        item.dueTime = flight.endAt;
-        const trace::Channel channel = flight.message.channel;
-        const std::uint64_t lane = channel == trace::Channel::Datagram ? sent : flight.message.connection;
-        const bool first = begun.insert({flight.from, channel, lane}).second;
-        item.state = stateOf(flight, item, first, index);
-        if (view.isMessageKindShown(item.message.kind) || flight.isBlocked) out.push_back(item);
-    }
+void addTimers(std::vector<InboxItem>& out, NodeId node, const model::TraceIndex& index) {
     const model::NodeState& self = index.node(node);
+    const bool isHeld = index.shownState().faults().has(FaultKind::Timers, node);
     for (const auto& [kind, timer] : self.timers) {
         if (!model::isTimerActiveInRole(kind, self) || wasCancelled(kind, timer, node, index)) continue;
-        InboxItem item;
+
+        InboxItem& item = out.emplace_back();
         item.node = node;
         item.timerKind = kind;
-        item.state = index.shownState().faults().has(FaultKind::Timers, node) ? InboxItem::State::TimerHeld
-                                                                              : InboxItem::State::TimerRunning;
+        item.state = isHeld ? InboxItem::State::TimerHeld : InboxItem::State::TimerRunning;
         item.dueTime = timer.dueAt;
-        out.push_back(item);
     }
+}
+
+}  // namespace
+
+std::vector<InboxItem> inboxOf(const model::TraceIndex& index, const model::ViewState& view) {
+    std::vector<InboxItem> out;
+    std::set<Lane> begun;
+    std::map<std::tuple<NodeId, NodeId, MessageKind>, std::size_t> oldestHeartbeats;
+
+    for (const auto& [sent, flight] : index.inFlightMessages()) {
+        const trace::MessageSent& message = flight.message;
+        const std::uint64_t lane = message.channel == trace::Channel::Datagram ? sent : message.connection;
+        const bool first = begun.insert({flight.from, message.to, message.channel, lane}).second;
+        if (!view.isMessageKindShown(message.kind) && !flight.isBlocked) continue;
+
+        if (trace::isHeartbeat(message.kind)) {
+            const auto [oldest, isNew] =
+                oldestHeartbeats.try_emplace({flight.from, message.to, message.kind}, out.size());
+            if (!isNew && sent != view.selectedRecord()) {
+                ++out[oldest->second].repeatCount;
+                continue;
+            }
+        }
+
+        InboxItem& item = out.emplace_back();
+        item.node = message.to;
+        item.sentSeq = sent;
+        item.message = message;
+        item.sender = flight.from;
+        item.dueTime = flight.endAt;
+        item.state = stateOf(flight, item, first, index);
+    }
+
+    for (const auto& [id, node] : index.nodes())
+        addTimers(out, id, index);
     return out;
 }
 
@@ -253,16 +271,14 @@ QString inboxItemText(const InboxItem& item, const model::TraceIndex& index) {
     if (const auto* ballot = m.ballot()) return model::ballotMessageText(m.kind, *ballot, index.tables());
     QString out = model::toQString(m.kind);
     if (m.slot()) return (out + u' ' + model::slotMessageDetail(m.kind, *m.slot(), index.tables())).trimmed();
-    if (m.zxid() != Zxid{}) out += u' ' + model::toQString(m.zxid());
+    if (m.zxid() != Zxid{}) out += u' ' + model::toQString(formatPosition(index.settings().protocol, m.zxid()));
     if (m.txn()) out += u' ' + model::TxnText::describe(index.tables().txn(m.txn())->body);
     return out;
 }
 
 QString inboxRouteText(const InboxItem& item, const model::TraceIndex& index) {
-    const QString node = model::nodePhrase(item.node, index.tables());
-    return item.isTimer()
-               ? node
-               : Inbox::tr("%1 to %2", "a message").arg(model::nodePhrase(item.sender, index.tables()), node);
+    const QString node = model::nodeDisplayName(item.node, index.tables());
+    return item.isTimer() ? node : model::nodeDisplayName(item.sender, index.tables()) + u'→' + node;
 }
 
 QString inboxStateText(const InboxItem& item, VirtualTime now) {
@@ -275,7 +291,7 @@ QString inboxStateText(const InboxItem& item, VirtualTime now) {
         case ArrivedAtFrozenNode:
             return Inbox::tr("unread: frozen");
         case Held:
-            return Inbox::tr("held, next");
+            return Inbox::tr("held");
         case QueuedBehindHeld:
             return Inbox::tr("queued");
         case OnCutLink:

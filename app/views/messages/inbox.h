@@ -1,10 +1,11 @@
-// The inbox of a replica: its incoming messages in flight and its timers. Each action on an item yields either a
+// The messages in flight and the running timers. Each action on an item yields either a
 // command or the reason why the action is unavailable. ZAB connections are FIFO, so only the first queued message of a
 // connection can be delivered. The fault model allows only votes to be dropped or duplicated individually.
 #pragma once
 
 #include <QString>
 #include <optional>
+#include <tuple>
 #include <vector>
 
 #include "app/model/history/trace_index.h"
@@ -25,7 +26,7 @@ struct InboxItem {
         TimerRunning,         ///< A running timer.
         TimerHeld,            ///< A held timer, which may be overdue.
     };
-    NodeId node;  ///< The replica that owns the inbox.
+    NodeId node;  ///< The receiver of the message, or the owner of the timer.
     /// The sequence number of the message's MessageSent record, or 0 if the item is a timer.
     std::uint64_t sentSeq = 0;
     trace::MessageSent message{};
@@ -34,12 +35,16 @@ struct InboxItem {
     State state = State::InFlight;
     /// The arrival time of a message that is in flight or has arrived, or the deadline of a timer.
     VirtualTime dueTime;
+    int repeatCount = 1;  ///< The number of heartbeats that the item stands for.
+
     bool isTimer() const { return sentSeq == 0; }
+    std::tuple<std::uint64_t, NodeId, TimerKind> key() const { return {sentSeq, node, timerKind}; }
 };
 
-/// Returns the messages to `node` in the order they were sent, followed by the node's timers. Messages of a kind that
-/// the view filters out are included only if they are held or queued on a cut link.
-std::vector<InboxItem> inboxOf(const model::TraceIndex& index, NodeId node, const model::ViewState& view);
+/// Returns the messages in the order they were sent, followed by the timers. Messages of a kind that the view filters
+/// out are included only if they are held or queued on a cut link. The oldest heartbeat on a link stands for the later
+/// ones of its kind, unless they are selected.
+std::vector<InboxItem> inboxOf(const model::TraceIndex& index, const model::ViewState& view);
 
 /// An action on an inbox item: either a command or the reason why the action is unavailable.
 struct InboxAction {
@@ -58,7 +63,7 @@ InboxAction disableIfNotPermitted(const InboxAction& action, const model::Comman
 
 /// Describes the item, such as "PROPOSAL 1:5 create /a", "vote for 3, round 2" or "timer syncLimit".
 QString inboxItemText(const InboxItem& item, const model::TraceIndex& index);
-/// Returns the sender and receiver of a message, such as "P2 to A2", or the node of a timer.
+/// Returns the sender and receiver of a message, such as "P2→A2", or the node of a timer.
 QString inboxRouteText(const InboxItem& item, const model::TraceIndex& index);
 /// Describes the item's state, such as "0.006 s left".
 QString inboxStateText(const InboxItem& item, VirtualTime now);

@@ -1,68 +1,36 @@
-// The item model of the inbox: the messages in flight and the running timers at the displayed time.
+// The table model of the inbox: the messages in flight and the running timers at the displayed time.
 #pragma once
 
-#include <QAbstractItemModel>
-#include <memory>
-#include <tuple>
+#include <QCoreApplication>
 
+#include "app/ui/widgets/row_model.h"
 #include "app/views/messages/inbox.h"
 
 namespace qs::views {
 
-class InboxModel : public QAbstractItemModel {
-    Q_OBJECT
+class InboxModel : public ui::RowModel<InboxItem> {
+    Q_DECLARE_TR_FUNCTIONS(InboxModel)
 public:
-    enum Column { TypeColumn, FromColumn, ZxidColumn, StateColumn, DetailColumn, ColumnCount };
-    enum class Grouping {
-        /// A tree with one branch per receiver. Heartbeats from the same sender are grouped under the oldest one.
-        ByNode,
-        None,  ///< A flat list with one column: all messages in the order they were sent, then all timers.
-    };
+    enum Column { RouteColumn, ItemColumn, StateColumn };
 
-    InboxModel(const model::TraceIndex& index, const model::ViewState& view, Grouping grouping = Grouping::ByNode);
+    InboxModel(const model::TraceIndex& index, const model::ViewState& view, QObject* parent);
 
-    /// Updates the rows to the displayed time. Rows that still exist keep their selection and focus.
-    void refresh() { merge(m_root, {}, currentRows()); }
-    /// Returns the message or timer in a row, or null for a node's row and for an invalid index.
-    const InboxItem* itemAt(const QModelIndex& index) const;
-    NodeId nodeAt(const QModelIndex& index) const { return rowAt(index).item.node; }
-    /// Searches the descendants of `parent` for the message whose MessageSent record has the sequence number `sent`.
-    /// Returns an invalid index if there is no such message.
-    QModelIndex indexOf(std::uint64_t sent, const QModelIndex& parent = {}) const;
-    /// Returns the number of messages below `parent`, at any depth.
-    int messageCount(const QModelIndex& parent = {}) const;
+    /// Updates the rows to the displayed time. During manual delivery, the next message is bold.
+    void refresh(bool isManual);
+    /// Returns the row of the message whose MessageSent record is `sent`, or an invalid index.
+    QModelIndex indexOf(std::uint64_t sent) const;
+    /// Returns the number of rows that are messages. They precede the timers.
+    int messageRowCount() const;
 
-    QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
-    QModelIndex parent(const QModelIndex& index) const override;
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& = {}) const override { return m_grouping == Grouping::None ? 1 : ColumnCount; }
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
 
 private:
-    enum class Kind { Node, Message, Heartbeats, Timer };
-    /// The sort key of sibling rows. The integer is the sequence number of a message, or the sender's ID for a group of
-    /// heartbeats.
-    using Key = std::tuple<Kind, std::uint64_t, NodeId, TimerKind>;
-    struct Row;
-    using Rows = std::vector<std::unique_ptr<Row>>;
-    struct Row {
-        Key key = {};
-        /// The message or timer in this row. If the row represents a node, only `item.node` is set.
-        InboxItem item = {};
-        Row* parent = nullptr;
-        Rows children = {};  ///< Sorted by key.
-    };
-
-    Rows currentRows() const;
-    void merge(Row& parent, const QModelIndex& parentIndex, Rows current);
-    const Row& rowAt(const QModelIndex& index) const;
-    QString nodeSummary(const QModelIndex& index) const;
+    /// Returns the icon of the Paxos value in the message, if there is one.
+    QVariant valueMarkerOf(const InboxItem& item) const;
 
     const model::TraceIndex& m_index;
     const model::ViewState& m_view;
-    const Grouping m_grouping;
-    Row m_root;
+    std::uint64_t m_nextSent = 0;  ///< The MessageSent record of the bold message, or 0.
 };
 
 }  // namespace qs::views

@@ -9,7 +9,8 @@
 #include <QTreeView>
 #include <algorithm>
 
-#include "app/views/messages/node_inbox_panel.h"
+#include "app/views/messages/inbox_panel.h"
+#include "tests/support/run_fixture.h"
 #include "tests/support/simulator_fixture.h"
 
 namespace tst_inbox_panel {
@@ -21,19 +22,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns all descendants of `parent` in depth-first order.
-QModelIndexList rowsOf(const InboxModel& model, const QModelIndex& parent) {
-    QModelIndexList out;
-    for (int row = 0; row < model.rowCount(parent); ++row) {
-        out << model.index(row, 0, parent);
-        out << rowsOf(model, out.last());
-    }
-    return out;
-}
-
 struct Fixture : SimulatorFixture {
     LiveStatus live;
-    NodeInboxPanel panel{index, view, *this, live};
+    InboxPanel panel{index, view, *this, live};
     QTreeView* tree = panel.findChild<QTreeView*>(u"inbox"_s);
     QCheckBox* manualDelivery = panel.findChild<QCheckBox*>(u"inboxByHand"_s);
     QCheckBox* allowOutOfModel = panel.findChild<QCheckBox*>(u"inboxOutside"_s);
@@ -50,13 +41,10 @@ struct Fixture : SimulatorFixture {
     template <class Wanted>
     const InboxItem* select(Wanted wanted) {
         panel.refreshNow();
-        for (int group = 0; group < model().rowCount(); ++group) {
-            const QModelIndex parent = model().index(group, 0);
-            for (const QModelIndex& at : rowsOf(model(), parent)) {
-                if (!wanted(*model().itemAt(at))) continue;
-                tree->setCurrentIndex(at);
-                return model().itemAt(at);
-            }
+        for (int row = 0; row < model().rowCount(); ++row) {
+            if (!wanted(*model().rowAt(model().index(row, 0)))) continue;
+            tree->setCurrentIndex(model().index(row, 0));
+            return model().rowAt(tree->currentIndex());
         }
         return nullptr;
     }
@@ -79,55 +67,77 @@ private slots:
         b.panel.refreshNow();
         const quint64 sent = b.index.inFlightMessages().begin()->first;
         b.view.selectRecord(sent);
-        const InboxItem* item = b.model().itemAt(b.tree->currentIndex());
+        const InboxItem* item = b.model().rowAt(b.tree->currentIndex());
         QVERIFY(item && item->sentSeq == sent);
         QVERIFY(!b.view.selectedNode());
     }
 
-    void modelStaysConsistentAsMessagesChange() {
+    void selectionStaysOnItsItemAsMessagesChange() {
         Fixture b;
-        InboxModel model(b.index, b.view);
-        QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
+        const QAbstractItemModelTester tester(b.tree->model(), QAbstractItemModelTester::FailureReportingMode::QtTest);
         b.executeCommand("client x at all");
-        for (int i = 0; i < 60; ++i) {
-            if (i % 10 == 3) b.executeCommand("client x: create -s /n");
-            if (i == 20) b.executeCommand("kill leader");
-            if (i == 40) b.executeCommand("restart all");
-            b.pass(i % 3 == 0 ? 4 : 37);
-            model.refresh();
-            for (int group = 0; group < model.rowCount(); ++group) {
-                const QModelIndex parent = model.index(group, 0);
-                const auto now = inboxOf(b.index, model.nodeAt(parent), b.view);
-                const QModelIndexList rows = rowsOf(model, parent);
-                QCOMPARE(static_cast<std::size_t>(rows.size()), now.size());
-                const auto keyOf = [](const InboxItem& item) {
-                    return std::tuple(item.node, item.sentSeq, item.timerKind);
-                };
-                for (const InboxItem& item : now)
-                    QCOMPARE(std::ranges::count(rows, keyOf(item), [&](auto& at) { return keyOf(*model.itemAt(at)); }),
-                             1);
-            }
+        b.executeCommand("hold PROPOSAL all->all");
+        const auto key =
+            b.select([](const InboxItem& item) { return item.timerKind == TimerKind::LeaderTimeout; })->key();
+        const int firstRow = b.tree->currentIndex().row();
+
+        for (int i = 0; i < 10; ++i) {
+            b.executeCommand("client x: create -s /n");
+            b.pass(37);
+            b.panel.refreshNow();
+            QVERIFY(b.model().rowAt(b.tree->currentIndex())->key() == key);
         }
+        QVERIFY(b.tree->currentIndex().row() > firstRow);
     }
 
     void heartbeatsOnOneLinkShareRow() {
         Fixture b;
         b.executeCommand("hold PING all->all");
         b.pass(1600);
-        b.panel.refreshNow();
-        const InboxItem* first = b.select(InboxItem::State::Held);
-        QVERIFY(first);
-        const QModelIndex fold = b.tree->currentIndex();
-        const int more = b.model().rowCount(fold);
-        QVERIFY(more > 1);
-        QVERIFY(
-            fold.siblingAtColumn(InboxModel::DetailColumn).data().toString().startsWith(u"%1 message"_s.arg(more + 1)));
-        QVERIFY(!b.tree->isExpanded(fold));
-        b.tree->expand(fold);
+        const int count = b.select(InboxItem::State::Held)->repeatCount;
+        QVERIFY(count > 2);
+        QCOMPARE(b.tree->currentIndex().siblingAtColumn(InboxModel::ItemColumn).data().toString().section(u'×', 1),
+                 QString::number(count));
+
+        const std::uint64_t newest = b.index.inFlightMessages().rbegin()->first;
+        QVERIFY(!b.model().indexOf(newest).isValid());
+        b.view.selectRecord(newest);
+        QCOMPARE(b.model().rowAt(b.tree->currentIndex())->sentSeq, newest);
+    }
+
+    void repeatedEnterDeliversMessagesButFiresNoTimer_data() {
+        QTest::addColumn<Protocol>("protocol");
+        QTest::addColumn<QString>("action");
+        QTest::newRow("paxos") << Protocol::Paxos << u"propose P1 tea"_s;
+        QTest::newRow("zab") << Protocol::Zab << u"client x: create /a"_s;
+        QTest::newRow("multipaxos") << Protocol::MultiPaxos << u"client x: create /a"_s;
+        QTest::newRow("raft") << Protocol::Raft << u"client x: create /a"_s;
+        QTest::newRow("eventual") << Protocol::Eventual << u"client x: create /a"_s;
+    }
+    void repeatedEnterDeliversMessagesButFiresNoTimer() {
+        QFETCH(Protocol, protocol);
+        QFETCH(QString, action);
+        RunFixture b(3, protocol);
+        InboxPanel panel(b.run.index, b.run.viewState, b, b.live);
+        panel.show();
+        auto* list = panel.findChild<QTreeView*>(u"inbox"_s);
+
+        if (action.startsWith(u"client")) b.executeCommand("client x at 1");
         b.pass(1000);
-        b.panel.refreshNow();
-        QVERIFY(b.tree->isExpanded(b.tree->currentIndex()));
-        QVERIFY(b.model().rowCount(b.tree->currentIndex()) > more);
+        b.executeCommand("hold all->all");
+        b.executeCommand(action.toStdString());
+        b.pass(50);
+        panel.refreshNow();
+        list->setCurrentIndex(list->model()->index(0, 0));
+
+        for (int i = 0; i < 100; ++i) {
+            QTest::keyClick(list, Qt::Key_Return);
+            b.pass(0);
+            panel.refreshNow();
+        }
+        QVERIFY(b.lines.size() > 1);
+        QCOMPARE(b.lines.filter(u"deliver "_s), b.lines);
+        QVERIFY(b.run.index.inFlightMessages().empty());
     }
 
     /// The trace does not record that the election timers were canceled. The panel omits them based on the node's role.
@@ -138,8 +148,8 @@ private slots:
         QVERIFY(b.index.node(leader).timers.contains(TimerKind::Notification));
         for (const auto& [id, node] : b.index.nodes()) {
             std::vector<TimerKind> kinds;
-            for (const InboxItem& item : inboxOf(b.index, id, b.view))
-                if (item.isTimer()) kinds.push_back(item.timerKind);
+            for (const InboxItem& item : inboxOf(b.index, b.view))
+                if (item.isTimer() && item.node == id) kinds.push_back(item.timerKind);
             if (id != leader) QCOMPARE(kinds, std::vector{TimerKind::LeaderTimeout});
             QVERIFY(!kinds.empty());
             QCOMPARE(std::count(kinds.begin(), kinds.end(), TimerKind::Notification), std::ptrdiff_t{0});
@@ -164,6 +174,7 @@ private slots:
         const std::uint64_t sent = first->sentSeq;
         QVERIFY(b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().startsWith(u"deliver PING "_s));
+        b.view.selectRecord(b.index.inFlightMessages().rbegin()->first);
         const InboxItem* behind = b.select(InboxItem::State::QueuedBehindHeld);
         QVERIFY(behind);
         QVERIFY(!b.button(u"inboxDeliver"_s)->isEnabled());
