@@ -1,6 +1,7 @@
 #include "app/model/clients/lock_tracker.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "app/model/clients/semaphore_paths.h"
 #include "engine/analysis/expiry_tracker.h"
@@ -29,6 +30,10 @@ void LockTracker::apply(const trace::Record& record) {
         onCreateReturned(*response);
     } else if (const auto* watch = trace::as<trace::WatchSet>(record)) {
         onWatchSet(*watch);
+    } else if (const auto* view = trace::as<trace::ClientLockChanged>(record)) {
+        setClientView(view->client, view->token);
+    } else if (const auto* change = trace::as<trace::ClientChanged>(record)) {
+        if (change->state == trace::ClientProcessState::Dead) setClientView(change->client, {});
     }
 
     // An Applied record follows. A checkpoint also retains some commits, which restoreFrom() would apply again.
@@ -258,12 +263,24 @@ void LockTracker::forgetOwner(const std::string& znode, SessionId session) {
 
 // --- Intervals -------------------------------------------------------------------------------------------------------
 
+void LockTracker::setClientView(trace::TextRef client, Zxid token) {
+    const Zxid previous = std::exchange(m_clientViews[m_tables->text(client)], token);
+    for (LockHold& each : m_lockHolds) {
+        if (each.token == token) {
+            each.hasClientView = true;
+            each.releasedAt = VirtualTime::never();
+        } else if (each.token == previous) {
+            each.releasedAt = m_now;
+        }
+    }
+}
+
 void LockTracker::markReleased(const std::string& znode) {
     const auto lost = m_lost.extract(znode);
     if (!lost) return;
     for (LockHold& each : m_lockHolds)
         if (each.endedBySessionExpiry && each.token == lost.mapped().token && each.path == lost.mapped().path)
-            each.releasedAt = m_now;
+            each.releasedAt = std::min(each.releasedAt, m_now);
 }
 
 void LockTracker::beginHold(LockHold lockHold) {

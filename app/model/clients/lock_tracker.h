@@ -1,6 +1,7 @@
 // Tracks who has held each lock, semaphore and single ephemeral znode over the whole run. The holders are derived from
 // transactions and watches, so the locks of external clients are also detected. A lock is held by the owner of the
-// ephemeral sequential znode with the lowest sequence number, unless that client is known to be waiting.
+// ephemeral sequential znode with the lowest sequence number, unless that client is known to be waiting. The built-in
+// recipe clients also record when they stop believing that they hold a lock.
 #pragma once
 
 #include <map>
@@ -24,8 +25,10 @@ struct LockHold {
     bool endedBySessionExpiry = false;             ///< Whether the znode was deleted because its session expired.
     bool hasLockRecipeName = false;                ///< Whether the znode's name is specific to a lock recipe.
     /// When the client tried to release the lock after it had already lost it, or never() if it has not tried. A
-    /// release attempt is a request to delete the lock znode.
+    /// release attempt is a request to delete the lock znode. With `hasClientView`, this is when the client stopped
+    /// holding it in its own view.
     VirtualTime releasedAt = VirtualTime::never();
+    bool hasClientView = false;     ///< Whether the client has recorded its own view of the lock.
     std::uint64_t acquiredSeq = 0;  ///< Sequence number of the trace record at which the lock was acquired.
 };
 
@@ -91,6 +94,8 @@ private:
     void onDeleted(const std::string& znode, bool isLost);
     void dequeue(const std::string& znode, bool isLost);
     void forgetOwner(const std::string& znode, SessionId session);
+    /// `token` is that of the lock that a built-in client now believes it holds, or 0 for none.
+    void setClientView(trace::TextRef client, Zxid token);
     void markReleased(const std::string& znode);
     void beginHold(LockHold lockHold);
     /// Returns the open interval of the znode in m_lockHolds, or the end of that list.
@@ -115,6 +120,7 @@ private:
     std::vector<LockHold> m_lockHolds;
     /// Locks that were recently lost and that their clients have not tried to release, keyed by znode path.
     std::map<std::string, LockHold> m_lost;
+    std::map<std::string, Zxid> m_clientViews;  ///< The latest token from setClientView(), by the name of the client.
 };
 
 }  // namespace qs::model

@@ -350,6 +350,8 @@ QString lockDataText(const tree::Data& written, const QString& clientLabel) {
 }
 
 VirtualTime assumedHeldUntil(const LockHold& lost, const ClientInfo& clients) {
+    if (lost.hasClientView) return lost.releasedAt;
+
     const VirtualTime notifiedAt = clients.expiryTracker.noticeFor(lost.session, VirtualTime::never()).noticeTime;
     return std::min({lost.releasedAt, clients.expiryTracker.exitTime(lost.session), notifiedAt});
 }

@@ -1,6 +1,5 @@
-// Computes the time band's bars for the holders of one lock. Built-in clients report when they believe that they hold
-// the lock. An external client's bar lasts as long as its znode is first in the queue. If an external client's session
-// expires, a second bar covers the period in which the client may not know that it has lost the lock.
+// Computes the time band's bars for the holders of one lock. A client's bar lasts as long as its znode is first in the
+// queue. If the client loses the lock, a second bar covers the period in which it may not know that.
 #pragma once
 
 #include <QString>
@@ -21,8 +20,7 @@ struct LockHolderBar {
     int lane = 0;          ///< The row of the bar: 0 or 1.
 };
 
-/// Returns the bars for the lock at `path`, sorted by fencing token. Only the most recent bars of external clients are
-/// included.
+/// Returns the bars for the lock at `path`, sorted by fencing token. Only the most recent bars are included.
 std::vector<LockHolderBar> lockHolderBarsOf(const std::string& path, const TimeBandIndex& band,
                                             const model::TraceIndex& index, const model::ClientInfo& clients);
 

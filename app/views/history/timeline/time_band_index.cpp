@@ -41,10 +41,8 @@ TimeBandIndex::TimeBandIndex(const model::RecordStore& records, const model::Int
     for (const trace::Record& record : checkpoint.retained)
         m_membership.apply(record);
     m_leaderSpans.push_back(leaderAt(m_read));
-    for (const trace::Record& record : checkpoint.retained) {
-        trackLockHolder(record);
+    for (const trace::Record& record : checkpoint.retained)
         m_commits.apply(record, records.tables());
-    }
 }
 
 bool TimeBandIndex::readNewRecords() {
@@ -74,7 +72,6 @@ void TimeBandIndex::apply(const trace::Record& r) {
     if (const auto* stored = trace::as<trace::VersionStored>(r)) trackCommit(r, stored->txn);
     if (trace::as<trace::ValueChosen>(r)) add(TimeBandEvent::Kind::Committed, r);
     trackBallot(r);
-    trackLockHolder(r);
     const auto* command = trace::as<trace::CommandIssued>(r);
     if (command && command->source == trace::CommandSource::User) m_command = r.seq;
     m_commits.apply(r, m_records->tables());
@@ -192,28 +189,6 @@ void TimeBandIndex::endBallot(NodeId proposer, const trace::Record& r) {
     m_leaderSpans[open->second].endSeq = r.seq;
     m_ballots.erase(open);
     m_changed = true;
-}
-
-// --- Locks ---------------------------------------------------------------------------------------------------------
-
-void TimeBandIndex::trackLockHolder(const trace::Record& r) {
-    const auto* changed = trace::as<trace::ClientChanged>(r);
-    if (changed && changed->state == trace::ClientProcessState::Dead) endHolderSpan(changed->client, r);
-    const auto* believed = trace::as<trace::ClientLockChanged>(r);
-    if (!believed || believed->recipe != command::Recipe::Lock) return;
-    endHolderSpan(believed->client, r);
-    if (believed->token == Zxid{}) return;
-    m_holderSpans.push_back({believed->client, believed->token, r.seq, r.at});
-    m_changed = true;
-}
-
-void TimeBandIndex::endHolderSpan(trace::TextRef client, const trace::Record& r) {
-    for (LockHolderSpan& each : m_holderSpans) {
-        if (each.endSeq != 0 || m_records->tables().text(each.client) != m_records->tables().text(client)) continue;
-        each.endSeq = r.seq;
-        each.endTime = r.at;
-        m_changed = true;
-    }
 }
 
 // --- Commits ---

@@ -67,17 +67,6 @@ struct LeaderSpan {
     NodeSet otherLeaders = {};  ///< In Raft, the nodes other than `leader` that believe that they lead.
 };
 
-/// A period in which a built-in client believed that it held a lock. Spans overlap if a client has lost the lock
-/// without knowing it.
-struct LockHolderSpan {
-    trace::TextRef client;
-    Zxid fencingToken;
-    std::uint64_t startSeq = 0;  ///< Sequence number of the record that started the span.
-    VirtualTime startTime;
-    std::uint64_t endSeq = 0;  ///< Sequence number of the record that ended the span, or 0 if it is still open.
-    VirtualTime endTime = VirtualTime::never();
-};
-
 class TimeBandIndex final : private analysis::Projection {
 public:
     TimeBandIndex(const model::RecordStore& records, const model::IntervalIndex& intervals,
@@ -90,8 +79,6 @@ public:
     /// Returns the committed writes in order. Closely spaced ones are merged. They are not among the events().
     const std::vector<TimeBandEvent>& writes() const { return m_writes; }
     const std::vector<LeaderSpan>& leaderSpans() const { return m_leaderSpans; }
-    /// Returns the periods in which clients believed that they held a lock, sorted by start time.
-    const std::vector<LockHolderSpan>& holderSpans() const { return m_holderSpans; }
     /// Returns the position of `time`. `end` is the latest time. `seq` is the last record before `time`, and
     /// distinguishes manual steps that share a timestamp.
     double positionOf(VirtualTime time, VirtualTime end, std::uint64_t seq = UINT64_MAX) const;
@@ -109,8 +96,6 @@ private:
     void trackFaults(const trace::Record& r);
     void trackClientFault(const trace::Record& r);
     void trackBallot(const trace::Record& r);
-    void trackLockHolder(const trace::Record& r);
-    void endHolderSpan(trace::TextRef client, const trace::Record& r);
     void endBallot(NodeId proposer, const trace::Record& r);
     void trackCommit(const trace::Record& r, trace::TxnRef txn);
     void trackSessionExpiry(const trace::Record& r, SessionId session);
@@ -129,7 +114,6 @@ private:
     std::vector<TimeBandEvent> m_events;
     std::vector<TimeBandEvent> m_writes;
     std::vector<LeaderSpan> m_leaderSpans;
-    std::vector<LockHolderSpan> m_holderSpans;
     /// Maps each proposer with an open ballot to its index in m_leaderSpans.
     std::map<NodeId, std::size_t> m_ballots;
     std::uint64_t m_command = 0;  ///< Sequence number of the user's last command.

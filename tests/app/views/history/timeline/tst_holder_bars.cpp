@@ -1,4 +1,4 @@
-// Tests the lock holder bars for clients that do not report whether they believe they hold the lock.
+// Tests the lock holder bars of the timeline.
 #include <QTest>
 
 #include "app/views/history/timeline/holder_bars.h"
@@ -40,6 +40,30 @@ private slots:
         QCOMPARE(afterHeal.size(), std::size_t{3});
         QVERIFY(afterHeal[1].isStale && afterHeal[1].right < afterHeal[2].right);
         QVERIFY(bars("/other").empty());
+    }
+
+    /// A built-in client records its own view, so nothing has to be inferred from its connection.
+    void builtInHolderIsUnawareOnlyWhileItBelieves_data() {
+        QTest::addColumn<QString>("fault");
+        QTest::addColumn<bool>("isUnaware");
+        QTest::newRow("frozen") << u"freeze holder"_s << true;
+        QTest::newRow("crashed") << u"kill holder"_s << false;
+    }
+    void builtInHolderIsUnawareOnlyWhileItBelieves() {
+        QFETCH(QString, fault);
+        QFETCH(bool, isUnaware);
+        RunFixture b;
+        b.executeCommand("recipe lock /lock clients=2");
+        b.pass(500);
+        b.executeCommand(fault.toStdString());
+        b.pass(30'000);
+
+        TimeBandIndex band(b.run.index.records(), b.run.index.intervals(), b.run.index.membership());
+        band.readNewRecords();
+        const std::vector<LockHolderBar> bars = lockHolderBarsOf("/lock", band, b.run.index, b.run.clients);
+        QVERIFY(bars.size() >= 2 && bars.front().holderName != bars.back().holderName);
+        QCOMPARE(std::ranges::count(bars, true, &LockHolderBar::isStale), isUnaware ? 1 : 0);
+        QCOMPARE(bars[1].isStale && bars[1].right == band.totalWidth(), isUnaware);
     }
 };
 
