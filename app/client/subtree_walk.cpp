@@ -22,8 +22,7 @@ public:
 
     TreeCollector(RemoteClient& client, model::TreeQuery query, QObject* context, Done done)
         : QObject(context), m_client(client), m_query(std::move(query)), m_done(std::move(done)) {
-        constexpr int TypingDelayMs = 250;  // A filtered query follows the user's typing.
-        QTimer::singleShot(m_query.isWanted ? TypingDelayMs : 0, this, &TreeCollector::start);
+        QTimer::singleShot(0, this, &TreeCollector::start);
     }
 
 private:

@@ -454,9 +454,8 @@ private slots:
         const QString file = folder.filePath(u"all.json"_s);
         measure("delete", "deleteCount", trigger("znodeDelete"));
         measure("copy", "", trigger("znodeCopyTree"));
-        measure("paste", "importTarget", trigger("znodePasteTree"));
+        measure("paste", "", trigger("znodePasteTree"));
         measure("export", "", [&] { actions->exportTo(file); });
-        measure("import", "importTarget", [&] { actions->importFrom(file); });
     }
 
     void navigatingWhileComparingReplicas() {

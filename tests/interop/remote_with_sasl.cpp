@@ -27,19 +27,6 @@ class TestRemoteWithSasl : public QObject, test::AttachDriver {
         type(path);
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), path.toStdString(), WaitTimeoutMs);
     }
-    /// Runs `action`, enters `target` in the dialog that it opens, and confirms.
-    void completeDialog(const std::function<void()>& action, const char* field, const QString& target,
-                        const char* button) {
-        QTimer poll;
-        connect(&poll, &QTimer::timeout, this, [&] {
-            if (!part<QLineEdit>(field)) return;
-            if (part<QLineEdit>(field)->text() != target) part<QLineEdit>(field)->setText(target);
-            part<QPushButton>(button)->click();  // It is enabled once the destination has been checked.
-        });
-        poll.start(20);
-        action();
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), target.toStdString(), WaitTimeoutMs);
-    }
 
     test::TemporarySettings m_settings;
 
@@ -92,22 +79,29 @@ private slots:
         QCOMPARE(paths, (QStringList{u"/"_s, u"/app/secret"_s}));
     }
 
-    void exportsAndImports() {
+    void exportsCopiesAndPastes() {
         goTo(u"/app"_s);
-        QVERIFY(!part<QAction>("znodeImport")->isEnabled());
+        QVERIFY(!part<QAction>("znodePasteTree")->isEnabled());
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"app.json"_s);
         auto* actions = m_window->findChild<SubtreeActions*>();
         actions->exportTo(file);
         QTRY_VERIFY2_WITH_TIMEOUT(statusMessage().startsWith(u"3 znode(s) exported"), qPrintable(statusMessage()),
                                   WaitTimeoutMs);
+
+        part<QAction>("znodeCopyTree")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(statusMessage().startsWith(u"Copied 3 znode(s)"), WaitTimeoutMs);
         allowChanges();
-        for (const QString& target : {u"/copy"_s, u"/imported"_s})
-            completeDialog([&] { actions->importFrom(file); }, "importTarget", target, "importConfirm");
+        for (const QString& parent : {u"/copy"_s, u"/pasted"_s}) {
+            goTo(parent);
+            QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("znodePasteTree")->isEnabled(), WaitTimeoutMs);
+            part<QAction>("znodePasteTree")->trigger();
+            QTRY_COMPARE_WITH_TIMEOUT(editor().path(), parent.toStdString() + "/app", WaitTimeoutMs);
+        }
     }
 
     void setsAclsRecursively() {
-        goTo(u"/imported"_s);
+        goTo(u"/pasted"_s);
         QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), WaitTimeoutMs);
         part<QAction>("attachChangeAcl")->trigger();
         auto* dialog = m_window->findChild<AclDialog*>();
@@ -119,7 +113,7 @@ private slots:
         QVERIFY(question);
         for (QAbstractButton* button : question->buttons())
             if (question->buttonRole(button) != QMessageBox::RejectRole) button->click();
-        QTRY_COMPARE_WITH_TIMEOUT(statusMessage(), u"Setting ACLs under /imported: done."_s, WaitTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(statusMessage(), u"Setting ACLs under /pasted: done."_s, WaitTimeoutMs);
     }
 };
 

@@ -32,12 +32,13 @@ class Sasl(unittest.TestCase):
         self.servers.start()
         self.servers.serving()
         self.assertIn("Created /app/secret", self.shell("create /app one", "create /app/plain two",
-                                                        "create /app/secret three sasl:bob:cdrwa"))
+                                                        "create /app/secret three sasl:bob:cdrwa",
+                                                        "create /copy", "create /pasted"))
         done = subprocess.run([sys.argv[1]], env=dict(os.environ, QS_SERVERS=self.servers.hosts(1, 2, 3)),
                               capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        result = self.shell("ls -R /", "get /copy/secret", "getAcl /copy/secret", "getAcl /imported/plain")
-        for expected in "/copy/plain\n", "/imported/secret\n", "three\n":
+        result = self.shell("ls -R /", "get /copy/app/secret", "getAcl /copy/app/secret", "getAcl /pasted/app/plain")
+        for expected in "/copy/app/plain\n", "/pasted/app/secret\n", "three\n":
             self.assertIn(expected, result)
         self.assertRegex(result, "'sasl,'bob\n: cdrwa\n(.*\n)*'world,'anyone\n: r\n")
 

@@ -72,8 +72,6 @@ QString causeText(const CopyDifference& difference) {
             return CopyText::tr("/zookeeper is reserved for the server");
         case EphemeralSource:
             return CopyText::tr("an ephemeral znode belongs to its session, and is not imported");
-        case MadePersistent:
-            return CopyText::tr("the source is ephemeral, and the copy is persistent");
         case EphemeralDestination:
             return CopyText::tr("the existing znode is ephemeral, and belongs to another session");
         case UnreadableDestination:

@@ -17,7 +17,6 @@ struct CopyDifference {
         ParentLeftOut,
         ReservedPath,
         EphemeralSource,
-        MadePersistent,
         EphemeralDestination,
         UnreadableDestination,
         NotOverwritten,

@@ -78,8 +78,7 @@ private:
         if (existing && existing->acl == tree::unknownAcl()) return Cause::UnreadableDestination;
         if (existing && existing->kind == tree::ZnodeKind::Ephemeral) return Cause::EphemeralDestination;
 
-        const bool isEphemeral = source.kind == tree::ZnodeKind::Ephemeral;
-        if (isEphemeral && m_options.ephemerals == EphemeralPolicy::Skip) return Cause::EphemeralSource;
+        if (source.kind == tree::ZnodeKind::Ephemeral) return Cause::EphemeralSource;
         if (m_options.access.isTraced && !hasTextForm(*source.acl)) return Cause::AclInCommand;
         return std::nullopt;
     }
@@ -105,7 +104,6 @@ private:
             planCreation(index);
         }
 
-        if (source.kind == tree::ZnodeKind::Ephemeral) m_plan.addDifference(index, Aspect::Kind, Cause::MadePersistent);
         if (source.quota && source.quota != quotaOf(m_destination, znode.path))
             m_plan.addDifference(index, Aspect::Quota, Cause::QuotaNotImported);
     }
@@ -251,10 +249,8 @@ private:
 
         if (work.creates) {
             m_plan.steps.push_back({index, Action::Create});
-            ++m_plan.createCount;
-        } else if (work.setsData || work.setsAcl || work.sequenceIncrease > 0) {
-            if (znode.needsUnlocking) m_plan.steps.push_back({index, Action::Unlock});
-            ++m_plan.updateCount;
+        } else if (znode.needsUnlocking) {
+            m_plan.steps.push_back({index, Action::Unlock});
         }
         if (work.setsData) m_plan.steps.push_back({index, Action::SetData});
     }

@@ -14,12 +14,10 @@ namespace qs::model {
 /// increases keeps an import within a few minutes.
 inline constexpr std::uint64_t MaxSequenceIncrease = 1'000'000;
 
-enum class EphemeralPolicy { Skip, MakePersistent };
 struct ImportOptions {
     std::string target;  ///< The path of the copy's root.
     EnsembleAccess access = {};
     bool overwrites = false;  ///< Whether to replace the data and ACLs of existing znodes.
-    EphemeralPolicy ephemerals = EphemeralPolicy::Skip;
 };
 
 /// Returns true if the ACL grants the permission to every client.
@@ -58,8 +56,6 @@ struct ImportPlan {
     std::vector<ImportStep> steps;
     /// The known differences, keyed by the index of the znode and the aspect.
     std::map<std::pair<std::size_t, CopyDifference::Aspect>, CopyDifference> differences;
-    int createCount = 0;  ///< Number of znodes that the steps create.
-    int updateCount = 0;  ///< Number of existing znodes whose data, ACL or sequence counter the steps change.
 
     /// Records a difference, unless the znode is left out. A difference of the whole znode leaves it out.
     void addDifference(std::size_t znode, CopyDifference::Aspect aspect, CopyDifference::Cause cause,

@@ -4,8 +4,6 @@
 
 #include <QObject>
 #include <functional>
-#include <memory>
-#include <optional>
 
 #include "engine/base/result.h"
 #include "engine/zookeeper/tree/tree.h"
@@ -36,38 +34,5 @@ using TreeReader =
 inline TreeReader localTreeReader(std::function<tree::Tree()> tree) {
     return [tree = std::move(tree)](const TreeQuery&, QObject*, const auto& done) { done(tree()); };
 }
-
-/// Reads the znodes at a destination while the user types it. A new lookup cancels the previous one.
-class DestinationLookup {
-public:
-    /// `changed` is called when a lookup has finished.
-    DestinationLookup(TreeReader reader, std::function<void()> changed)
-        : m_reader(std::move(reader)), m_changed(std::move(changed)) {}
-
-    void clear() {
-        m_context.reset();
-        m_result.reset();
-    }
-    void start(const std::string& path, std::function<bool(const std::string&)> isWanted) {
-        clear();
-        m_context = std::make_unique<QObject>();
-        m_reader({path, std::move(isWanted)}, m_context.get(), [this](const Result<tree::Tree>& tree) {
-            m_result = tree;
-            m_changed();
-        });
-    }
-    /// Returns null until a lookup has succeeded.
-    const tree::Tree* tree() const { return m_result && *m_result ? &**m_result : nullptr; }
-    /// Returns why the lookup has failed, or an empty string.
-    QString error() const {
-        return m_result && !*m_result ? QString::fromStdString(m_result->error().message()) : QString();
-    }
-
-private:
-    const TreeReader m_reader;
-    const std::function<void()> m_changed;
-    std::unique_ptr<QObject> m_context;
-    std::optional<Result<tree::Tree>> m_result;
-};
 
 }  // namespace qs::model

@@ -127,8 +127,7 @@ QWidget* RemoteZnodePanel::createToolBar() {
         button->setDefaultAction(action);
         row->addWidget(button);
     }
-    QToolButton* more =
-        ui::makeToolButton(u"attachMore"_s, tr("More"), tr("Copy, move, import and export znodes"), bar);
+    QToolButton* more = ui::makeToolButton(u"attachMore"_s, tr("More"), tr("Copy, paste and export znodes"), bar);
     ui::openMenuOnPress(*more);
     more->setMenu(new QMenu(more));
     more->menu()->addActions(m_actions->allActions());

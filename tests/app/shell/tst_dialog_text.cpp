@@ -22,7 +22,6 @@
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/create_znode_dialog.h"
 #include "app/views/znodes/actions/delete_dialog.h"
-#include "app/views/znodes/actions/import_dialog.h"
 #include "app/workspaces/clusters/new_cluster_dialog.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "tests/support/clipped_text.h"
@@ -64,11 +63,6 @@ private:
             {"acl", [this] { return new AclDialog("/", *m_tree.find("/"), {}); }},
             {"create znode", [] { return new CreateZnodeDialog("/"); }},
             {"delete", [] { return new DeleteDialog({u"/zookeeper"_s}, plan()); }},
-            {"import",
-             [this] {
-                 return new ImportDialog(exportSubtree(m_tree, "/", {.isTraced = true}).value(), "/app",
-                                         localTreeReader([this] { return m_tree; }), {.isTraced = true});
-             }},
         };
     }
 

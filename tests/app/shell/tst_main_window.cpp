@@ -343,14 +343,14 @@ private slots:
         QStringList triggered;
         for (QAction* each : m_window->findChildren<QAction*>()) {
             const bool saves = each->objectName() == u"exportConfigs" || each->objectName() == u"znodeExport" ||
-                               each->objectName() == u"znodeImport" || each->text() == u"Save as &PNG..." ||
-                               each->text().endsWith(u"as &CSV..."_s) || each->shortcut() == QKeySequence(u"Ctrl+O"_s);
+                               each->text() == u"Save as &PNG..." || each->text().endsWith(u"as &CSV..."_s) ||
+                               each->shortcut() == QKeySequence(u"Ctrl+O"_s);
             if (!saves) continue;
             triggered << each->text();
             QVERIFY2(each->isEnabled(), qPrintable(each->text()));
             QCOMPARE(QDir(initialFolder([each] { each->trigger(); })), QDir(folder.path()));
         }
-        QCOMPARE(triggered.size(), 6);
+        QCOMPARE(triggered.size(), 5);
         QCOMPARE(QDir(initialFolder([this] { m_window->runFiles().save(u"kill 1\n"_s); })), QDir(folder.path()));
     }
 

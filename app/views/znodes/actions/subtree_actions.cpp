@@ -1,7 +1,6 @@
 #include "app/views/znodes/actions/subtree_actions.h"
 
 #include <QClipboard>
-#include <QFileInfo>
 #include <QGuiApplication>
 #include <QMessageBox>
 #include <QMimeData>
@@ -9,9 +8,9 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
+#include "app/model/znodes/subtree_import.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"
-#include "app/views/znodes/actions/import_dialog.h"
 #include "app/views/znodes/editor/data_format.h"
 #include "app/views/znodes/editor/run_with_progress.h"
 #include "engine/base/io/read_file.h"
@@ -38,6 +37,23 @@ QMessageBox* makeListBox(QWidget* parent, const QString& title, const QString& t
     return box;
 }
 
+/// Returns one line for each difference of the copy, up to a limit that keeps the window responsive.
+QStringList differenceLines(const model::SubtreeImport& copy) {
+    constexpr qsizetype MaxLines = 1000;
+    constexpr qsizetype MaxLineLength = 1000;
+    const auto& differences = copy.plan().differences;
+
+    QStringList lines;
+    for (auto each = differences.begin(); each != differences.end() && lines.size() < MaxLines; ++each)
+        lines << abbreviated(model::differenceText(each->second), MaxLineLength);
+
+    const int omitted = static_cast<int>(std::ssize(differences) - lines.size());
+    if (omitted > 0)
+        lines
+            << SubtreeActions::tr("Not shown: %1 more. 'quorumscope znode import' lists all differences.").arg(omitted);
+    return lines + model::uncheckedLines(copy.file());
+}
+
 }  // namespace
 
 SubtreeActions::SubtreeActions(WriteBatch& batch, model::TreeReader reader, model::EnsembleAccess access,
@@ -53,11 +69,10 @@ SubtreeActions::SubtreeActions(WriteBatch& batch, model::TreeReader reader, mode
     m_copyPath->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     m_readActions << add(tr("&Copy data"), u"znodeCopyData"_s, {}, [this] { copyData(); });
     m_readActions << add(tr("Copy su&btree"), u"znodeCopyTree"_s, {}, [this] { copySubtree(); });
-    m_pasteTree = add(tr("Pas&te as child..."), u"znodePasteTree"_s, {}, [this] { pasteSubtree(); });
+    m_pasteTree = add(tr("Pas&te as child"), u"znodePasteTree"_s, {}, [this] { pasteSubtree(); });
     m_readActions << add(tr("Export data to &file..."), u"znodeToFile"_s, {}, [this] { writeDataFile(); });
     m_fromFile = add(tr("&Load data from file..."), u"znodeFromFile"_s, {}, [this] { readDataFile(); });
     m_readActions << add(tr("&Export subtree..."), u"znodeExport"_s, {}, [this] { promptExport(); });
-    m_import = add(tr("&Import subtree..."), u"znodeImport"_s, {}, [this] { promptImport(); });
     connect(&m_batch, &WriteBatch::changed, this, &SubtreeActions::refresh);
     connect(&m_batch, &WriteBatch::importEnded, this, &SubtreeActions::showDifferences);
     SubtreeActions::refresh();
@@ -99,8 +114,8 @@ void SubtreeActions::updateWriteAction(QAction* action, bool possible, const QSt
 void SubtreeActions::refresh() {
     const bool exists = znode() != nullptr;
     const bool isUserZnode = exists && !m_access.reserves(m_path);
-    updateWriteAction(m_import, exists, tr("client you: multi create …"));
-    updateWriteAction(m_pasteTree, isUserZnode, tr("Paste znodes copied from this or another ensemble"));
+    updateWriteAction(m_pasteTree, isUserZnode,
+                      tr("Paste znodes copied from this or another ensemble. Existing znodes are not overwritten."));
     updateWriteAction(m_fromFile, exists, tr("Load the file into the editor for review before saving"));
     m_copyPath->setEnabled(!m_path.empty());
     for (QAction* action : m_readActions)
@@ -111,20 +126,37 @@ QStringList SubtreeActions::selectedPaths() const {
     return model::toStringList(m_paths);
 }
 
+void SubtreeActions::readSubtree(const std::string& path, const std::function<void(const tree::Tree&)>& onRead) {
+    auto* dialog = new WaitDialog(tr("Reading znodes..."), m_window);
+    m_reader({path}, dialog, [this, dialog, onRead](const Result<tree::Tree>& tree) {
+        if (!dialog->end()) return;
+        if (!tree) return emit statusMessage(QString::fromStdString(tree.error().message()));
+        onRead(*tree);
+    });
+    if (!dialog->hasEnded()) dialog->open();
+}
+
+bool SubtreeActions::checkCanStart(const QString& title) {
+    if (!m_readOnly.isEmpty()) {
+        emit statusMessage(m_readOnly);
+        return false;
+    }
+
+    if (!m_batch.isRunning()) return true;
+    emit statusMessage(tr("%1: not started because another operation is in progress (%2)").arg(title, m_batch.title()));
+    return false;
+}
+
 void SubtreeActions::serialize(const std::string& path, const ExportHandler& onDone) {
     const auto onExported = [this, onDone](const Result<Export>& exported) {
         if (!exported) return emit statusMessage(QString::fromStdString(exported.error().message()));
         confirmOmissions(*exported, onDone);
     };
 
-    auto* dialog = new WaitDialog(tr("Reading znodes..."), m_window);
-    m_reader({path}, dialog, [this, dialog, path, onExported](const Result<tree::Tree>& tree) {
-        if (!dialog->end()) return;
-        if (!tree) return onExported(tree.error());
-        runWithProgress(m_window, model::isLargeSubtree(*tree, path), std::bind_front(exportOf, *tree, path, m_access),
+    readSubtree(path, [this, path, onExported](const tree::Tree& tree) {
+        runWithProgress(m_window, model::isLargeSubtree(tree, path), std::bind_front(exportOf, tree, path, m_access),
                         onExported);
     });
-    if (!dialog->hasEnded()) dialog->open();
 }
 
 Result<SubtreeActions::Export> SubtreeActions::exportOf(const tree::Tree& tree, const std::string& path,
@@ -155,9 +187,9 @@ void SubtreeActions::showDifferences(const model::SubtreeImport& copy) {
     if (copy.plan().differences.empty()) return;
 
     QMessageBox* box =
-        makeListBox(m_window, tr("Import incomplete"), tr("The copy differs from the source."), differenceLines(copy));
+        makeListBox(m_window, tr("Paste incomplete"), tr("The copy differs from the source."), differenceLines(copy));
     box->addButton(QMessageBox::Ok);
-    ui::openDialog(ui::named(box, u"importResult"_s));
+    ui::openDialog(ui::named(box, u"pasteResult"_s));
 }
 
 void SubtreeActions::applyAclBelow(const std::string& path, const std::string& acl) {
@@ -176,11 +208,7 @@ void SubtreeActions::applyAclBelow(const std::string& path, const std::string& a
 void SubtreeActions::startRecursiveAcl() {
     auto [path, requests] = m_recursiveAcl.takeResult();
     const QString title = tr("Setting ACLs under %1").arg(QString::fromStdString(path));
-    if (!m_readOnly.isEmpty()) return emit statusMessage(m_readOnly);
-    if (m_batch.isRunning())
-        return emit statusMessage(
-            tr("%1: not started because another operation is in progress (%2)").arg(title, m_batch.title()));
-    m_batch.start(title, std::move(requests));
+    if (checkCanStart(title)) m_batch.start(title, std::move(requests));
 }
 
 /// Copies the data as text, or as hex if it is binary. The clipboard also gets the raw bytes.
@@ -242,9 +270,29 @@ void SubtreeActions::pasteSubtree() {
                 m_window, tr("Nothing to paste"),
                 tr("First select a znode in this or another ensemble and click \"Copy subtree\"."));
         const std::string name(tree::baseName(subtree->rootPath));
-        importInto(name.empty() ? parent : model::childPath(parent, name), std::move(subtree).value());
+        pasteAt(name.empty() ? parent : model::childPath(parent, name),
+                std::make_shared<model::SubtreeFile>(std::move(subtree).value()));
     };
     runWithProgress(m_window, bytes.size() > LargeFileBytes, std::bind_front(model::parseSubtree, bytes), paste);
+}
+
+void SubtreeActions::pasteAt(const std::string& target, const std::shared_ptr<const model::SubtreeFile>& subtree) {
+    const auto start = [this, target](model::SubtreeImport copy) {
+        const QString path = QString::fromStdString(target);
+        if (copy.plan().steps.empty() && copy.plan().differences.empty())
+            return emit statusMessage(tr("Nothing was pasted, because %1 already has the same znodes.").arg(path));
+
+        const QString title = tr("Pasting %1").arg(path);
+        if (!checkCanStart(title)) return;
+        emit aboutToCreate(target);
+        m_batch.start(title, std::make_shared<model::SubtreeImport>(std::move(copy)));
+    };
+
+    readSubtree(target, [this, target, subtree, start](const tree::Tree& tree) {
+        const model::ImportOptions options{.target = target, .access = m_access};
+        const auto plan = [subtree, tree, options] { return model::SubtreeImport(subtree, tree, options); };
+        runWithProgress(m_window, subtree->znodes.size() > model::LargeSubtreeZnodeCount, plan, start);
+    });
 }
 
 void SubtreeActions::promptExport() {
@@ -270,36 +318,6 @@ void SubtreeActions::exportTo(const QString& file) {
             [this, file] {
                 emit statusMessage(tr("Export canceled, but the file %1 may still be written.").arg(file));
             });
-    });
-}
-
-void SubtreeActions::promptImport() {
-    ui::chooseFile(m_window,
-                   {ui::FileRequest::Open, tr("Import znodes"), tr("Exported znodes (*.json);;All files (*)")},
-                   std::bind_front(&SubtreeActions::importFrom, this));
-}
-
-void SubtreeActions::importFrom(const QString& file) {
-    const auto read = [file]() -> Result<model::SubtreeFile> {
-        const auto bytes = io::readFile(file.toStdString(), model::MaxSubtreeFileBytes);
-        if (!bytes) return Error{{}, bytes.error().text};
-        return model::parseSubtree(QByteArray::fromRawData(bytes->data(), static_cast<qsizetype>(bytes->size())));
-    };
-    runWithProgress(
-        m_window, QFileInfo(file).size() > LargeFileBytes, read, [this, file](Result<model::SubtreeFile> subtree) {
-            if (!subtree)
-                return ui::showWarning(m_window, tr("Import failed"),
-                                       tr("%1: %2").arg(file, QString::fromStdString(subtree.error().message())));
-            const std::string target = subtree->rootPath;
-            importInto(target, std::move(subtree).value());
-        });
-}
-
-void SubtreeActions::importInto(const std::string& target, model::SubtreeFile subtree) {
-    auto* dialog = new ImportDialog(std::move(subtree), target, m_reader, m_access, m_window);
-    ui::openDialog(dialog, [this, dialog] {
-        emit aboutToCreate(dialog->targetPath());
-        m_batch.start(tr("Importing into %1").arg(QString::fromStdString(dialog->targetPath())), dialog->takeImport());
     });
 }
 

@@ -1,4 +1,4 @@
-// The actions that copy, import and export the selected znode or its subtree, along with their dialogs. They work
+// The actions that copy, paste and export the selected znode or its subtree, along with their dialogs. They work
 // for any ensemble: they read through a TreeReader and write through a WriteBatch.
 #pragma once
 
@@ -6,6 +6,7 @@
 #include <QList>
 #include <QObject>
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -32,8 +33,6 @@ public:
 
     /// Exports the selected subtree to `file`.
     void exportTo(const QString& file);
-    /// Reads exported znodes from `file` and, once the user confirms, writes them to the ensemble.
-    void importFrom(const QString& file);
     /// Sets the ACL of all descendants of `path`.
     void applyAclBelow(const std::string& path, const std::string& acl);
 
@@ -70,6 +69,10 @@ private:
     };
     using ExportHandler = std::function<void(const Export&)>;
 
+    /// Reads the subtree behind a progress dialog. Calls `onRead` unless the user cancels or an error is reported.
+    void readSubtree(const std::string& path, const std::function<void(const tree::Tree&)>& onRead);
+    /// Returns true if the batch `title` can start now. Otherwise reports why not.
+    bool checkCanStart(const QString& title);
     /// Exports the subtree behind a progress dialog. Calls `onDone` unless the user cancels or an error is reported.
     void serialize(const std::string& path, const ExportHandler& onDone);
     static Result<Export> exportOf(const tree::Tree& tree, const std::string& path, model::EnsembleAccess access);
@@ -82,9 +85,9 @@ private:
     void readDataFile();
     void copySubtree();
     void pasteSubtree();
-    void importInto(const std::string& target, model::SubtreeFile subtree);
+    /// Creates the znodes that are missing at `target`, and reports those that differ.
+    void pasteAt(const std::string& target, const std::shared_ptr<const model::SubtreeFile>& subtree);
     void promptExport();
-    void promptImport();
 
     const model::TreeReader m_reader;
     const model::EnsembleAccess m_access;
@@ -97,7 +100,6 @@ private:
     QAction* m_copyPath = nullptr;
     QAction* m_pasteTree = nullptr;
     QAction* m_fromFile = nullptr;
-    QAction* m_import = nullptr;
 };
 
 }  // namespace qs::views

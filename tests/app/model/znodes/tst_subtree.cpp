@@ -27,11 +27,8 @@ QByteArray fileWith(const QByteArray& znodes) {
 }
 
 /// Plans an import to /a through the GUI's client.
-SubtreeImport importOf(const QByteArray& znodes, const tree::Tree& tree, bool overwrites = false,
-                       EphemeralPolicy ephemerals = EphemeralPolicy::Skip) {
-    return {std::make_shared<SubtreeFile>(read(fileWith(znodes))),
-            tree,
-            {"/a", {.isTraced = true}, overwrites, ephemerals}};
+SubtreeImport importOf(const QByteArray& znodes, const tree::Tree& tree, bool overwrites = false) {
+    return {std::make_shared<SubtreeFile>(read(fileWith(znodes))), tree, {"/a", {.isTraced = true}, overwrites}};
 }
 
 /// Runs the import against a session without an identity, and returns the commands that succeeded.
@@ -150,13 +147,13 @@ private slots:
                  std::string("create /a/r \"\" world:anyone:r|multi create /a/p \"\\x00\\xff\""));
         QVERIFY(causesOf(kept) == Causes({{"/a", NotOverwritten}, {"/a/e", EphemeralSource}, {"/a/r", NullInCommand}}));
 
-        SubtreeImport all = importOf(znodes, e.tree(), true, EphemeralPolicy::MakePersistent);
+        SubtreeImport all = importOf(znodes, e.tree(), true);
         QCOMPARE(all.nextRequest()->operations[0].version, 0);
         all.handleResult(tree::ErrorCode::Ok);
         runAnonymously(all);
         QCOMPARE(all.updatedCount(), 1);
-        QCOMPARE(all.createdCount(), 3);
-        QVERIFY(causesOf(all) == Causes({{"/a/e", MadePersistent}, {"/a/r", NullInCommand}}));
+        QCOMPARE(all.createdCount(), 2);
+        QVERIFY(causesOf(all) == Causes({{"/a/e", EphemeralSource}, {"/a/r", NullInCommand}}));
     }
 
     void anonymousImportUnlocksOnlyPublicZnodes() {

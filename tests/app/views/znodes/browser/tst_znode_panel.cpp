@@ -654,59 +654,55 @@ private slots:
         QVERIFY(b.action("znodeDelete")->isEnabled());
     }
 
-    void exportAndImportRoundTrip() {
-        Fixture b;
-        b.e.create("/a", std::string("\0\xff", 2));
-        b.e.create("/a/b", "text");
-        b.settle();
-        b.select("/a");
-        QTemporaryDir folder;
-        const QString file = folder.filePath(u"znodes.json"_s);
-        auto* actions = b.panel.findChild<ZnodeActions*>();
-        actions->exportTo(file);
-        QVERIFY2(b.lastNotice().contains(u"2 znode"_s), qPrintable(b.lastNotice()));
-        QVERIFY(!(QFile::permissions(file) & (QFile::ReadGroup | QFile::ReadOther)));
-        actions->importFrom(file);
-        QWidget& d = *QApplication::activeModalWidget();
-        auto* target = in<QLineEdit>(d, "importTarget");
-        QCOMPARE(target->text(), u"/a"_s);
-        QVERIFY(!in<QPushButton>(d, "importConfirm")->isEnabled());  // every znode in the file already exists
-        target->setText(u"/copy"_s);
-        QTest::mouseClick(in<QPushButton>(d, "importConfirm"), Qt::LeftButton);
-        b.settle();
-        QCOMPARE(*b.e.tree().find("/copy")->data, std::string("\0\xff", 2));
-        QCOMPARE(*b.e.tree().find("/copy/b")->data, std::string("text"));
-    }
-
-    void importSparesEphemeralCreatedAfterPreview() {
+    void exportsSubtreeToPrivateFile() {
         Fixture b;
         b.e.create("/a");
-        b.e.create("/a/lock", "exported");
-        b.e.create("/a/other");
+        b.e.create("/a/b", "text");
         b.settle();
         b.select("/a");
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"znodes.json"_s);
-        auto* actions = b.panel.findChild<ZnodeActions*>();
-        actions->exportTo(file);
-        b.e.set("/a/lock", "changed");
+        b.panel.findChild<ZnodeActions*>()->exportTo(file);
+        QVERIFY2(b.lastNotice().contains(u"2 znode"_s), qPrintable(b.lastNotice()));
+        QVERIFY(!(QFile::permissions(file) & (QFile::ReadGroup | QFile::ReadOther)));
+    }
+
+    void pastesCopiedSubtreeOnce() {
+        Fixture b;
+        b.e.create("/a", std::string("\0\xff", 2));
+        b.e.create("/a/b", "text");
+        b.e.create("/copy");
+        b.settle();
+        b.select("/a");
+        b.action("znodeCopyTree")->trigger();
+        b.select("/copy");
+        b.action("znodePasteTree")->trigger();
+        b.settle();
+        QCOMPARE(*b.e.tree().find("/copy/a")->data, std::string("\0\xff", 2));
+        QCOMPARE(*b.e.tree().find("/copy/a/b")->data, std::string("text"));
+
+        b.select("/copy");
+        b.action("znodePasteTree")->trigger();
+        QVERIFY2(b.lastNotice().startsWith(u"Nothing was pasted"_s), qPrintable(b.lastNotice()));
+    }
+
+    void pasteKeepsExistingZnodesAndListsDifferences() {
+        Fixture b;
+        for (const char* path : {"/a", "/a/kept", "/a/other"})
+            b.e.create(path, "copied");
+        b.settle();
+        b.select("/a");
+        b.action("znodeCopyTree")->trigger();
+        b.e.set("/a/kept", "changed");
         b.e.remove("/a/other");
         b.settle();
 
-        actions->importFrom(file);
-        QWidget& d = *QApplication::activeModalWidget();
-        QVERIFY(in<QPlainTextEdit>(d, "importDifferences")->toPlainText().startsWith(u"/a/lock "));
-        in<QAbstractButton>(d, "importOverwrite")->click();
-        QCOMPARE(in<QPlainTextEdit>(d, "importDifferences")->toPlainText(), QString());
-
-        b.e.remove("/a/lock");
-        b.e.create("/a/lock", "live", tree::ZnodeKind::Ephemeral, b.e.sessionOf("ada"));
+        b.select("/");
+        b.action("znodePasteTree")->trigger();
         b.settle();
-        in<QPushButton>(d, "importConfirm")->click();
-        b.settle();
-        QCOMPARE(*b.e.tree().find("/a/lock")->data, std::string("live"));
+        QCOMPARE(*b.e.tree().find("/a/kept")->data, std::string("changed"));
         QVERIFY(b.e.tree().find("/a/other"));
-        QVERIFY(b.find<QMessageBox>("importResult")->detailedText().startsWith(u"/a/lock "));
+        QVERIFY(b.find<QMessageBox>("pasteResult")->detailedText().startsWith(u"/a/kept "));
     }
 
     void dataRoundTripsThroughFile() {
@@ -1126,7 +1122,7 @@ private slots:
         b.select("/a");
         b.panel.setReadOnly(u"You are viewing history."_s);
         for (const char* name :
-             {"znodeCreate", "znodeSaveAction", "znodeImport", "znodeWatch", "znodeAcl", "znodeDelete"}) {
+             {"znodeCreate", "znodeSaveAction", "znodePasteTree", "znodeWatch", "znodeAcl", "znodeDelete"}) {
             QVERIFY2(!b.action(name)->isEnabled(), name);
             QCOMPARE(b.action(name)->toolTip(), u"You are viewing history."_s);
         }
