@@ -87,8 +87,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachAcl")->text().startsWith(u"digest:bob:"_s), WaitTimeoutMs);
         allowChanges();
         part<QAction>("attachChangeAcl")->trigger();
-        for (QPushButton* preset : m_window->findChild<AclDialog*>()->findChildren<QPushButton*>())
-            if (preset->toolTip() == u"world:anyone:r"_s) preset->click();
+        part<QPlainTextEdit>("aclText")->setPlainText(u"world:anyone:r"_s);
         part<QPushButton>("aclSave")->click();
         QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("attachAcl")->text(), u"world:anyone:r"_s, WaitTimeoutMs);
     }

@@ -105,8 +105,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), WaitTimeoutMs);
         part<QAction>("attachChangeAcl")->trigger();
         auto* dialog = m_window->findChild<AclDialog*>();
-        for (QPushButton* preset : dialog->findChildren<QPushButton*>())
-            if (preset->toolTip() == u"world:anyone:r"_s) preset->click();
+        part<QPlainTextEdit>("aclText")->setPlainText(u"world:anyone:r"_s);
         part<QAbstractButton>("aclBelow")->setChecked(true);
         part<QPushButton>("aclSave")->click();
         auto* question = dialog->findChild<QMessageBox*>();

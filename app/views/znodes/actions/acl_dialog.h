@@ -1,23 +1,30 @@
-// A dialog for editing a znode's ACL as a table of identities and permissions. The ACL is saved only if its version has
-// not changed since it was read. Passwords are masked on entry and stored as hashes. The dialog can also authenticate
-// the GUI's client.
+// A dialog for editing a znode's ACL as text, such as "world:anyone:cdrwa". The ACL is saved only if its version has
+// not changed since it was read. The dialog can also authenticate the GUI's client.
 #pragma once
 
 #include <QStringList>
 #include <string>
+#include <vector>
 
 #include "app/views/znodes/actions/pending_dialog_tracker.h"
 
 class QCheckBox;
 class QLabel;
 class QLineEdit;
+class QPlainTextEdit;
 class QPushButton;
-class QTableWidget;
 
 namespace qs::views {
 
 /// Returns the distinct user names of identities in the form "user:HASH" or, for SASL, "user".
 QStringList userNamesOf(const QStringList& identities);
+
+struct TypedAcl {
+    std::vector<tree::Acl> entries;  ///< Empty if there is an error.
+    QString error = {};              ///< A message that names the first invalid entry, or an empty string.
+};
+/// Parses entries in the syntax of tree::parseAcl(), separated by commas or line breaks. Blank text has no entries.
+TypedAcl parseTypedAcl(const QString& text);
 
 class AclDialog : public RequestDialog {
     Q_OBJECT
@@ -52,30 +59,22 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    QWidget* makeTable();
-    QWidget* makePresets();
-    QWidget* makeIdentity();
-    QWidget* makeUsers();
-    void showUsers();
-    void setEntries(const std::vector<tree::Acl>& entries);
-    void addEntry(const tree::Acl& entry);
-    std::vector<tree::Acl> entries() const;
-    void removeSelected();
+    QWidget* makeCredentials();
+    QWidget* makeSignInStatus();
+    TypedAcl typedAcl() const;
     std::string typedCredentials() const;
     bool hasCredentials() const;
     void signIn();
     void addUser();
-    void hashPassword(int row);
-    std::vector<tree::Acl> creatorOnlyAcl() const;
     bool locksOut() const;
-    QString hintText() const;
-    void validate();
+    QString warningAbout(const std::vector<tree::Acl>& entries) const;
+    void refresh();
 
     std::string m_path;
     std::string m_originalAcl;
     std::int32_t m_aversion;
     Zxid m_czxid;
-    QTableWidget* m_table;
+    QPlainTextEdit* m_text;
     QLineEdit* m_user;
     QLineEdit* m_password;
     QStringList m_identities;

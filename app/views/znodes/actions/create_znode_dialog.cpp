@@ -14,6 +14,7 @@
 #include "app/model/znodes/subtree.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/long_line_edit.h"
+#include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/editor/data_format.h"
 #include "app/views/znodes/editor/discard_prompt.h"
 #include "engine/zookeeper/tree/acl_text.h"
@@ -101,15 +102,9 @@ std::optional<std::string> CreateZnodeDialog::data() const {
     return fromDisplayText(m_data->text(), {m_hex->isChecked() ? DataFormat::Hex : DataFormat::Text}, {});
 }
 
-std::optional<std::string> CreateZnodeDialog::acl() const {
-    if (m_acl->text().isEmpty()) return std::string();
-    const auto parsed = tree::parseAcl(m_acl->text().toStdString());
-    return parsed ? std::optional(tree::formatAcl(*parsed)) : std::nullopt;
-}
-
 command::ClientRequest CreateZnodeDialog::request() const {
     return model::createRequest(path(), data().value_or(std::string()), mode(), m_ttl->value(),
-                                acl().value_or(std::string()));
+                                tree::formatAcl(parseTypedAcl(m_acl->text()).entries));
 }
 
 QString CreateZnodeDialog::validationError() const {
@@ -118,8 +113,7 @@ QString CreateZnodeDialog::validationError() const {
     if (m_name->text().isEmpty() && !isSequential()) return tr("Enter a name.");
     if (const char* bad = tree::validatePath(checkedPath)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
     if (!data()) return tr("Invalid hex data. Enter two hex digits (0-9, a-f) per byte.");
-    if (!acl()) return tr("Invalid ACL. Use comma-separated entries such as world:anyone:r or auth::cdrwa.");
-    return {};
+    return parseTypedAcl(m_acl->text()).error;
 }
 
 void CreateZnodeDialog::showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode*) {

@@ -39,8 +39,6 @@ private:
     QString validationError() const;
     model::CreateMode mode() const;
     std::optional<std::string> data() const;
-    /// Returns the ACL in canonical text form, an empty string for the open ACL, or nullopt if the input is invalid.
-    std::optional<std::string> acl() const;
 
     std::string m_parentPath;
     QLineEdit* m_name;

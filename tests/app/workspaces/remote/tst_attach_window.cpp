@@ -401,8 +401,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(change->isEnabled(), WaitTimeoutMs);
         change->trigger();
         auto* dialog = m_window->findChild<AclDialog*>();
-        for (QPushButton* preset : dialog->findChildren<QPushButton*>())
-            if (preset->toolTip() == u"world:anyone:r"_s) preset->click();
+        part<QPlainTextEdit>("aclText")->setPlainText(u"world:anyone:r"_s);
         dialog->findChild<QPushButton*>(u"aclSave"_s)->click();
         auto* label = m_window->findChild<QLabel*>(u"attachAcl"_s);
         QTRY_COMPARE_WITH_TIMEOUT(label->text(), u"world:anyone:r"_s, WaitTimeoutMs);
@@ -439,7 +438,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), WaitTimeoutMs);
         part<QAction>("attachChangeAcl")->trigger();
         auto* dialog = m_window->findChild<AclDialog*>();
-        part<QPushButton>("world:anyone:r")->click();
+        part<QPlainTextEdit>("aclText")->setPlainText(u"world:anyone:r"_s);
         execute("client ada: setacl /app world:anyone:cdra");
         execute("client ada: create /done \"\"");
         QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"done"_s), WaitTimeoutMs);

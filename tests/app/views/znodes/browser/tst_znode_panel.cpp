@@ -12,7 +12,7 @@
 #include <QSignalSpy>
 #include <QSplitter>
 #include <QTabWidget>
-#include <QTableWidget>
+#include <QTableView>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTimer>
@@ -91,6 +91,10 @@ T* in(QWidget& dialog, const char* name) {
     T* found = dialog.findChild<T*>(QString::fromLatin1(name));
     if (!found) qFatal("no %s in the dialog", name);
     return found;
+}
+
+void typeAcl(QWidget& dialog, const QString& text) {
+    in<QPlainTextEdit>(dialog, "aclText")->setPlainText(text);
 }
 
 }  // namespace
@@ -202,7 +206,7 @@ private slots:
         b.settle();
         b.select("/a");
         b.inDialog("znodeAcl", [&b](QWidget& d) {
-            in<QTableWidget>(d, "aclTable")->item(0, 5)->setCheckState(Qt::Unchecked);
+            typeAcl(d, u"world:anyone:cdra"_s);
             b.e.apply(tree::SetAclTxn{"/a", tree::makeAcl({{17, "world", "anyone"}}), 1});
             in<QPushButton>(d, "aclSave")->click();
         });
@@ -224,7 +228,7 @@ private slots:
         b.settle();
         b.select("/a");
         b.inDialog("znodeAcl", [&b](QWidget& d) {
-            in<QTableWidget>(d, "aclTable")->item(0, 5)->setCheckState(Qt::Unchecked);
+            typeAcl(d, u"world:anyone:cdra"_s);
             b.e.remove("/a");
             b.e.create("/a");
             b.settle();
@@ -290,7 +294,7 @@ private slots:
         b.settle();
         b.select("/a");
         b.inDialog("znodeAcl", [](QWidget& d) {
-            in<QTableWidget>(d, "aclTable")->item(0, 5)->setCheckState(Qt::Unchecked);
+            typeAcl(d, u"world:anyone:cdra"_s);
             in<QAbstractButton>(d, "aclBelow")->click();
             in<QPushButton>(d, "aclSave")->click();
             const auto* question = d.findChild<QMessageBox*>();
@@ -725,7 +729,7 @@ private slots:
         QCOMPARE(*b.e.tree().find("/b")->data, bytes);
     }
 
-    void editsAclAsTableAndSavesWithVersion() {
+    void editsAclAsTextAndSavesWithVersion() {
         Fixture b;
         b.e.create("/a", "x");
         b.settle();
@@ -733,7 +737,7 @@ private slots:
         b.inDialog("znodeAcl", [&b](QWidget& d) {
             auto* save = in<QPushButton>(d, "aclSave");
             QVERIFY(!save->isEnabled());
-            in<QTableWidget>(d, "aclTable")->item(0, 6)->setCheckState(Qt::Unchecked);
+            QTest::keyClick(d.focusWidget(), Qt::Key_Backspace);
             QVERIFY(save->isEnabled());
             QCOMPARE(save->toolTip(), u"client you: setacl /a world:anyone:cdrw 0"_s);
             auto* password = in<QLineEdit>(d, "aclPassword");
@@ -748,37 +752,58 @@ private slots:
         QCOMPARE(b.last(), u"client you: setacl /a world:anyone:cdrw 0"_s);
     }
 
+    void namesInvalidAclEntryAndKeepsText() {
+        Fixture b;
+        b.settle();
+        b.select("/");
+        b.inDialog("znodeAcl", [](QWidget& d) {
+            for (const QString& entry :
+                 {u"world:anyone"_s, u"world:anyone:rx"_s, u"world:all:r"_s, u"ip::r"_s, u"digest:bob:pw:r"_s}) {
+                const QString text = u"world:anyone:a,%1\nauth::r"_s.arg(entry);
+                typeAcl(d, text);
+                QVERIFY2(in<QLabel>(d, "aclHint")->text().contains(u"\"%1\""_s.arg(entry)), qPrintable(entry));
+                QVERIFY(!in<QPushButton>(d, "aclSave")->isEnabled());
+                QCOMPARE(in<QPlainTextEdit>(d, "aclText")->toPlainText(), text);
+            }
+
+            d.close();
+            QVERIFY(d.isVisible());
+            d.findChild<QMessageBox*>()->button(QMessageBox::Cancel)->click();
+
+            // A server can have a plug-in for this scheme.
+            typeAcl(d, u" world:anyone:ar ,\n\nwrold:anyone:r\n"_s);
+            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"\"wrold:anyone:r\""_s));
+            in<QPushButton>(d, "aclSave")->click();
+        });
+        QCOMPARE(b.last(), u"client you: setacl / world:anyone:ra,wrold:anyone:r 0"_s);
+    }
+
     void savesAclPasswordAsHash() {
         Fixture b;
         b.e.create("/a", "x");
         b.settle();
         b.select("/a");
         b.inDialog("znodeAcl", [](QWidget& d) {
-            auto* table = in<QTableWidget>(d, "aclTable");
-            auto* save = in<QPushButton>(d, "aclSave");
-            auto* hint = in<QLabel>(d, "aclHint");
-            QTest::mouseClick(in<QPushButton>(d, "aclAdd"), Qt::LeftButton);
-            QVERIFY(!save->isEnabled());  // an identity is missing
-            table->item(1, 0)->setText(u"digest"_s);
-            table->item(1, 1)->setText(u"bob:pw"_s);
-            const QString hashed = u"bob:ikIaKsbtGweaHnb/jKn7OHqbunM="_s;
-            QCOMPARE(table->item(1, 1)->text(), hashed);
-            QVERIFY(save->isEnabled());
-            const auto signIn = [&](const QString& password) {
+            const auto submit = [&d](const char* button, const QString& password) {
                 in<QLineEdit>(d, "aclUser")->setText(u"bob"_s);
                 in<QLineEdit>(d, "aclPassword")->setText(password);
-                QTest::mouseClick(in<QPushButton>(d, "aclSignIn"), Qt::LeftButton);
+                in<QPushButton>(d, button)->click();
             };
-            signIn(u"wrong"_s);
+            submit("aclAddUser", u"pw"_s);
+            submit("aclAddUser", {});
+
+            auto* hint = in<QLabel>(d, "aclHint");
+            submit("aclSignIn", u"wrong"_s);
             QVERIFY2(hint->text().contains(u"The password for bob does not match"_s), qPrintable(hint->text()));
-            signIn(u"pw"_s);
+            submit("aclSignIn", u"pw"_s);
             QVERIFY2(hint->text().contains(u"matches the ACL"_s), qPrintable(hint->text()));
-            QTest::mouseClick(save, Qt::LeftButton);
+            in<QPushButton>(d, "aclSave")->click();
         });
-        QCOMPARE(b.last(), u"client you: setacl /a world:anyone:cdrwa,digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:r 0"_s);
+        QCOMPARE(b.last(),
+                 u"client you: setacl /a world:anyone:cdrwa,digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:cdrwa 0"_s);
     }
 
-    void onlyMeOmitsMistypedPassword() {
+    void warnsThatAuthSchemeIncludesMistypedPassword() {
         Fixture b;
         b.e.create("/a", "x");
         b.settle();
@@ -791,10 +816,10 @@ private slots:
             });
         }
         b.inDialog("znodeAcl", [](QWidget& d) {
-            in<QPushButton>(d, "auth::cdrwa")->click();
+            typeAcl(d, u"auth::cdrwa"_s);
+            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"several passwords"_s));
             in<QPushButton>(d, "aclSave")->click();
         });
-        QCOMPARE(b.last(), u"client you: setacl /a digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:cdrwa 0"_s);
     }
 
     void warnsOfOpenAclAndLockout() {
@@ -807,8 +832,7 @@ private slots:
             in<QLineEdit>(d, "aclPassword")->setText(u"pw"_s);
             in<QPushButton>(d, "aclAddUser")->click();
             QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"Anyone can still access"_s));
-            in<QTableWidget>(d, "aclTable")->setCurrentCell(0, 0);
-            in<QPushButton>(d, "aclRemove")->click();
+            typeAcl(d, in<QPlainTextEdit>(d, "aclText")->toPlainText().section(u'\n', 1));
             QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"You may lose access"_s));
             in<QPushButton>(d, "aclSave")->click();
             QVERIFY(d.isVisible());
@@ -912,31 +936,6 @@ private slots:
         b.panel.resize(1000, 600);
         b.find<QSplitter>("znodeSplitter")->setSizes({1, 1000});
         QVERIFY(b.tree->width() >= 200);
-    }
-
-    void addsUserOnceAndRequiresPassword() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.settle();
-        b.select("/a");
-        b.inDialog("znodeAcl", [](QWidget& d) {
-            auto* table = in<QTableWidget>(d, "aclTable");
-            auto* add = in<QPushButton>(d, "aclAddUser");
-            in<QLineEdit>(d, "aclUser")->setText(u"bob"_s);
-            QVERIFY(!add->isEnabled());
-            in<QLineEdit>(d, "aclPassword")->setText(u"old"_s);
-            add->click();
-            add->click();
-            QCOMPARE(table->rowCount(), 2);
-            in<QLineEdit>(d, "aclPassword")->setText(u"pw"_s);
-            add->click();
-            QCOMPARE(table->rowCount(), 2);
-            QCOMPARE(table->item(1, 1)->text(), u"bob:ikIaKsbtGweaHnb/jKn7OHqbunM="_s);
-            table->item(1, 1)->setText(u"bob:"_s);
-            QVERIFY(!in<QPushButton>(d, "aclSave")->isEnabled());
-            table->item(1, 1)->setText(u"bob:pw"_s);
-            in<QPushButton>(d, "aclSave")->click();
-        });
     }
 
     void signedInUserSurvivesNewPanelButNotSessionClose() {
