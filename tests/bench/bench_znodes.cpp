@@ -18,7 +18,7 @@
 #include "app/views/znodes/actions/znode_actions.h"
 #include "app/views/znodes/browser/tree_page.h"
 #include "app/views/znodes/browser/znode_panel.h"
-#include "app/views/znodes/editor/diff_view.h"
+#include "app/views/znodes/editor/side_by_side.h"
 #include "app/views/znodes/editor/znode_editor.h"
 #include "app/workspaces/remote/remote_znodes.h"
 #include "tests/support/allocations.h"
@@ -397,19 +397,9 @@ private slots:
             typist.act("Pretty", [pretty] { pretty->click(); });
             typist.act("Pretty again", [pretty] { pretty->click(); });
         }
-        typist.pauseMs = 600;  // long enough for the dialog to load both texts
-        const auto stepThrough = [&](const char* title, const QWidget& dialog) {
-            auto* next = dialog.findChild<QAction*>(u"nextDifference"_s);
-            QVERIFY(next->isEnabled());
-            for (int i = 0; i < 2; ++i)
-                typist.act(title, [next] { next->trigger(); });
-        };
-        for (std::size_t at = 0; (at = theirs.find("port", at + ValueBytes / 200)) != std::string::npos;)
-            theirs.replace(at, 4, "PORT");
         typist.act("comparing with an old value", [&] {
-            showDiffDialog(u"/值1"_s, {{}, value.toStdString()}, {{}, theirs}, &b.panel);
+            showSideBySide("/值1", {{}, value.toStdString()}, {{}, theirs}, &b.panel);
         });
-        stepThrough("to the next of 200 differences", b.panel);
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "action cost must not grow with the number of lines");
     }
 

@@ -27,7 +27,7 @@
 #include "app/views/znodes/browser/tree_page.h"
 #include "app/views/znodes/browser/unsaved_paths_label.h"
 #include "app/views/znodes/browser/watch_view.h"
-#include "app/views/znodes/editor/diff_view.h"
+#include "app/views/znodes/editor/side_by_side.h"
 #include "app/views/znodes/editor/znode_editor.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
@@ -264,7 +264,7 @@ void ZnodePanel::connectDetails() {
     connect(m_history, &HistoryView::comparisonRequested, this, [this](const QString& title, const std::string& bytes) {
         const tree::Znode* now = m_tree->source().find(m_tree->currentPath());
         if (!now) return;
-        showDiffDialog(QString::fromStdString(m_tree->currentPath()), {title, bytes},
+        showSideBySide(m_tree->currentPath(), {title, bytes},
                        {tr("Current: version %1").arg(now->version), std::string(*now->data)}, this);
     });
     connect(m_actions, &ZnodeActions::recipeRequested, &m_state, &model::ViewState::recipeRequested);
@@ -536,8 +536,7 @@ void ZnodePanel::activateZnode() {
         return {tr("Node %1: version %2").arg(model::toQString(node)).arg(znode->version),
                 isOfData ? std::string(*znode->data) : metadataText(*znode, model::presenterOf(m_index).txnNotation())};
     };
-    showDiffDialog(QString::fromStdString(path),
-                   side(other, model::effectiveTreeOf(m_index, m_index.node(other)).find(path)),
+    showSideBySide(path, side(other, model::effectiveTreeOf(m_index, m_index.node(other)).find(path)),
                    side(m_shown, m_tree->source().tree().find(path)), this);
 }
 

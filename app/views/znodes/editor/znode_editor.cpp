@@ -8,8 +8,8 @@
 #include "app/common/async.h"
 #include "app/model/clients/gui_client.h"
 #include "app/ui/widgets/builders.h"
-#include "app/views/znodes/editor/diff_view.h"
 #include "app/views/znodes/editor/discard_prompt.h"
+#include "app/views/znodes/editor/side_by_side.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::views {
@@ -401,9 +401,8 @@ void ZnodeEditor::compareWithLatest() {
     if (!mine || !m_document.isOpen()) return;
 
     const tree::Znode& theirs = *m_document.latestZnode();
-    showDiffDialog(QString::fromStdString(path()),
-                   {tr("Current: version %1").arg(theirs.version), std::string(*theirs.data)}, {tr("Your text"), *mine},
-                   this);
+    showSideBySide(path(), {tr("Current: version %1").arg(theirs.version), std::string(*theirs.data)},
+                   {tr("Your text"), *mine}, this);
 }
 
 /// The write is still conditional, so it cannot replace a version that the editor has not reported.

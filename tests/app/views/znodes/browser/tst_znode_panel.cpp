@@ -1052,12 +1052,8 @@ private slots:
         QTRY_COMPARE(history->model()->rowCount(), 2);
         history->setCurrentIndex(history->model()->index(1, 0));
         b.find<QPushButton>("historyCompare")->click();
-        const auto marked = [&b](const char* pane) {
-            const auto marks = b.find<QPlainTextEdit>(pane)->extraSelections();
-            return marks.size() == 1 ? marks.front().cursor.selectedText().trimmed() : QString();
-        };
-        QCOMPARE(marked("comparedBefore"), u"\"host\": \"a\","_s);
-        QCOMPARE(marked("comparedNow"), u"\"host\": \"b\","_s);
+        QVERIFY(b.find<QPlainTextEdit>("comparedLeft")->toPlainText().contains(u"\n  \"host\": \"a\",\n"_s));
+        QVERIFY(b.find<QPlainTextEdit>("comparedRight")->toPlainText().contains(u"\n  \"host\": \"b\",\n"_s));
         QVERIFY(b.panel.unsavedChangesText().isEmpty());
     }
 

@@ -117,8 +117,8 @@ private slots:
         QTest::keyClicks(b.text, u"my "_s);
         b.open("theirs", 1);
         b.editor.findChild<QPushButton*>(u"znodeCompareConflict"_s)->click();
-        QCOMPARE(b.editor.findChild<QPlainTextEdit*>(u"comparedBefore"_s)->toPlainText(), u"theirs"_s);
-        QCOMPARE(b.editor.findChild<QPlainTextEdit*>(u"comparedNow"_s)->toPlainText(), u"my old"_s);
+        QCOMPARE(b.editor.findChild<QPlainTextEdit*>(u"comparedLeft"_s)->toPlainText(), u"theirs"_s);
+        QCOMPARE(b.editor.findChild<QPlainTextEdit*>(u"comparedRight"_s)->toPlainText(), u"my old"_s);
 
         b.editor.findChild<QDialog*>()->close();
         QCOMPARE(b.saved.size(), 0);
