@@ -2,7 +2,6 @@
 // input latency under write load, with 300,000 children and with 900 KiB values, and with 300,000 children on an
 // external ensemble. Allocation counts are deterministic, so they have a limit. Times are only printed.
 #include <QApplication>
-#include <QClipboard>
 #include <QComboBox>
 #include <QElapsedTimer>
 #include <QLabel>
@@ -88,8 +87,7 @@ void send(QWidget* widget, int key, Qt::KeyboardModifiers modifiers = {}) {
 class Typist {
 public:
     /// If `fixture` is not null, its ensemble creates, updates and deletes children of /folder after each action.
-    explicit Typist(QWidget& window, Fixture* fixture = nullptr)
-        : m_fixture(fixture), m_text(window.findChild<ZnodeDataEdit*>()) {
+    explicit Typist(QWidget& window, Fixture* fixture = nullptr) : m_fixture(fixture) {
         window.resize(fixture ? 400 : 1100, 900);
         window.show();
         if (!QTest::qWaitForWindowActive(&window)) qFatal("the window never became active");
@@ -168,8 +166,7 @@ private:
         const auto* model = m_fixture ? static_cast<const ZnodeTreeModel*>(m_fixture->view->model()) : nullptr;
         for (QDeadlineTimer end(millis); !end.hasExpired(); QThread::msleep(1)) {
             const double ms = measure(m_between, [] { QCoreApplication::processEvents(); });
-            if (isIdle && (ms > BusyMs || !m_text->isValidated() || (model && model->isLoadingPages())))
-                end.setRemainingTime(millis);
+            if (isIdle && (ms > BusyMs || (model && model->isLoadingPages()))) end.setRemainingTime(millis);
         }
     }
 
@@ -184,7 +181,6 @@ private:
     }
 
     Fixture* m_fixture;
-    const ZnodeDataEdit* m_text;
     Peak m_action;
     Peak m_between;
     Peak m_records;
@@ -328,20 +324,19 @@ private slots:
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "step cost must not grow with the number of children");
     }
 
-    void editingLargeValues_data() {
+    void readingLargeValues_data() {
         QTest::addColumn<QByteArray>("value");
         const auto add = [](const char* name, const std::string& value) {
             QTest::newRow(name) << QByteArray::fromStdString(value);
         };
         add("JSON on one line", valueOf("[", R"({"名称":"订单","port":5432,"on":true},)", "0]"));
         add("formatted JSON", valueOf("[\n", "  {\n    \"名称\": \"订单\",\n    \"port\": 5432\n  },\n", "  0\n]"));
-        add("XML", valueOf("<a>", "<订单 port=\"5432\">on</订单>", "</a>"));
         add("plain text", valueOf("", "订单 of the day, with a port and more in its line\n"));
         add("DOS text", valueOf("", "订单.port=5432\r\n"));
         add("base64", valueOf("port", "IG9mIHRoZSBkYXkK"));
         add("hex", valueOf("", "\x01\xff\x10 port"));
     }
-    void editingLargeValues() {
+    void readingLargeValues() {
         using enum Qt::Key;
         QFETCH(QByteArray, value);
         Fixture b(1000, "订单-");
@@ -353,44 +348,23 @@ private slots:
         b.view->setFocus();
         b.panel.revealZnode("/值0");
         typist.press("arrows between values", b.view, {Key_Down, Key_Down, Key_Up});
-        QVERIFY2(typist.takeMaxBlocks() <= 40'000, "arrow key cost must not grow with the size of the value");
+        QVERIFY2(typist.takeMaxBlocks() <= 40'000, "arrow key cost must not grow with the number of lines");
         auto* text = b.panel.findChild<ZnodeDataEdit*>(u"znodeData"_s);
         auto* editor = b.panel.findChild<ZnodeEditor*>();
-        auto* beginning = b.panel.findChild<QWidget*>(u"znodePrettyData"_s);
-        const auto enter = [beginning] { beginning->setFocus(); };
-        typist.act("entering the value", enter);
-        QVERIFY(text->hasFocus());
+        QVERIFY(text->isReadOnly());
         std::string theirs = value.toStdString();
         theirs.replace(theirs.find("port"), 4, "PORT");
         typist.act(
             "a concurrent write", [&] { b.ensemble.set("/值1", theirs); }, [&] { return text->bytes() == theirs; });
-        typist.press("typing in the editor", text, {Key_PageDown, Key_End, '1', '2', Key_Return, Key_Backspace});
-        QVERIFY(editor->isDirty());
-        typist.act("leaving it just after a key", [&] {
-            send(text, Key_Backspace);
-            b.view->setFocus();
-            send(b.view, Key_Down);
-        });
-        typist.press("coming back to it", b.view, {Key_Up});
-        typist.act("entering the typed text", enter);
-        typist.press("to its end and its start", text, {Key_End, Key_Home}, Qt::ControlModifier);
-        typist.press("selecting all, copying", text, {Key_A, Key_C}, Qt::ControlModifier);
-        typist.press("deleting all", text, {Key_Delete});
-        typist.press("pasting, undo, redo, undo, undo", text, {Key_V, Key_Z, Key_Y, Key_Z, Key_Z}, Qt::ControlModifier);
+        typist.press("paging", text, {Key_PageDown, Key_End, Key_PageUp, Key_Home});
         typist.act("restoring an old value", [&] { editor->editBytes(value.toStdString()); });
         typist.act(
-            "saving just after a key",
-            [&] {
-                text->moveCursor(QTextCursor::End);
-                send(text, ' ');
-                editor->save();
-            },
-            [editor] { return editor->unsavedPaths().empty(); });
+            "saving it", [editor] { editor->save(); }, [editor] { return editor->unsavedPaths().empty(); });
         QTest::keyClick(text, Key_F, Qt::ControlModifier);
         typist.press("finding in it", editor->findChild<QLineEdit*>(), {'0', '~', Key_Escape});
         auto* format = b.panel.findChild<QComboBox*>(u"znodeFormat"_s);
         const int first = format->currentIndex();
-        for (const QString& name : {u"Hex"_s, u"Hex dump"_s, u"Text"_s, u"JSON"_s})
+        for (const QString& name : {u"Hex"_s, u"Text"_s, u"JSON"_s})
             typist.act(qPrintable(u"showing it as "_s + name), [&] { format->setCurrentText(name); });
         format->setCurrentIndex(first);
         if (auto* pretty = b.panel.findChild<QToolButton*>(u"znodePretty"_s); pretty->isVisible()) {

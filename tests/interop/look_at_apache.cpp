@@ -75,7 +75,7 @@ private slots:
         selectZnode("/echo");
         QTRY_COMPARE_WITH_TIMEOUT(text()->toPlainText(), u"blue"_s, WaitTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"blue"_s), WaitTimeoutMs);
-        QVERIFY(editor().exactUnsavedPaths().empty());
+        QVERIFY(editor().unsavedPaths().empty());
     }
 
     void authenticatedUserCanReadAndChangeAcl() {

@@ -179,7 +179,6 @@ QTabWidget* RemoteZnodePanel::createDetails() {
     details->addTab(m_stat, tr("St&at"));
     details->addTab(createAclPage(), tr("A&CL"));
     connect(m_editor, &views::ZnodeEditor::saveRequested, this, &RemoteZnodePanel::save);
-    connect(m_editor, &views::ZnodeEditor::statusMessage, this, &RemoteZnodePanel::statusMessageChanged);
     connect(m_editor, &views::ZnodeEditor::createRequested, this,
             [this](const std::string& path, const std::string& bytes, const std::string& acl) {
                 write(model::createRequest(path, bytes, model::CreateMode::Persistent, 0, acl));
@@ -360,7 +359,7 @@ void RemoteZnodePanel::refresh() {
 
 QString RemoteZnodePanel::unsavedChangesSummary() const {
     return m_batch.appendRemainingWork(
-        views::formatPathList(views::unionOfPaths(m_editor->exactUnsavedPaths(), m_dialogs.paths())));
+        views::formatPathList(views::unionOfPaths(m_editor->unsavedPaths(), m_dialogs.paths())));
 }
 
 bool RemoteZnodePanel::hasUnsavedText(const std::string& path) const {

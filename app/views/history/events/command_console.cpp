@@ -6,6 +6,7 @@
 #include <QFontDatabase>
 #include <QKeyEvent>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QSettings>
 #include <QStringListModel>
 #include <QToolButton>
@@ -14,7 +15,7 @@
 #include "app/model/clients/placed_clients.h"
 #include "app/model/store/text.h"
 #include "app/ui/widgets/builders.h"
-#include "app/ui/widgets/long_line_edit.h"
+#include "app/ui/widgets/long_text.h"
 #include "app/views/history/events/completion.h"
 
 namespace qs::views {
@@ -60,7 +61,7 @@ CommandConsole::CommandConsole(const model::TraceIndex& index, model::CommandSin
       m_live(live),
       m_line(ui::named(new QLineEdit(this), u"console"_s)),
       m_response(ui::named(ui::wrappingLabel(this), u"consoleAnswer"_s)),
-      m_log(ui::named(new ui::LongLineEdit(this), u"consoleLog"_s)),
+      m_log(ui::named(new QPlainTextEdit(this), u"consoleLog"_s)),
       m_more(ui::named(new QToolButton(this), u"consoleMore"_s)),
       m_candidates(new QStringListModel(this)),
       m_completer(new QCompleter(m_candidates, this)),
@@ -184,7 +185,7 @@ void CommandConsole::flushLog() {
     m_written = m_live.totalLineCount();
     if (fresh == 0) return;
     const QStringList text(lines.end() - static_cast<std::ptrdiff_t>(fresh), lines.end());
-    m_log->appendText(text.join(u'\n'));
+    m_log->appendPlainText(ui::splitIntoChunks(text.join(u'\n')));
 }
 
 bool CommandConsole::eventFilter(QObject* watched, QEvent* event) {

@@ -14,15 +14,12 @@
 class QCompleter;
 class QLabel;
 class QLineEdit;
+class QPlainTextEdit;
 class QStringListModel;
 class QToolButton;
 
 namespace qs::analysis {
 class RequestTracker;
-}
-
-namespace qs::ui {
-class LongLineEdit;
 }
 
 namespace qs::views {
@@ -65,7 +62,7 @@ private:
     QLineEdit* m_line;
     QPointer<QWidget> m_previousFocus;  ///< The widget that had focus before focusInput().
     QLabel* m_response;
-    ui::LongLineEdit* m_log;
+    QPlainTextEdit* m_log;
     QToolButton* m_more;
     QStringListModel* m_candidates;
     QCompleter* m_completer;

@@ -3,7 +3,6 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QDialogButtonBox>
-#include <QFontDatabase>
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QPushButton>
@@ -13,10 +12,9 @@
 #include "app/common/plain_text.h"
 #include "app/model/znodes/subtree.h"
 #include "app/ui/widgets/builders.h"
-#include "app/ui/widgets/long_line_edit.h"
 #include "app/views/znodes/actions/acl_dialog.h"
-#include "app/views/znodes/editor/data_format.h"
 #include "app/views/znodes/editor/discard_prompt.h"
+#include "app/views/znodes/editor/znode_data_edit.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::views {
@@ -29,7 +27,7 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
       m_name(ui::named(new QLineEdit(this), u"newZnodeName"_s)),
       m_mode(ui::named(new QComboBox(this), u"newZnodeMode"_s)),
       m_ttl(ui::named(new QSpinBox(this), u"newZnodeTtl"_s)),
-      m_data(ui::named(new ui::LongLineEdit(this), u"newZnodeData"_s)),
+      m_data(ui::named(new ZnodeDataEdit(this), u"newZnodeData"_s)),
       m_hex(ui::named(new QCheckBox(tr("Data is &hexadecimal"), this), u"newZnodeHex"_s)),
       m_acl(ui::named(new QLineEdit(this), u"newZnodeAcl"_s)),
       m_hint(ui::named(ui::wrappingLabel(this), u"newZnodeHint"_s)),
@@ -42,8 +40,6 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
     m_ttl->setValue(5000);
     m_ttl->setSuffix(tr(" ms"));
     m_data->setPlaceholderText(tr("data (optional)"));
-    m_data->setTabChangesFocus(true);
-    m_data->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_acl->setPlaceholderText(u"world:anyone:cdrwa"_s);
     auto* buttons = ui::makeDialogButtons(this);
     m_create = buttons->addButton(tr("&Create"), QDialogButtonBox::AcceptRole);
@@ -65,7 +61,7 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
     connect(m_name, &QLineEdit::textChanged, this, &CreateZnodeDialog::validate);
     connect(m_mode, &QComboBox::currentIndexChanged, this, &CreateZnodeDialog::validate);
     connect(m_ttl, &QSpinBox::valueChanged, this, &CreateZnodeDialog::validate);
-    connect(m_data, &ui::LongLineEdit::textChanged, this, &CreateZnodeDialog::validate);
+    connect(m_data, &ZnodeDataEdit::changed, this, &CreateZnodeDialog::validate);
     connect(m_hex, &QCheckBox::toggled, this, &CreateZnodeDialog::validate);
     connect(m_acl, &QLineEdit::textChanged, this, &CreateZnodeDialog::validate);
     resize(500, 400);
@@ -99,7 +95,7 @@ std::string CreateZnodeDialog::path() const {
 }
 
 std::optional<std::string> CreateZnodeDialog::data() const {
-    return fromDisplayText(m_data->text(), {m_hex->isChecked() ? DataFormat::Hex : DataFormat::Text}, {});
+    return fromDisplayText(m_data->draft().text, {m_hex->isChecked() ? DataFormat::Hex : DataFormat::Text}, {});
 }
 
 command::ClientRequest CreateZnodeDialog::request() const {
@@ -123,19 +119,24 @@ void CreateZnodeDialog::showFailure(const QString& reason, bool isOutcomeKnown, 
 }
 
 void CreateZnodeDialog::reject() {
-    const bool isTyped = !m_name->text().isEmpty() || !m_data->text().isEmpty() || !m_acl->text().isEmpty();
+    const bool isTyped = !m_name->text().isEmpty() || !m_data->draft().text.isEmpty() || !m_acl->text().isEmpty();
     if (!isTyped) return QDialog::reject();
     askToDiscard(*this, tr("Discard the new znode?"), tr("Your input will be lost."), [this] { QDialog::reject(); });
 }
 
 void CreateZnodeDialog::validate() {
     m_ttl->setEnabled(mode() == model::CreateMode::Ttl || mode() == model::CreateMode::TtlSequential);
+    m_data->setReadOnly(m_data->isTooLong());
+
     const QString error = validationError();
     m_create->setEnabled(error.isEmpty());
     const QString command = error.isEmpty() ? model::GuiClient::requestPreviewText(request()) : QString();
     m_create->setToolTip(command);
     if (!error.isEmpty()) {
         m_hint->setText(error);
+    } else if (m_data->isTooLong()) {
+        m_hint->setText(
+            tr("The data is too long to edit, but you can create the znode. Press Ctrl+Z to undo pasting."));
     } else {
         m_hint->setText(
             isSequential()

@@ -15,11 +15,9 @@ class QLineEdit;
 class QPushButton;
 class QSpinBox;
 
-namespace qs::ui {
-class LongLineEdit;
-}
-
 namespace qs::views {
+
+class ZnodeDataEdit;
 
 class CreateZnodeDialog : public RequestDialog {
     Q_OBJECT
@@ -44,7 +42,7 @@ private:
     QLineEdit* m_name;
     QComboBox* m_mode;
     QSpinBox* m_ttl;
-    ui::LongLineEdit* m_data;
+    ZnodeDataEdit* m_data;
     QCheckBox* m_hex;
     QLineEdit* m_acl;
     QLabel* m_hint;

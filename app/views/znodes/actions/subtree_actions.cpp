@@ -218,7 +218,7 @@ void SubtreeActions::copyData() {
     const std::string bytes(*node->data);
     auto* mime = new QMimeData;
     mime->setData(u"application/octet-stream"_s, QByteArray::fromStdString(bytes));
-    const bool text = isEditableText(bytes);
+    const bool text = detectFormat(bytes) != DataFormat::Hex;
     mime->setText(text ? QString::fromStdString(bytes) : toDisplayText(bytes, {DataFormat::Hex}));
     QGuiApplication::clipboard()->setMimeData(mime);
     emit statusMessage(text ? tr("Copied the data of %1 to the clipboard.").arg(QString::fromStdString(m_path))
@@ -242,7 +242,7 @@ void SubtreeActions::writeDataFile() {
 
 void SubtreeActions::readDataFile() {
     // This is more than a znode can hold. The editor reports the actual limit.
-    constexpr std::size_t MaxDataFileBytes = std::size_t{16} * 1024 * 1024;
+    constexpr std::size_t MaxDataFileBytes = std::size_t{2} * 1024 * 1024;
     ui::chooseFile(m_window, {ui::FileRequest::Open, tr("Load data from file")}, [this](const QString& file) {
         const auto data = io::readFile(file.toStdString(), MaxDataFileBytes);
         if (data) return emit dataImported(*data);

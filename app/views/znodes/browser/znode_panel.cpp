@@ -274,7 +274,6 @@ void ZnodePanel::connectDetails() {
     });
     connect(&m_actions->pendingDialogs(), &PendingDialogTracker::pathsChanged, this, &ZnodePanel::showUnsaved);
     connect(m_actions, &ZnodeActions::statusMessage, this, &ZnodePanel::statusMessage);
-    connect(m_editor, &ZnodeEditor::statusMessage, this, &ZnodePanel::statusMessage);
     connect(m_editor, &ZnodeEditor::stateChanged, this, [this] { m_actions->setSaveEnabled(m_editor->canSave()); });
     connect(m_editor, &ZnodeEditor::saveRequested, this,
             [this](const std::string& path, const std::string& bytes, std::int32_t version) {
@@ -326,7 +325,7 @@ void ZnodePanel::takeUnsavedEditsFrom(ZnodePanel& other) {
 
 QString ZnodePanel::unsavedChangesText() const {
     return m_batch.appendRemainingWork(
-        formatPathList(unionOfPaths(m_editor->exactUnsavedPaths(), m_actions->pendingDialogs().paths())));
+        formatPathList(unionOfPaths(m_editor->unsavedPaths(), m_actions->pendingDialogs().paths())));
 }
 
 void ZnodePanel::setReadOnly(const QString& reason) {

@@ -2,21 +2,17 @@
 
 #include <QBoxLayout>
 #include <QComboBox>
-#include <QFontDatabase>
 #include <QKeyEvent>
-#include <QMenu>
 #include <QPushButton>
 #include <QSignalBlocker>
-#include <QStackedWidget>
+#include <QTimer>
 #include <QToolButton>
 #include <algorithm>
 #include <utility>
 
-#include "app/common/plain_text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/znodes/editor/data_highlighter.h"
 #include "app/views/znodes/editor/find_bar.h"
-#include "app/views/znodes/editor/text_find.h"
 #include "engine/zookeeper/codec/frame.h"
 
 namespace qs::views {
@@ -34,49 +30,31 @@ std::size_t maxDataSize(const std::string& path) {
     return codec::MaxRequestFrameBytes - OtherFields - std::min(path.size(), codec::MaxRequestFrameBytes - OtherFields);
 }
 
-QString encodingName(const QByteArray& encoding) {
-    return encoding.isEmpty() ? u"UTF-8"_s : QString::fromLatin1(encoding);
-}
-
 }  // namespace
 
 DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
     : QWidget(parent),
       m_formatBox(ui::named(new QComboBox(this), u"znodeFormat"_s)),
-      m_encoding(ui::makeToolButton(u"znodeEncoding"_s, {}, tr("Text encoding, remembered for each znode"), this)),
       m_pretty(ui::makeToolButton(u"znodePretty"_s, tr("Pretty"),
-                                  tr("Show one value or element per line. Unedited parts are saved unchanged."), this)),
-      m_stack(new QStackedWidget(this)),
-      m_text(ui::named(new ZnodeDataEdit(m_stack), u"znodeData"_s)),
-      m_prettyText(ui::named(new ui::LongLineEdit(m_stack), u"znodePrettyData"_s)),
+                                  tr("Show one value per line. Unedited parts are saved unchanged."), this)),
+      m_text(ui::named(new ZnodeDataEdit(this), u"znodeData"_s)),
       m_problem(ui::named(ui::wrappingLabel(this), u"znodeProblem"_s)),
-      m_textColors(new DataHighlighter(*m_text)),
-      m_prettyTextColors(new DataHighlighter(*m_prettyText)) {
+      m_highlighter(new DataHighlighter(*m_text)) {
     m_formatBox->setAccessibleName(tr("Data format"));
     m_formatBox->setToolTip(tr("Display format, remembered for each znode"));
-    m_formatBox->addItems({tr("Text"), tr("JSON"), tr("XML"), tr("Hex")});
-    m_formatBox->addItems({tr("Hex dump"), tr("Numbers")});
-    m_encoding->setAccessibleName(tr("Text encoding"));
-    connect(m_encoding, &QToolButton::clicked, this, &DataPane::showEncodingMenu);
+    m_formatBox->addItems({tr("Text"), tr("JSON"), tr("Hex")});  // In the order of DataFormat.
     // In a narrow panel, the format selector gives up space to the buttons.
     m_formatBox->setMinimumWidth(MinFormatChars * fontMetrics().averageCharWidth());
     m_pretty->setCheckable(true);
-    for (ui::LongLineEdit* edit : std::initializer_list<ui::LongLineEdit*>{m_text, m_prettyText}) {
-        edit->setTabChangesFocus(true);
-        edit->installEventFilter(this);
-        edit->setMinimumHeight(MinLines * fontMetrics().height());
-        edit->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    }
+
+    m_text->installEventFilter(this);
+    m_text->setMinimumHeight(MinLines * fontMetrics().height());
     m_text->setAccessibleName(tr("Znode data"));
-    m_prettyText->setAccessibleName(tr("Znode data (read-only)"));
-    m_prettyText->setReadOnly(true);
     m_problem->setTextFormat(Qt::RichText);
     m_problem->setTextInteractionFlags(Qt::TextBrowserInteraction);
 
-    m_stack->addWidget(m_text);
-    m_stack->addWidget(m_prettyText);
     ui::vbox(this, ui::NoMargins,
-             {ui::hbox({m_formatBox, m_encoding, m_pretty, ui::Spacer{1}, button}), notice, {m_stack, 1}, m_problem});
+             {ui::hbox({m_formatBox, m_pretty, ui::Spacer{1}, button}), notice, {m_text, 1}, m_problem});
     setTabOrder(m_pretty, button);
     for (QWidget* previous = button; QPushButton * next : notice->findChildren<QPushButton*>())
         setTabOrder(std::exchange(previous, next), next);
@@ -87,234 +65,118 @@ DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
 }
 
 bool DataPane::exceedsSizeLimit() const {
-    return m_text->areBytesUpToDate() && m_text->bytes() && m_text->bytes()->size() > maxDataSize(m_path);
+    return m_text->bytes() && m_text->bytes()->size() > maxDataSize(m_path);
 }
 
 void DataPane::reset(const std::string& path) {
     m_path = path;
-    m_previewed.reset();
-    m_readOnlyFormat.reset();
     m_text->showBytes({}, {});
 }
 
 void DataPane::load(const std::string& bytes) {
-    m_previewed.reset();
-    const auto saved = m_formats.find(m_path);
-    const bool hasSavedFormat = saved != m_formats.end();
-    const bool isEdited = hasSavedFormat && saved->second < FirstReadOnlyFormat;
-    const DataDisplayOptions view = isEdited ? viewFor(bytes, static_cast<DataFormat>(saved->second)) : viewFor(bytes);
-    m_text->showBytes(bytes, view);
-    m_readOnlyFormat.reset();
-    if (hasSavedFormat) {
-        showReadOnlyFormat(bytes, saved->second);
-    } else if (view.format == DataFormat::Hex) {
-        showReadOnlyFormat(bytes, static_cast<int>(DataFormat::Text));
-    }
-}
-
-void DataPane::showDraft(const DataDraft& draft) {
-    m_previewed.reset();
-    m_readOnlyFormat.reset();
-    m_text->showDraft(draft);
+    const auto chosen = m_formats.find(m_path);
+    m_text->showBytes(bytes, chosen == m_formats.end() ? viewFor(bytes) : viewFor(bytes, chosen->second));
 }
 
 void DataPane::editBytes(const std::string& bytes) {
-    m_readOnlyFormat.reset();
     m_text->editBytes(bytes, viewFor(bytes));
     m_text->setFocus();
 }
 
-void DataPane::showPreview(const tree::Znode& znode, const DataDraft* draft) {
-    constexpr std::size_t Length = std::size_t{2} * 1024;
-    m_previewed = znode;
-    m_prettyText->setText(draft ? draft->text.left(Length) : previewText(*znode.data, Length));
-}
-
 void DataPane::refresh(bool canChangeFormat) {
     m_formatBox->setEnabled(canChangeFormat);
-    m_encoding->setEnabled(canChangeFormat);
     showFormat();
-    showProblem();
-    showPretty();
+    showProblems();
 }
 
 void DataPane::selectSearchTerms() {
-    selectNextMatch(currentEditor(), std::exchange(m_searchTerms, {}), 0);
+    m_text->selectNextMatch(std::exchange(m_searchTerms, {}), 0);
 }
 
-/// Returns the display options for the `wanted` format, or for the most suitable format if none is given. Binary data
-/// is always shown as hex.
+/// Returns the display options for the `wanted` format, or for the most suitable format if none is given.
 DataDisplayOptions DataPane::viewFor(const std::string& bytes, std::optional<DataFormat> wanted) const {
-    if (wanted == DataFormat::Hex) return {DataFormat::Hex};
-    const auto chosen = m_encodings.find(m_path);
-    const QByteArray encoding = chosen == m_encodings.end() ? QByteArray() : chosen->second;
-    const std::optional<std::string> content = editableContent(bytes, encoding);
-    if (!content) return {DataFormat::Hex};
-    const DataFormat best = detectFormat(*content);
+    const DataFormat best = detectFormat(bytes);
     const DataFormat format = wanted.value_or(best);
-    return {format, format == DataFormat::Json && best == format && m_prettyJson && isSingleLine(*content), encoding};
+    if (format == DataFormat::Hex) return {.format = format};
+    if (!isEditableText(bytes)) return {.format = format, .isLossy = true};
+
+    const bool isValidJson = format == DataFormat::Json && best == DataFormat::Json;
+    return {.format = format, .isPrettyPrinted = isValidJson && m_prettyJson && isSingleLine(bytes)};
 }
 
-bool DataPane::showReadOnlyFormat(const std::string& bytes, int choice) {
-    if (choice == static_cast<int>(DataFormat::Hex)) return false;
-    if (choice < FirstReadOnlyFormat && viewFor(bytes).format != DataFormat::Hex) return false;
-    const ReadOnlyFormat readOnlyFormat = choice < FirstReadOnlyFormat
-                                              ? ReadOnlyFormat::Plain
-                                              : static_cast<ReadOnlyFormat>(choice - FirstReadOnlyFormat);
-    const std::optional<QString> text = formatReadOnly(bytes, readOnlyFormat);
-    if (!text) return false;
-    m_readOnlyFormat = readOnlyFormat;
-    m_prettyText->setText(*text);
-    return true;
-}
-
-/// Turns pretty-printing on or off for all znodes that are shown in the current format.
+/// Turns pretty-printing on or off for all znodes.
 void DataPane::changePretty(bool on) {
-    if (m_text->displayOptions().format == DataFormat::Xml) {
-        m_prettyXml = on;
-    } else if (const std::optional<std::string> bytes = m_text->bytes()) {
-        m_prettyJson = on;
-        m_text->editBytes(*bytes, viewFor(*bytes, DataFormat::Json));
-    }
-    emit formatChanged();
+    const std::string bytes = m_text->bytes().value();
+    m_prettyJson = on;
+    m_text->editBytes(bytes, viewFor(bytes, DataFormat::Json));
 }
 
 void DataPane::changeFormat() {
-    const int choice = m_formatBox->currentIndex();
     const std::optional<std::string> bytes = m_text->bytes();
-    if (!bytes) return rejectFormat(invalidTextReason());
-    const bool isRead = showReadOnlyFormat(*bytes, choice);
-    if (!isRead && choice >= FirstReadOnlyFormat) return rejectFormat(tr("The data cannot be shown in this format."));
-    if (!isRead && choice != static_cast<int>(DataFormat::Hex) && viewFor(*bytes).format == DataFormat::Hex)
-        return rejectFormat(tr("The data is binary. Saving it as text would corrupt it."));
-    m_formats[m_path] = choice;
-    if (!isRead) {
-        m_readOnlyFormat.reset();
-        m_text->editBytes(*bytes, viewFor(*bytes, static_cast<DataFormat>(choice)));
+    if (!bytes) {
+        showFormat();
+        return emit formatRejected(tr("Invalid hex data. Enter two hex digits (0-9, a-f) per byte."));
     }
-    emit formatChanged();
-}
 
-void DataPane::showEncodingMenu() {
-    auto* menu = new QMenu(m_encoding);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    for (const QByteArray& encoding : QList<QByteArray>{QByteArray()} + textEncodings()) {
-        QAction* action = menu->addAction(encodingName(encoding), this, [this, encoding] { changeEncoding(encoding); });
-        action->setCheckable(true);
-        action->setChecked(encoding == m_text->displayOptions().encoding);
-    }
-    menu->popup(m_encoding->mapToGlobal(m_encoding->rect().bottomLeft()));
-}
-
-/// Interprets the same bytes in another encoding. It never converts them.
-void DataPane::changeEncoding(const QByteArray& encoding) {
-    const std::optional<std::string> bytes = m_text->bytes();
-    if (!bytes) return rejectFormat(invalidTextReason());
-    const QByteArray previous = std::exchange(m_encodings[m_path], encoding);
-    const DataDisplayOptions view = viewFor(*bytes);
-    if (view.format == DataFormat::Hex) {
-        m_encodings[m_path] = previous;
-        return rejectFormat(tr("The data is not editable text in %1.").arg(encodingName(encoding)));
-    }
-    m_formats.erase(m_path);
-    m_readOnlyFormat.reset();
-    m_text->editBytes(*bytes, view);
-    emit formatChanged();
-}
-
-QString DataPane::invalidTextReason() const {
-    if (m_text->displayOptions().format == DataFormat::Hex)
-        return tr("Invalid hex data. Enter two hex digits (0-9, a-f) per byte.");
-    return tr("The selected encoding cannot represent all of the text.");
-}
-
-void DataPane::rejectFormat(const QString& reason) {
-    showFormat();
-    emit formatRejected(reason);
+    const auto format = static_cast<DataFormat>(m_formatBox->currentIndex());
+    m_formats[m_path] = format;
+    m_text->editBytes(*bytes, viewFor(*bytes, format));
 }
 
 void DataPane::showFormat() {
     const QSignalBlocker quiet(m_formatBox);
     const DataDisplayOptions view = m_text->displayOptions();
-    const bool isListed = m_readOnlyFormat && m_readOnlyFormat != ReadOnlyFormat::Plain;
-    const DataFormat format = m_readOnlyFormat ? DataFormat::Text : view.format;
-    m_formatBox->setCurrentIndex(isListed ? FirstReadOnlyFormat + static_cast<int>(*m_readOnlyFormat)
-                                          : static_cast<int>(format));
-    m_encoding->setText(encodingName(view.encoding));
-    m_textColors->setDataFormat(view.format);
-    m_pretty->setChecked(view.isPrettyPrinted || (view.format == DataFormat::Xml && m_prettyXml));
-    m_pretty->setVisible(!m_readOnlyFormat && (view.format == DataFormat::Xml || m_text->canPrettyPrint()));
+    m_formatBox->setCurrentIndex(static_cast<int>(view.format));
+    m_highlighter->setEnabled(view.format == DataFormat::Json && !m_text->isTooLong());
+
+    m_pretty->setChecked(view.isPrettyPrinted);
+    m_pretty->setVisible(m_text->canPrettyPrint());
+    m_pretty->setEnabled(!m_text->syntaxError());
 }
 
-void DataPane::showPretty() {
-    const bool isXml = !m_readOnlyFormat && m_text->displayOptions().format == DataFormat::Xml && m_pretty->isChecked();
-    const bool pretty = isXml && !m_text->prettyXml().isEmpty();
-    if (pretty && m_prettyText->text() != m_text->prettyXml()) m_prettyText->setText(m_text->prettyXml());
-    m_prettyTextColors->setDataFormat(pretty && !m_previewed ? DataFormat::Xml : DataFormat::Text);
-    // A hex dump must not wrap, because wrapping would misalign its columns.
-    const bool isTable = m_readOnlyFormat == ReadOnlyFormat::HexDump;
-    m_prettyText->setLineWrapMode(isTable ? ui::LongLineEdit::NoWrap : ui::LongLineEdit::WidgetWidth);
-    m_stack->setCurrentWidget(pretty || m_readOnlyFormat || m_previewed ? m_prettyText : m_text);
-}
+/// Shows why the text is read-only, and what is wrong with it.
+void DataPane::showProblems() {
+    QStringList messages;
+    if (const QString reason = m_text->readOnlyReason(); !reason.isEmpty()) messages << reason.toHtmlEscaped();
 
-/// Shows a syntax error or explains why the text is read-only.
-void DataPane::showProblem() {
-    if (!m_text->areBytesUpToDate()) return;  // ZnodeDataEdit::validated() triggers another refresh.
-    const auto problem = !m_readOnlyFormat && m_text->isValidated() ? m_text->syntaxError() : std::nullopt;
-    m_pretty->setEnabled(!problem);
-    QString message;
     if (exceedsSizeLimit()) {
-        message = tr("\u26a0 Too large to save: %1 bytes (the limit for this znode is %2).")
-                      .arg(locale().toString(qulonglong(m_text->bytes()->size())),
-                           locale().toString(qulonglong(maxDataSize(m_path))));
-    } else if (m_previewed) {
-        message = tr("Preview (%1 bytes total). Click to load all.")
-                      .arg(locale().toString(qulonglong(m_previewed->data.size())));
-    } else if (m_readOnlyFormat == ReadOnlyFormat::Plain) {
-        message =
-            tr("Read-only: the data is not UTF-8, or contains whitespace that the text editor cannot preserve. Select "
-               "another encoding or Hex to edit the data.");
-    } else if (m_readOnlyFormat && m_text->displayOptions().format == DataFormat::Hex) {
-        message = tr("Read-only. Select Hex to edit the data.");
-    } else if (m_readOnlyFormat) {
-        message = tr("Read-only. Select Text or Hex to edit the data.");
-    } else if (problem) {
-        message = tr("\u26a0 <a href=\"problem\">Line %1, column %2</a>: %3")
-                      .arg(problem->line)
-                      .arg(problem->column)
-                      .arg(toWrappableText(problem->message, 4 * MaxNameLength).toHtmlEscaped());
+        messages << tr("\u26a0 Too large to save: %1 bytes (the limit for this znode is %2).")
+                        .arg(locale().toString(qulonglong(m_text->bytes()->size())),
+                             locale().toString(qulonglong(maxDataSize(m_path))));
+    } else if (const std::optional<SyntaxError>& error = m_text->syntaxError()) {
+        QString place = tr("Line %1, column %2").arg(error->line).arg(error->column);
+        if (!m_text->isTooLong()) place = u"<a href=\"problem\">%1</a>"_s.arg(place);
+        messages << tr("\u26a0 %1: %2").arg(place, error->message.toHtmlEscaped());
     }
-    m_problem->setText(message);
-    m_problem->setVisible(!message.isEmpty());
+
+    m_problem->setText(messages.join(u"<br>"_s));
+    m_problem->setVisible(!messages.isEmpty());
 }
 
 void DataPane::goToProblem() {
-    const std::optional<SyntaxError> error = m_text->syntaxError();
+    const std::optional<SyntaxError>& error = m_text->syntaxError();
     if (!error) return;
-    m_text->moveCursorTo(error->line, error->column);
-    m_text->setFocus();
-}
 
-ui::LongLineEdit& DataPane::currentEditor() const {
-    return *static_cast<ui::LongLineEdit*>(m_stack->currentWidget());
+    QTextCursor cursor(m_text->document());
+    cursor.setPosition(error->position);
+    m_text->setTextCursor(cursor);
+    m_text->setFocus();
 }
 
 void DataPane::openFind() {
     if (!m_find) {
         m_find = new FindBar(this);
-        static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(m_stack), m_find);
-        connect(m_find, &FindBar::queryChanged, this,
-                [this] { findFrom(currentEditor().textCursor().selectionStart()); });
+        static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(m_text), m_find);
+        connect(m_find, &FindBar::queryChanged, this, [this] { findFrom(m_text->textCursor().selectionStart()); });
         connect(m_find, &FindBar::focusResultsRequested, this,
-                [this] { findFrom(currentEditor().textCursor().selectionEnd()); });
-        connect(m_find, &FindBar::closed, this, [this] { currentEditor().setFocus(); });
+                [this] { findFrom(m_text->textCursor().selectionEnd()); });
+        connect(m_find, &FindBar::closed, this, [this] { m_text->setFocus(); });
     }
     m_find->open(FindBar::Mode::Value, {});
 }
 
 void DataPane::findFrom(int position) {
-    emit fullDataRequested();
-    const bool isMissing = !m_find->text().isEmpty() && !selectNextMatch(currentEditor(), {m_find->text()}, position);
+    const bool isMissing = !m_find->text().isEmpty() && !m_text->selectNextMatch({m_find->text()}, position);
     m_find->setStatus(isMissing ? tr("No matches.") : QString(), false);
 }
 
@@ -330,10 +192,7 @@ bool DataPane::event(QEvent* event) {
 }
 
 bool DataPane::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::FocusIn && m_previewed) {
-        emit fullDataRequested();
-        currentEditor().setFocus();
-    } else if (event->type() == QEvent::KeyPress) {
+    if (event->type() == QEvent::KeyPress) {
         const QString typed = static_cast<QKeyEvent*>(event)->text();
         if (!typed.isEmpty() && typed.front().isPrint()) emit characterTyped();
     }

@@ -3,7 +3,6 @@
 #include <QCoreApplication>
 #include <QDialog>
 #include <QDialogButtonBox>
-#include <QFontDatabase>
 #include <QSplitter>
 
 #include "app/common/plain_text.h"
@@ -26,8 +25,6 @@ QWidget* makeValuePane(const TitledZnodeData& value, const DataDisplayOptions& v
     auto* pane = new QWidget;
     auto* edit = ui::named(new ZnodeDataEdit(pane), name);
     edit->setAccessibleName(value.title);
-    edit->setTabChangesFocus(true);
-    edit->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     edit->setReadOnly(true);
     edit->showBytes(value.bytes, view);
 

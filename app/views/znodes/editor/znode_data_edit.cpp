@@ -1,146 +1,183 @@
 #include "app/views/znodes/editor/znode_data_edit.h"
 
+#include <QFontDatabase>
+#include <QKeyEvent>
+#include <QMimeData>
+#include <QRegularExpression>
 #include <QSignalBlocker>
-#include <utility>
+#include <QStringTokenizer>
+#include <QTextBlock>
 
-#include "app/common/async.h"
+#include "app/ui/widgets/long_text.h"
 
 namespace qs::views {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
-constexpr int DebounceMs = 400;
+constexpr int TagProperty = QTextFormat::UserProperty;
 
-std::optional<SyntaxError> syntaxErrorIn(const QString& text, const DataDisplayOptions& view) {
-    // Longer text is not validated. No znode's data is this long, even when shown as hex.
-    constexpr qsizetype MaxValidatedLength = 4 << 20;
-    if (text.size() > MaxValidatedLength) return std::nullopt;
-    const auto encodingError = findEncodingError(text, view.encoding);
-    return encodingError ? encodingError : findSyntaxError(text, view.format);
+bool isTooLongToEdit(const QString& text) {
+    if (text.size() > ZnodeDataEdit::MaxEditableLength) return true;
+
+    for (const QStringView line : QStringTokenizer(text, u'\n'))
+        if (line.size() > ZnodeDataEdit::MaxEditableLineLength) return true;
+    return false;
+}
+
+DataDraft draftOf(const std::string& bytes, const DataDisplayOptions& view) {
+    return {.text = toDisplayText(bytes, view), .displayOptions = view, .originalBytes = bytes, .bytes = bytes};
 }
 
 }  // namespace
 
-ZnodeDataEdit::ZnodeDataEdit(QWidget* parent) : ui::LongLineEdit(parent) {
-    connect(&m_asyncConversion, &QFutureWatcherBase::finished, this, [this] {
-        if (!m_isAsyncConversionCurrent) return;
-        auto [conversion, checks] = m_asyncConversion.result();
-        if (!std::exchange(m_isConverted, true)) m_conversion = std::move(conversion);
-        m_validation = std::move(checks);
-        emit validated();
-    });
-    connect(this, &ui::LongLineEdit::textChanged, this, &ZnodeDataEdit::onTextChanged);
-}
-
-ZnodeDataEdit::Origin ZnodeDataEdit::originOf(const std::string& bytes, const DataDisplayOptions& view) {
-    return {view, bytes,
-            view.isPrettyPrinted || (view.format == DataFormat::Json &&
-                                     isSingleLineJson(decodeText(bytes, view.encoding).value_or(std::string())))};
-}
-
-/// Replaces the text and clears the undo history. If the text is unchanged, the cursor is preserved.
-void ZnodeDataEdit::resetText(const QString& text, Origin origin) {
-    if (text != (m_isConverted ? m_conversion.text : this->text())) {
-        const QSignalBlocker quiet(this);
-        setText(text);
-        m_origins.clear();
-    }
-    m_tag = tag();
-    m_origins.insert_or_assign(m_tag, std::move(origin));
-}
-
-/// Records that the editor contains `text`, which represents `bytes`.
-void ZnodeDataEdit::setConverted(const QString& text, const std::optional<std::string>& bytes) {
-    invalidate();
-    m_conversion = {text, bytes};
-    m_isConverted = true;
-    scheduleConversion(0);
+ZnodeDataEdit::ZnodeDataEdit(QWidget* parent) : QPlainTextEdit(parent) {
+    setTabChangesFocus(true);
+    setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    setDraft(draftOf({}, {}));
+    connect(this, &QPlainTextEdit::textChanged, this, &ZnodeDataEdit::onTextChanged);
 }
 
 void ZnodeDataEdit::showBytes(const std::string& bytes, const DataDisplayOptions& view) {
-    const QString text = toDisplayText(bytes, view);
-    resetText(text, originOf(bytes, view));
-    setConverted(text, bytes);
-}
-
-void ZnodeDataEdit::showDraft(const DataDraft& draft) {
-    resetText(draft.text, originOf(draft.originalBytes, draft.displayOptions));
-    setConverted(draft.text, draft.bytes);
+    showDraft(draftOf(bytes, view));
 }
 
 void ZnodeDataEdit::editBytes(const std::string& bytes, const DataDisplayOptions& view) {
-    const QString text = toDisplayText(bytes, view);
-    if (text != (m_isConverted ? m_conversion.text : this->text())) {
+    editDraft(draftOf(bytes, view));
+}
+
+void ZnodeDataEdit::showDraft(const DataDraft& draft) {
+    if (draft.text != this->draft().text) {
         const QSignalBlocker quiet(this);
-        m_tag = ++m_lastTag;
-        replaceText(text, m_tag);
+        m_states.clear();
+        m_tag = 0;
+        setPlainText(prepareText(draft.text));
     }
-    m_origins.insert_or_assign(m_tag, originOf(bytes, view));
-    setConverted(text, bytes);
+    setDraft(draft);
+}
+
+void ZnodeDataEdit::editDraft(const DataDraft& draft) {
+    if (draft.text != this->draft().text) {
+        // Store the tag in every block, so that it survives the removal of any block. A new block inherits the tag.
+        m_tag = m_states.rbegin()->first + 1;
+        QTextBlockFormat format;
+        format.setProperty(TagProperty, m_tag);
+
+        const QSignalBlocker quiet(this);
+        QTextCursor all(document());
+        all.beginEditBlock();
+        all.select(QTextCursor::Document);
+        all.removeSelectedText();
+        all.setBlockFormat(format);
+        all.insertText(prepareText(draft.text));
+        all.endEditBlock();
+        moveCursor(QTextCursor::Start);
+    }
+
+    setDraft(draft);
     emit changed();
 }
 
-DataDraft ZnodeDataEdit::draft() const {
-    convertTextToBytes();
-    return {m_conversion.text, displayOptions(), origin().bytes, m_conversion.bytes};
+QString ZnodeDataEdit::prepareText(const QString& text) {
+    m_states[m_tag].isTooLong = isTooLongToEdit(text);
+    return isTooLong() ? ui::splitIntoChunks(text) : text;
 }
 
-void ZnodeDataEdit::markSaved(const std::string& bytes) {
-    m_origins.insert_or_assign(m_tag, originOf(bytes, displayOptions()));
-    m_conversion.bytes = bytes;
+void ZnodeDataEdit::setDraft(const DataDraft& draft) {
+    const DataDisplayOptions& view = draft.displayOptions;
+    const bool isEditableJson = view.format == DataFormat::Json && !view.isLossy;
+
+    State& state = m_states[m_tag];
+    state.draft = draft;
+    state.canPrettyPrint = isEditableJson && (view.isPrettyPrinted || isSingleLineJson(draft.originalBytes));
+    state.syntaxError = view.isLossy ? std::nullopt : findSyntaxError(draft.text, view.format);
 }
 
 void ZnodeDataEdit::onTextChanged() {
-    const int now = tag();
-    // An undo or redo has restored a text with a different tag.
-    if (now != m_tag && m_origins.contains(now)) m_tag = now;
-    invalidate();
-    scheduleConversion(DebounceMs);
+    // An undo or redo may have restored a text with a different tag.
+    const int tag = document()->firstBlock().blockFormat().intProperty(TagProperty);
+    if (m_states.contains(tag)) m_tag = tag;
+
+    if (!isTooLong()) setDraft(draftWithText(toPlainText()));
     emit changed();
 }
 
-void ZnodeDataEdit::invalidate() {
-    m_isConverted = false;
-    m_validation.reset();
-    m_isAsyncConversionCurrent = false;
+DataDraft ZnodeDataEdit::draftWithText(const QString& text) const {
+    DataDraft out = draft();
+    out.text = text;
+    out.bytes = fromDisplayText(text, out.displayOptions, out.originalBytes);
+    return out;
 }
 
-ZnodeDataEdit::Validation ZnodeDataEdit::validateText(const QString& text, const DataDisplayOptions& view) {
-    const auto syntaxError = syntaxErrorIn(text, view);
-    return {syntaxError, view.format == DataFormat::Xml && !syntaxError ? formattedXml(text) : QString()};
+QString ZnodeDataEdit::readOnlyReason() const {
+    if (isTooLong())
+        return tr("Read-only: editing more than %L1 characters, or a line of more than %L2, would be too slow. Use "
+                  "\"Export data to file\" and \"Load data from file\".")
+            .arg(MaxEditableLength)
+            .arg(MaxEditableLineLength);
+
+    if (displayOptions().isLossy)
+        return tr(
+            "Read-only: the data is not UTF-8, or has characters or mixed line endings that the text editor cannot "
+            "preserve. Select Hex to edit the data.");
+    return {};
 }
 
-void ZnodeDataEdit::scheduleConversion(int delayMs) {
-    if (document()->characterCount() > LargeTextMinLength) return m_debounceTimer.start(delayMs);
-    m_debounceTimer.stop();
-    convertTextToBytes();
-    m_validation = validateText(m_conversion.text, displayOptions());
+bool ZnodeDataEdit::selectNextMatch(const QStringList& terms, int position) {
+    if (terms.isEmpty()) return false;
+
+    // A match can span two chunks of a long line.
+    const QString optionalBreak = u"(?:%1)?"_s.arg(ui::ChunkBreak);
+    QStringList patterns;
+    for (const QString& term : terms) {
+        QStringList letters;
+        for (const char32_t letter : term.toUcs4())
+            letters << QRegularExpression::escape(QString::fromUcs4(&letter, 1));
+        patterns << letters.join(optionalBreak);
+    }
+
+    const QRegularExpression pattern(patterns.join(u'|'), QRegularExpression::CaseInsensitiveOption);
+    const QString text = toPlainText();
+    QRegularExpressionMatch match = pattern.match(text, position);
+    if (!match.hasMatch() && position > 0) match = pattern.match(text);
+    if (!match.hasMatch()) return false;
+
+    QTextCursor cursor(document());
+    cursor.setPosition(static_cast<int>(match.capturedStart()));
+    cursor.setPosition(static_cast<int>(match.capturedEnd()), QTextCursor::KeepAnchor);
+    setTextCursor(cursor);
+    return true;
 }
 
-void ZnodeDataEdit::convertAsync() {
-    m_isAsyncConversionCurrent = true;
-    m_asyncConversion.setFuture(
-        runAsync([isConverted = m_isConverted, text = m_isConverted ? m_conversion.text : text(), from = origin()] {
-            const auto bytes = isConverted ? std::nullopt : fromDisplayText(text, from.displayOptions, from.bytes);
-            return std::pair(Conversion{text, bytes}, validateText(text, from.displayOptions));
-        }));
+void ZnodeDataEdit::keyPressEvent(QKeyEvent* event) {
+    // Qt ignores these keys in a read-only editor, but the user must be able to undo the change that made it read-only.
+    if (!readOnlyReason().isEmpty()) {
+        if (event->matches(QKeySequence::Undo)) return undo();
+        if (event->matches(QKeySequence::Redo)) return redo();
+    }
+
+    // In an empty block, Qt would reset the format, which stores the tag, instead of inserting a line.
+    if (event->matches(QKeySequence::InsertParagraphSeparator) && !isReadOnly()) {
+        textCursor().insertBlock();
+        return ensureCursorVisible();
+    }
+    QPlainTextEdit::keyPressEvent(event);
 }
 
-void ZnodeDataEdit::convertTextToBytes() const {
-    if (std::exchange(m_isConverted, true)) return;
-    m_conversion.text = text();
-    m_conversion.bytes = fromDisplayText(m_conversion.text, displayOptions(), origin().bytes);
-}
+/// A paste that makes the text too long is kept and can be saved, but Qt never lays it out as it is.
+void ZnodeDataEdit::insertFromMimeData(const QMimeData* source) {
+    const QTextCursor cursor = textCursor();
+    const QString pasted = source->text().replace(u"\r\n"_s, u"\n"_s);
+    const QString text = draft().text.left(cursor.selectionStart()) + pasted + draft().text.mid(cursor.selectionEnd());
+    if (!isTooLongToEdit(text)) return QPlainTextEdit::insertFromMimeData(source);
 
-const std::optional<std::string>& ZnodeDataEdit::bytes() const {
-    convertTextToBytes();
-    return m_conversion.bytes;
-}
-
-std::optional<SyntaxError> ZnodeDataEdit::syntaxError() const {
-    convertTextToBytes();
-    if (displayOptions().format == DataFormat::Hex && m_conversion.bytes) return std::nullopt;
-    return m_validation ? m_validation->syntaxError : syntaxErrorIn(m_conversion.text, displayOptions());
+    // Minified JSON usually fits once it is pretty-printed.
+    const DataDraft edited = draftWithText(text);
+    const bool isFormattable =
+        displayOptions().isPrettyPrinted && isEditableText(*edited.bytes) && isSingleLineJson(*edited.bytes);
+    if (isFormattable) return editBytes(*edited.bytes, displayOptions());
+    editDraft(edited);
 }
 
 }  // namespace qs::views

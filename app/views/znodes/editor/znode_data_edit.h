@@ -1,90 +1,78 @@
 // A text editor for binary data. It tracks the display format and converts the text back to bytes. Undo restores an
-// earlier text together with its format. Long text is converted and validated on another thread once typing pauses, to
-// avoid blocking the UI.
+// earlier text together with its format. A text that is too long for Qt to edit is shown in chunks, for reading only.
 #pragma once
 
-#include <QFutureWatcher>
+#include <QPlainTextEdit>
 #include <map>
 #include <optional>
 #include <string>
 
-#include "app/ui/widgets/long_line_edit.h"
-#include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/znodes/editor/data_format.h"
 
 namespace qs::views {
 
-class ZnodeDataEdit : public ui::LongLineEdit {
+class ZnodeDataEdit : public QPlainTextEdit {
     Q_OBJECT
 public:
+    /// Beyond these limits, loading the text or typing in it would block the window noticeably.
+    static constexpr qsizetype MaxEditableLength = 200'000;
+    static constexpr qsizetype MaxEditableLineLength = 10'000;
+
     explicit ZnodeDataEdit(QWidget* parent = nullptr);
 
     /// Shows `bytes` with the display options `view`. The bytes must meet the requirements of toDisplayText().
     void showBytes(const std::string& bytes, const DataDisplayOptions& view);
     /// Like showBytes(), but undoable. Emits changed().
     void editBytes(const std::string& bytes, const DataDisplayOptions& view);
+    /// Replaces the text and clears the undo history. If the text is unchanged, the cursor and the history remain.
     void showDraft(const DataDraft& draft);
-    DataDraft draft() const;
+    /// Use the draft's text instead of toPlainText(), which contains the breaks between chunks.
+    const DataDraft& draft() const { return m_states.at(m_tag).draft; }
     /// Records that the current text has been saved. `bytes` must equal bytes().
-    void markSaved(const std::string& bytes);
+    void markSaved(const std::string& bytes) { m_states[m_tag].draft.originalBytes = bytes; }
 
-    DataDisplayOptions displayOptions() const { return origin().displayOptions; }
-    /// Returns true if the text is JSON that is, or can be, pretty-printed.
-    bool canPrettyPrint() const { return origin().canPrettyPrint; }
-    /// Returns false while a change to long text is waiting to be converted. Calling bytes() is slow in that state.
-    bool areBytesUpToDate() const { return m_isConverted; }
-    void convertTextToBytes() const;
+    DataDisplayOptions displayOptions() const { return draft().displayOptions; }
     /// Returns the bytes that the text represents, or nullopt if fromDisplayText() fails.
-    const std::optional<std::string>& bytes() const;
-    /// Returns false while long text is waiting to be validated. Calling syntaxError() is slow in that state.
-    bool isValidated() const { return m_validation.has_value(); }
-    /// Returns the first syntax error in the text.
-    std::optional<SyntaxError> syntaxError() const;
-    /// Returns the result of formattedXml(), or an empty string if the text is not XML or has not been validated.
-    QString prettyXml() const { return m_validation ? m_validation->prettyXml : QString(); }
+    const std::optional<std::string>& bytes() const { return draft().bytes; }
+    const std::optional<SyntaxError>& syntaxError() const { return m_states.at(m_tag).syntaxError; }
+    /// Returns true if the text is JSON that is, or can be, pretty-printed.
+    bool canPrettyPrint() const { return m_states.at(m_tag).canPrettyPrint; }
+    bool isTooLong() const { return m_states.at(m_tag).isTooLong; }
+    /// Explains why the text cannot be edited, or returns an empty string. If there is a reason, the owner must call
+    /// setReadOnly().
+    QString readOnlyReason() const;
+
+    /// Selects the first case-insensitive match of any of `terms` at or after `position`, wrapping around. Returns
+    /// false if there is no match.
+    bool selectNextMatch(const QStringList& terms, int position);
 
 signals:
     /// Emitted when the user changes the text.
     void changed();
-    /// Emitted when long text has been converted and validated.
-    void validated();
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+    void insertFromMimeData(const QMimeData* source) override;
 
 private:
-    struct Origin {
-        DataDisplayOptions displayOptions;
-        std::string bytes;
+    struct State {
+        DataDraft draft;
+        bool isTooLong = false;  ///< The document contains the chunks of the text. See ui::splitIntoChunks().
         bool canPrettyPrint = false;
-    };
-    struct Conversion {
-        QString text;
-        std::optional<std::string> bytes;
-    };
-    struct Validation {
         std::optional<SyntaxError> syntaxError;
-        QString prettyXml;
     };
-    static Validation validateText(const QString& text, const DataDisplayOptions& view);
-    /// Converts and validates short text immediately, and long text after `delayMs`.
-    void scheduleConversion(int delayMs);
-    void convertAsync();
-    void invalidate();
-    static Origin originOf(const std::string& bytes, const DataDisplayOptions& view);
-    const Origin& origin() const { return m_origins.at(m_tag); }
-    void resetText(const QString& text, Origin origin);
-    void setConverted(const QString& text, const std::optional<std::string>& bytes);
+
+    /// Like showDraft(), but undoable. Emits changed().
+    void editDraft(const DataDraft& draft);
+    /// Records whether `text` is too long, and returns what the document must contain for it.
+    QString prepareText(const QString& text);
+    void setDraft(const DataDraft& draft);
+    DataDraft draftWithText(const QString& text) const;
     void onTextChanged();
 
-    /// The original bytes and display options of each text in the undo history, keyed by LongLineEdit::tag().
-    std::map<int, Origin> m_origins{{0, {}}};
+    /// The state of each text in the undo history. The key is a tag that is stored in the format of the text's blocks.
+    std::map<int, State> m_states;
     int m_tag = 0;
-    int m_lastTag = 0;
-    ui::SingleShotTimer m_debounceTimer{this, &ZnodeDataEdit::convertAsync};
-    mutable bool m_isConverted = true;
-    mutable Conversion m_conversion{{}, std::string()};  ///< The text and its bytes. Valid if m_isConverted is true.
-    /// The result of the syntax check, or nullopt if the check is pending. Always nullopt while m_isConverted is false.
-    std::optional<Validation> m_validation{std::in_place};
-    QFutureWatcher<std::pair<Conversion, Validation>> m_asyncConversion;
-    bool m_isAsyncConversionCurrent = false;  ///< True if m_asyncConversion is working on the current text.
 };
 
 }  // namespace qs::views

@@ -1,11 +1,9 @@
 #include "app/views/znodes/editor/znode_editor.h"
 
-#include <QAbstractItemView>
 #include <QApplication>
 #include <QPushButton>
 #include <utility>
 
-#include "app/common/async.h"
 #include "app/model/clients/gui_client.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/znodes/editor/discard_prompt.h"
@@ -27,21 +25,13 @@ ZnodeEditor::ZnodeEditor(QWidget* parent)
     ui::vbox(this, {0, 4, 0, 0}, {m_empty, {m_pane, 1}});
 
     connect(m_save, &QPushButton::clicked, this, &ZnodeEditor::save);
-    connect(&m_text, &ZnodeDataEdit::changed, this, [this] {
-        const EditorNotice::Kind kind = m_notice->kind();
-        if (kind == EditorNotice::Kind::Saved || kind == EditorNotice::Kind::SyntaxWarning) m_notice->clear();
-        onTextChecked();
-    });
-    connect(&m_text, &ZnodeDataEdit::validated, this, &ZnodeEditor::onTextChecked);
-    connect(&m_isMalformed, &QFutureWatcherBase::finished, this, &ZnodeEditor::releaseHeldSave);
+    connect(&m_text, &ZnodeDataEdit::changed, this, &ZnodeEditor::onTextChanged);
     connect(m_notice, &EditorNotice::comparisonRequested, this, &ZnodeEditor::compareWithLatest);
     connect(m_notice, &EditorNotice::overwriteRequested, this, &ZnodeEditor::overwriteLatest);
     connect(m_notice, &EditorNotice::createRequested, this, &ZnodeEditor::recreate);
     connect(m_notice, &EditorNotice::discardRequested, this,
             [this](const QString& consequence) { confirmDiscard(consequence, [this] { reload(); }); });
-    connect(m_pane, &DataPane::formatChanged, this, &ZnodeEditor::refreshState);
     connect(m_pane, &DataPane::formatRejected, this, [this](const QString& reason) { m_notice->showMessage(reason); });
-    connect(m_pane, &DataPane::fullDataRequested, this, &ZnodeEditor::loadPreviewed);
     connect(m_pane, &DataPane::characterTyped, this, [this] {
         if (!m_readOnly.isEmpty()) m_notice->showMessage(m_readOnly);
     });
@@ -70,7 +60,7 @@ void ZnodeEditor::setZnode(const std::string& path, const tree::Znode* znode) {
         if (m_document.latestZnode() || !m_document.baseZnode()) showDeleted();
     } else if (m_document.baseZnode()) {
         applyUpdate(*znode);
-    } else if (!tryPreview(*znode) && !restoreDraft(znode)) {
+    } else if (!restoreDraft(znode)) {
         load(*znode);
     }
 }
@@ -108,7 +98,6 @@ void ZnodeEditor::setHistoricalZnode(const std::string& path, const tree::Znode*
 
 void ZnodeEditor::storeDraft() {
     if (m_isHistorical || !m_document.baseZnode()) return;
-    m_text.convertTextToBytes();
     if (isDirty() || m_document.inFlightData()) (m_drafts[path()] = m_document).suspend(m_text.draft());
 }
 
@@ -116,7 +105,7 @@ bool ZnodeEditor::restoreDraft(const tree::Znode* znode) {
     const auto stored = m_drafts.extract(path());
     if (!stored) return false;
     m_document = std::move(stored.mapped());
-    m_pane->showDraft(m_document.resume());
+    m_text.showDraft(m_document.resume());
     if (m_document.inFlightData()) {
         m_notice->showSaveInProgress();
     } else {
@@ -130,14 +119,12 @@ bool ZnodeEditor::restoreDraft(const tree::Znode* znode) {
 void ZnodeEditor::reload() {
     if (path().empty() || m_isHistorical) return;
     const std::string shown = path();
-    const std::optional<tree::Znode> latest =
-        m_pane->previewedZnode() ? m_pane->previewedZnode() : m_document.latestZnode();
+    const std::optional<tree::Znode> latest = m_document.latestZnode();
     reset(shown);
     setZnode(shown, latest ? &*latest : nullptr);
 }
 
 void ZnodeEditor::takeDraftsFrom(ZnodeEditor& other) {
-    other.releaseHeldSave();
     other.storeDraft();
     m_drafts = std::move(other.m_drafts);
     m_acls = std::move(other.m_acls);
@@ -151,28 +138,6 @@ void ZnodeEditor::load(const tree::Znode& znode) {
     m_notice->clear();
     refreshState();
     m_pane->selectSearchTerms();
-}
-
-bool ZnodeEditor::tryPreview(const tree::Znode& znode) {
-    constexpr std::size_t LargeBytes = std::size_t{32} * 1024;
-    const std::optional<tree::Znode>& previewed = m_pane->previewedZnode();
-    const bool isBrowsing = previewed || qobject_cast<QAbstractItemView*>(QApplication::focusWidget());
-    if (znode.data.size() <= LargeBytes || !isBrowsing) return false;
-    if (previewed && previewed->data == znode.data) {
-        m_pane->setPreviewedZnode(znode);
-        return true;
-    }
-    const auto stored = m_drafts.find(path());
-    const DataDraft* draft = stored == m_drafts.end() ? nullptr : &stored->second.draft();
-    m_pane->showPreview(znode, draft);
-    m_notice->showMessage(draft ? tr("Restored your unsaved changes.") : QString());
-    refreshState();
-    return true;
-}
-
-void ZnodeEditor::loadPreviewed() {
-    const std::optional<tree::Znode> znode = m_pane->previewedZnode();
-    if (znode && !restoreDraft(&*znode)) load(*znode);
 }
 
 // --- State ---------------------------------------------------------------------------------------------------------
@@ -216,7 +181,6 @@ void ZnodeEditor::applyUpdate(const tree::Znode& znode) {
 
 void ZnodeEditor::showDeleted() {
     m_document.markDeleted();
-    m_pane->setPreviewedZnode(std::nullopt);
     if (isDirty()) {
         const QString acl = m_acls.contains(path()) ? tr("The znode can be recreated with its last known ACL.")
                                                     : tr("The znode can be recreated with the open ACL.");
@@ -239,7 +203,10 @@ void ZnodeEditor::showConflict() {
     m_notice->showMessage(message, Offer::Resolve);
 }
 
-void ZnodeEditor::onTextChecked() {
+void ZnodeEditor::onTextChanged() {
+    const EditorNotice::Kind kind = m_notice->kind();
+    if (kind == EditorNotice::Kind::Saved || kind == EditorNotice::Kind::SyntaxWarning) m_notice->clear();
+
     const bool wasDeleted = m_document.baseZnode() && !m_document.latestZnode();
     if (wasDeleted && !m_document.inFlightData()) return showDeleted();
     refreshState();
@@ -249,12 +216,11 @@ void ZnodeEditor::refreshState() {
     const bool isOpen = m_document.isOpen();
     // The user's text remains visible even if the znode has been deleted.
     const bool hasText = isOpen || isDirtyOrFocused();
-    m_text.setReadOnly(!hasText || m_isHistorical || !m_readOnly.isEmpty());
+    m_text.setReadOnly(!hasText || m_isHistorical || !m_readOnly.isEmpty() || !m_text.readOnlyReason().isEmpty());
     m_text.setEnabled(hasText);
     m_pane->refresh(isOpen);
     m_save->setEnabled(canSave());
-    m_notice->setActionsEnabled(isOpen && m_readOnly.isEmpty() && (!m_text.areBytesUpToDate() || m_text.bytes()),
-                                isOpen);
+    m_notice->setActionsEnabled(isOpen && m_readOnly.isEmpty() && m_text.bytes(), isOpen);
     const QString command =
         isOpen
             ? model::GuiClient::requestPreviewText(model::setRequest(path(), "DATA", m_document.baseZnode()->version))
@@ -272,8 +238,7 @@ void ZnodeEditor::setReadOnly(const QString& reason) {
 }
 
 bool ZnodeEditor::isDirty() const {
-    return m_document.baseZnode() && !m_isHistorical &&
-           (!m_text.areBytesUpToDate() || m_document.isModified(m_text.bytes()));
+    return m_document.baseZnode() && !m_isHistorical && m_document.isModified(m_text.bytes());
 }
 
 std::vector<std::string> ZnodeEditor::unsavedPaths() const {
@@ -284,35 +249,17 @@ std::vector<std::string> ZnodeEditor::unsavedPaths() const {
     return paths;
 }
 
-std::vector<std::string> ZnodeEditor::exactUnsavedPaths() const {
-    m_text.convertTextToBytes();
-    return unsavedPaths();
-}
-
 // --- Saving --------------------------------------------------------------------------------------------------------
 
 bool ZnodeEditor::canSave() const {
-    if (m_pane->previewedZnode()) return m_readOnly.isEmpty() && m_drafts.contains(path());
     if (!canEdit() || !isDirty() || m_pane->exceedsSizeLimit()) return false;
-    return !m_text.areBytesUpToDate() || (m_text.bytes() && m_text.bytes() != m_document.inFlightData());
+    return m_text.bytes() && m_text.bytes() != m_document.inFlightData();
 }
 
 void ZnodeEditor::save() {
-    if (canSave()) loadPreviewed();
     const std::optional<std::string> bytes = m_text.bytes();
     if (!canSave()) return refreshState();
     if (m_document.isRecreated()) return showConflict();
-    const bool isSlowToCheck = !m_text.isValidated() && m_text.displayOptions().format == DataFormat::Xml;
-    if (isSlowToCheck && !m_document.inFlightData() && m_notice->kind() != EditorNotice::Kind::SyntaxWarning) {
-        // Parsing long XML would block the GUI thread, so hold the save while another thread checks it.
-        releaseHeldSave();
-        m_document.beginSave(*bytes);
-        m_held = m_document.currentSave();
-        m_isMalformed.setFuture(
-            runAsync([text = m_text.draft().text] { return findSyntaxError(text, DataFormat::Xml).has_value(); }));
-        m_notice->showSaveInProgress();
-        return refreshState();
-    }
     if (!confirmSyntax()) return;
     if (m_document.inFlightData()) {
         m_document.queueSave(*bytes);
@@ -330,24 +277,6 @@ bool ZnodeEditor::confirmSyntax() {
         return m_notice->ageMs() >= QApplication::doubleClickInterval();
     m_notice->showSyntaxWarning(m_document.latestZnode() ? Offer::None : Offer::Create);
     return false;
-}
-
-void ZnodeEditor::releaseHeldSave() {
-    std::optional<ZnodeDocument::SaveRequest> held = std::exchange(m_held, std::nullopt);
-    if (!held) return;
-    if (!m_isMalformed.result()) return emit saveRequested(held->path, held->bytes, held->version, held->czxid);
-    const bool isShown = held->path == path() && m_document.inFlightData() == held->bytes;
-    if (isShown && m_document.hasQueuedSave()) {
-        m_document.beginQueuedSave();
-        held->bytes = *m_document.inFlightData();
-        return send(*held);
-    }
-    handleResponse(held->path, held->bytes, tr("the text has a syntax error"));
-    if (!isShown)
-        return emit statusMessage(
-            tr("%1 was not saved because its text has a syntax error.").arg(QString::fromStdString(held->path)));
-    if (m_text.bytes() == held->bytes)
-        m_notice->showSyntaxWarning(m_document.latestZnode() ? Offer::None : Offer::Create);
 }
 
 void ZnodeEditor::send(const ZnodeDocument::SaveRequest& save) {
@@ -422,9 +351,7 @@ void ZnodeEditor::editBytes(const std::string& bytes) {
 }
 
 void ZnodeEditor::editBytesWithConfirmation(const std::string& bytes) {
-    loadPreviewed();
     if (!canEdit()) return;
-    m_text.convertTextToBytes();
     if (!isDirty()) return editBytes(bytes);
     confirmDiscard(tr("The new data will replace your changes."), [this, bytes] {
         if (canEdit()) editBytes(bytes);

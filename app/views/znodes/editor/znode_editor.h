@@ -48,16 +48,12 @@ public:
     void setSearchTerms(const QStringList& terms) { m_pane->setSearchTerms(terms); }
 
     const std::string& path() const { return m_document.path(); }
-    /// Returns true if the text differs from the data that was loaded. Long text counts as dirty until the background
-    /// comparison finishes.
+    /// Returns true if the text differs from the data that was loaded.
     bool isDirty() const;
     /// Returns true if the text is dirty or has focus.
     bool isDirtyOrFocused() const { return isDirty() || (m_document.baseZnode() && m_text.hasFocus()); }
     /// Returns the paths whose text is not known to be saved. The shown path is included if isDirty().
     std::vector<std::string> unsavedPaths() const;
-    /// Like unsavedPaths(), but first compares any long text with the loaded data, so that unchanged text is not
-    /// reported.
-    std::vector<std::string> exactUnsavedPaths() const;
     bool canEdit() const { return m_document.isOpen() && !m_isHistorical && m_readOnly.isEmpty(); }
     bool canSave() const;
 
@@ -74,8 +70,6 @@ signals:
     void saveRequested(const std::string& path, const std::string& bytes, std::int32_t version, qs::Zxid czxid);
     /// Requests that a deleted znode be recreated. `acl` is its last known ACL, or empty for the open ACL.
     void createRequested(const std::string& path, const std::string& bytes, const std::string& acl);
-    /// Emitted with a status message about a znode that is no longer shown.
-    void statusMessage(const QString& message);
     void stateChanged();
 
 private:
@@ -89,21 +83,14 @@ private:
     /// Discards the shown text and reloads the current path, with its stored text if there is any.
     void reload();
     void load(const tree::Znode& znode);
-    /// Shows only a preview of a large value while the user is moving between znodes. Returns false if the full value
-    /// must be loaded instead.
-    bool tryPreview(const tree::Znode& znode);
-    void loadPreviewed();
     void applyUpdate(const tree::Znode& znode);
     void showDeleted();
     void showConflict();
-    void onTextChecked();
+    void onTextChanged();
     void refreshState();
 
     /// Returns true if the text is well formed, or if the user has been warned. Otherwise shows the warning.
     bool confirmSyntax();
-    /// Completes a save that was deferred for a background syntax check. Waits for the check, and then sends the save
-    /// if the text is well formed or cancels it otherwise.
-    void releaseHeldSave();
     void send(const ZnodeDocument::SaveRequest& save);
     void recreate();
     void compareWithLatest();
@@ -116,9 +103,6 @@ private:
     std::map<std::string, ZnodeDocument> m_drafts;
     /// The last known ACL of each znode that has been shown. Znodes with the open ACL are omitted.
     std::map<std::string, tree::AclList> m_acls;
-    /// A save that is treated as in flight but is not sent until its syntax check (m_isMalformed) finishes.
-    std::optional<ZnodeDocument::SaveRequest> m_held;
-    QFutureWatcher<bool> m_isMalformed;
     bool m_isHistorical = false;  ///< True if the editor shows a read-only state from an earlier time.
     QString m_readOnly;
 

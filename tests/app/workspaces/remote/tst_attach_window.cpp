@@ -143,7 +143,7 @@ private slots:
         QTest::keyClicks(text, u"new"_s);
         QVERIFY(editor().canSave());
         editor().save();
-        QTRY_VERIFY_WITH_TIMEOUT(editor().exactUnsavedPaths().empty(), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedPaths().empty(), WaitTimeoutMs);
     }
 
     void shortcutsSaveOrExplainReadOnly() {
@@ -160,7 +160,7 @@ private slots:
         QVERIFY(part<QLabel>("attachLock")->isVisible());
         QTest::keyClick(text, Qt::Key_A);
         QTest::keyClick(text, Qt::Key_S, Qt::ControlModifier);
-        QTRY_VERIFY_WITH_TIMEOUT(editor().exactUnsavedPaths().empty(), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedPaths().empty(), WaitTimeoutMs);
         QTest::keyClick(text, Qt::Key_F, Qt::ControlModifier);
         QVERIFY(editor().findChild<QLineEdit*>(u"znodeFind"_s)->hasFocus());
         m_tree->setFocus();

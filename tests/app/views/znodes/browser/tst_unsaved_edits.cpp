@@ -28,7 +28,6 @@ namespace tst_unsaved_edits {
 
 using namespace qs;
 using namespace qs::model;
-using namespace qs::ui;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
 
@@ -64,10 +63,6 @@ public:
         m_ensemble.trySubmit("client other at all");
         for (const auto& [path, data] : Znodes)
             m_ensemble.trySubmit("client other: create " + std::string(path) + " \"" + data + "\"");
-        std::string lines;  // long enough to be converted and validated in the background
-        while (lines.size() <= 2 * LongLineEdit::LargeTextMinLength)
-            lines += "line " + std::to_string(lines.size()) + "\\n";
-        m_ensemble.trySubmit("client other: set /long \"" + lines + "\"");
         m_ensemble.pass(1000);
         open();
     }
@@ -149,7 +144,6 @@ public:
             const std::vector<Word> words = m_words;
             for (const Word& word : words) {
                 goTo(word.path);
-                enter();
                 runFor(4000);
                 if (auto* again = find<QPushButton>("znodeCreateAgain"); again->isVisible()) {
                     QTest::mouseClick(again, Qt::LeftButton);
@@ -175,11 +169,9 @@ private:
     static constexpr std::pair<const char*, const char*> Znodes[] = {
         {"/text", "one\\ntwo\\n"},
         {"/json", "{\\\"a\\\":[1,2]}"},
-        {"/xml", "<a><b/></a>"},
         {"/dos", "one\\x0d\\ntwo\\x0d\\n"},
         {"/bytes", "\\x00\\xff\\x10"},
         {"/empty", ""},
-        {"/long", ""},
     };
 
     static QString path(const Word& word) { return QString::fromStdString(word.path); }
@@ -189,7 +181,7 @@ private:
         if (!found) qFatal("no %s", name);
         return found;
     }
-    LongLineEdit* text() const { return find<LongLineEdit>("znodeData"); }
+    QPlainTextEdit* text() const { return find<QPlainTextEdit>("znodeData"); }
     std::string anyPath() { return Znodes[m_rng.uniformBelow(std::size(Znodes))].first; }
 
     void open() {
@@ -233,15 +225,9 @@ private:
 
     ZnodeEditor& editor() const { return *m_panel->findChild<ZnodeEditor*>(); }
     bool isShown(const std::string& path) const { return editor().path() == path; }
-    /// Loads a large value if only its preview is shown.
-    void enter() const {
-        if (find<QLabel>("znodeProblem")->text().startsWith(u"Preview ("_s))
-            find<QWidget>("znodePrettyData")->setFocus();
-    }
     /// Returns true if the editor contains the word as text or as hex.
     bool shows(const Word& word) const {
-        enter();
-        QString shown = text()->text();
+        QString shown = text()->toPlainText();
         if (shown.contains(QString::fromStdString(word.text))) return true;
         shown.remove(u' ').remove(u'\n');
         return shown.contains(QString::fromLatin1(QByteArray::fromStdString(word.text).toHex()));
@@ -259,7 +245,6 @@ private:
     }
     /// Types a word and calls `meanwhile` partway through. The remaining keys go to whichever widget has focus.
     void typeAround(const std::function<void()>& meanwhile) {
-        enter();
         QPlainTextEdit* edit = text();
         if (!edit->isEnabled() || edit->isReadOnly() || !edit->isVisible()) return;
         const std::string word = "w" + std::to_string(++m_count) + ".";

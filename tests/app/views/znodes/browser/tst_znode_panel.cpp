@@ -893,10 +893,7 @@ private slots:
         QTRY_COMPARE(b.find<QTreeView>("znodeResults")->model()->rowCount(), 1);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
         auto* text = b.find<QPlainTextEdit>("znodeData");
-        auto* beginning = b.find<QPlainTextEdit>("znodePrettyData");
-        QVERIFY(beginning->isVisible() && text->toPlainText().isEmpty());
-        beginning->setFocus();
-        QVERIFY(text->hasFocus());
+        text->setFocus();
         QVERIFY(text->textCursor().selectedText().startsWith(u"nee"_s));
         QVERIFY(text->textCursor().selectedText().endsWith(u"dle"_s));
         QTest::keyClick(text, Qt::Key_F, Qt::ControlModifier);
@@ -905,23 +902,6 @@ private slots:
         QCOMPARE(text->textCursor().selectedText(), u"NEEDLE"_s);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
         QVERIFY(text->hasFocus());
-    }
-
-    void savesLargeUnsavedTextFromPreview() {
-        Fixture b;
-        b.e.create("/a", std::string(50'000, 'x'));
-        b.settle();
-        b.tree->setFocus();
-        b.select("/a");
-        b.find<QPlainTextEdit>("znodePrettyData")->setFocus();
-        QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"my "_s);
-        b.tree->setFocus();
-        b.select("/");
-        b.select("/a");
-        QVERIFY(b.find<QPlainTextEdit>("znodePrettyData")->toPlainText().startsWith(u"my x"_s));
-        QCOMPARE(b.panel.unsavedChangesText(), u"/a"_s);
-        b.action("znodeSaveAction")->trigger();
-        QCOMPARE(std::string(*b.e.tree().find("/a")->data), "my " + std::string(50'000, 'x'));
     }
 
     void shortPanelShowsHistoryButtonsAndWidePanelShowsNames() {

@@ -22,19 +22,6 @@ private slots:
         const QString shown = toDisplayText(json.toStdString(), view);
         QVERIFY(shown.size() < 40 * json.size());
         QVERIFY(fromDisplayText(shown, view, json.toStdString()) == json.toStdString());
-        const QString xml = u"<a>"_s.repeated(2000) + u"</a>"_s.repeated(2000);
-        QVERIFY(formattedXml(xml) == xml);
-    }
-
-    void limitsTheSumOfXmlEntityExpansions() {
-        const auto document = [](int references) {
-            return u"<!DOCTYPE a [<!ENTITY e \"%1\">]><a>%2</a>"_s.arg(QString(4000, u'x'),
-                                                                       u"&e;"_s.repeated(references));
-        };
-        QVERIFY(!findSyntaxError(document(10), DataFormat::Xml));
-        QVERIFY(findSyntaxError(document(1000), DataFormat::Xml));
-        QVERIFY(formattedXml(document(1000)) == document(1000));
-        QVERIFY(!findSyntaxError(u"<a>%1</a>"_s.arg(u"&amp;&#65;"_s.repeated(200'000)), DataFormat::Xml));
     }
 
     void previewsTextWithCrlf() {
@@ -55,12 +42,11 @@ private slots:
         QTest::newRow("words") << QByteArray("hello") << int(DataFormat::Text);
         QTest::newRow("json") << QByteArray(" {\"a\": 1}") << int(DataFormat::Json);
         QTest::newRow("invalid JSON") << QByteArray("{\"a\": }") << int(DataFormat::Text);
-        QTest::newRow("xml") << QByteArray("<a><b/></a>") << int(DataFormat::Xml);
-        QTest::newRow("invalid XML") << QByteArray("<a><b></a>") << int(DataFormat::Text);
+        QTest::newRow("not UTF-8") << QByteArray("caf\xe9") << int(DataFormat::Hex);
         QTest::newRow("binary") << QByteArray("\0\1", 2) << int(DataFormat::Hex);
         QTest::newRow("CRLF line endings") << QByteArray("a\r\nb\r\n") << int(DataFormat::Text);
         QTest::newRow("mixed line endings") << QByteArray("a\r\nb\n") << int(DataFormat::Text);
-        QTest::newRow("a lone carriage return") << QByteArray("a\rb\r\n") << int(DataFormat::Hex);
+        QTest::newRow("a lone carriage return") << QByteArray("a\rb\r\n") << int(DataFormat::Text);
     }
     void detectsFormatFromBytes() {
         QFETCH(QByteArray, bytes);
@@ -73,20 +59,17 @@ private slots:
              {std::string("a\r\nb\r\n"), std::string("one\ntwo\r\nthree\n"), std::string("{\"x\":[1, 2]}"),
               std::string(" {\"x\" :[ ],\t\"y\":\"a\\\"b, c\"}\r\n"), std::string("[]"), std::string("{\n \"a\": 1}"),
               std::string("\0\xff", 2), std::string("<a/>"), std::string("\xe9\xaa\x8c")}) {
-            const DataDisplayOptions view{detectFormat(bytes), isSingleLineJson(bytes)};
+            const DataDisplayOptions view{detectFormat(bytes), isSingleLineJson(bytes),
+                                          detectFormat(bytes) == DataFormat::Text && !isEditableText(bytes)};
             const auto back = fromDisplayText(toDisplayText(bytes, view), view, bytes);
             QVERIFY(back);
             QVERIFY2(*back == bytes, back->c_str());
         }
     }
 
-    void unchangedLinesKeepLineEndings() {
-        const std::string mixed = "one\ntwo\r\nthree\nfour";
-        const auto changed = [&](const QString& text) { return *fromDisplayText(text, {}, mixed); };
-        QCOMPARE(changed(u"one\ntwo\nnew\nthree\nfour"_s), std::string("one\ntwo\r\nnew\r\nthree\nfour"));
-        QCOMPARE(changed(u"two\nthree\n"_s), std::string("two\r\nthree\n"));
-        QCOMPARE(changed(u"ONE\ntwo\nTHREE\nfour"_s), std::string("ONE\ntwo\r\nTHREE\nfour"));
-        QCOMPARE(changed({}), std::string());
+    void newLinesGetTheOriginalLineEnding() {
+        QCOMPARE(*fromDisplayText(u"one\nnew\ntwo"_s, {}, "one\r\ntwo"), std::string("one\r\nnew\r\ntwo"));
+        QCOMPARE(*fromDisplayText(u"one\nnew\ntwo"_s, {}, "one\ntwo"), std::string("one\nnew\ntwo"));
     }
 
     void formattedJsonKeepsOriginalWhitespace_data() {
@@ -121,9 +104,6 @@ private slots:
         QVERIFY(json);
         QCOMPARE(json->line, 3);
         QVERIFY(!json->message.isEmpty());
-        const auto xml = findSyntaxError(u"<a>\n  <b>\n</a>"_s, DataFormat::Xml);
-        QVERIFY(xml);
-        QCOMPARE(xml->line, 3);
         const auto hex = findSyntaxError(u"00 ff\n0g"_s, DataFormat::Hex);
         QVERIFY(hex);
         QCOMPARE(hex->line, 2);
@@ -150,7 +130,8 @@ private slots:
     }
 
     void charactersAlteredByEditorAreNotEditable() {
-        for (const char* bytes : {"a\u00a0", "\u2028", "\u2029", "\ufdd0", "\ufff8", "\ufeffa", "\xe9", "\xed\xa0\x80"})
+        for (const char* bytes : {"a\u00a0", "\u2028", "\u2029", "\ufdd0", "a\r\nb\n", "a\rb\n", "a\r\r\n\n", "\ufeffa",
+                                  "\xe9", "\xed\xa0\x80"})
             QVERIFY2(!isEditableText(bytes), bytes);
         QVERIFY(isEditableText("\u00a1\u2026\uff0c😀"));
     }
@@ -160,7 +141,6 @@ private slots:
         QCOMPARE(toDisplayText(text.toStdString(), {DataFormat::Json, true}),
                  u"{\n  \"z\": 1.50,\n  \"a\": [],\n  \"s\": \"x, {y}\\\"\",\n  \"n\": {\n    \"big\": "
                  u"12345678901234567890\n  }\n}"_s);
-        QCOMPARE(formattedXml(u"<a x=\"1\"><b>t</b></a>"_s), u"<a x=\"1\">\n  <b>t</b>\n</a>"_s);
     }
 };
 

@@ -1,10 +1,10 @@
 // Tests the znode editor with real keystrokes: versioned saves, and conflicts after another client has modified the
 // znode.
 #include <QApplication>
+#include <QClipboard>
 #include <QComboBox>
 #include <QDialog>
 #include <QLabel>
-#include <QMenu>
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -137,6 +137,10 @@ private slots:
         QVERIFY2(b.problem->text().contains(u"Line 3, column 1"_s), qPrintable(b.problem->text()));
         QVERIFY(b.save->isEnabled());  // an error is shown, but does not prevent saving
         QVERIFY(!b.pretty->isEnabled());
+
+        b.text->moveCursor(QTextCursor::Start);
+        emit b.problem->linkActivated({});
+        QVERIFY(b.text->textCursor().atEnd());
     }
 
     void editsFormattedJsonAndSavesOriginalLayout() {
@@ -164,17 +168,6 @@ private slots:
         QTest::mouseClick(b.pretty, Qt::LeftButton);
         b.open("{\"a\":[1,2]}", 0);
         QCOMPARE(b.text->toPlainText().count(u'\n'), 5);
-    }
-
-    void xmlHasReadOnlyFormattedView() {
-        Fixture b;
-        b.open("<a><b/></a>", 0);
-        auto* view = b.editor.findChild<QPlainTextEdit*>(u"znodePrettyData"_s);
-        QTest::mouseClick(b.pretty, Qt::LeftButton);
-        QVERIFY(view->isVisible());
-        QCOMPARE(view->toPlainText().count(u'\n'), 2);
-        QTest::mouseClick(b.pretty, Qt::LeftButton);
-        QCOMPARE(b.text->toPlainText(), u"<a><b/></a>"_s);
     }
 
     void queuesSaveWhileAnotherIsInFlight() {
@@ -253,7 +246,7 @@ private slots:
     void remembersFormatPerZnode() {
         Fixture b;
         b.open("text", 0);
-        b.format->setCurrentIndex(3);
+        b.format->setCurrentIndex(2);
         const tree::Znode other = znode("words", 0);
         b.editor.setZnode("/b", &other);
         QCOMPARE(b.format->currentText(), u"Text"_s);
@@ -327,7 +320,7 @@ private slots:
         const tree::Znode before = znode("old", 0);
         b.editor.setHistoricalZnode("/a", &before);
         QCOMPARE(b.text->toPlainText(), u"old"_s);
-        QVERIFY(b.text->isReadOnly() && !b.editor.exactUnsavedPaths().empty());
+        QVERIFY(b.text->isReadOnly() && !b.editor.unsavedPaths().empty());
         b.open("new", 1);
         QCOMPARE(b.text->toPlainText(), u"my new"_s);
         QVERIFY(b.save->isEnabled());
@@ -356,48 +349,23 @@ private slots:
         QVERIFY(!b.notice->text().contains(u"paused"_s));
     }
 
-    void showsUneditableDataReadOnly() {
-        Fixture b;
-        auto* read = b.editor.findChild<QPlainTextEdit*>(u"znodePrettyData"_s);
-        b.open("caf\xe9 au lait\r", 0);
-        QVERIFY(read->isVisible());
-        QCOMPARE(read->toPlainText(), u"café au lait↵\n"_s);
-        QVERIFY(b.problem->text().contains(u"Hex"_s));
-        b.format->setCurrentIndex(3);
-        QVERIFY(b.text->isVisible());
-        QVERIFY(b.text->toPlainText().startsWith(u"63 61 66 e9"_s));
-        b.format->setCurrentIndex(5);  // the data is not a number
-        QCOMPARE(b.format->currentText(), u"Hex"_s);
-        b.format->setCurrentIndex(4);
-        QCOMPARE(read->toPlainText().section(u'\n', 0, 0), u"00000  63 61 66 e9 20 61 75 20  caf· au "_s);
-    }
+    void textThatEditingWouldAlterIsEditedAsHex() {
+        for (const std::string bytes : {"a\r\nb\n", "a\rb", "a\u00a0b", "\ufeffa", "[\"\u2028\"]"}) {
+            Fixture b;
+            b.open(bytes, 0);
+            QTest::keyClicks(b.text, u"x"_s);
+            QVERIFY(b.text->isReadOnly() && !b.editor.isDirty());
+            QVERIFY(b.problem->text().contains(u"Select Hex"_s));
 
-    void editsTextInAnotherEncoding() {
-        Fixture b;
-        b.open("caf\xe9", 0);
-        auto* button = b.editor.findChild<QToolButton*>(u"znodeEncoding"_s);
-        button->click();
-        for (QAction* action : button->findChild<QMenu*>()->actions())
-            if (action->text() == u"ISO-8859-1") action->trigger();
-        QVERIFY(b.text->isVisible() && !b.editor.canSave());
-        b.text->moveCursor(QTextCursor::End);
-        b.text->insertPlainText(u" 中"_s);
-        QVERIFY(!b.editor.canSave());
-        QVERIFY2(b.problem->text().contains(u"column 6"), qPrintable(b.problem->text()));
-        QTest::keyClick(b.text, Qt::Key_Backspace);
-        b.text->insertPlainText(u"ü"_s);
-        b.editor.save();
-        QCOMPARE(b.savedBytes(), std::string("caf\xe9 \xfc"));
-    }
-
-    void everyEncodingSurvivesARoundTrip() {
-        for (const QByteArray& encoding : textEncodings()) {
-            QVERIFY2(decodeText(encodeText("a\nb", encoding).value(), encoding) == "a\nb", encoding.constData());
+            b.format->setCurrentIndex(2);
+            QTest::keyClicks(b.text, u"78"_s);
+            b.format->setCurrentIndex(0);
+            b.editor.save();
+            QCOMPARE(b.savedBytes(), "x" + bytes);
         }
-        if (textEncodings().contains("GB18030")) QVERIFY(decodeText("\xd6\xd0", "GB18030") == "中");
     }
 
-    void highlightsJsonAndXml() {
+    void highlightsJson() {
         const auto colorCount = [](const std::string& data) {
             Fixture b;
             b.open(data, 0);
@@ -408,85 +376,66 @@ private slots:
             return b.editor.canSave() ? -1 : static_cast<int>(colors.size());
         };
         QCOMPARE(colorCount(R"({"key": ["text", 1]})"), 3);
-        QCOMPARE(colorCount(R"(<a b="c"><!-- d --></a>)"), 4);
         QCOMPARE(colorCount(R"(key "text" 1)"), 0);
     }
 
-    void readOnlyHintNamesOnlyUsableFormats() {
-        Fixture b;
-        b.open(std::string("\x00\xff", 2), 0);
-        b.format->setCurrentIndex(4);
-        QCOMPARE(b.problem->text(), u"Read-only. Select Hex to edit the data."_s);
+    void veryLongValueOpensReadOnlyInFewShortBlocks() {
+        for (const char filler : {'x', '\n', '\xff'}) {
+            Fixture b;
+            b.open(std::string(1'000'000, filler), 0);
+            QTest::keyClicks(b.text, u"ab"_s);
+            QVERIFY(b.text->isReadOnly() && !b.editor.isDirty());
+            QVERIFY(b.problem->text().contains(u"too slow"_s));
+            QVERIFY(b.text->blockCount() < 4000 && b.text->document()->firstBlock().length() < 2000);
+
+            b.open("short", 1);
+            QVERIFY(!b.text->isReadOnly() && !b.problem->isVisible());
+        }
     }
 
-    /// Converting long text on every keystroke would block the UI.
-    void convertsLongTextWhenIdleAndBeforeSave() {
+    void veryLongPasteCanBeUndoneOrSaved() {
         Fixture b;
-        b.open(std::string(500'000, 'x'), 0);
-        QTest::keyClicks(b.text, u"ab"_s);
-        QVERIFY(b.save->isEnabled() && b.editor.isDirty());
-        b.editor.save();
-        QCOMPARE(b.savedBytes().substr(0, 3), std::string("abx"));
-        QTest::keyClick(b.text, Qt::Key_Backspace);
-        QTest::keyClick(b.text, Qt::Key_Backspace);
-        QVERIFY(b.editor.isDirty());
-        QTRY_VERIFY(!b.editor.isDirty());
-    }
+        b.open("old", 0);
+        const std::string line(500'000, 'x');
+        QGuiApplication::clipboard()->setText(QString::fromStdString(line));
+        QTest::keyClicks(b.text, u"my "_s);
+        b.text->paste();
+        QVERIFY(b.text->isReadOnly());
 
-    void validatesLongTextInBackgroundAndKeepsNotice() {
-        Fixture b;
-        b.open("[" + std::string(100'000, ' ') + "\n]", 0);
-        QTest::keyClick(b.text, Qt::Key_X);
-        b.editor.save();
-        QCOMPARE(b.saved.size(), 0);
-        QTRY_VERIFY(b.problem->text().contains(u"Line 1, column 1"_s));
-        QVERIFY(b.notice->text().contains(u"syntax error"_s));
-    }
+        QTest::keyClick(b.text, Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(b.text->toPlainText(), u"my old"_s);
+        QVERIFY(!b.text->isReadOnly());
 
-    void validatesLongXmlInBackgroundAndSavesTextAsOfClick() {
-        Fixture b;
-        const std::string xml = "<a>" + std::string(100'000, 'x') + "</a>";
-        b.open(xml, 0);
-        QTest::keyClick(b.text, Qt::Key_Space);
-        b.editor.save();
-        QTest::keyClick(b.text, Qt::Key_X);
-        const tree::Znode other = znode("", 0);
+        b.text->redo();
+        const tree::Znode other = znode("words", 0);
         b.editor.setZnode("/b", &other);
-        QCOMPARE(b.saved.size(), 0);
-        QTRY_COMPARE(b.saved.size(), 1);
-        QVERIFY(b.savedBytes() == " " + xml);
-        b.open(" " + xml, 1);
+        b.open("old", 0);
         b.editor.save();
-        QTRY_VERIFY(b.notice->text().contains(u"Save again"_s));
-        QCOMPARE(b.saved.size(), 1);
-        QVERIFY(b.editor.canSave());
+        QVERIFY(b.savedBytes() == "my " + line + "old");
     }
 
-    void reportsInvalidDeferredSaveAfterSwitchingZnode() {
+    void pastedMinifiedJsonStaysEditable() {
         Fixture b;
-        const QSignalSpy notices(&b.editor, &ZnodeEditor::statusMessage);
-        b.open("<a>" + std::string(100'000, 'x') + "</a>", 0);
-        QTest::keyClick(b.text, Qt::Key_X);
+        b.open("[1]", 0);
+        const QString json = u"[%1 0]"_s.arg(u"\"value\","_s.repeated(2000));
+        QGuiApplication::clipboard()->setText(json);
+        b.text->selectAll();
+        b.text->paste();
+        QVERIFY(!b.text->isReadOnly());
         b.editor.save();
-        const tree::Znode other = znode("", 0);
-        b.editor.setZnode("/b", &other);
-        QTRY_COMPARE(notices.size(), 1);
-        QCOMPARE(notices.last().at(0).toString(), u"/a was not saved because its text has a syntax error."_s);
-        QCOMPARE(b.saved.size(), 0);
-        QCOMPARE(b.editor.unsavedPaths(), std::vector<std::string>{"/a"});
+        QVERIFY(b.savedBytes() == QString(json).remove(u' ').toStdString());
     }
 
-    void correctedTextReplacesInvalidDeferredSave() {
+    void formatSurvivesNewLineInEmptiedText() {
         Fixture b;
-        const std::string xml = "<a>" + std::string(100'000, 'x') + "</a>";
-        b.open(xml, 0);
-        QTest::keyClick(b.text, Qt::Key_X);
+        b.open("a", 0);
+        b.format->setCurrentIndex(2);
+        b.text->selectAll();
+        QTest::keyClick(b.text, Qt::Key_Delete);
+        QTest::keyClick(b.text, Qt::Key_Return);
+        QTest::keyClicks(b.text, u"62"_s);
         b.editor.save();
-        QTest::keyClick(b.text, Qt::Key_Backspace);
-        QTest::keyClick(b.text, Qt::Key_Space);
-        b.editor.save();
-        QTRY_COMPARE(b.saved.size(), 1);
-        QVERIFY(b.savedBytes() == " " + xml);
+        QCOMPARE(b.savedBytes(), std::string("b"));
     }
 
     void editPreservesCrlf() {
@@ -600,7 +549,8 @@ private slots:
         QCOMPARE(b.format->currentText(), u"Hex"_s);
         QCOMPARE(b.text->toPlainText(), u"00 ff 10"_s);
         b.format->setCurrentIndex(0);
-        QCOMPARE(b.format->currentText(), u"Hex"_s);  // the text view would change these bytes
+        QVERIFY(b.text->isReadOnly() && !b.editor.isDirty());
+        b.format->setCurrentIndex(2);
         b.text->moveCursor(QTextCursor::End);
         QTest::keyClicks(b.text, u" 7f"_s);
         b.editor.save();
@@ -610,7 +560,7 @@ private slots:
     void oddNumberOfHexDigitsCannotBeSaved() {
         Fixture b;
         b.open("a", 0);
-        b.format->setCurrentIndex(3);
+        b.format->setCurrentIndex(2);
         QCOMPARE(b.text->toPlainText(), u"61"_s);
         b.text->moveCursor(QTextCursor::End);
         QTest::keyClicks(b.text, u" 6"_s);
@@ -634,7 +584,7 @@ private slots:
         tree::Znode again = znode("my old", 0);
         again.czxid = again.mzxid = Zxid::of(Epoch{2}, 1);
         b.editor.setZnode("/a", &again);
-        QVERIFY(b.editor.exactUnsavedPaths().empty());
+        QVERIFY(b.editor.unsavedPaths().empty());
     }
 
     void reportsDeletedZnodeAndDisablesEditing() {
