@@ -18,11 +18,16 @@ namespace {
 
 constexpr int TagProperty = QTextFormat::UserProperty;
 
+// Within these limits, loading a text takes less than 100 ms, and a keystroke about 10 ms.
+constexpr qsizetype MaxEditableLength = 200'000;
+constexpr qsizetype MaxEditableLineCount = 20'000;
+constexpr qsizetype MaxEditableLineLength = 10'000;
+
 bool isTooLongToEdit(const QString& text) {
-    if (text.size() > ZnodeDataEdit::MaxEditableLength) return true;
+    if (text.size() > MaxEditableLength || text.count(u'\n') >= MaxEditableLineCount) return true;
 
     for (const QStringView line : QStringTokenizer(text, u'\n'))
-        if (line.size() > ZnodeDataEdit::MaxEditableLineLength) return true;
+        if (line.size() > MaxEditableLineLength) return true;
     return false;
 }
 
@@ -112,9 +117,10 @@ DataDraft ZnodeDataEdit::draftWithText(const QString& text) const {
 
 QString ZnodeDataEdit::readOnlyReason() const {
     if (isTooLong())
-        return tr("Read-only: editing more than %L1 characters, or a line of more than %L2, would be too slow. Use "
-                  "\"Export data to file\" and \"Load data from file\".")
+        return tr("Read-only: editing would be too slow beyond %L1 characters, %L2 lines, or %L3 characters in a line. "
+                  "Use \"Load data from file\".")
             .arg(MaxEditableLength)
+            .arg(MaxEditableLineCount)
             .arg(MaxEditableLineLength);
 
     if (displayOptions().isLossy)

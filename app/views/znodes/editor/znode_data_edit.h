@@ -14,10 +14,6 @@ namespace qs::views {
 class ZnodeDataEdit : public QPlainTextEdit {
     Q_OBJECT
 public:
-    /// Beyond these limits, loading the text or typing in it would block the window noticeably.
-    static constexpr qsizetype MaxEditableLength = 200'000;
-    static constexpr qsizetype MaxEditableLineLength = 10'000;
-
     explicit ZnodeDataEdit(QWidget* parent = nullptr);
 
     /// Shows `bytes` with the display options `view`. The bytes must meet the requirements of toDisplayText().

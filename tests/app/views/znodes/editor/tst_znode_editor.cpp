@@ -382,7 +382,7 @@ private slots:
     void veryLongValueOpensReadOnlyInFewShortBlocks() {
         for (const char filler : {'x', '\n', '\xff'}) {
             Fixture b;
-            b.open(std::string(1'000'000, filler), 0);
+            b.open(std::string(100'000, filler), 0);
             QTest::keyClicks(b.text, u"ab"_s);
             QVERIFY(b.text->isReadOnly() && !b.editor.isDirty());
             QVERIFY(b.problem->text().contains(u"too slow"_s));
