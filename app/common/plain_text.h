@@ -6,9 +6,6 @@
 
 namespace qs {
 
-/// Marks the end of a segment of a long line in LongLineEdit. The code point is unassigned and has no glyph.
-inline constexpr QChar LineSegmentMarker{0xfff8};
-
 /// Names and paths longer than this are elided in titles, buttons and menus.
 inline constexpr qsizetype MaxNameLength = 60;
 

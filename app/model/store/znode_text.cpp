@@ -50,9 +50,8 @@ QString timestampText(std::int64_t ms, bool asEpoch) {
 
 bool isPlainText(std::string_view bytes) {
     using namespace std::string_view_literals;
-    static_assert(LineSegmentMarker == QChar(0xfff8));
     // The text editor replaces or drops these characters, so data that contains them cannot be edited as text.
-    constexpr std::array Lost{"\u00a0"sv, "\u2028"sv, "\u2029"sv, "\ufdd0"sv, "\ufdd1"sv, "\ufff8"sv};
+    constexpr std::array Lost{"\u00a0"sv, "\u2028"sv, "\u2029"sv, "\ufdd0"sv, "\ufdd1"sv};
     for (std::size_t at = 0; at < bytes.size(); ++at) {
         const auto u = static_cast<unsigned char>(bytes[at]);
         if ((u < 0x20 && u != '\n' && u != '\t') || u == 0x7f) return false;
