@@ -1,6 +1,5 @@
 # The desktop application. app/README.md describes the modules.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Svg Charts LinguistTools)
-find_package(GIF 5.1 REQUIRED GLOBAL)
 if(QS_LOCAL_CLUSTERS)
   find_package(Qt6 REQUIRED COMPONENTS Network)
   find_package(PkgConfig REQUIRED)
@@ -126,8 +125,8 @@ qs_module(views/rules USES engine/base engine/trace/record common ui/* model/*)
 qs_module(views/run/pane USES common ui/* model/* views/topology views/playback views/history/sequence
           views/history/txn_log)
 qs_module(views/run/branches USES common ui/* model/*)
-qs_module(views/run/export USES engine/base engine/base/io common ui/* model/* views/playback views/history/sequence
-          views/history/timeline views/run/pane LINKS Qt6::Svg GIF::GIF)
+qs_module(views/run/export USES engine/base common ui/* model/* views/playback views/history/sequence
+          views/history/timeline views/run/pane LINKS Qt6::Svg)
 
 set(precompiled qt_core)
 qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/trace/* engine/analysis/*
@@ -193,9 +192,6 @@ file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)
 qt_add_resources(app_ui icons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${icons})
 file(GLOB fonts CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/fonts/*.otf)
 qt_add_resources(app_ui fonts PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${fonts})
-
-qt_add_resources(app_views export PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
-                 FILES ${CMAKE_SOURCE_DIR}/resources/export/steps.html)
 
 file(GLOB guide CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/docs/guide/*/*.md)
 qt_add_resources(app_shell guide PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources/docs FILES ${guide})

@@ -13,7 +13,6 @@ dependencies:
   - font-ttf-dejavu=2.37
   - font-ttf-noto-cjk=2.004
   - freetype=2.14.3
-  - giflib=5.2.2
   - gxx=16.2.0
   - hatchling=1.32.4
   - kazoo=2.10.0

@@ -14,20 +14,16 @@ constexpr const char* ExportHelp =
     "Examples:\n"
     "  quorumscope export run.scenario slide.png --at 4.2s\n"
     "  quorumscope export run.scenario election.svg --sequence --from 4s --to 4.5s\n"
-    "  quorumscope export run.scenario failover.gif --from 4s\n"
-    "  quorumscope export run.scenario handout.html\n\n"
+    "  quorumscope export failed.qsrec report.html\n\n"
     "The extension of OUT selects the format:\n"
     "  .png .svg .pdf  The view with its caption, or with --sequence the sequence diagram\n"
     "  .mmd            The sequence diagram as Mermaid text\n"
-    "  .gif            An animation\n"
-    "  .html           A self-contained page that steps through the events. For the recording\n"
-    "                  of a failed test, or with --incident, a page for a bug report";
+    "  .html           A page for a bug report about a failed test or an incident";
 
 }  // namespace
 
 ExportParser::ExportParser(cli::Command program, DisplayOptions& display)
-    : m_command(
-          program.addCommand("export", "Export a picture, diagram, animation or web page from a run", ExportHelp)) {
+    : m_command(program.addCommand("export", "Export a picture, diagram or bug report from a run", ExportHelp)) {
     ExportOptions& out = m_options;
     m_command.addOption("FILE", "", "Scenario, lesson, saved run or recording", fileName(out.inputPath)).required();
     m_command.addOption("OUT", "", "The file to write", fileName(out.outputPath)).required();

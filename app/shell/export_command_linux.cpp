@@ -1,17 +1,13 @@
 #include "app/shell/export_command_linux.h"
 
-#include <unistd.h>
-
 #include <QEventLoop>
 #include <QFileInfo>
-#include <cstdio>
 
 #include "app/backend/api/branch_tree.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/language_manager.h"
 #include "app/model/store/text.h"
 #include "app/process/diagnostic.h"
-#include "app/process/quit_signals.h"
 #include "app/recording/recording_files.h"
 #include "app/shell/exported_run.h"
 #include "app/shell/theme_manager.h"
@@ -23,33 +19,19 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool isStillFormat(views::ExportFormat format) {
-    return format != views::ExportFormat::Gif && format != views::ExportFormat::Html;
-}
-
-bool showsOneMoment(const views::ExportRequest& request) {
-    return isStillFormat(request.format) && request.format != views::ExportFormat::Mermaid &&
-           !request.isSequenceDiagram;
-}
-
-bool isWholePage(const cli::ExportOptions& options, views::ExportFormat format) {
-    return format == views::ExportFormat::Html && !options.from && !options.to && !options.isSequenceDiagram;
-}
-
 /// Returns the format and the span. If the span has no end, `to` is never().
 Result<views::ExportRequest> requestFor(const cli::ExportOptions& options) {
     const std::optional<views::ExportFormat> format = views::exportFormatOf(options.outputPath);
-    if (!format) return Error{options.outputPath.toStdString(), "expected .png, .svg, .pdf, .mmd, .gif or .html"};
-    const views::ExportRequest out{*format, options.isSequenceDiagram, options.from.value_or(VirtualTime()),
+    if (!format) return Error{options.outputPath.toStdString(), "expected .png, .svg, .pdf, .mmd or .html"};
+    const bool isView = *format != views::ExportFormat::Mermaid && !options.isSequenceDiagram;
+    const views::ExportRequest out{*format, !isView, options.from.value_or(VirtualTime()),
                                    options.to.value_or(VirtualTime::never())};
-    const bool isView = showsOneMoment(out);
     if (isView && (options.from || options.to))
         return Error{{}, "a picture of the view shows one moment; use --at, or add --sequence"};
     if (!isView && options.time) return Error{{}, "this export shows a span; use --from and --to instead of --at"};
-    if (!isView && isStillFormat(*format) && !options.besideBranch.isEmpty())
+    if (!isView && !options.besideBranch.isEmpty())
         return Error{{}, "a sequence diagram shows one branch; remove --beside"};
-    if (!options.incident.isEmpty() && !isWholePage(options, *format))
-        return Error{{}, "--incident needs a file name that ends in .html, and excludes --from, --to and --sequence"};
+    if (!options.incident.isEmpty()) return Error{{}, "--incident needs a file name that ends in .html"};
     if (out.from > out.to) return Error{{}, "--from must not be later than --to"};
     return out;
 }
@@ -74,24 +56,12 @@ Result<scenario::SavedView> viewFor(const cli::ExportOptions& options, const sce
     return out;
 }
 
-/// Runs the job until it ends or the user interrupts it. Shows its progress on a terminal.
 int runToEnd(views::ExportJob& job) {
     QEventLoop loop;
-    const process::QuitSignals interrupts;
-    const bool showsProgress = isatty(STDERR_FILENO) != 0;
-    QString problem = u"the export was canceled"_s;
-    QObject::connect(&job, &views::ExportJob::progressed, &loop, [showsProgress](int percent) {
-        if (showsProgress) std::fprintf(stderr, "%3d%%\r", percent);
+    QObject::connect(&job, &views::ExportJob::finished, &loop, [&loop](const QString& error) {
+        loop.exit(error.isEmpty() ? 0 : process::failWith(error.toStdString()));
     });
-    QObject::connect(&job, &views::ExportJob::finished, &loop, [&](const QString& error) {
-        problem = error;
-        loop.exit(process::ExitBadInput);
-    });
-    QObject::connect(&interrupts, &process::QuitSignals::quitRequested, &loop,
-                     [&loop] { loop.exit(process::ExitRefused); });
-    const int failureCode = loop.exec();
-    if (showsProgress) std::fputs("    \r", stderr);
-    return problem.isEmpty() ? 0 : process::failWith(problem.toStdString(), failureCode);
+    return loop.exec();
 }
 
 /// Reads the segments from `from` to `to`, and the one before them for context.
@@ -116,7 +86,13 @@ Result<HistoryUpdate> readSpan(trace::Recording& recording, VirtualTime from, Vi
     return out;
 }
 
-int exportReport(const cli::ExportOptions& options, trace::Recording& recording) {
+int exportReport(const cli::ExportOptions& options) {
+    auto opened = recording::openTrace(options.inputPath);
+    if (!opened) return process::failWith(opened.error().message());
+    trace::Recording recording = std::move(opened).value();
+    if (options.incident.isEmpty() && !recording.verdict())
+        return process::failWith(options.inputPath.toStdString() + ": no test has failed; use --incident");
+
     const auto page = workspaces::ReportPage::read(recording, options.incident.toStdString());
     if (!page) return process::failWith(options.inputPath.toStdString() + ": " + page.error().message());
     return process::exitCodeOf(page->save(options.outputPath));
@@ -132,8 +108,6 @@ int exportRecording(const cli::ExportOptions& options, views::ExportRequest requ
     if (const auto& problem = recording.problem(); problem && !recording.isUnfinished())
         process::printDiagnostic(QString::fromStdString(path + ": the recording is incomplete: " + problem->message()));
     const std::optional<trace::Verdict>& verdict = recording.verdict();
-    if (!options.incident.isEmpty() || (verdict && isWholePage(options, request.format)))
-        return exportReport(options, recording);
 
     const VirtualTime start = recording.summary(recording.firstSegment()).startTime;
     const VirtualTime end = recording.summary(recording.lastSegment()).endTime;
@@ -142,16 +116,16 @@ int exportRecording(const cli::ExportOptions& options, views::ExportRequest requ
     if (request.from > request.to || request.to > end)
         return process::failWith(path + ": the requested time is outside the recording, which lasts from " +
                                  toString(start) + " to " + toString(end));
-    auto span = readSpan(recording, showsOneMoment(request) ? request.to : request.from, request.to);
+    auto span = readSpan(recording, request.isSequenceDiagram ? request.from : request.to, request.to);
     if (!span) return process::failWith(path + ": " + span.error().message());
     request.title = QFileInfo(options.inputPath).completeBaseName();
-    const auto subject = std::make_shared<ExportedRun>(recording.header().settings, theme.theme());
-    subject->run().viewState.setSequenceDiagramShown(options.isSequenceDiagram);
+    ExportedRun subject(recording.header().settings, theme.theme());
+    subject.run().viewState.setSequenceDiagramShown(options.isSequenceDiagram);
     HistoryUpdate update = std::move(span).value();
     if (verdict && request.to >= std::min(verdict->time, end)) update.extent.verdict = verdict;
-    subject->run().apply(update);
+    subject.run().apply(update);
     return runToEnd(
-        *subject->exportTo(options.outputPath, request, views::fixedCursorAt(subject->run().index, request.to)));
+        subject.exportTo(options.outputPath, request, views::fixedCursorAt(subject.run().index, request.to)));
 }
 
 }  // namespace
@@ -160,19 +134,13 @@ int runExport(const cli::ExportOptions& options, const cli::DisplayOptions& disp
     const LanguageManager language(display.language);
     ThemeManager theme;
     theme.setTheme(display.theme.isEmpty() ? u"light"_s : display.theme);
+    if (options.outputPath.endsWith(u".html", Qt::CaseInsensitive)) return exportReport(options);
+
     const auto wanted = requestFor(options);
     if (wanted && recording::isRecordedTrace(options.inputPath)) return exportRecording(options, *wanted, theme);
-    if (wanted && !options.incident.isEmpty())
-        return process::failWith(options.inputPath.toStdString() + ": --incident needs a recording");
     const auto file = wanted ? backend::readScenario(options.inputPath, io::PipePolicy::Allow) : wanted.error();
     const auto view = file ? viewFor(options, *file) : file.error();
     if (!view) return process::failWith(view.error().message());
-    const bool selectsPart = options.from || options.to || options.isSequenceDiagram || !options.branch.isEmpty() ||
-                             !options.besideBranch.isEmpty();
-    if (wanted->format == views::ExportFormat::Html && backend::isLesson(*file) && !selectsPart) {
-        const auto job = exportLessonPage(*file, theme.theme(), options.outputPath);
-        return job ? runToEnd(**job) : process::failWith(job.error().message(), process::ExitRefused);
-    }
     const backend::BranchTree tree(*file, view->branch);
     const VirtualTime until = options.time.value_or(wanted->to);
     const auto played = backend::playScenario(tree.runOf(view->branch), until);
@@ -186,18 +154,18 @@ int runExport(const cli::ExportOptions& options, const cli::DisplayOptions& disp
         return process::failWith(file->file + ": the requested time is after the end of the run, at " +
                                  toString(request.to));
 
-    const auto subject = std::make_shared<ExportedRun>(played->settings, theme.theme());
-    subject->show(*file, *view, played->batch);
+    ExportedRun subject(played->settings, theme.theme());
+    subject.show(*file, *view, played->batch);
     if (view->besideBranch) {
         const auto other = backend::playScenario(tree.runOf(*view->besideBranch), request.to);
         if (!other) return process::failWith(other.error().message());
         if (other->failure) return process::failWith(other->failure->message(), process::ExitRefused);
-        subject->showBeside(*view->besideBranch, other->batch);
+        subject.showBeside(*view->besideBranch, other->batch);
     }
     const VirtualTime time = view->time.value_or(request.to);
     const Cursor cursor =
-        view->recordSeq != 0 ? Cursor{time, view->recordSeq} : views::fixedCursorAt(subject->run().index, time);
-    return runToEnd(*subject->exportTo(options.outputPath, request, cursor));
+        view->recordSeq != 0 ? Cursor{time, view->recordSeq} : views::fixedCursorAt(subject.run().index, time);
+    return runToEnd(subject.exportTo(options.outputPath, request, cursor));
 }
 
 }  // namespace qs::shell

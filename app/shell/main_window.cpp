@@ -9,7 +9,6 @@
 #include "app/model/store/text.h"
 #include "app/shell/ensemble_actions.h"
 #include "app/shell/ensemble_controls.h"
-#include "app/shell/exported_run.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/rule_switch.h"
 #include "app/shell/run_files.h"
@@ -168,7 +167,7 @@ MainWindow::~MainWindow() {
     // Both must happen while m_sink still exists.
     if (QWidget* focused = focusWidget()) focused->clearFocus();
     centralWidget()->hide();
-    delete findChild<views::ExportDialog*>();  // It moves the cursor back when it cancels an export.
+    delete findChild<views::ExportDialog*>();  // It restores the selection of the run.
 }
 
 ui::WindowFrame* MainWindow::makeFrame() {
@@ -325,11 +324,6 @@ void MainWindow::showExportDialog() {
     const bool showsRun = panes && panes->isVisibleTo(view);
     const QString title = model::translated(m_info.title);
     auto* dialog = new views::ExportDialog(m_context, showsRun ? nullptr : view, title, this);
-    const auto exportLesson = [this](const QString& file) {
-        const auto scenario = backend::readScenario(lesson()->lesson().file);
-        return scenario ? exportLessonPage(*scenario, m_theme.theme(), file) : scenario.error();
-    };
-    if (lesson()) dialog->offerLessonPage(exportLesson, lesson()->position().stage != LessonPosition::Stage::Finished);
     dialog->open();
 }
 

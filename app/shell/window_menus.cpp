@@ -90,7 +90,7 @@ void WindowMenus::addFileMenu(const LessonState* lesson) {
     QAction* exportView =
         menu.addAction(tr("&Export..."), QKeySequence(u"Ctrl+E"_s), this, &WindowMenus::exportRequested);
     exportView->setObjectName(u"exportView"_s);
-    exportView->setToolTip(tr("Save or copy a picture, a sequence diagram, an animation or a web page"));
+    exportView->setToolTip(tr("Save or copy a picture or a sequence diagram"));
     m_runActions.addAction(exportView);
     menu.addAction(tr("Export lesson works&heet..."), this, [this, lesson] { exportWorksheet(lesson->lesson()); })
         ->setVisible(lesson != nullptr);

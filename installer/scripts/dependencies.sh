@@ -7,7 +7,7 @@ debian=$(cat /etc/debian_version 2>/dev/null || true)
 
 build_packages=(g++ cmake ninja-build ccache mold qt6-base-dev qt6-charts-dev libgl-dev qt6-tools-dev
                 qt6-tools-dev-tools qt6-l10n-tools pkg-config libdeflate-dev libmimalloc-dev nettle-dev libasio-dev libcli11-dev
-                libfmt-dev libgif-dev libsasl2-dev libsasl2-modules nlohmann-json3-dev qt6-svg-dev
+                libfmt-dev libsasl2-dev libsasl2-modules nlohmann-json3-dev qt6-svg-dev
                 fonts-dejavu-core fonts-noto-cjk qt6-translations-l10n python3)
 # The Qt Charts CMake files require this package. Later releases include it in qt6-base-dev.
 [[ $debian != 12* ]] || build_packages+=(libqt6opengl6-dev)
@@ -21,7 +21,7 @@ test_packages=(python3-kazoo "${pytest_packages[@]}" "${zookeeper_packages[@]}" 
 # (jemalloc) or the locale. The sanitizers need the symbolizer of llvm-22 to match their suppressions.
 full_packages=(python3-mock python3-objgraph clang-22 clang-tidy-22 libclang-rt-22-dev llvm-22
                libjemalloc2 locales libbenchmark-dev g++-mingw-w64-x86-64-posix prometheus patroni
-               postgresql curl python3-kombu chromium imagemagick librsvg2-bin poppler-utils)
+               postgresql curl python3-kombu imagemagick librsvg2-bin poppler-utils)
 release_packages=(debootstrap xvfb openbox xdotool imagemagick openssl
                   tesseract-ocr tesseract-ocr-eng tesseract-ocr-chi-sim weston chromium firefox-esr)
 
@@ -109,8 +109,7 @@ install_conda_toolchain() {
 use_conda_toolchain() {
     install_conda_toolchain "
 Alternatively, install GCC 12, CMake 3.25, Ninja, Python 3, pkg-config, Qt 6.4 (with Charts, SVG and the Linguist tools),
-Asio, CLI11, Cyrus SASL, fmt, giflib, libdeflate, mimalloc, nettle and nlohmann-json, or later versions, from your
-distribution."
+Asio, CLI11, Cyrus SASL, fmt, libdeflate, mimalloc, nettle and nlohmann-json, or later versions, from your distribution."
     export PATH=$conda/bin:$conda/lib/qt6/bin:$PATH CXX=$conda/bin/g++ CMAKE_PREFIX_PATH=$conda
     # The system's headers and libraries may require a newer glibc than the toolchain provides.
     unset CXXFLAGS LDFLAGS PKG_CONFIG_PATH

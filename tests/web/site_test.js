@@ -139,18 +139,6 @@ test("a saved run can be opened again", async () => {
   await tab.find("largeHeal");
 });
 
-test("an exported lesson gives feedback from a file", async () => {
-  await tab.open(server.url + "#two_of_three");
-  await tab.click(/^File$/, "exportView", /whole lesson/, "exportSave");
-  await tab.page.goto("file://" + await tab.download(".html"));
-  await tab.waitUntil("document.querySelector('output').textContent.startsWith('1 /')");
-  assert.doesNotMatch(await tab.page.evaluate("document.body.innerText"), /Not quite|Recap/);
-  await tab.page.click("summary");
-  await tab.waitUntil("document.body.innerText.includes('Not quite. Every node has its own copy.')");
-  await tab.page.keyboard.press("End");
-  await tab.waitUntil("document.body.innerText.includes('Recap')");
-});
-
 test("Compare and Recipes work offline, in Chinese and in the dark theme", async () => {
   await tab.open(server.url);
   await tab.click(/^Edit$/, /^Settings/, "settingsTheme");

@@ -94,7 +94,7 @@ Result<void> writeScenario(const QString& file, const QString& text) {
 
 namespace {
 
-constexpr std::uint64_t MaxLessonRecords = 200'000;  ///< The GUI thread waits for a lesson that is exported.
+constexpr std::uint64_t MaxLessonRecords = 200'000;  ///< The GUI thread waits while the lesson plays.
 
 /// Acts as the student until the lesson reaches `stage` or ends.
 void advanceLesson(scenario::ScenarioRunner& runner, LessonPosition::Stage stage) {
@@ -180,24 +180,18 @@ Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page,
     return out;
 }
 
-Result<ScenarioPlaybackResult> playWholeLesson(const scenario::Scenario& lesson) {
-    if (!isLesson(lesson)) return Error{lesson.file, "the scenario has no questions"};
+Result<void> playWholeLesson(const scenario::Scenario& lesson) {
     scenario::ScenarioRunner runner(lesson, scenario::ScenarioRunner::TranscriptMode::Narration);
-    runner.setTraceLimit(MaxLessonRecords, "for a lesson page");
+    runner.setTraceLimit(MaxLessonRecords, "for a lesson");
     runner.startLesson(1);
-    ScenarioPlaybackResult out = resultOf(runner);
-    out.pages = lessonPages(lesson);
-    out.recap = lesson.recap;
-    for (std::size_t page = 0; page < out.pages.size(); ++page, runner.continueLesson()) {
-        for (const auto stage : {LessonPosition::Stage::Question, LessonPosition::Stage::Explanation}) {
-            advanceLesson(runner, stage);
-            if (runner.failure()) return *runner.failure();
-            append(out.batch, runner.takeBatch());
-            out.lessonStops.push_back(
-                {out.batch.endTime, out.batch.records.empty() ? 0 : out.batch.records.back().seq});
-        }
+
+    const std::size_t pageCount = lessonPages(lesson).size();
+    for (std::size_t page = 0; page < pageCount; ++page) {
+        if (page > 0) runner.continueLesson();
+        advanceLesson(runner, LessonPosition::Stage::Question);
+        advanceLesson(runner, LessonPosition::Stage::Explanation);
     }
-    return out;
+    return runner.failure();
 }
 
 Result<void> playLessonQuestions(const scenario::Scenario& lesson, std::size_t lastPage,

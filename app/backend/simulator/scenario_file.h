@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "app/common/history_extent.h"
 #include "engine/base/io/read_file.h"
 #include "engine/base/result.h"
 #include "engine/simulation/scenario/selection.h"
@@ -54,8 +53,7 @@ struct ScenarioPlaybackResult {
     std::vector<LessonPage> pages = {};  ///< the lesson's pages, if it was played as a lesson
     LessonRecap recap = {};
     LessonPosition position = {};
-    std::optional<Error> failure = {};     ///< the error of the step that ended the run
-    std::vector<Cursor> lessonStops = {};  ///< see playWholeLesson()
+    std::optional<Error> failure = {};  ///< the error of the step that ended the run
 };
 /// Plays a scenario, or its first branch, up to `until` at full speed on the calling thread. Used for screenshots and
 /// exports. The simulation continues after the last step unless `until` is never(), but a failed step ends the run.
@@ -75,9 +73,8 @@ Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime unt
 /// wait at that stage. On a page without a question, Stage::Question means the start of the task.
 Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage);
 
-/// Plays a lesson as a student would. The result has two stops per page: its start and its explanation. Returns an
-/// error if a step fails or the trace becomes too long.
-Result<ScenarioPlaybackResult> playWholeLesson(const scenario::Scenario& lesson);
+/// Plays a lesson as a student would. Returns an error if a step fails or the trace becomes too long.
+Result<void> playWholeLesson(const scenario::Scenario& lesson);
 /// Plays a lesson up to page `lastPage`, and calls `onQuestion` at the start of each page with the trace since the
 /// previous one. Returns an error if a step fails or the trace becomes too long.
 Result<void> playLessonQuestions(const scenario::Scenario& lesson, std::size_t lastPage,

@@ -101,16 +101,12 @@ QString headingHtml(const LessonPage& page) {
     return page.isExercise() ? ExerciseCard::tr("Exercise: %1").arg(toHtml(page.task)) : toHtml(page.question);
 }
 
-QString allowedMovesHtml(const LessonPage& page) {
-    return u"<p>%1</p>"_s.arg(describeAllowedMoves(*page.goalOptions).toHtmlEscaped());
-}
-
 QString questionHtml(const LessonPage& page, int number, const QString& diagram) {
     QString out = u"<p style='margin-top:24px; page-break-before:%1'><b>%2. %3</b></p>"_s.arg(
         number > 1 ? u"always"_s : u"auto"_s, QString::number(number), headingHtml(page));
     out += diagram;
     if (page.isExercise()) {
-        out += allowedMovesHtml(page);
+        out += u"<p>%1</p>"_s.arg(describeAllowedMoves(*page.goalOptions).toHtmlEscaped());
         out += u"<p>%1</p>"_s.arg(ExerciseCard::tr("Which moves reach the goal?")) + ruledLines(4);
         return out + u"<p>%1</p>"_s.arg(LessonPanel::tr("Explain your reasoning.")) + ruledLines(2);
     }
@@ -136,8 +132,7 @@ QString answerHtml(const LessonPage& page, int number) {
            wrong;
 }
 
-}  // namespace
-
+/// Returns an empty string if the lesson has no recap.
 QString recapHtml(const LessonRecap& recap) {
     if (recap == LessonRecap()) return {};
     QString out = u"<h3>%1</h3><p>%2</p>"_s.arg(LessonPanel::tr("Recap"), toHtml(recap.summary));
@@ -148,24 +143,7 @@ QString recapHtml(const LessonRecap& recap) {
     return out;
 }
 
-QString quizHtml(const LessonPage& page) {
-    QString out = u"<h2>%1</h2>"_s.arg(headingHtml(page));
-    if (page.isExercise()) {
-        const QString note = ExerciseCard::tr("Which moves reach the goal? The next steps show one solution.");
-        return out + allowedMovesHtml(page) + u"<p class='note'>%1</p>"_s.arg(note);
-    }
-
-    for (const LessonChoice& each : page.choices)
-        out += u"<details%1><summary>%2</summary><p><b>%3</b> %4</p></details>"_s.arg(
-            each.isCorrect() ? u" class='correct'"_s : QString(), toHtml(each.label),
-            each.isCorrect() ? LessonPanel::tr("Correct.") : LessonPanel::tr("Not quite."), toHtml(each.feedback));
-    return out +
-           u"<p class='note'>%1</p>"_s.arg(LessonPanel::tr("Select an answer. The next steps show what happens."));
-}
-
-QString explanationHtml(const LessonPage& page) {
-    return u"<h2>%1</h2><p>%2</p>"_s.arg(LessonPanel::tr("What happened?"), toHtml(page.explanation));
-}
+}  // namespace
 
 Result<void> buildWorksheet(const scenario::Scenario& lesson, QTextDocument& document) {
     const QString name = toHtml(lesson.name);

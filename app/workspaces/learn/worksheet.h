@@ -20,10 +20,4 @@ void setPrintFont(QTextDocument& document);
 /// Writes a document as an A4 PDF.
 Result<void> savePdf(const QTextDocument& document, const QString& title, const QString& file);
 
-/// Returns the question of a page for a browser. Each choice unfolds its feedback, without a script.
-QString quizHtml(const LessonPage& page);
-QString explanationHtml(const LessonPage& page);
-/// Returns an empty string if the lesson has no recap.
-QString recapHtml(const LessonRecap& recap);
-
 }  // namespace qs::workspaces

@@ -5,7 +5,6 @@
 #include <QLabel>
 #include <QMenu>
 #include <QMessageBox>
-#include <QProgressBar>
 #include <QPushButton>
 #include <QRadioButton>
 #include <QTcpSocket>
@@ -15,7 +14,6 @@
 
 #include "app/common/web_site.h"
 #include "app/model/run/branch_comparison.h"
-#include "app/shell/exported_run.h"
 #include "app/shell/host_window.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
@@ -26,7 +24,6 @@
 #include "app/views/playback/caption_controller.h"
 #include "app/views/playback/history_player.h"
 #include "app/views/playback/playback_controller.h"
-#include "app/workspaces/recipes/recipe_canvas.h"
 #include "tests/support/dialogs.h"
 #include "tests/support/temporary_settings.h"
 
@@ -407,14 +404,12 @@ private slots:
         find<QAction>(u"exportView"_s)->trigger();
         const QString span = find<QComboBox>(u"exportSpan"_s)->currentText();
         QVERIFY2(span.startsWith(u"Election at 2.0") && span.endsWith(u"won by node 2"), qPrintable(span));
-        find<QDialog>(u"exportDialog"_s)->findChildren<QRadioButton*>().at(3)->click();
-        QCOMPARE(find<QComboBox>(u"exportSpan"_s)->currentText(), u"Whole run"_s);
     }
 
     void copiesLastElection() {
         open("at 2s kill leader\nat 4s\n");
         find<QAction>(u"exportView"_s)->trigger();
-        find<QDialog>(u"exportDialog"_s)->findChildren<QRadioButton*>().at(1)->click();
+        find<QRadioButton>(u"exportSequence"_s)->click();
         QCOMPARE(find<QComboBox>(u"exportSpan"_s)->currentText(), u"Election at 2.000 s, won by node 2"_s);
         find<QComboBox>(u"exportFormat"_s)->setCurrentText(u"Mermaid"_s);
         find<QPushButton>(u"exportCopy"_s)->click();
@@ -424,42 +419,17 @@ private slots:
         QVERIFY(index().isLive());
     }
 
-    void exportedLockLessonShowsItsClients() {
-        const QTemporaryDir folder;
-        const auto lesson = readScenario(u":/scenarios/lock_held_twice.scenario"_s);
-        const auto job = exportLessonPage(lesson.value(), m_theme.theme(), folder.filePath(u"lesson.html"_s));
-        QVERIFY(job);
-
-        QString shown;
-        for (const QWidget* view : QApplication::topLevelWidgets())
-            if (const auto* canvas = view->findChild<workspaces::RecipeCanvas*>()) shown += canvas->accessibleText();
-        QVERIFY2(shown.contains(u"ada"_s) && shown.contains(u"bob"_s), qPrintable(shown));
-    }
-
-    void exportedLessonShowsItsRivalAtOnce() {
-        const QTemporaryDir folder;
-        const auto lesson = readScenario(u":/scenarios/three_protocols.scenario"_s);
-        const auto job = exportLessonPage(lesson.value(), m_theme.theme(), folder.filePath(u"lesson.html"_s));
-        QVERIFY(job);
-
-        const auto showsRival = [](const QWidget* view) {
-            const auto* rival = view->findChild<QWidget*>(u"otherBranch"_s);
-            return rival && rival->isVisible();
-        };
-        QVERIFY(std::ranges::any_of(QApplication::topLevelWidgets(), showsRival));
-    }
-
     void canceledExportLeavesNoFile() {
         const QTemporaryDir folder;
         open("at 2s kill leader\nat 4s\n");
         seek(3000);
         find<QAction>(u"exportView"_s)->trigger();
         auto* dialog = find<QDialog>(u"exportDialog"_s);
-        dialog->findChildren<QRadioButton*>().at(2)->click();
         find<QPushButton>(u"exportSave"_s)->click();
-        test::answerFileDialog(folder.filePath(u"election.gif"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(dialog->findChild<QProgressBar*>()->value() > 0, TimeoutMs);
+        test::answerFileDialog(folder.filePath(u"election.png"_s));
+        QCOMPARE(find<QLabel>(u"exportMessage"_s)->text(), u"Exporting..."_s);
         dialog->reject();
+        QTRY_VERIFY(!find<QDialog>(u"exportDialog"_s));
         QVERIFY(QDir(folder.path()).isEmpty(QDir::Files | QDir::Hidden));
         QCOMPARE(index().now().ms(), 3000);
     }

@@ -380,12 +380,8 @@ private slots:
         QTRY_COMPARE(student.tab(), u"learn"_s);
     }
 
-    void exportsCoverPagesWithoutQuestion() {
+    void worksheetCoversPagesWithoutQuestion() {
         const scenario::Scenario lesson = scenario::parse(QuestionThenExercise, "own").value();
-        const std::vector<Cursor> stops = backend::playWholeLesson(lesson).value().lessonStops;
-        QCOMPARE(stops.size(), std::size_t{4});
-        QVERIFY(stops[2].recordSeq < stops[3].recordSeq);
-
         QTextDocument worksheet;
         QVERIFY(workspaces::buildWorksheet(lesson, worksheet).ok());
         QCOMPARE(worksheet.toPlainText().count(u"2. Exercise: crash another node"_s), 2);

@@ -1,11 +1,12 @@
 // Tests that a moment of a run looks the same however the user reaches it, and that its caption is true.
 #include <QRandomGenerator>
+#include <QSignalSpy>
 #include <QTest>
 #include <QXmlStreamReader>
 
 #include "app/ui/style/theme.h"
 #include "app/views/playback/history_player.h"
-#include "app/views/run/export/exporters.h"
+#include "app/views/run/export/export_job.h"
 #include "app/views/topology/topology_canvas.h"
 #include "engine/simulation/simulator/simulator.h"
 
@@ -68,11 +69,10 @@ struct Fixture {
 
     QByteArray exported(ExportFormat format, bool isSequenceDiagram = false) {
         Slide slide(context);
-        QByteArray out;
-        for (const auto exporter = makeExporter(context, slide, {format, isSequenceDiagram, {}, simulator.now()});
-             !exporter->isDone();)
-            slide.isReady() ? void(out += exporter->next().value()) : QCoreApplication::processEvents();
-        return out;
+        const ExportJob job(context, slide, {format, isSequenceDiagram, {}, simulator.now()}, {});
+        QSignalSpy finished(&job, &ExportJob::finished);
+        if (!finished.wait() || job.bytes().isEmpty()) qFatal("the export has failed");
+        return job.bytes();
     }
 
     simulator::Simulator simulator;

@@ -53,7 +53,8 @@ private slots:
             QCOMPARE(file.startPage, each.pageCount);
             QCOMPARE(traceHashesOf(QString::fromStdString(file.scenario.file)), traceHashesOf(each.file));
             QVERIFY(file.scenario.recap.terms == each.terms);
-            QCOMPARE(playWholeLesson(file.scenario).value().lessonStops.size(), 2 * each.pageCount);
+            QCOMPARE(scenario::lessonPages(file.scenario).size(), each.pageCount);
+            QVERIFY(playWholeLesson(file.scenario).ok());
         }
     }
 

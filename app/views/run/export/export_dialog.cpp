@@ -1,14 +1,12 @@
 #include "app/views/run/export/export_dialog.h"
 
 #include <QApplication>
-#include <QButtonGroup>
 #include <QClipboard>
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QDoubleSpinBox>
 #include <QFileInfo>
 #include <QFormLayout>
-#include <QProgressBar>
 #include <QPushButton>
 #include <QRadioButton>
 #include <cmath>
@@ -62,76 +60,70 @@ ExportDialog::ExportDialog(const model::ViewContext& context, QWidget* view, con
       m_title(title),
       m_wasLive(context.run.index.isLive()),
       m_slide(context, view),
-      m_contents(new QButtonGroup(this)),
+      m_viewButton(new QRadioButton(tr("Current &view with its caption"))),
+      m_sequenceButton(ui::named(new QRadioButton(tr("Se&quence diagram")), u"exportSequence"_s)),
       m_format(ui::named(new QComboBox, u"exportFormat"_s)),
       m_spanBox(ui::named(new QComboBox, u"exportSpan"_s)),
       m_from(ui::named(new QDoubleSpinBox, u"exportFrom"_s)),
       m_to(ui::named(new QDoubleSpinBox, u"exportTo"_s)),
       m_preview(ui::named(new ui::Label, u"exportPreview"_s)),
-      m_message(ui::named(ui::wrappingLabel(this), u"exportMessage"_s)),
-      m_progress(new QProgressBar) {
+      m_message(ui::named(ui::wrappingLabel(this), u"exportMessage"_s)) {
     setObjectName(u"exportDialog"_s);
     setWindowTitle(tr("Export"));
     setAttribute(Qt::WA_DeleteOnClose);
+
     const model::TraceIndex& index = context.run.index;
     if (m_wasLive) context.run.viewState.setCursor(fixedCursorAt(index, index.now()));
+
     m_preview->setFixedSize(PreviewSize * ui::fontScale());
     m_preview->setAlignment(Qt::AlignHCenter | Qt::AlignTop);
     m_preview->setFrameShape(QFrame::StyledPanel);
     m_preview->setAccessibleName(tr("Preview"));
+
     QDialogButtonBox* buttons = ui::makeDialogButtons(this);
     m_copy = ui::named(buttons->addButton(tr("&Copy"), QDialogButtonBox::ActionRole), u"exportCopy"_s);
     m_save = ui::named(buttons->addButton(tr("&Save..."), QDialogButtonBox::ActionRole), u"exportSave"_s);
     m_options = createOptions();
-    ui::vbox(this, {ui::hbox({{m_options, 1}, m_preview}), ui::hbox({{m_message, 1}, {m_progress, 1}, buttons})});
+    ui::vbox(this, {ui::hbox({{m_options, 1}, m_preview}), ui::hbox({{m_message, 1}, buttons})});
     m_save->setDefault(true);
     m_save->setFocus();
+
     // The timeline of the window is not up to date while it is hidden.
     TimeBandIndex timeline(index.records(), index.intervals(), index.settings().membership);
     timeline.readNewRecords();
     addSpans(timeline);
+
+    const bool showsSequence = context.run.viewState.isSequenceDiagramShown() && !view;
+    m_viewButton->setChecked(!showsSequence);
+    m_sequenceButton->setChecked(showsSequence);
     showSpan();
-    connect(m_contents, &QButtonGroup::idToggled, this, [this](int, bool on) {
-        if (on) showContent();
+    showContent();
+
+    connect(m_sequenceButton, &QRadioButton::toggled, this, &ExportDialog::showContent);
+    connect(m_spanBox, &QComboBox::currentIndexChanged, this, [this] {
+        showSpan();
+        updatePreview();
     });
-    connect(m_spanBox, &QComboBox::currentIndexChanged, this, &ExportDialog::showSpan);
-    connect(m_spanBox, &QComboBox::activated, this, [this] { m_hasChosenSpan = true; });
     for (QDoubleSpinBox* end : {m_from, m_to})
         connect(end, &QDoubleSpinBox::valueChanged, this, [this] {
-            m_hasChosenSpan = true;
             m_spanBox->setCurrentIndex(m_spanBox->count() - 1);
             updatePreview();
         });
     connect(m_copy, &QPushButton::clicked, this, [this] { start({}); });
     connect(m_save, &QPushButton::clicked, this, &ExportDialog::save);
-    m_contents
-        ->button(static_cast<int>(context.run.viewState.isSequenceDiagramShown() && !view ? Content::SequenceDiagram
-                                                                                          : Content::View))
-        ->setChecked(true);
 }
 
 ExportDialog::~ExportDialog() {
     ui::disconnectChildren(*this);
 }
 
-void ExportDialog::offerLessonPage(JobFactory startJob, bool isInProgress) {
-    m_startLessonJob = std::move(startJob);
-    m_contents->button(static_cast<int>(Content::LessonPage))->show();
-    m_contents->button(static_cast<int>(Content::WebPage))->setHidden(isInProgress);
-}
-
 QWidget* ExportDialog::createOptions() {
     auto* options = new QWidget;
     auto* form = new QFormLayout(options);
     form->setContentsMargins(0, 0, 12, 0);
-    for (const QString& text :
-         {tr("Current &view with its caption"), tr("Se&quence diagram"), tr("&Animation"),
-          tr("&Web page that steps through the events"), tr("Web page with the whole &lesson and its questions")}) {
-        auto* button = new QRadioButton(text);
-        m_contents->addButton(button, static_cast<int>(m_contents->buttons().size()));
-        form->addRow(button);
-    }
-    m_contents->button(static_cast<int>(Content::LessonPage))->hide();
+    form->addRow(m_viewButton);
+    form->addRow(m_sequenceButton);
+
     const model::TraceIndex& index = m_context.run.index;
     for (QDoubleSpinBox* end : {m_from, m_to}) {
         end->setDecimals(3);
@@ -141,6 +133,7 @@ QWidget* ExportDialog::createOptions() {
         end->setRange(secondsOf(index.records().checkpoint().time),
                       std::ceil(secondsOf(index.liveState().now()) * 1000) / 1000);
     }
+
     form->addRow(tr("F&ormat"), m_format);
     form->addRow(tr("S&pan"), m_spanBox);
     form->addRow(tr("Sta&rt"), m_from);
@@ -148,7 +141,7 @@ QWidget* ExportDialog::createOptions() {
     return options;
 }
 
-/// Offers the whole run and each election, and notes the last election before the cursor.
+/// Offers the whole run and each election, and selects the last election before the cursor.
 void ExportDialog::addSpans(const TimeBandIndex& timeline) {
     constexpr std::size_t MaxElections = 200;
     constexpr VirtualTime LastFollowerDelay = VirtualTime::ofMs(50);  // Followers join after the leader is established.
@@ -174,33 +167,21 @@ void ExportDialog::addSpans(const TimeBandIndex& timeline) {
         m_spanBox->addItem(
             leader ? tr("Election at %1, won by node %2").arg(model::toQString(start), model::toQString(leader))
                    : tr("Election at %1, not finished").arg(model::toQString(start)));
-        if (bars[previous].leader && start <= index.now()) m_lastElection = m_spanBox->count() - 1;
+        if (bars[previous].leader && start <= index.now()) m_spanBox->setCurrentIndex(m_spanBox->count() - 1);
         previous = i;
     }
     m_spanBox->addItem(tr("Custom"));
 }
 
-ExportDialog::Content ExportDialog::content() const {
-    return static_cast<Content>(m_contents->checkedId());
-}
-
 void ExportDialog::showContent() {
-    using enum ExportFormat;
+    const bool isSequence = m_sequenceButton->isChecked();
     m_format->clear();
-    const auto add = [this](const QString& name, ExportFormat format) {
-        m_format->addItem(name, static_cast<int>(format));
-    };
-    if (content() == Content::Animation) add(u"GIF"_s, Gif);
-    if (content() == Content::WebPage || content() == Content::LessonPage) add(u"HTML"_s, Html);
-    if (m_format->count() == 0)
-        for (const ExportFormat format : PictureFormats)
-            add(extensionOf(format).toUpper(), format);
-    if (content() == Content::SequenceDiagram) add(u"Mermaid"_s, Mermaid);
+    for (const ExportFormat format : PictureFormats)
+        m_format->addItem(extensionOf(format).toUpper(), static_cast<int>(format));
+    if (isSequence) m_format->addItem(u"Mermaid"_s, static_cast<int>(ExportFormat::Mermaid));
+
     for (QWidget* field : std::initializer_list<QWidget*>{m_spanBox, m_from, m_to})
-        field->setEnabled(content() != Content::View && content() != Content::LessonPage);
-    // A web page is a handout of the whole run. A diagram or an animation of it would be too long.
-    if (!m_hasChosenSpan) m_spanBox->setCurrentIndex(content() == Content::WebPage ? 0 : m_lastElection);
-    showBusy(false);
+        field->setEnabled(isSequence);
     updatePreview();
 }
 
@@ -211,25 +192,23 @@ void ExportDialog::showSpan() {
     const QSignalBlocker toBlocker(m_to);
     m_from->setValue(std::floor(secondsOf(m_spans[index].from) * 1000) / 1000);
     m_to->setValue(std::ceil(secondsOf(m_spans[index].to) * 1000) / 1000);
-    if (m_contents->checkedButton()) updatePreview();
 }
 
 ExportRequest ExportDialog::request() const {
     const VirtualTime from = timeOf(*m_from);
     const VirtualTime to = timeOf(*m_to);
-    return {static_cast<ExportFormat>(m_format->currentData().toInt()), content() == Content::SequenceDiagram,
+    return {static_cast<ExportFormat>(m_format->currentData().toInt()), m_sequenceButton->isChecked(),
             std::min(from, to), std::max(from, to), m_title};
 }
 
-/// The preview of an animation or a web page is the current view.
 void ExportDialog::updatePreview() {
     ExportRequest picture = request();
     picture.format = ExportFormat::Png;
     m_message->clear();
-    m_previewJob = std::make_unique<ExportJob>(m_context, m_slide, picture, QString());
-    connect(m_previewJob.get(), &ExportJob::finished, this, [this](const QString& error) {
+    m_job = std::make_unique<ExportJob>(m_context, m_slide, picture, QString());
+    connect(m_job.get(), &ExportJob::finished, this, [this](const QString& error) {
         if (!error.isEmpty()) return m_preview->setText(tr("No preview is available."));
-        QPixmap image = QPixmap::fromImage(QImage::fromData(m_previewJob->bytes())
+        QPixmap image = QPixmap::fromImage(QImage::fromData(m_job->bytes())
                                                .scaled(m_preview->contentsRect().size() * devicePixelRatioF(),
                                                        Qt::KeepAspectRatio, Qt::SmoothTransformation));
         image.setDevicePixelRatio(devicePixelRatioF());
@@ -249,16 +228,14 @@ void ExportDialog::start(const QString& file) {
     if (wanted.title.isEmpty()) wanted.title = QFileInfo(file).completeBaseName();
     const bool isText = wanted.format == ExportFormat::Mermaid;
     if (file.isEmpty() && !isText) wanted.format = ExportFormat::Png;
-    m_previewJob.reset();
-    const auto job = content() == Content::LessonPage ? m_startLessonJob(file)
-                                                      : std::make_shared<ExportJob>(m_context, m_slide, wanted, file);
-    if (!job) return m_message->setText(tr("Export failed: %1").arg(model::translated(job.error())));
-    m_job = *job;
+
+    m_job = std::make_unique<ExportJob>(m_context, m_slide, wanted, file);
+    m_message->setText(tr("Exporting..."));
     showBusy(true);
-    connect(m_job.get(), &ExportJob::progressed, m_progress, &QProgressBar::setValue);
     connect(m_job.get(), &ExportJob::finished, this, [this, file, isText](const QString& error) {
         showBusy(false);
         if (!error.isEmpty()) return m_message->setText(tr("Export failed: %1").arg(error));
+
         if (file.isEmpty() && isText) QApplication::clipboard()->setText(QString::fromUtf8(m_job->bytes()));
         if (file.isEmpty() && !isText) QApplication::clipboard()->setImage(QImage::fromData(m_job->bytes()));
         accept();
@@ -269,21 +246,11 @@ void ExportDialog::start(const QString& file) {
 void ExportDialog::showBusy(bool isBusy) {
     m_options->setEnabled(!isBusy);
     m_save->setEnabled(!isBusy);
-    m_copy->setEnabled(!isBusy && (content() == Content::View || content() == Content::SequenceDiagram));
-    m_message->setVisible(!isBusy);
-    m_progress->setVisible(isBusy);
-    m_progress->setValue(0);
-}
-
-void ExportDialog::reject() {
-    if (m_progress->isHidden()) return QDialog::reject();
-    m_job.reset();
-    showBusy(false);
-    m_message->setText(tr("The export was canceled."));
+    m_copy->setEnabled(!isBusy);
 }
 
 void ExportDialog::done(int result) {
-    m_previewJob.reset();
+    m_job.reset();
     if (m_wasLive) m_context.run.viewState.setCursor({});
     QDialog::done(result);
 }

@@ -7,34 +7,25 @@
 #include "app/views/history/timeline/time_band_index.h"
 #include "app/views/run/export/export_job.h"
 
-class QButtonGroup;
 class QComboBox;
 class QDoubleSpinBox;
 class QLabel;
-class QProgressBar;
 class QPushButton;
+class QRadioButton;
 
 namespace qs::views {
 
 class ExportDialog : public QDialog {
     Q_OBJECT
 public:
-    /// `view` is passed to Slide. The dialog
-    /// deletes itself when it closes.
+    /// `view` is passed to Slide. The dialog deletes itself when it closes.
     ExportDialog(const model::ViewContext& context, QWidget* view, const QString& title, QWidget* parent);
     ~ExportDialog() override;
 
-    using JobFactory = std::function<Result<std::shared_ptr<ExportJob>>(const QString& file)>;
-    /// Offers the whole lesson as a web page. While the lesson is in progress, that replaces the page of the run so
-    /// far.
-    void offerLessonPage(JobFactory startJob, bool isInProgress);
-
-    /// Cancels a running export, or else closes the dialog.
-    void reject() override;
+    /// Also cancels a running export.
     void done(int result) override;
 
 private:
-    enum class Content { View, SequenceDiagram, Animation, WebPage, LessonPage };
     struct Span {
         VirtualTime from;
         VirtualTime to;
@@ -45,7 +36,6 @@ private:
     void showContent();
     void showSpan();
     void updatePreview();
-    Content content() const;
     ExportRequest request() const;
     void save();
     /// Exports to `file`, or to the clipboard if `file` is empty.
@@ -57,9 +47,8 @@ private:
     const bool m_wasLive;
     Slide m_slide;
     std::vector<Span> m_spans;  ///< One for each item of m_spanBox except the last.
-    int m_lastElection = 0;     ///< An item of m_spanBox.
-    bool m_hasChosenSpan = false;
-    QButtonGroup* m_contents;
+    QRadioButton* m_viewButton;
+    QRadioButton* m_sequenceButton;
     QComboBox* m_format;
     QComboBox* m_spanBox;
     QDoubleSpinBox* m_from;
@@ -67,12 +56,9 @@ private:
     QWidget* m_options = nullptr;
     QLabel* m_preview;
     QLabel* m_message;
-    QProgressBar* m_progress;
     QPushButton* m_copy = nullptr;
     QPushButton* m_save = nullptr;
-    std::unique_ptr<ExportJob> m_previewJob;
-    std::shared_ptr<ExportJob> m_job;
-    JobFactory m_startLessonJob;
+    std::unique_ptr<ExportJob> m_job;  ///< Produces the preview or the result.
 };
 
 }  // namespace qs::views

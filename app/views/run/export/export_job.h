@@ -1,42 +1,36 @@
-// Runs an Exporter from the event loop. The file is replaced only when the export is complete, so an error or a
-// cancellation leaves no partial file.
+// Runs an export from the event loop, because the views read a long trace in time slices. The file is written in the
+// last step, so an error or a cancellation leaves an existing file intact.
 #pragma once
 
 #include <QTimer>
 
 #include "app/views/run/export/exporters.h"
-#include "engine/base/io/output_file.h"
 
 namespace qs::views {
 
 class ExportJob : public QObject {
     Q_OBJECT
 public:
-    /// Starts the export. If `file` is empty, bytes() receives the result. `slide` must outlive the job.
-    ExportJob(const model::ViewContext& context, Slide& slide, const ExportRequest& request, const QString& file);
-    /// Cancels the export if it has not finished.
-    ~ExportJob() override;
+    /// Starts the export. Destroying the job cancels it. If `file` is empty, only bytes() receives the result. `slide`
+    /// must outlive the job.
+    ExportJob(const model::ViewContext& context, Slide& slide, const ExportRequest& request, QString file);
 
     const QByteArray& bytes() const { return m_bytes; }
 
 signals:
-    void progressed(int percent);
-    /// `error` is empty on success. The cursor is back where it was.
+    /// `error` is empty on success. A receiver may destroy the job.
     void finished(const QString& error);
 
 private:
     void step();
-    Result<void> writeMore();
-    void stop();
+    Result<void> write();
 
-    model::ViewState& m_state;
-    const std::optional<Cursor> m_originalCursor;
     Slide& m_slide;
+    const ExportRequest m_request;
     const QString m_path;
-    std::optional<io::OutputFile> m_file;
+    std::optional<SequenceExcerpt> m_excerpt;  ///< Set if the request is for a sequence diagram.
+    bool m_hasTraceRestarted = false;          ///< m_excerpt has become invalid.
     QByteArray m_bytes;
-    std::unique_ptr<Exporter> m_exporter;  ///< Null once the job has ended.
-    bool m_hasTraceRestarted = false;
     QTimer m_timer;
 };
 

@@ -52,8 +52,8 @@ Slide::~Slide() {
     m_context.run.viewState.selectRecord(m_selectedRecord);
 }
 
-QSize Slide::size(bool hasCaption) const {
-    return m_panes.size() + QSize(0, hasCaption ? m_captionBar.height() : 0);
+QSize Slide::size() const {
+    return m_panes.size() + QSize(0, m_captionBar.height());
 }
 
 ui::CaptionContent Slide::caption() {
@@ -65,7 +65,7 @@ ui::CaptionContent Slide::caption() {
     return {tr("The test failed."), abbreviated(message.simplified(), MaxFailureLength), {}};
 }
 
-void Slide::paint(QPainter& p, bool hasCaption) {
+void Slide::paint(QPainter& p) {
     using enum RuleBanner::Detail;
     m_panes.findChild<RuleBanner*>()->setDetail(m_context.run.viewState.isAwaitingPrediction() ? NumberOnly : Full);
     QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
@@ -78,7 +78,7 @@ void Slide::paint(QPainter& p, bool hasCaption) {
     p.scale(fitted.width() / view.width(), fitted.width() / view.width());
     view.render(&p);
     p.restore();
-    if (!hasCaption) return;
+
     m_captionBar.setCaption(caption());
     m_captionBar.render(&p, QPoint(0, m_panes.height()));
 }

@@ -28,14 +28,15 @@ public:
     Q_DISABLE_COPY_MOVE(Slide)
 
     /// Returns the size in device-independent pixels.
-    QSize size(bool hasCaption = true) const;
+    QSize size() const;
     /// Returns false while a view is still reading a long trace, which needs the event loop.
     bool isReady() const { return m_view || !m_panes.isCatchingUp(); }
-    ui::CaptionContent caption();
     /// Paints the slide at the origin.
-    void paint(QPainter& p, bool hasCaption = true);
+    void paint(QPainter& p);
 
 private:
+    ui::CaptionContent caption();
+
     const model::ViewContext m_context;
     const QPointer<QWidget> m_view;
     const NodeId m_selectedNode = m_context.run.viewState.selectedNode();
