@@ -201,8 +201,8 @@ std::string ArgumentParser::complete(const QStringList& words) const {
 
     const bool isHelp = words.value(0) == u"help";
     const bool isFirstArgument = !isHelp && previous.toStdString() == command.name();
-    const bool takesCluster =
-        m_cluster.takesCluster(command) || m_znode.takesCluster(command) || m_history.takesCluster(command);
+    const bool takesCluster = m_cluster.takesCluster(command) || m_znode.takesCluster(command) ||
+                              m_history.takesCluster(command) || command == m_export.command();
     QStringList out;
     if (partial.startsWith(u'-')) {
         for (const std::string& option : command.visibleOptions())

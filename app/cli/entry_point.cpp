@@ -69,21 +69,16 @@ void resetSignals() {
 /// Checks the name of the file that the command reads, and that it is no recording if a scenario is required.
 Result<void> checkInputFile(const Invocation& invocation) {
     QString path;
-    bool requiresScenario = true;
     if (const auto* run = std::get_if<testing::RunOptions>(&invocation.options)) {
         path = run->scenarioPath;
     } else if (const auto* fastRun = std::get_if<cli::FastRunOptions>(&invocation.options)) {
         path = QString::fromStdString(fastRun->scenarioFile);
     } else if (const auto* window = std::get_if<WindowOptions>(&invocation.options)) {
-        path = window->path;
-        requiresScenario = window->writesFile();
-    } else if (const auto* exported = std::get_if<ExportOptions>(&invocation.options)) {
-        path = exported->inputPath;
-        requiresScenario = false;
+        return checkScenarioName(window->path);
     }
 
     QS_TRY(checkScenarioName(path));
-    if (!requiresScenario || !recording::isRecordedTrace(path)) return {};
+    if (!recording::isRecordedTrace(path)) return {};
     return Error{path.toStdString(), "expected a scenario; a recording can be opened in the window or exported"};
 }
 

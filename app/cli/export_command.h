@@ -1,23 +1,30 @@
 // `quorumscope export`, which renders a run to a file.
 #pragma once
 
-#include <optional>
+#include <QSize>
 
 #include "app/cli/display_options.h"
-#include "engine/base/virtual_time.h"
 
 namespace qs::cli {
 
+enum class ExportSourceKind { Scenario, Recording, Cluster };
+enum class ExportContent { View, SequenceDiagram, Window, Worksheet, BugReport };
+
 struct ExportOptions {
-    QString inputPath;
-    QString outputPath;  ///< Its extension selects the format.
-    std::optional<VirtualTime> time;
-    std::optional<VirtualTime> from;
-    std::optional<VirtualTime> to;
-    bool isSequenceDiagram = false;
+    QString source;  ///< The path of a file, or the name of a cluster.
+    ExportSourceKind sourceKind = ExportSourceKind::Scenario;
+    ExportContent content = ExportContent::View;
+    QString outputPath;  ///< Its extension selects the format, if the content has several.
+
+    // Each is a duration since the start, a clock time, or empty. A scenario has no clock times.
+    QString at;
+    QString from;
+    QString to;
+
     QString incident;      ///< The ID of the incident to explain, or empty.
     QString branch;        ///< Empty selects the saved view's branch, or the first one.
     QString besideBranch;  ///< The branch to show side by side, or empty.
+    QSize windowSize{1440, 900};
 };
 
 class ExportParser {
@@ -30,8 +37,15 @@ public:
     ExportOptions finish() const;
 
 private:
+    ExportContent selectedContent() const;
+    void checkContent(ExportContent content) const;
+    void checkSource(const ExportOptions& options) const;
+
     const cli::Command m_command;
     ExportOptions m_options;
+    bool m_wantsSequence = false;
+    bool m_wantsWindow = false;
+    bool m_wantsWorksheet = false;
 };
 
 }  // namespace qs::cli

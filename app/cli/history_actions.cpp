@@ -57,14 +57,6 @@ private:
 
     // --- Times -------------------------------------------------------------------------------------------------------
 
-    /// A time of day denotes its last occurrence up to this moment.
-    QDateTime latestMeantTime() const {
-        if (m_source.cluster()) return m_now;
-
-        constexpr qint64 HalfDayMs = qint64{12} * 3'600'000;
-        return QDateTime::fromMSecsSinceEpoch(m_source.openRun()->period().lastMs + HalfDayMs);
-    }
-
     /// Requires: isHistoryTime(text).
     Result<Period> resolve(const QString& text, const QDateTime& latest) const {
         if (const std::optional<VirtualTime> duration = parseDuration(text.toStdString())) {
@@ -83,7 +75,7 @@ private:
 
     Result<Period> requestedPeriod() const {
         Period out;
-        QDateTime latest = latestMeantTime();
+        QDateTime latest = m_source.latestMeantTime();
         if (!m_options.since.isEmpty()) {
             const auto since = resolve(m_options.since, latest);
             if (!since) return since.error();
@@ -268,7 +260,7 @@ private:
 
     Result<void> explainMoment(HistoryExplanation& explanation) {
         const QString& subject = m_options.subject;
-        const auto moment = resolve(subject, latestMeantTime());
+        const auto moment = resolve(subject, m_source.latestMeantTime());
         if (!moment) return moment.error();
 
         const Period nearby{moment->firstMs - NearbyMs, moment->lastMs + NearbyMs};

@@ -81,6 +81,13 @@ HistorySource::HistorySource(cluster::Cluster cluster, QStringList paths)
 HistorySource::HistorySource(cluster::HistoryPart recording)
     : m_openRun(std::make_unique<HistoryRun>(std::move(recording), false)) {}
 
+QDateTime HistorySource::latestMeantTime() const {
+    if (m_cluster) return QDateTime::currentDateTime();
+
+    constexpr qint64 HalfDayMs = qint64{12} * 3'600'000;
+    return QDateTime::fromMSecsSinceEpoch(m_openRun->period().lastMs + HalfDayMs);
+}
+
 Result<void> HistorySource::connect(int timeoutMs) {
     const auto daemon = cluster::LatestRun::open(*m_cluster, timeoutMs);
     if (!daemon) return daemon.error();

@@ -81,6 +81,8 @@ public:
     const cluster::LatestRun* daemon() const { return m_daemon.get(); }
     /// Returns false for a recording in virtual time.
     bool hasClockTimes() const { return m_cluster || m_openRun->context().clock.isReal(); }
+    /// A time of day denotes its last occurrence up to this moment.
+    QDateTime latestMeantTime() const;
 
     /// Gets the current run from the cluster's daemon. Requires: cluster().
     Result<void> connect(int timeoutMs);

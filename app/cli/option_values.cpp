@@ -42,10 +42,14 @@ void addInstanceOptions(cli::Command command, std::size_t& count, std::optional<
         add("--is-leader", "COMMAND",
             "A shell command that succeeds if the instance in QUORUMSCOPE_INSTANCE leads. Two leaders fail the test",
             probeCommand(probes, testing::Probe::IsLeader));
+
+    const auto storeStepDownTime = [&stepDownTime](const QString& text) {
+        return (stepDownTime = parseDuration(text.toStdString())).has_value();
+    };
     add("--step-down", "DURATION",
         "How long an instance may still lead after a pause, a restart or a forced expiry (default: its session "
         "timeout)",
-        virtualTime(stepDownTime))
+        storedBy(storeStepDownTime, u"a duration such as 3s or 2500ms"_s))
         .needs(isLeader);
     add("--invariant", "COMMAND",
         "A shell command that runs repeatedly and must never fail. Exit code 125 means that it could not tell",
@@ -71,11 +75,6 @@ cli::OptionValue oneOf(QString& out, const QStringList& choices) {
 
 cli::OptionValue processId(qint64& out) {
     return integer(out, simulator::Bounds<qint64>{1, std::numeric_limits<int>::max()});
-}
-
-cli::OptionValue virtualTime(std::optional<VirtualTime>& out) {
-    return storedBy([&out](const QString& text) { return (out = parseDuration(text.toStdString())).has_value(); },
-                    u"a time such as 3s or 2500ms"_s);
 }
 
 }  // namespace qs::cli

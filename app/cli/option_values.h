@@ -25,7 +25,6 @@ void checkInstanceOptions(std::size_t count, const testing::ProbeCommands& probe
 cli::OptionValue appendedTo(QStringList& out);
 cli::OptionValue oneOf(QString& out, const QStringList& choices);
 cli::OptionValue processId(qint64& out);
-cli::OptionValue virtualTime(std::optional<VirtualTime>& out);
 
 template <class Out, class Number>
 cli::OptionValue integer(Out& out, simulator::Bounds<Number> bounds) {

@@ -40,12 +40,12 @@ bool isUnknownWord(const QString& path) {
     return isWord && !QFileInfo::exists(path);
 }
 
-Result<void> checkScenarioName(const QString& path) {
+Result<void> checkScenarioName(const QString& path, const std::string& otherKinds) {
     if (!isUnknownWord(path)) return {};
 
     const QString similar = similarScenarioName(path.toLower().replace(u'-', u'_'));
     const QString hint = similar.isEmpty() ? u"see 'quorumscope --help'"_s : u"did you mean '%1'?"_s.arg(similar);
-    return Error{path.toStdString(), "no such file or built-in scenario; " + hint.toStdString()};
+    return Error{path.toStdString(), "no such " + otherKinds + " or built-in scenario; " + hint.toStdString()};
 }
 
 }  // namespace qs::cli

@@ -11,7 +11,8 @@ namespace qs::cli {
 QString resolveScenario(const QString& typed);
 /// Returns true if `path` has no directory or extension, and is neither a file nor "-".
 bool isUnknownWord(const QString& path);
-/// Fails if a resolved path is an unknown word. Other paths get their errors when they are read.
-Result<void> checkScenarioName(const QString& path);
+/// Fails if a resolved path is an unknown word. Other paths get their errors when they are read. `otherKinds` says
+/// what else than a built-in scenario the word could have named.
+Result<void> checkScenarioName(const QString& path, const std::string& otherKinds = "file");
 
 }  // namespace qs::cli

@@ -1,7 +1,5 @@
-// `quorumscope` without a subcommand, which opens the window or renders it to a file.
+// `quorumscope` without a subcommand, which opens the window.
 #pragma once
-
-#include <QSize>
 
 #include "app/cli/display_options.h"
 #include "app/cli/ensemble_arguments.h"
@@ -13,13 +11,6 @@ struct WindowOptions {
     EnsembleArguments ensemble;
     bool hasChosenEnsemble = false;  ///< --servers, --observers, --seed or --protocol was given.
     bool startsPaused = false;       ///< The run starts paused, at virtual time 0.
-
-    QString screenshotPath;                     ///< The PNG file to write instead of opening the window, or empty.
-    std::optional<VirtualTime> screenshotTime;  ///< Set if there is a `screenshotPath`.
-    QSize screenshotSize{1440, 900};
-    QString worksheetPath;  ///< The PDF file to write instead of opening the window, or empty.
-
-    bool writesFile() const { return !screenshotPath.isEmpty() || !worksheetPath.isEmpty(); }
 };
 
 class WindowParser {

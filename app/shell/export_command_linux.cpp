@@ -5,13 +5,18 @@
 
 #include "app/backend/api/branch_tree.h"
 #include "app/backend/simulator/scenario_file.h"
+#include "app/cli/recorded_span.h"
 #include "app/common/language_manager.h"
+#include "app/common/save_file.h"
+#include "app/model/run/branch_comparison.h"
 #include "app/model/store/text.h"
 #include "app/process/diagnostic.h"
-#include "app/recording/recording_files.h"
-#include "app/shell/exported_run.h"
+#include "app/shell/branch_controller.h"
+#include "app/shell/snapshot_window.h"
 #include "app/shell/theme_manager.h"
+#include "app/views/run/export/export_job.h"
 #include "app/workspaces/incidents/report_page.h"
+#include "app/workspaces/learn/worksheet.h"
 
 namespace qs::shell {
 
@@ -19,21 +24,65 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the format and the span. If the span has no end, `to` is never().
-Result<views::ExportRequest> requestFor(const cli::ExportOptions& options) {
-    const std::optional<views::ExportFormat> format = views::exportFormatOf(options.outputPath);
-    if (!format) return Error{options.outputPath.toStdString(), "expected .png, .svg, .pdf, .mmd or .html"};
-    const bool isView = *format != views::ExportFormat::Mermaid && !options.isSequenceDiagram;
-    const views::ExportRequest out{*format, !isView, options.from.value_or(VirtualTime()),
-                                   options.to.value_or(VirtualTime::never())};
-    if (isView && (options.from || options.to))
-        return Error{{}, "a picture of the view shows one moment; use --at, or add --sequence"};
-    if (!isView && options.time) return Error{{}, "this export shows a span; use --from and --to instead of --at"};
-    if (!isView && !options.besideBranch.isEmpty())
-        return Error{{}, "a sequence diagram shows one branch; remove --beside"};
-    if (!options.incident.isEmpty()) return Error{{}, "--incident needs a file name that ends in .html"};
-    if (out.from > out.to) return Error{{}, "--from must not be later than --to"};
-    return out;
+/// A run that is played only to be exported, and the state of its views.
+class ExportedRun {
+public:
+    ExportedRun(const trace::EnsembleSettings& settings, const Theme& theme) : m_run(settings) {
+        m_live.setAppearance({theme, false});
+        QObject::connect(&m_run.viewState, &model::ViewState::cursorChanged, &m_run.index,
+                         [this] { m_run.seekToCursor(); });
+    }
+
+    void show(const HistoryUpdate& records) { m_run.apply(records); }
+
+    /// Shows `trace`, which is that of the view's branch of `file`, and the protocol that the view compares it with.
+    void show(const scenario::Scenario& file, const scenario::SavedView& view, const trace::Batch& trace) {
+        m_live.branches().setBranches(namedHeadersOf(backend::BranchTree(file, view.branch)), view.branch, false);
+        m_run.viewState.setSequenceDiagramShown(view.showsSequenceDiagram);
+        m_run.viewState.displayZnode(model::toQString(view.znode));
+        m_run.append(trace);
+        if (!view.rival || view.besideBranch) return;
+
+        const simulator::SimulatorConfig config = scenario::withProtocol(file.config, *view.rival);
+        m_live.branches().setProtocols({{file.config.protocol, file.config.variant}});
+        auto& rival = m_comparison.emplace(m_run, m_live, *view.rival, simulator::Simulator(config).ensembleSettings());
+        rival.context().run.append(backend::repeatCommands(
+            trace, m_run.index.tables(), config, std::bind_front(&model::BranchComparison::noteRefusal, &rival)));
+        m_live.branches().setComparison(&rival);
+    }
+
+    void showBeside(std::size_t branch, const trace::Batch& trace) {
+        m_comparison.emplace(m_run, m_live, branch).context().run.append(trace);
+        m_live.branches().setComparison(&*m_comparison);
+    }
+
+    /// Writes the file, and returns the exit code. Requires: the run has the records of the span.
+    int save(const QString& path, const views::ExportRequest& request, const Cursor& cursor) {
+        const model::ViewContext context{m_run, m_sink, m_live};
+        views::Slide slide(context);
+        m_run.viewState.setCursor(cursor.recordSeq != 0 ? cursor : views::fixedCursorAt(m_run.index, cursor.time));
+
+        QEventLoop loop;
+        views::ExportJob job(context, slide, request, path);
+        QObject::connect(&job, &views::ExportJob::finished, &loop, [&loop](const QString& error) {
+            loop.exit(error.isEmpty() ? 0 : process::failWith(error.toStdString()));
+        });
+        return loop.exec();
+    }
+
+private:
+    model::Run m_run;
+    model::LiveStatus m_live;
+    model::ReadOnlySink m_sink;
+    std::optional<model::BranchComparison> m_comparison;
+};
+
+views::ExportRequest requestFor(const cli::ExportOptions& options, VirtualTime from, VirtualTime to) {
+    return {.format = views::exportFormatOf(options.outputPath).value(),
+            .isSequenceDiagram = options.content == cli::ExportContent::SequenceDiagram,
+            .from = from,
+            .to = to,
+            .title = QFileInfo(options.source).completeBaseName()};
 }
 
 /// Returns the saved view, with the changes that the options ask for.
@@ -45,23 +94,18 @@ Result<scenario::SavedView> viewFor(const cli::ExportOptions& options, const sce
             known += (known.empty() ? "; the branches are " : ", ") + scenario::formatQuotedText({each.name.text});
         return Error{file.file, "no such branch: " + name.toStdString() + known};
     }
+
     scenario::SavedView out = file.view.value_or(scenario::SavedView());
     if (!options.branch.isEmpty()) out = {*scenario::findBranch(file.branches, options.branch.toStdString())};
     if (!options.besideBranch.isEmpty())
         out.besideBranch = scenario::findBranch(file.branches, options.besideBranch.toStdString());
     if (out.besideBranch == out.branch) return Error{{}, "a branch cannot be shown beside itself"};
-    if (options.time) out.time = options.time;
-    if (options.time) out.recordSeq = 0;
-    out.showsSequenceDiagram = out.showsSequenceDiagram || options.isSequenceDiagram;
-    return out;
-}
 
-int runToEnd(views::ExportJob& job) {
-    QEventLoop loop;
-    QObject::connect(&job, &views::ExportJob::finished, &loop, [&loop](const QString& error) {
-        loop.exit(error.isEmpty() ? 0 : process::failWith(error.toStdString()));
-    });
-    return loop.exec();
+    if (!options.at.isEmpty()) {
+        out.time = parseDuration(options.at.toStdString());
+        out.recordSeq = 0;
+    }
+    return out;
 }
 
 /// Reads the segments from `from` to `to`, and the one before them for context.
@@ -86,86 +130,109 @@ Result<HistoryUpdate> readSpan(trace::Recording& recording, VirtualTime from, Vi
     return out;
 }
 
-int exportReport(const cli::ExportOptions& options) {
-    auto opened = recording::openTrace(options.inputPath);
-    if (!opened) return process::failWith(opened.error().message());
-    trace::Recording recording = std::move(opened).value();
+int exportBugReport(const cli::ExportOptions& options, trace::Recording& recording) {
+    const std::string source = options.source.toStdString();
     if (options.incident.isEmpty() && !recording.verdict())
-        return process::failWith(options.inputPath.toStdString() + ": no test has failed; use --incident");
+        return process::failWith(source + ": a page for a bug report requires a failed test or --incident");
 
     const auto page = workspaces::ReportPage::read(recording, options.incident.toStdString());
-    if (!page) return process::failWith(options.inputPath.toStdString() + ": " + page.error().message());
+    if (!page) return process::failWith(source + ": " + page.error().message());
     return process::exitCodeOf(page->save(options.outputPath));
 }
 
-int exportRecording(const cli::ExportOptions& options, views::ExportRequest request, const ThemeManager& theme) {
-    const std::string path = options.inputPath.toStdString();
-    if (!options.branch.isEmpty() || !options.besideBranch.isEmpty())
-        return process::failWith(path + ": a recording has no branches");
-    auto opened = recording::openTrace(options.inputPath);
-    if (!opened) return process::failWith(opened.error().message());
-    trace::Recording recording = std::move(opened).value();
-    if (const auto& problem = recording.problem(); problem && !recording.isUnfinished())
-        process::printDiagnostic(QString::fromStdString(path + ": the recording is incomplete: " + problem->message()));
-    const std::optional<trace::Verdict>& verdict = recording.verdict();
+int exportRecording(const cli::ExportOptions& options, const Theme& theme) {
+    const auto span = cli::findRecordedSpan(options);
+    if (!span) return process::failWith(span.error().message());
 
-    const VirtualTime start = recording.summary(recording.firstSegment()).startTime;
+    const std::string source = options.source.toStdString();
+    trace::Recording& recording = *span->recording;
+    if (const auto& problem = recording.problem(); problem && !recording.isUnfinished())
+        process::printDiagnostic(
+            QString::fromStdString(source + ": the recording is incomplete: " + problem->message()));
+    if (options.content == cli::ExportContent::BugReport) return exportBugReport(options, recording);
+
+    const views::ExportRequest request = requestFor(options, span->from, span->to);
+    auto records = readSpan(recording, request.isSequenceDiagram ? request.from : request.to, request.to);
+    if (!records) return process::failWith(source + ": " + records.error().message());
+
+    HistoryUpdate update = std::move(records).value();
+    const std::optional<trace::Verdict>& verdict = recording.verdict();
     const VirtualTime end = recording.summary(recording.lastSegment()).endTime;
-    request.from = std::max(request.from, start);
-    request.to = options.time.value_or(std::min(request.to, end));
-    if (request.from > request.to || request.to > end)
-        return process::failWith(path + ": the requested time is outside the recording, which lasts from " +
-                                 toString(start) + " to " + toString(end));
-    auto span = readSpan(recording, request.isSequenceDiagram ? request.from : request.to, request.to);
-    if (!span) return process::failWith(path + ": " + span.error().message());
-    request.title = QFileInfo(options.inputPath).completeBaseName();
-    ExportedRun subject(recording.header().settings, theme.theme());
-    subject.run().viewState.setSequenceDiagramShown(options.isSequenceDiagram);
-    HistoryUpdate update = std::move(span).value();
     if (verdict && request.to >= std::min(verdict->time, end)) update.extent.verdict = verdict;
-    subject.run().apply(update);
-    return runToEnd(
-        subject.exportTo(options.outputPath, request, views::fixedCursorAt(subject.run().index, request.to)));
+
+    ExportedRun subject(recording.header().settings, theme);
+    subject.show(update);
+    return subject.save(options.outputPath, request, {request.to});
 }
 
-}  // namespace
-
-int runExport(const cli::ExportOptions& options, const cli::DisplayOptions& display) {
-    const LanguageManager language(display.language);
-    ThemeManager theme;
-    theme.setTheme(display.theme.isEmpty() ? u"light"_s : display.theme);
-    if (options.outputPath.endsWith(u".html", Qt::CaseInsensitive)) return exportReport(options);
-
-    const auto wanted = requestFor(options);
-    if (wanted && recording::isRecordedTrace(options.inputPath)) return exportRecording(options, *wanted, theme);
-    const auto file = wanted ? backend::readScenario(options.inputPath, io::PipePolicy::Allow) : wanted.error();
-    const auto view = file ? viewFor(options, *file) : file.error();
+int exportScenario(const cli::ExportOptions& options, const scenario::Scenario& file, const Theme& theme) {
+    const auto view = viewFor(options, file);
     if (!view) return process::failWith(view.error().message());
-    const backend::BranchTree tree(*file, view->branch);
-    const VirtualTime until = options.time.value_or(wanted->to);
+
+    const VirtualTime from = parseDuration(options.from.toStdString()).value_or(VirtualTime());
+    const VirtualTime until =
+        parseDuration((options.at.isEmpty() ? options.to : options.at).toStdString()).value_or(VirtualTime::never());
+    if (from > until) return process::failWith("--from must not be later than --to");
+
+    const backend::BranchTree tree(file, view->branch);
     const auto played = backend::playScenario(tree.runOf(view->branch), until);
     if (!played) return process::failWith(played.error().message());
     if (played->failure) return process::failWith(played->failure->message(), process::ExitRefused);
-    views::ExportRequest request = *wanted;
-    request.to = played->batch.endTime;
-    request.title =
-        file->name.text.empty() ? QFileInfo(options.inputPath).completeBaseName() : model::translated(file->name);
-    if (until.isNever() && request.to < std::max(request.from, view->time.value_or(VirtualTime())))
-        return process::failWith(file->file + ": the requested time is after the end of the run, at " +
+
+    views::ExportRequest request = requestFor(options, from, played->batch.endTime);
+    if (!file.name.text.empty()) request.title = model::translated(file.name);
+    if (until.isNever() && request.to < std::max(from, view->time.value_or(VirtualTime())))
+        return process::failWith(file.file + ": the requested time is after the end of the run, at " +
                                  toString(request.to));
 
-    ExportedRun subject(played->settings, theme.theme());
-    subject.show(*file, *view, played->batch);
+    ExportedRun subject(played->settings, theme);
+    subject.show(file, *view, played->batch);
     if (view->besideBranch) {
         const auto other = backend::playScenario(tree.runOf(*view->besideBranch), request.to);
         if (!other) return process::failWith(other.error().message());
         if (other->failure) return process::failWith(other->failure->message(), process::ExitRefused);
         subject.showBeside(*view->besideBranch, other->batch);
     }
-    const VirtualTime time = view->time.value_or(request.to);
-    const Cursor cursor =
-        view->recordSeq != 0 ? Cursor{time, view->recordSeq} : views::fixedCursorAt(subject.run().index, time);
-    return runToEnd(subject.exportTo(options.outputPath, request, cursor));
+
+    return subject.save(options.outputPath, request, {view->time.value_or(request.to), view->recordSeq});
+}
+
+int exportWorksheet(const scenario::Scenario& lesson, const QString& path) {
+    if (!backend::isLesson(lesson))
+        return process::failWith(lesson.file + ": cannot create a worksheet because the scenario has no questions");
+
+    QTextDocument document;
+    const Result<void> built = workspaces::buildWorksheet(lesson, document);
+    if (!built) return process::failWith(built.error().message(), process::ExitRefused);
+    return process::exitCodeOf(workspaces::savePdf(document, model::translated(lesson.name), path));
+}
+
+/// No display, clock or thread is involved, so the image is reproducible.
+int exportWindow(const cli::ExportOptions& options, const cli::DisplayOptions& display) {
+    const VirtualTime time = parseDuration(options.at.toStdString()).value();
+    const auto scene =
+        SnapshotWindow::open({options.source, time, display.theme, display.language, options.windowSize});
+    if (!scene) return process::failWith(scene.error().message());
+    if (const auto& failure = (*scene)->failure()) return process::failWith(failure->message(), process::ExitRefused);
+
+    const QPixmap image = (*scene)->window().grab();
+    return process::exitCodeOf(saveFile(options.outputPath, [&image](QIODevice& out) { image.save(&out, "PNG"); }));
+}
+
+}  // namespace
+
+int runExport(const cli::ExportOptions& options, const cli::DisplayOptions& display) {
+    if (options.content == cli::ExportContent::Window) return exportWindow(options, display);
+
+    const LanguageManager language(display.language);
+    const bool isWorksheet = options.content == cli::ExportContent::Worksheet;
+    ThemeManager theme;
+    theme.setTheme(isWorksheet || display.theme.isEmpty() ? u"light"_s : display.theme);
+    if (options.sourceKind != cli::ExportSourceKind::Scenario) return exportRecording(options, theme.theme());
+
+    const auto file = backend::readScenario(options.source, io::PipePolicy::Allow);
+    if (!file) return process::failWith(file.error().message());
+    return isWorksheet ? exportWorksheet(*file, options.outputPath) : exportScenario(options, *file, theme.theme());
 }
 
 }  // namespace qs::shell

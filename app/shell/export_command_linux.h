@@ -5,7 +5,7 @@
 
 namespace qs::shell {
 
-/// Plays the scenario and writes the file. Returns the exit code. Requires: a QApplication exists.
+/// Writes the file, and returns the exit code. Requires: a QApplication exists.
 int runExport(const cli::ExportOptions& options, const cli::DisplayOptions& display);
 
 }  // namespace qs::shell

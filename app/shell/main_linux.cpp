@@ -1,28 +1,22 @@
 // The entry point of quorumscope-gui, which opens the window or renders a file. Users start it through quorumscope.
 #include <QApplication>
-#include <QPixmap>
 #include <algorithm>
 
-#include "app/backend/simulator/scenario_file.h"
 #include "app/cli/entry_point.h"
 #include "app/common/language_manager.h"
-#include "app/common/save_file.h"
 #include "app/process/diagnostic.h"
 #include "app/shell/export_command_linux.h"
 #include "app/shell/live_window_linux.h"
 #include "app/shell/settings_file.h"
-#include "app/shell/snapshot_window.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
 #include "app/workspaces/compare/compare_report.h"
 #include "app/workspaces/compare/deployment_slide.h"
-#include "app/workspaces/learn/worksheet.h"
 #include "engine/base/platform/installation.h"
 
 namespace {
 
 using namespace qs;
-using namespace qs::backend;
 using namespace qs::cli;
 using namespace qs::process;
 using namespace qs::shell;
@@ -56,31 +50,7 @@ int report(const CompareOptions& options, const DisplayOptions& display) {
     return 0;
 }
 
-/// Renders the main window at one virtual time of a scenario to a PNG file. No display, clock or thread is involved, so
-/// the image is reproducible. Returns 0 on success, 1 if the file cannot be written, or 2 for an invalid scenario.
-int renderScreenshot(const WindowOptions& options, const DisplayOptions& display) {
-    const auto scene = SnapshotWindow::open({options.path, options.screenshotTime.value_or(qs::VirtualTime()),
-                                             display.theme, display.language, options.screenshotSize});
-    if (!scene) return process::failWith(scene.error().message());
-    const QPixmap image = (*scene)->window().grab();
-    return process::exitCodeOf(saveFile(options.screenshotPath, [&image](QIODevice& out) { image.save(&out, "PNG"); }),
-                               1);
-}
-
-/// Writes the worksheet of a lesson to a PDF file. Returns 0 on success, 1 if the file cannot be written, or 2 if the
-/// scenario is invalid or has no questions.
-int printWorksheet(const WindowOptions& options, const DisplayOptions& display) {
-    const LanguageManager language(display.language);
-    applyTheme(lightTheme());
-    const auto scenario = readScenario(options.path, qs::io::PipePolicy::Allow);
-    if (!scenario) return process::failWith(scenario.error().message());
-    if (!isLesson(*scenario))
-        return process::failWith(options.path.toStdString() +
-                                 ": cannot create a worksheet because the scenario has no questions");
-    return process::exitCodeOf(saveWorksheet(*scenario, options.worksheetPath), 1);
-}
-
-/// Renders a report, an export, a worksheet or a screenshot. Needs no display.
+/// Renders a report or an export. Needs no display.
 int render(int argc, char** argv, const Invocation& invocation) {
     qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication application(argc, argv);
@@ -88,14 +58,12 @@ int render(int argc, char** argv, const Invocation& invocation) {
 
     const DisplayOptions& display = invocation.display;
     if (const auto* options = std::get_if<CompareOptions>(&invocation.options)) return report(*options, display);
-    if (const auto* options = std::get_if<ExportOptions>(&invocation.options)) return runExport(*options, display);
-    const auto& options = std::get<WindowOptions>(invocation.options);
-    return options.worksheetPath.isEmpty() ? renderScreenshot(options, display) : printWorksheet(options, display);
+    return runExport(std::get<ExportOptions>(invocation.options), display);
 }
 
 bool opensWindow(const Invocation& invocation) {
-    if (const auto* options = std::get_if<WindowOptions>(&invocation.options)) return !options->writesFile();
-    return std::holds_alternative<ClusterOptions>(invocation.options) ||
+    return std::holds_alternative<WindowOptions>(invocation.options) ||
+           std::holds_alternative<ClusterOptions>(invocation.options) ||
            std::holds_alternative<ConnectOptions>(invocation.options);
 }
 

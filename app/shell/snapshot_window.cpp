@@ -17,7 +17,10 @@ Result<std::unique_ptr<SnapshotWindow>> SnapshotWindow::open(const Settings& set
 }
 
 SnapshotWindow::SnapshotWindow(backend::ScenarioPlaybackResult played, const Settings& settings)
-    : m_language(settings.language), m_run(played.settings), m_trace(std::move(played.batch)) {
+    : m_language(settings.language),
+      m_run(played.settings),
+      m_trace(std::move(played.batch)),
+      m_failure(played.failure) {
     m_theme.setTheme(settings.theme);
     const Capabilities capabilities = settings.clusterName.isEmpty() ? SimulatorCapabilities : Capabilities();
     WindowInfo info{played.name, played.seed, settings.clusterName, capabilities, played.question};

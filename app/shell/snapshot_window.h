@@ -31,6 +31,8 @@ public:
     static Result<std::unique_ptr<SnapshotWindow>> open(const Settings& settings);
 
     MainWindow& window() const { return *m_window; }
+    /// Returns the error of the step that has ended the scenario early, or nullopt.
+    const std::optional<Error>& failure() const { return m_failure; }
     model::Run& run() { return m_run; }
     model::LiveStatus& liveStatus() { return m_live; }
     /// Refreshes all views and processes events until every widget has its final geometry.
@@ -46,6 +48,7 @@ private:
     model::Run m_run;
     model::LiveStatus m_live;
     trace::Batch m_trace;
+    const std::optional<Error> m_failure;
     std::optional<trace::Recording> m_recording;  ///< Has m_trace. It is created when a view asks for the history.
     std::unique_ptr<MainWindow> m_window;
 };

@@ -18,8 +18,10 @@ constexpr std::int64_t Day = 24 * Hour;
 
 /// Returns 0 for an unknown unit.
 std::int64_t microsecondsPer(std::string_view unit) {
-    constexpr std::pair<std::string_view, std::int64_t> Units[] = {{"us", 1},     {"ms", Millisecond}, {"s", Second},
-                                                                   {"m", Minute}, {"h", Hour},         {"d", Day}};
+    if (unit.starts_with(' ')) unit.remove_prefix(1);
+
+    constexpr std::pair<std::string_view, std::int64_t> Units[] = {
+        {"us", 1}, {"ms", Millisecond}, {"s", Second}, {"m", Minute}, {"min", Minute}, {"h", Hour}, {"d", Day}};
     for (const auto& [name, us] : Units)
         if (name == unit) return us;
     return 0;

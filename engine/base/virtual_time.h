@@ -26,8 +26,8 @@ inline constexpr VirtualTime MaxParsedDuration = VirtualTime::ofMs(1000LL * 24 *
 
 /// Formats a time in seconds with three decimals, such as "12.345 s". Returns "never" for never().
 std::string toString(VirtualTime t);
-/// Parses a duration such as "40us", "2500ms", "2.5s", "10m", "1h" or "2d". Returns nullopt if the text has no unit, is
-/// more precise than a microsecond, or exceeds `max`.
+/// Parses a duration such as "40us", "2500ms", "2.5s", "10m", "1h" or "2d", also as it is printed: "2.5 s" or "10 min".
+/// Returns nullopt if the text has no unit, is more precise than a microsecond, or exceeds `max`.
 std::optional<VirtualTime> parseDuration(std::string_view text, VirtualTime max = MaxParsedDuration);
 /// Formats a duration for parseDuration(), using the largest of s, ms and us that represents it exactly.
 std::string formatDuration(VirtualTime t);

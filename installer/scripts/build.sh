@@ -75,7 +75,7 @@ run() {
     for argument in "$@"; do
         case $argument in
             run | cluster | znode | history | fault-test | compare | export | fuzz | model-check | \
-                list | help | --screenshot* | --help | --version)
+                list | help | --help | --version)
                 exec "$build/bin/quorumscope" "$@"
                 ;;
         esac
@@ -87,6 +87,6 @@ show_without_display() {
     local scenario=$root/resources/scenarios/zab_overview.scenario
     say 'no display found (DISPLAY and WAYLAND_DISPLAY are empty); saving a screenshot instead'
     [[ $# -eq 0 ]] || say "ignoring GUI arguments: $*"
-    "$build/bin/quorumscope" --scenario "$scenario" --at 3s --screenshot "$build/zab_overview.png"
+    "$build/bin/quorumscope" export "$scenario" --window --at 3s --output "$build/zab_overview.png"
     say "screenshot saved to $build/zab_overview.png"
 }

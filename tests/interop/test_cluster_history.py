@@ -1,5 +1,7 @@
 """Tests the history of a named cluster, and the invariant checks of a cluster that starts from its disks."""
 
+import html
+import json
 import os
 import pathlib
 import re
@@ -94,10 +96,39 @@ class History(HistoryCase):
             local.ok("expect committed path=/exported")
         self.assert_private_with_wall_clock(trace, since)
         for out in diagram, diagram.with_suffix(".png"):
-            done = run(PROGRAM, "export", trace, out)
+            done = run(PROGRAM, "export", trace, "--output", out)
             self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn("->>", diagram.read_text())
-        self.assertIn("outside the recording", run(PROGRAM, "export", trace, diagram, "--from", "3600s").stderr)
+        self.assertIn("nothing was recorded", run(PROGRAM, "export", trace, "--output", diagram, "--from", "3600s").stderr)
+
+    def test_export_finds_what_history_prints_in_an_earlier_run(self):
+        def quorumscope(*arguments, status=0):
+            done = run(PROGRAM, *arguments, env=self.cluster.environment)
+            self.assertEqual(done.returncode, status, done.stderr)
+            return done.stdout
+
+        def export(name, *options):
+            path = pathlib.Path(self.home, name)
+            quorumscope("export", "demo", "--language", "en", "--output", path, *options)
+            return path.read_text()
+
+        self.cluster.ok("create", "--port", self.port, "--protocol", PROTOCOL)
+        self.cluster.start()
+        self.play("client a at 1", "client a: create /earlier", "expect responses a ok", "expect leader as OLD", "kill OLD",
+                  "expect leader not OLD within 30s")
+        self.cluster.ok("stop")
+        incident = json.loads(quorumscope("history", "incidents", "demo", "--json").splitlines()[-1])
+        request = json.loads(quorumscope("history", "requests", "demo", "--path", "/earlier", "--json"))
+        self.cluster.start()
+
+        self.assertIn(html.escape(incident["title"], quote=False), export("a.html", "--incident", incident["id"]))
+        self.assertNotIn("n1: create /earlier", export("a.mmd"))
+        for moment in request["time"], request["time"][11:23]:
+            self.assertIn("n1: create /earlier", export("a.mmd", "--from", moment))
+            self.assertIn("/earlier", export("a.svg", "--at", moment))
+        for options in ["--at", "2001-01-01 00:00"], ["--at", "1d"]:
+            quorumscope("export", "demo", "--output", os.path.join(self.home, "a.png"), *options, status=2)
+        quorumscope("export", "demo", "--output", os.path.join(self.home, "a.html"), status=2)
 
     def test_oldest_files_give_way(self):
         """Also covers a run that follows the cluster through many checkpoints, and one that attaches afterwards."""

@@ -127,9 +127,11 @@ EFFECTS = [
     (r"fault-test --znode .* service.py", "", "grep 'in [0-9]* runs' out"),
     (r"run test.scenario -- ./my-program", "program my-program", "grep 127.0.0.1 hosts"),
     (r"run test.scenario --junit result.xml -- ./my-test", "program my-test", "grep 127.0.0.1 hosts && grep 'failures=.0' *.xml"),
-    (r"export run.scenario (slide.png|election.svg|election.mmd)( .*)?", "scenario run.scenario",
-     "find slide.* election.* -size +100c | grep ."),
-    (r"export run.scenario outcomes.png .*",
+    (r"export (run.scenario|FILE) .*--output (slide.png|window.png|election.svg|election.mmd)",
+     "scenario run.scenario; scenario FILE", "find slide.* window.* election.* -size +100c | grep ."),
+    (r"export two_of_three --worksheet --output worksheet.pdf", "", "find worksheet.pdf -size +10k | grep ."),
+    (r"export demo --output demo.png", "", "find demo.png -size +10k | grep ."),
+    (r"export run.scenario .* --output outcomes.png",
      r"""printf '%s\n' 'at 4100ms' 'branch "original"' 'at 5s' 'branch "early crash"' 'kill leader' 'at 5s' > run.scenario""",
      "test -s outcomes.png"),
     (r"compare \S+ --report report.html", "cp resources/comparisons/one_partition_two_outcomes.comparison partition.comparison",
@@ -184,7 +186,7 @@ class Examples(unittest.TestCase):
         self.assertTrue(entries, "add this example to EFFECTS")
         _, preparation, effect = entries[0]
         os.symlink(RESOURCES, os.path.join(self.home, "resources"))
-        if re.match(r"cluster (?!create)|znode |history \w+ demo|.* --cluster ", words):
+        if re.match(r"cluster (?!create)|znode |history \w+ demo|export demo|.* --cluster ", words):
             self.shell("q cluster create demo --port 2181 --start && q znode create demo /app old")
         self.shell(preparation)
         zk = client("127.0.0.1:2181") if "client python3" in example else None

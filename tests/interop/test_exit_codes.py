@@ -85,7 +85,8 @@ class Results(Case):
     def commands(self, scenario, lesson, comparison):
         """Returns one command for each kind of result file. Each writes to self.out."""
         return [headless(scenario, "--junit", self.out), headless(scenario, "--recording", self.out),
-                [PROGRAM, scenario, "--at", "1s", "--screenshot", self.out], [PROGRAM, lesson, "--worksheet", self.out],
+                [PROGRAM, "export", scenario, "--window", "--at", "1s", "--output", self.out],
+                [PROGRAM, "export", lesson, "--worksheet", "--output", self.out],
                 [PROGRAM, "compare", comparison, "--report", self.out],
                 *([PROGRAM, "run", "--fast", scenario, option, self.out] for option in ("--recording", "--transcript")),
                 [PROGRAM, "compare", comparison, "--jepsen", self.folder / "out"]]
@@ -154,7 +155,7 @@ class Results(Case):
         for language in "en", "zh_CN":
             pictures = []
             for fonts in {}, {"FONTCONFIG_FILE": str(config)}:
-                done = execute([PROGRAM, "export", self.passing, self.folder / "view.svg", "--language", language],
+                done = execute([PROGRAM, "export", self.passing, "--output", self.folder / "view.svg", "--language", language],
                                env=dict(os.environ, **fonts))
                 self.assertEqual(done.returncode, 0, done.stderr)
                 pictures.append((self.folder / "view.svg").read_text())

@@ -38,7 +38,7 @@ class Export(unittest.TestCase):
         return os.path.join(self.folder, name)
 
     def arguments(self, name, *options):
-        return ["export", self.path("run.scenario"), self.path(name), "--language", "en", *options]
+        return ["export", self.path("run.scenario"), "--output", self.path(name), "--language", "en", *options]
 
     def export(self, name, *options):
         status, _, errors = run(self.arguments(name, *options))
@@ -57,6 +57,10 @@ class Export(unittest.TestCase):
         for text in output_of("pdftotext", pdf, "-"), self.svg_text(self.export("a.svg", "--at", "2s")):
             self.assertIn("The leader, node 3, crashed.", text)
             self.assertIn("Transaction log", text)
+
+    def test_window_has_the_requested_size(self):
+        window = self.export("a.png", "--window", "--at", "2.000 s", "--size", "1280x720")
+        self.assertEqual(output_of("identify", "-format", "%m %wx%h", window), "PNG 1280x720")
 
     def test_side_by_side_names_first_difference(self):
         text = output_of("pdftotext", self.export("a.pdf", "--beside", "freeze"), "-")
@@ -77,9 +81,15 @@ class Export(unittest.TestCase):
     def test_failed_expectation_is_reported(self):
         with open(self.path("run.scenario"), "w", encoding="ascii") as file:
             file.write("wait 1s\nexpect no leader within 10ms\n")
-        status, _, errors = run(self.arguments("a.png"))
-        self.assertEqual((status, os.listdir(self.folder)), (1, ["run.scenario"]))
-        self.assertIn("run.scenario:2", errors[-1])
+        for options in [], ["--window", "--at", "2s"]:
+            status, _, errors = run(self.arguments("a.png", *options))
+            self.assertEqual((status, os.listdir(self.folder)), (1, ["run.scenario"]))
+            self.assertIn("run.scenario:2", errors[-1])
+
+    def test_unwritable_output_is_bad_input(self):
+        for name, *options in ["a.png"], ["a.png", "--window", "--at", "1s"], ["a.pdf", "--worksheet"]:
+            status, _, errors = run(["export", "two_of_three", "--output", self.path("missing/" + name), *options])
+            self.assertEqual(status, 2, errors)
 
     def test_failure_keeps_the_existing_file(self):
         with open(self.path("a.png"), "w", encoding="ascii") as file:

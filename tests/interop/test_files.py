@@ -70,8 +70,8 @@ class Files(unittest.TestCase):
         headless = [PROGRAM, "run", "--port", self.port]
         for command in (headless + [scenario, "--recording"],
                         [PROGRAM, "compare", comparison, "--report"],
-                        [PROGRAM, LESSON, "--worksheet"],
-                        [PROGRAM, LESSON, "--at", "1s", "--screenshot"],
+                        [PROGRAM, "export", LESSON, "--worksheet", "--output"],
+                        [PROGRAM, "export", LESSON, "--window", "--at", "1s", "--output"],
                         [PROGRAM, "run", "--fast", LESSON, "--recording"],
                         [PROGRAM, "run", "--fast", LESSON, "--transcript"]):
             with self.subTest(command=command):
@@ -104,7 +104,7 @@ class Files(unittest.TestCase):
                 "repeat 50 client a: get /x\nexpect responses a ok\n" * 40:
             scenario.write_text("expect leader\nclient a at 1\nclient a: create /x %s\nwait 1s\n%swait 20s\n"
                                 % ("x" * 1_000_000, reads))
-            result = self.run_program([PROGRAM, "--scenario", scenario, "--at", "20s", "--screenshot",
+            result = self.run_program([PROGRAM, "export", scenario, "--window", "--at", "20s", "--output",
                                        self.home / "x.png"])
             self.assertEqual(result.returncode, 0, result.stderr)
             self.assertLess(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss, 1500 << 10)  # in KiB

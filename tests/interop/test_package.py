@@ -44,7 +44,7 @@ class Installed(unittest.TestCase):
         self.assertTrue(inside("fc-list", ":lang=zh-cn"), "a Chinese font is installed")
         for language in "en", "zh_CN":
             screenshot = "/tmp/%s.png" % language
-            inside("quorumscope", "--scenario", SCENARIO, "--at", "3s", "--language", language, "--screenshot",
+            inside("quorumscope", "export", SCENARIO, "--window", "--at", "3s", "--language", language, "--output",
                    screenshot)
             self.assertGreater(os.path.getsize(BARE + screenshot), 50_000)
 

@@ -285,7 +285,7 @@ class TemporaryCluster(Case, Rules):
         window.shows("requestTable", "exists /read")
         for suffix, heading in ((".html", "<h1>The test failed at "), (".svg", "The test failed.")):
             exported = recording.with_suffix(suffix)
-            subprocess.check_call([PROGRAM, "export", recording, exported])
+            subprocess.check_call([PROGRAM, "export", recording, "--output", exported])
             self.assertIn(heading, exported.read_text())
 
     def test_session_of_unrelated_process_belongs_to_test(self):

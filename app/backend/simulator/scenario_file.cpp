@@ -122,7 +122,7 @@ ScenarioPlaybackResult resultOf(scenario::ScenarioRunner& runner) {
 Result<ScenarioPlaybackResult> playScenario(const scenario::Scenario& scenario, VirtualTime until) {
     scenario::ScenarioRunner runner(scenario, scenario::ScenarioRunner::TranscriptMode::Narration);
     constexpr std::uint64_t MaxRecords = 2'000'000;
-    runner.setTraceLimit(MaxRecords, "for a screenshot or an export");
+    runner.setTraceLimit(MaxRecords, "for an export");
     runner.runUntil(until);
     if (const auto exceeded = runner.exceededLimit()) return Error{scenario.file, *exceeded};
     return resultOf(runner);

@@ -55,8 +55,8 @@ struct ScenarioPlaybackResult {
     LessonPosition position = {};
     std::optional<Error> failure = {};  ///< the error of the step that ended the run
 };
-/// Plays a scenario, or its first branch, up to `until` at full speed on the calling thread. Used for screenshots and
-/// exports. The simulation continues after the last step unless `until` is never(), but a failed step ends the run.
+/// Plays a scenario, or its first branch, up to `until` at full speed on the calling thread. Used for exports.
+/// The simulation continues after the last step unless `until` is never(), but a failed step ends the run.
 /// Returns an error if the run exceeds a limit.
 Result<ScenarioPlaybackResult> playScenario(const scenario::Scenario& scenario, VirtualTime until);
 /// Plays each branch of the file, and returns one line for each with its trace::StreamHash and its number of records,

@@ -71,7 +71,7 @@ void RequestModel::setFilter(const QString& text) {
     m_filter = text;
     m_query.emplace(text, m_run.index);
     m_minLatency.reset();
-    if (text.startsWith(u'>')) m_minLatency = parseDuration(text.mid(1).remove(u' ').toStdString());
+    if (text.startsWith(u'>')) m_minLatency = parseDuration(text.mid(1).trimmed().toStdString());
     rebuild();
 }
 

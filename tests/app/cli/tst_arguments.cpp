@@ -84,13 +84,14 @@ private slots:
         QCOMPARE(textOf(u"--complete help cluster cr"_s), "create\n");
     }
 
-    void parsesScreenshot() {
-        const QString line = u"--scenario a.scenario --at 2500ms --screenshot o.png --theme dark --size 1280x800"_s;
-        const auto options = optionsOf<WindowOptions>(line);
-        QCOMPARE(options.path, u"a.scenario"_s);
-        QCOMPARE(options.screenshotTime.value_or(VirtualTime()).us, 2'500'000);
-        QCOMPARE(options.screenshotPath, u"o.png"_s);
-        QCOMPARE(options.screenshotSize, QSize(1280, 800));
+    void parsesExportOfWindow() {
+        const QString line = u"export a.scenario --window --at 2500ms --output o.png --theme dark --size 1280x800"_s;
+        const auto options = optionsOf<ExportOptions>(line);
+        QCOMPARE(options.content, ExportContent::Window);
+        QCOMPARE(options.source, u"a.scenario"_s);
+        QCOMPARE(options.at, u"2500ms"_s);
+        QCOMPARE(options.outputPath, u"o.png"_s);
+        QCOMPARE(options.windowSize, QSize(1280, 800));
         QCOMPARE(std::get<Invocation>(parsed(line)).display.theme, u"dark"_s);
     }
 
@@ -103,10 +104,16 @@ private slots:
         QCOMPARE(slide.deployments, (std::vector<std::string>{"3+2", "2+2+1"}));
     }
 
-    void parsesWorksheet() {
-        const auto options = optionsOf<WindowOptions>(u"a.scenario --worksheet o.pdf --language zh_CN"_s);
-        QCOMPARE(options.worksheetPath, u"o.pdf"_s);
-        QCOMPARE(options.path, u"a.scenario"_s);
+    void selectsContentOfExport() {
+        using enum ExportContent;
+        const auto contentOf = [](const QString& line) {
+            return optionsOf<ExportOptions>(u"export "_s + line).content;
+        };
+        QCOMPARE(contentOf(u"a.scenario --output o.PDF"_s), View);
+        QCOMPARE(contentOf(u"a.scenario --worksheet --output o.pdf"_s), Worksheet);
+        QCOMPARE(contentOf(u"a.scenario --worksheet --output /dev/stdout"_s), Worksheet);
+        QCOMPARE(contentOf(u"a.qsrec --from 14:09 --output o.mmd"_s), SequenceDiagram);
+        QCOMPARE(contentOf(u"a.qsrec --output o.html"_s), BugReport);
     }
 
     void languageMayPrecedeSubcommand() {
@@ -221,7 +228,6 @@ private slots:
         QTest::newRow("invalid address") << u"--listen everywhere"_s << u"'everywhere'"_s;
         QTest::newRow("listen with configs")
             << u"cluster create a --from-configs /d --listen 0.0.0.0"_s << u"--listen"_s;
-        QTest::newRow("worksheet without a lesson") << u"--worksheet o.pdf"_s << u"--worksheet"_s;
         QTest::newRow("no replicas") << u"--servers 0"_s << u"--servers"_s;
         QTest::newRow("too many replicas") << u"--servers 10"_s << u"'10'"_s;
         QTest::newRow("replicas not a number") << u"--servers three"_s << u"'three'"_s;
@@ -241,16 +247,22 @@ private slots:
         QTest::newRow("seed with a local cluster") << u"run - --backend local --seed 1"_s << u"--seed"_s;
         QTest::newRow("speed with a local cluster") << u"run - --backend local --speed 2"_s << u"--speed"_s;
         QTest::newRow("two files") << u"a.scenario b.scenario"_s << u"b.scenario"_s;
-        QTest::newRow("file and scenario") << u"a --scenario b"_s << u"not both"_s;
         QTest::newRow("seed with a scenario") << u"a --seed 3"_s << u"--seed"_s;
         QTest::newRow("paused and headless") << u"run - --paused"_s << u"--paused"_s;
-        QTest::newRow("screenshot without time") << u"--scenario a --screenshot o.png"_s << u"--at"_s;
-        QTest::newRow("screenshot without a scenario") << u"--at 3s --screenshot o.png"_s << u"--scenario"_s;
-        QTest::newRow("time without unit") << u"--scenario a --at 3 --screenshot o.png"_s << u"'3'"_s;
-        QTest::newRow("negative time") << u"--scenario a --at=-3s --screenshot o.png"_s << u"'-3s'"_s;
-        QTest::newRow("tiny window") << u"--scenario a --at 3s --screenshot o.png --size 1x1"_s << u"'1x1'"_s;
+        QTest::newRow("export without output") << u"export a.scenario"_s << u"--output"_s;
+        QTest::newRow("unknown format") << u"export a.scenario --output o.gif"_s << u".png or .svg or .pdf"_s;
+        QTest::newRow("view without extension") << u"export a.scenario --output o"_s << u".png or .svg or .pdf"_s;
+        QTest::newRow("page of a scenario") << u"export a.scenario --output o.html"_s << u"a recording or a cluster"_s;
+        QTest::newRow("span of a picture") << u"export a.scenario --from 1s --output o.png"_s << u"sequence diagram"_s;
+        QTest::newRow("clock time of a scenario") << u"export a.scenario --at 14:09 --output o.png"_s << u"'14:09'"_s;
+        QTest::newRow("worksheet as PNG") << u"export a.scenario --worksheet --output o.png"_s << u".pdf"_s;
+        QTest::newRow("worksheet of a recording") << u"export a.qsrec --worksheet --output o.pdf"_s << u"--worksheet"_s;
+        QTest::newRow("export of unknown name") << u"export qqq --output o.png"_s << u"no such file, cluster or"_s;
+        QTest::newRow("window without time") << u"export a.scenario --window --output o.png"_s << u"--at"_s;
+        QTest::newRow("time without unit") << u"export a.scenario --at 3 --output o.png"_s << u"'3'"_s;
+        QTest::newRow("negative time") << u"export a.scenario --at=-3s --output o.png"_s << u"'-3s'"_s;
+        QTest::newRow("tiny window") << u"export a.scenario --window --at 3s --output o.png --size 1x1"_s << u"'1x1'"_s;
         QTest::newRow("unknown theme") << u"--theme pink"_s << u"'pink'"_s;
-        QTest::newRow("headless screenshot") << u"run a --screenshot o.png --at 3s"_s << u"--screenshot"_s;
         QTest::newRow("trace without headless") << u"--recording t"_s << u"--recording"_s;
         QTest::newRow("report as JSON") << u"compare a --report o.html --json"_s << u"--json"_s;
         QTest::newRow("fast run with a program") << u"run a --fast -- b"_s << u"a program"_s;

@@ -35,12 +35,14 @@ private slots:
         QCOMPARE(parseDuration("24000ms")->us, 24000000);
         QCOMPARE(parseDuration("7us")->us, 7);
         QCOMPARE(parseDuration("2.5s")->us, 2500000);
+        QCOMPARE(parseDuration("2.500 s")->us, 2500000);
+        QCOMPARE(parseDuration("2 min")->us, 120000000);
         QCOMPARE(parseDuration("0.25ms")->us, 250);
         QCOMPARE(parseDuration("1.5m")->us, 90000000);
         QCOMPARE(parseDuration("2h")->us, 7200000000);
         QCOMPARE(parseDuration("1000d")->us, MaxParsedDuration.us);
         QCOMPARE(parseDuration("1001d", VirtualTime::never())->ms(), 1001 * 86400000LL);
-        for (const char* bad : {"", "3", "s", "-1s", "1.s", ".5s", "1.2.3s", "1.5us", "1000.1d", "3min", "3 s",
+        for (const char* bad : {"", "3", "s", "-1s", "1.s", ".5s", "1.2.3s", "1.5us", "1000.1d", "3sec", "3  s",
                                 "999999999999999999s", "86400001s", "99999999999999999999us"}) {
             QVERIFY2(!parseDuration(bad), bad);
         }

@@ -21,11 +21,9 @@ struct ExportText {
     Q_DECLARE_TR_FUNCTIONS(ExportText)
 };
 
-constexpr std::array Extensions{"png", "svg", "pdf", "mmd"};  ///< In the order of ExportFormat.
+constexpr std::array<QStringView, 4> Extensions{u"png", u"svg", u"pdf", u"mmd"};  ///< In the order of ExportFormat.
 constexpr int SlidePixelWidth = 1920;
 constexpr int DotsPerInch = 96;
-
-using PagePainter = std::function<void(QPainter&, int page)>;
 
 /// Returns UTF-8 text without the control characters and noncharacters that XML forbids, but znode data can contain.
 QByteArray wellFormed(const QByteArray& text) {
@@ -33,23 +31,21 @@ QByteArray wellFormed(const QByteArray& text) {
     return QString::fromUtf8(text).replace(forbidden, u"\ufffd"_s).toUtf8();
 }
 
-QImage paintImage(QSize size, const PagePainter& paint) {
-    const qreal ratio = static_cast<qreal>(SlidePixelWidth) / size.width();
-    QImage out(size * ratio, QImage::Format_RGB32);
-    out.fill(Qt::white);
-
-    QPainter p(&out);
-    p.scale(ratio, ratio);
-    paint(p, 0);
-    return out;
-}
-
 /// Returns a PNG, SVG or PDF file. Only a PDF file can have more than one page.
-QByteArray paintDocument(const ExportRequest& request, QSize size, int pageCount, const PagePainter& paint) {
+QByteArray paintDocument(const ExportRequest& request, QSize size, int pageCount,
+                         const std::function<void(QPainter&, int page)>& paint) {
     QBuffer out;
     out.open(QIODevice::WriteOnly);
     if (request.format == ExportFormat::Png) {
-        paintImage(size, paint).save(&out, "PNG");
+        const qreal ratio = static_cast<qreal>(SlidePixelWidth) / size.width();
+        QImage image(size * ratio, QImage::Format_RGB32);
+        image.fill(Qt::white);
+
+        QPainter p(&image);
+        p.scale(ratio, ratio);
+        paint(p, 0);
+        p.end();
+        image.save(&out, "PNG");
     } else if (request.format == ExportFormat::Svg) {
         QSvgGenerator svg;
         svg.setOutputDevice(&out);
@@ -84,12 +80,11 @@ QByteArray paintDocument(const ExportRequest& request, QSize size, int pageCount
 }  // namespace
 
 QString extensionOf(ExportFormat format) {
-    return QString::fromLatin1(Extensions.at(static_cast<std::size_t>(format)));
+    return Extensions.at(static_cast<std::size_t>(format)).toString();
 }
 
 std::optional<ExportFormat> exportFormatOf(const QString& file) {
-    const auto found = std::ranges::find(Extensions, QFileInfo(file).suffix().toLower().toStdString(),
-                                         [](const char* each) { return std::string(each); });
+    const auto found = std::find(Extensions.begin(), Extensions.end(), QFileInfo(file).suffix().toLower());
     if (found == Extensions.end()) return std::nullopt;
     return static_cast<ExportFormat>(found - Extensions.begin());
 }
