@@ -23,7 +23,7 @@ scenario::Scenario withMoreRulesOff(scenario::Scenario exercise, const std::vect
 
         scenario::Scenario candidate = exercise;
         candidate.config = withRule(exercise.config, rule, false);
-        const bool isSolvable = validatedConfig(candidate.config) && backend::playWholeLesson(candidate);
+        const bool isSolvable = validatedConfig(candidate.config) && backend::playLessonQuestions(candidate);
         if (isSolvable) exercise = std::move(candidate);
     }
     return exercise;

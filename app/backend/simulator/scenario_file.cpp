@@ -180,26 +180,12 @@ Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page,
     return out;
 }
 
-Result<void> playWholeLesson(const scenario::Scenario& lesson) {
-    scenario::ScenarioRunner runner(lesson, scenario::ScenarioRunner::TranscriptMode::Narration);
-    runner.setTraceLimit(MaxLessonRecords, "for a lesson");
-    runner.startLesson(1);
-
-    const std::size_t pageCount = lessonPages(lesson).size();
-    for (std::size_t page = 0; page < pageCount; ++page) {
-        if (page > 0) runner.continueLesson();
-        advanceLesson(runner, LessonPosition::Stage::Question);
-        advanceLesson(runner, LessonPosition::Stage::Explanation);
-    }
-    return runner.failure();
-}
-
 Result<void> playLessonQuestions(const scenario::Scenario& lesson, std::size_t lastPage,
                                  const std::function<void(const trace::Batch&)>& onQuestion) {
     scenario::ScenarioRunner runner(lesson, scenario::ScenarioRunner::TranscriptMode::Narration);
     runner.setTraceLimit(MaxLessonRecords, "for a worksheet");
     for (runner.startLesson(1); !runner.finished(); runner.continueLesson()) {
-        onQuestion(runner.takeBatch());
+        if (onQuestion) onQuestion(runner.takeBatch());
         if (runner.lessonPosition().pageNumber >= lastPage) break;
         advanceLesson(runner, LessonPosition::Stage::Explanation);
     }

@@ -73,11 +73,9 @@ Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime unt
 /// wait at that stage. On a page without a question, Stage::Question means the start of the task.
 Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage);
 
-/// Plays a lesson as a student would. Returns an error if a step fails or the trace becomes too long.
-Result<void> playWholeLesson(const scenario::Scenario& lesson);
-/// Plays a lesson up to page `lastPage`, and calls `onQuestion` at the start of each page with the trace since the
-/// previous one. Returns an error if a step fails or the trace becomes too long.
-Result<void> playLessonQuestions(const scenario::Scenario& lesson, std::size_t lastPage,
-                                 const std::function<void(const trace::Batch&)>& onQuestion);
+/// Plays a lesson as a student would, up to the start of page `lastPage`. Calls `onQuestion` at the start of each page
+/// with the trace since the previous one. Returns an error if a step fails or the trace becomes too long.
+Result<void> playLessonQuestions(const scenario::Scenario& lesson, std::size_t lastPage = SIZE_MAX,
+                                 const std::function<void(const trace::Batch&)>& onQuestion = {});
 
 }  // namespace qs::backend

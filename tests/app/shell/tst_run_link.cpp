@@ -53,8 +53,9 @@ private slots:
             QCOMPARE(file.startPage, each.pageCount);
             QCOMPARE(traceHashesOf(QString::fromStdString(file.scenario.file)), traceHashesOf(each.file));
             QVERIFY(file.scenario.recap.terms == each.terms);
-            QCOMPARE(scenario::lessonPages(file.scenario).size(), each.pageCount);
-            QVERIFY(playWholeLesson(file.scenario).ok());
+            std::size_t pageCount = 0;
+            QVERIFY(playLessonQuestions(file.scenario, SIZE_MAX, [&](const trace::Batch&) { ++pageCount; }).ok());
+            QCOMPARE(pageCount, each.pageCount);
         }
     }
 
