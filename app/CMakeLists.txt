@@ -25,7 +25,7 @@ qs_precompile(qt_widgets LINKS Qt6::Widgets HEADERS ${headers} ${widget_headers}
 
 # These modules are compiled apart from their siblings, so that an edit rebuilds quickly and no unit needs over 2 GiB.
 string(JOIN "|" separate_units backend/local views/topology "views/history/(charts|txn_log)" "views/znodes/.+"
-       "workspaces/(authoring|clusters|compare|debug|incidents|learn|recipes|remote)")
+       "workspaces/(clusters|compare|debug|incidents|learn|recipes|remote)")
 
 set(linux_only net process backend/gateway backend/local client cluster/files cluster/backup cluster/history
                cluster/daemon cluster/lifecycle testing/run testing/campaign cli workspaces/fault_test
@@ -139,8 +139,6 @@ qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform 
           engine/simulation/scenario common ui/* net backend/simulator model/* cluster/files views/topology)
 qs_module(workspaces/learn USES engine/base engine/trace/* engine/simulation/scenario common ui/* backend/simulator model/*
           views/common views/topology views/playback views/history/txn_log)
-qs_module(workspaces/authoring USES engine/base engine/zookeeper/tree engine/simulation/scenario common ui/*
-          backend/simulator model/* workspaces/learn)
 qs_module(workspaces/explore USES common ui/* model/*
           views/topology views/faults views/playback views/run/pane)
 qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/scenario engine/simulation/compare common

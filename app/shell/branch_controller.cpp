@@ -20,6 +20,9 @@ std::vector<BranchHeader> namedHeadersOf(const backend::BranchTree& tree) {
     return out;
 }
 
+namespace {
+
+/// Returns the moment that the views show. If they show a command without its effects, it is just before that command.
 Cursor displayedMoment(const model::TraceIndex& index) {
     const std::uint64_t seq = index.shownState().seq();
     const model::RecordStore& records = index.records();
@@ -27,6 +30,8 @@ Cursor displayedMoment(const model::TraceIndex& index) {
     const bool hidesEffects = isCommand && records.endOfStep(seq) != seq;
     return {index.now(), hidesEffects ? seq - 1 : seq};
 }
+
+}  // namespace
 
 /// The simulator of the run that is shown beside the current branch.
 class BranchController::ComparedRun {
@@ -264,7 +269,6 @@ void BranchController::storePrevious(const scenario::Scenario& previous) {
         const VirtualTime time = m_change->position.time;
         m_tree.fork(previous, time, {tr("from %1").arg(model::toQString(time)).toStdString()});
         m_run.markModified();
-        emit forked(*m_change->previous, m_change->position);
     }
     publish();
 }
@@ -307,7 +311,6 @@ void BranchController::remove(std::size_t index) {
     if (m_state.comparison() && m_state.comparison()->branch() != index) compared = m_state.comparison()->branch();
     if (m_state.comparison() && m_state.comparison()->branch()) compareWith(std::nullopt);
     m_tree.remove(index);
-    emit removed(index);
     m_run.markModified();
     publish();
     if (compared) compareWith(*compared - (*compared > index ? 1 : 0));

@@ -14,8 +14,6 @@ namespace qs::shell {
 
 /// Describes the branches for the views. An unnamed branch is called "original".
 std::vector<BranchHeader> namedHeadersOf(const backend::BranchTree& tree);
-/// Returns the moment that the views show. If they show a command without its effects, it is just before that command.
-Cursor displayedMoment(const model::TraceIndex& index);
 
 class BranchController : public QObject {
     Q_OBJECT
@@ -33,11 +31,6 @@ public:
     bool finishReplay();
     /// Adds a caption at the displayed moment. In history, this replays the current branch with the caption.
     void addCaption(const QString& caption);
-
-signals:
-    /// Emitted when a new branch that begins at `moment` has become the current one.
-    void forked(std::size_t parent, const qs::Cursor& moment);
-    void removed(std::size_t index);
 
 private:
     class ComparedRun;

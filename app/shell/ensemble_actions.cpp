@@ -63,53 +63,21 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
         addCommand(tr("Add &voter"), {}, command::AddServer{false});
         addCommand(tr("Add o&bserver"), {}, command::AddServer{true});
     }
-    addAuthoringActionsTo(menu);
+
+    menu.addSeparator();
+    QAction* caption = menu.addAction(tr("Add captio&n..."), this, &EnsembleActions::promptForNarration);
+    caption->setObjectName(u"addCaption"_s);
+    caption->setEnabled(m_info.capabilities.canSaveRuns);
+    caption->setToolTip(caption->isEnabled() ? tr("Show your own text at this moment") : captionDisabledReason());
+
     if (!m_info.capabilities.runsInBackground) return;
     menu.addSeparator();
     menu.addAction(tr("Stop clus&ter..."), this, &EnsembleActions::confirmStopServers)->setObjectName(u"endServers"_s);
 }
 
-void EnsembleActions::addAuthoringActionsTo(QMenu& menu) {
-    const auto add = [&](const QString& name, const QString& text, const QString& toolTip, auto trigger,
-                         QString (EnsembleActions::*disabledReason)() const) {
-        QAction* action = ui::named(menu.addAction(text, this, trigger), name);
-        const auto refresh = [this, action, toolTip, disabledReason] {
-            const QString reason = (this->*disabledReason)();
-            action->setEnabled(reason.isEmpty());
-            action->setToolTip(reason.isEmpty() ? toolTip : reason);
-        };
-        connect(&m_context.live.branches(), &model::BranchState::changed, action, refresh);
-        refresh();
-    };
-
-    menu.addSeparator();
-    add(u"addCaption"_s, tr("Add captio&n..."), tr("Show your own text at this moment"),
-        &EnsembleActions::promptForNarration, &EnsembleActions::captionDisabledReason);
-    add(u"addQuestion"_s, tr("Add &question..."), tr("Ask students to predict what happens after this moment"),
-        &EnsembleActions::questionRequested, &EnsembleActions::lessonDisabledReason);
-    add(u"addGoal"_s, tr("Add &goal..."), tr("Ask students to reach this state on their own"),
-        &EnsembleActions::goalRequested, &EnsembleActions::lessonDisabledReason);
-    add(u"editLesson"_s, tr("Ed&it lesson..."), tr("List, change and save your questions and goals"),
-        &EnsembleActions::lessonDraftRequested, &EnsembleActions::lessonDisabledReason);
-}
-
 QString EnsembleActions::captionDisabledReason() const {
     if (m_info.capabilities.canSaveRuns) return {};
-    return tr("Only a simulation can be replayed with captions, questions and goals.");
-}
-
-QString EnsembleActions::lessonDisabledReason() const {
-    if (!m_info.capabilities.canSaveRuns) return captionDisabledReason();
-    if (!m_context.live.failureReason().isEmpty()) return tr("The simulation has stopped.");
-    if (m_context.live.branches().mode() == model::BranchState::Mode::Ready) return {};
-    return tr("Wait until the lesson or the replay has ended.");
-}
-
-void EnsembleActions::requestLessonPage(void (EnsembleActions::*request)()) {
-    const QString reason = lessonDisabledReason();
-    if (!reason.isEmpty()) return emit m_context.live.noticePosted(reason);
-
-    emit(this->*request)();
+    return tr("Only a simulation can be replayed with captions.");
 }
 
 void EnsembleActions::pauseWhileOpen(QDialog& dialog) {
@@ -152,9 +120,7 @@ void EnsembleActions::addShortcutsTo(PresenterMode& presenter) {
         {Qt::Key_V, tr("Hold the best candidate's votes until another node wins"),
          [this] { m_faultTrigger->holdBestCandidateVotes(); }},
         {Qt::Key_D, tr("Disarm the fault trigger"), [this] { m_faultTrigger->disarm(); }},
-        {Qt::Key_N, tr("Add a caption (saved in recordings)"), [this] { promptForNarration(); }},
-        {Qt::Key_Q, tr("Add a question"), [this] { requestLessonPage(&EnsembleActions::questionRequested); }},
-        {Qt::Key_G, tr("Add a goal"), [this] { requestLessonPage(&EnsembleActions::goalRequested); }}};
+        {Qt::Key_N, tr("Add a caption (saved in recordings)"), [this] { promptForNarration(); }}};
     for (const PresenterMode::Shortcut& key : keys)
         presenter.addShortcut(key);
 }

@@ -31,23 +31,15 @@ public:
     void addShortcutsTo(PresenterMode& presenter);
 
     views::FaultTrigger& faultTrigger() { return *m_faultTrigger; }
+
+private:
+    /// Returns why no caption can be added, or an empty string if one can.
+    QString captionDisabledReason() const;
+    void confirmStopServers();
+    void promptForNarration();
     /// Stops the playback of history, and pauses a running simulation until `dialog` closes. It keeps running for
     /// external clients, which would time out.
     void pauseWhileOpen(QDialog& dialog);
-
-signals:
-    void questionRequested();
-    void goalRequested();
-    void lessonDraftRequested();
-
-private:
-    void addAuthoringActionsTo(QMenu& menu);
-    /// These functions return why the action is unavailable, or an empty string if it is available.
-    QString captionDisabledReason() const;
-    QString lessonDisabledReason() const;
-    void requestLessonPage(void (EnsembleActions::*request)());
-    void confirmStopServers();
-    void promptForNarration();
 
     const WindowInfo& m_info;
     const model::ViewContext& m_context;

@@ -73,7 +73,6 @@ public:
     views::CaptionController& captionController() { return *m_narrator; }
     const Preferences& preferences() const { return m_preferences; }
     EnsembleControls& ensembleControls() { return *m_ensembleControls; }
-    EnsembleActions& ensembleActions() { return *m_actions; }
     RunFiles& runFiles() { return *m_files; }
 
 signals:

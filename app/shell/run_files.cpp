@@ -266,14 +266,11 @@ void RunFiles::keepRun(const QString& text) {
 }
 
 void RunFiles::confirmDiscardEdits(std::function<void()> onConfirmed) {
-    QStringList losses;
-    if (m_hasUnsavedLesson)
-        losses << tr("If you leave this ensemble, the questions and goals that you have not saved will be lost.");
-    if (const QString unsaved = m_unsavedTexts(); !unsaved.isEmpty())
-        losses << tr("If you leave this ensemble, your unsaved edits will be lost: %1").arg(unsaved);
-    if (losses.isEmpty()) return onConfirmed();
+    const QString unsaved = m_unsavedTexts();
+    if (unsaved.isEmpty()) return onConfirmed();
 
-    m_confirmDiscard.ask(tr("Not saved"), losses.join(u"\n\n"_s), tr("Discard"), std::move(onConfirmed));
+    const QString text = tr("If you leave this ensemble, your unsaved edits will be lost: %1").arg(unsaved);
+    m_confirmDiscard.ask(tr("Not saved"), text, tr("Discard"), std::move(onConfirmed));
 }
 
 QString RunFiles::defaultFileName() const {
@@ -285,30 +282,17 @@ QString RunFiles::defaultFileName() const {
 void RunFiles::save(const QString& text) {
     if (m_afterKeeping) return keepRun(text);
 
-    const qint64 seconds = m_run.index.liveState().now().ms() / 1000;  // The run continues behind the dialog.
-    saveScenarioAs(tr("Save run"), defaultFileName(), text, [this, seconds](const QString& file) {
-        m_run.markSaved();
-        addRecentFile(file, true, seconds);
-    });
-}
-
-void RunFiles::saveLesson(const QString& text, const std::function<void()>& onSaved) {
-    saveScenarioAs(tr("Save lesson"), u"lesson-"_s + defaultFileName(), text, [this, onSaved](const QString& file) {
-        addRecentFile(file, false);
-        onSaved();
-    });
-}
-
-void RunFiles::saveScenarioAs(const QString& title, const QString& name, const QString& text,
-                              const std::function<void(const QString&)>& onSaved) {
-    ui::FileRequest request{ui::FileRequest::Save, title, tr("Scenarios (*.scenario)"), name + u".scenario"_s};
+    ui::FileRequest request{ui::FileRequest::Save, tr("Save run"), tr("Scenarios (*.scenario)"),
+                            defaultFileName() + u".scenario"_s};
     if (ui::lastUsedFolder() == keptRunsFolder()) request.folder = QDir::homePath();  // Old files there are deleted.
 
-    ui::chooseFile(&m_window, request, [this, text, onSaved](const QString& file) {
+    const qint64 seconds = m_run.index.liveState().now().ms() / 1000;  // The run continues behind the dialog.
+    ui::chooseFile(&m_window, request, [this, text, seconds](const QString& file) {
         if (const auto problem = backend::writeScenario(file, text).failure())
             return ui::showWarning(&m_window, tr("Not saved"), QString::fromStdString(problem->message()));
 
-        onSaved(file);
+        m_run.markSaved();
+        addRecentFile(file, true, seconds);
         emit noticePosted(tr("Saved: %1").arg(file));
     });
 }

@@ -58,19 +58,13 @@ public:
 
     /// Returns whether the run would be kept if it ended now.
     bool hasUnsaved() const { return m_run.hasUnsavedChanges() && !m_savingDisabled && !m_isLesson; }
-    bool hasUnsavedEdits() const { return m_hasUnsavedLesson || !m_unsavedTexts().isEmpty(); }
-    /// Sets whether the user has added questions or goals to the run that no file has.
-    void setHasUnsavedLesson(bool on) { m_hasUnsavedLesson = on; }
+    bool hasUnsavedEdits() const { return !m_unsavedTexts().isEmpty(); }
     /// Prepares to end the current run, and then calls `onConfirmed`. A simulated run with unsaved changes is added to
-    /// the recent files. The user is asked only before unsaved znode edits or lesson pages are discarded.
+    /// the recent files. The user is asked only before unsaved znode edits are discarded.
     void confirmEndRun(std::function<void()> onConfirmed);
     /// Saves the run's scenario text to a file that the user selects. If confirmEndRun() requested the text, saves it
     /// to the folder of recent runs instead.
     void save(const QString& text);
-    /// Returns true if save() would save to the folder of recent runs.
-    bool isKeepingRun() const { return m_afterKeeping != nullptr; }
-    /// Saves the text of a lesson to a file that the user selects, and then calls `onSaved`.
-    void saveLesson(const QString& text, const std::function<void()>& onSaved);
     /// Saves scenario text to the folder of recent runs.
     void keepRun(const QString& text);
     /// Adds a file to the recent files. `replay` marks a saved run, and `seconds` is its virtual duration, or 0 if
@@ -125,9 +119,6 @@ private:
     void fillRecent();
     bool hasRoles() const { return traitsOf(m_run.index.settings().protocol).hasRoles; }
     QString defaultFileName() const;
-    /// Writes scenario text to a file that the user selects, and passes that file to `onSaved`.
-    void saveScenarioAs(const QString& title, const QString& name, const QString& text,
-                        const std::function<void(const QString&)>& onSaved);
     /// Calls `onConfirmed` after the user agrees to discard unsaved edits, or immediately if there are none.
     void confirmDiscardEdits(std::function<void()> onConfirmed);
 
@@ -146,7 +137,6 @@ private:
     std::function<QString()> m_unsavedTexts = [] { return QString(); };
     bool m_savingDisabled = false;
     bool m_isLesson = false;
-    bool m_hasUnsavedLesson = false;
     QPointer<ui::BackgroundTask> m_loader;  ///< Set while a large file is loading.
     QAction* m_save = nullptr;
     Confirmation m_confirmLoseRun{m_window, QStringLiteral("loseRun")};

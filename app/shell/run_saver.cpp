@@ -22,14 +22,7 @@ namespace qs::shell {
 
 RunSaver::RunSaver(backend::BackendHandle& handle, HistoryFeed& feed, const BranchController& branches, model::Run& run,
                    model::LiveStatus& live, BilingualText title)
-    : m_handle(handle),
-      m_feed(feed),
-      m_branches(branches),
-      m_run(run),
-      m_live(live),
-      m_title(std::move(title)),
-      m_author(branches, run, live, std::bind_front(&RunSaver::requestCurrentBranch, this)) {
-    connect(&m_author, &LessonAuthor::runSaveRequested, this, &RunSaver::saveRun);
+    : m_handle(handle), m_feed(feed), m_branches(branches), m_run(run), m_live(live), m_title(std::move(title)) {
     connect(&handle.backend().runSignals, &backend::RunSignals::runScenarioReady, this, [this](const QString& text) {
         const TextCallback onReady = std::move(m_pending.front());
         m_pending.pop_front();
@@ -39,12 +32,8 @@ RunSaver::RunSaver(backend::BackendHandle& handle, HistoryFeed& feed, const Bran
 
 void RunSaver::setWindow(MainWindow& window) {
     m_window = &window;
-    m_author.setWindow(window);
     connect(&window.runFiles(), &RunFiles::recordingSaveRequested, this, &RunSaver::saveRecordingAs);
-    connect(&window.runFiles(), &RunFiles::scenarioTextRequested, this, [this] {
-        if (m_author.hasDraft() && !m_window->runFiles().isKeepingRun()) return m_author.showDraft();
-        saveRun();
-    });
+    connect(&window.runFiles(), &RunFiles::scenarioTextRequested, this, &RunSaver::saveRun);
     connect(&window.runFiles(), &RunFiles::linkRequested, this, &RunSaver::copyLink);
 }
 
@@ -68,8 +57,6 @@ void RunSaver::saveRun() {
 }
 
 void RunSaver::copyLink() {
-    if (m_author.hasLesson()) return m_author.copyLink();
-
     requestLink([this](const Result<QString>& fragment) {
         if (!fragment)
             return ui::showWarning(m_window, RunFiles::tr("Link not copied"), model::translated(fragment.error()));
@@ -89,11 +76,6 @@ void RunSaver::requestSavedRun(const TextCallback& onReady) {
     }
     m_pending.push_back(onReady);
     m_handle.call(&backend::RunRecorder::requestRunScenario, {m_title, m_branches.tree(), currentView()});
-}
-
-void RunSaver::requestCurrentBranch(const TextCallback& onReady) {
-    m_pending.push_back(onReady);
-    m_handle.call(&backend::RunRecorder::requestRunScenario, backend::SavedRunExtras());
 }
 
 void RunSaver::saveRecordingAs(const QString& file) {

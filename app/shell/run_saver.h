@@ -1,5 +1,4 @@
-// Saves the run of a window as a scenario, a link or a recording, and restores the view of a saved run. If the user has
-// added questions or goals, the scenario and the link are a lesson.
+// Saves the run of a window as a scenario, a link or a recording, and restores the view of a saved run.
 #pragma once
 
 #include <deque>
@@ -7,7 +6,6 @@
 
 #include "app/shell/branch_controller.h"
 #include "app/shell/history_feed.h"
-#include "app/shell/lesson_author.h"
 
 namespace qs::shell {
 
@@ -32,8 +30,6 @@ private:
 
     /// Asks the backend for the scenario text of all branches, as soon as no branch is being replayed.
     void requestSavedRun(const TextCallback& onReady);
-    /// Like requestSavedRun(), but for the current branch alone.
-    void requestCurrentBranch(const TextCallback& onReady);
     void saveRun();
     void copyLink();
     /// Returns the page that a link should open, or 0 if the window shows the user's own run instead of a lesson.
@@ -47,7 +43,6 @@ private:
     model::Run& m_run;
     model::LiveStatus& m_live;
     const BilingualText m_title;
-    LessonAuthor m_author;
     MainWindow* m_window = nullptr;
     std::deque<TextCallback> m_pending;  ///< One for each scenario text that the backend has yet to return.
 };

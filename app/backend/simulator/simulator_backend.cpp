@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "app/backend/simulator/example_tree.h"
-#include "app/backend/simulator/run_replay.h"
+#include "app/backend/simulator/run_caption.h"
 #include "engine/base/phrases.h"
 
 #if QS_LOCAL_CLUSTERS
