@@ -141,7 +141,7 @@ qs_module(workspaces/learn USES engine/base engine/trace/* engine/simulation/sce
           views/common views/topology views/playback views/history/txn_log)
 qs_module(workspaces/explore USES common ui/* model/*
           views/topology views/faults views/playback views/run/pane)
-qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/scenario engine/simulation/compare common
+qs_module(workspaces/compare USES engine/base engine/simulation/scenario engine/simulation/compare common
           ui/* model/* views/topology views/faults views/history/charts views/run/export LINKS Qt6::Charts)
 qs_module(workspaces/recipes USES engine/base/platform engine/trace/command common ui/* model/*)
 qs_module(workspaces/fault_test USES engine/base engine/base/io common ui/* backend/simulator model/store

@@ -8,25 +8,18 @@ namespace qs::cli {
 using namespace Qt::StringLiterals;
 
 CompareParser::CompareParser(cli::Command program, DisplayOptions& display) : m_text(cli::addCompareCommand(program)) {
-    command().addOption(
-        "--report", "OUT",
-        "Write a report with charts instead, as HTML or PDF. With --sites, write a slide as PNG, SVG or PDF",
-        fileName(m_reportPath));
+    command().addOption("--output", "FILE", "Write the comparison of --sites as a slide in PNG, SVG or PDF format",
+                        fileName(m_slidePath));
     addLanguageOption(command(), display);
 }
 
 CompareOptions CompareParser::finish() const {
-    const QString comparisonPath = QString::fromStdString(command().valueOf("FILE").value_or(""));
-    forbidOverwriting(command(), {"--report"}, comparisonPath);
-    if (!m_reportPath.isEmpty()) {
-        forbid(command(), {"--json", "--jepsen"}, u"--report"_s);
-        requireThat(!comparisonPath.isEmpty() || !m_text.deployments->empty(), u"--report needs a FILE or --sites"_s);
+    if (!m_slidePath.isEmpty()) {
+        forbid(command(), {"--json"}, u"--output"_s);
+        requireThat(!m_text.deployments->empty(), u"--output needs --sites"_s);
     }
 
-    return {.comparisonPath = comparisonPath,
-            .deployments = *m_text.deployments,
-            .reportPath = m_reportPath,
-            .printResult = m_text.subcommand.action};
+    return {.deployments = *m_text.deployments, .slidePath = m_slidePath, .printResult = m_text.subcommand.action};
 }
 
 }  // namespace qs::cli

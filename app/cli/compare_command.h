@@ -1,4 +1,4 @@
-// `quorumscope compare`. The engine prints the result as text, and this file adds the report that the GUI draws.
+// `quorumscope compare`. The engine prints the result as text, and this file adds the slide that the GUI draws.
 #pragma once
 
 #include "app/cli/display_options.h"
@@ -7,9 +7,8 @@
 namespace qs::cli {
 
 struct CompareOptions {
-    QString comparisonPath;
-    std::vector<std::string> deployments;  ///< The values of --sites. If there are any, `comparisonPath` is empty.
-    QString reportPath;                    ///< The report or slide to write, or empty to print the result.
+    std::vector<std::string> deployments;  ///< The values of --sites.
+    QString slidePath;                     ///< The slide to write, or empty to print the result.
     cli::Action printResult;
 };
 
@@ -24,7 +23,7 @@ public:
 
 private:
     const cli::CompareCommand m_text;
-    QString m_reportPath;
+    QString m_slidePath;
 };
 
 }  // namespace qs::cli

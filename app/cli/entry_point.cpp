@@ -106,7 +106,7 @@ struct CommandRunner {
     }
 
     int operator()(const CompareOptions& options) {
-        return options.reportPath.isEmpty() ? cli::runAction(ProgramName, options.printResult) : runInGui();
+        return options.slidePath.isEmpty() ? cli::runAction(ProgramName, options.printResult) : runInGui();
     }
 
     int operator()(const testing::RunOptions& options) {

@@ -10,7 +10,6 @@
 #include "app/shell/settings_file.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
-#include "app/workspaces/compare/compare_report.h"
 #include "app/workspaces/compare/deployment_slide.h"
 #include "engine/base/platform/installation.h"
 
@@ -35,29 +34,27 @@ void useBundledFonts() {
     qputenv("QT_NO_SYNTHESIZED_BOLD", "1");
 }
 
-/// Runs a comparison and writes its report.
-int report(const CompareOptions& options, const DisplayOptions& display) {
+/// Measures the deployments and writes their slide.
+int writeSlide(const CompareOptions& options, const DisplayOptions& display) {
     const LanguageManager language(display.language);
     applyTheme(lightTheme());
 
-    const Result<bool> hasViolation = options.deployments.empty()
-                                          ? runAndWriteReport(options.comparisonPath, options.reportPath)
-                                          : measureAndWriteSlide(options.deployments, options.reportPath);
+    const Result<bool> hasViolation = measureAndWriteSlide(options.deployments, options.slidePath);
     if (!hasViolation.ok()) return process::failWith(hasViolation.error().message());
     if (*hasViolation)
-        return process::failWith("an invariant was violated; for details, run the command without --report",
+        return process::failWith("an invariant was violated; for details, run the command without --output",
                                  process::ExitViolation);
     return 0;
 }
 
-/// Renders a report or an export. Needs no display.
+/// Renders a slide or an export. Needs no display.
 int render(int argc, char** argv, const Invocation& invocation) {
     qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication application(argc, argv);
     installFonts();
 
     const DisplayOptions& display = invocation.display;
-    if (const auto* options = std::get_if<CompareOptions>(&invocation.options)) return report(*options, display);
+    if (const auto* options = std::get_if<CompareOptions>(&invocation.options)) return writeSlide(*options, display);
     return runExport(std::get<ExportOptions>(invocation.options), display);
 }
 

@@ -87,7 +87,6 @@ class Results(Case):
         return [headless(scenario, "--junit", self.out), headless(scenario, "--recording", self.out),
                 [PROGRAM, "export", scenario, "--window", "--at", "1s", "--output", self.out],
                 [PROGRAM, "export", lesson, "--worksheet", "--output", self.out],
-                [PROGRAM, "compare", comparison, "--report", self.out],
                 *([PROGRAM, "run", "--fast", scenario, option, self.out] for option in ("--recording", "--transcript")),
                 [PROGRAM, "compare", comparison, "--jepsen", self.folder / "out"]]
 

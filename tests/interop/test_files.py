@@ -65,11 +65,8 @@ class Files(unittest.TestCase):
     def test_failed_write_keeps_the_old_file(self):
         scenario = self.home / "short.scenario"
         scenario.write_text('scenario "short"\nwait 10ms\n')
-        comparison = self.home / "short.comparison"
-        comparison.write_text('scenario "short"\nsystem zab replicas=3\nsystem eventual replicas=3\nat 1s\n')
         headless = [PROGRAM, "run", "--port", self.port]
         for command in (headless + [scenario, "--recording"],
-                        [PROGRAM, "compare", comparison, "--report"],
                         [PROGRAM, "export", LESSON, "--worksheet", "--output"],
                         [PROGRAM, "export", LESSON, "--window", "--at", "1s", "--output"],
                         [PROGRAM, "run", "--fast", LESSON, "--recording"],
@@ -130,11 +127,11 @@ class Files(unittest.TestCase):
         os.lchown(self.home / "victim" / "log.1", 12345, 12345)
         self.assertIn("refusing to follow", self.run_program([REPLICA, config]).stderr)
 
-    def test_report_limits_messages_in_flight(self):
+    def test_comparison_limits_messages_in_flight(self):
         comparison = self.home / "held.comparison"
         comparison.write_text("system eventual replicas=9 antiEntropy=1ms\nsystem zab replicas=9\nload rate=1/s until=5s\n"
                               "at 2s hold all<->all\nat 86400s\n")
-        result = self.run_program([PROGRAM, "compare", comparison, "--report", self.home / "report.html"])
+        result = self.run_program([PROGRAM, "compare", comparison])
         self.assertIn("messages in flight", result.stderr)
 
     def test_refuses_symbolic_links(self):

@@ -23,16 +23,6 @@ QString consistencyGivenUp(const PartitionImpact& cost) {
     return losesWrites || cost.hasDiverged ? CompareText::tr("consistency") : CompareText::tr("fresh reads");
 }
 
-}  // namespace
-
-QString capTheoremExplanation() {
-    return CompareText::tr(
-        "CAP does not mean picking two out of three. Network partitions (P) happen. During a partition, no system can "
-        "both respond to every request on every node (availability, A) and behave like a single copy of the data "
-        "(consistency, C). A system may also give up some of each. \"Fresh reads\" are part of C: a system that gives "
-        "up only fresh reads still keeps writes in a single order, but may return stale values.");
-}
-
 QString capConclusion(const ComparisonState& state, std::size_t partition) {
     NodeSet stopped;
     for (const SystemState& system : state.systems)
@@ -59,6 +49,16 @@ QString capConclusion(const ComparisonState& state, std::size_t partition) {
         }
     }
     return sentence.arg(parts.join(CompareText::tr("; ", "clause separator")));
+}
+
+}  // namespace
+
+QString capTheoremExplanation() {
+    return CompareText::tr(
+        "CAP does not mean picking two out of three. Network partitions (P) happen. During a partition, no system can "
+        "both respond to every request on every node (availability, A) and behave like a single copy of the data "
+        "(consistency, C). A system may also give up some of each. \"Fresh reads\" are part of C: a system that gives "
+        "up only fresh reads still keeps writes in a single order, but may return stale values.");
 }
 
 QString latestCapConclusion(const ComparisonState& state) {

@@ -9,9 +9,8 @@ namespace qs::workspaces {
 
 /// Returns a short explanation of the CAP theorem that defines the terms used in the conclusions.
 QString capTheoremExplanation();
-/// Returns one sentence that states what each system gave up during the partition with the given index.
-QString capConclusion(const ComparisonState& state, std::size_t partition);
-/// Returns the conclusion for the most recent partition at the displayed time, or a note that there has been none.
+/// Returns one sentence that states what each system gave up during the most recent partition at the displayed time, or
+/// a note that there has been none.
 QString latestCapConclusion(const ComparisonState& state);
 
 }  // namespace qs::workspaces

@@ -1,9 +1,6 @@
 #include "app/workspaces/compare/compare_button_row.h"
 
-#include <QDesktopServices>
 #include <QMenu>
-#include <QPushButton>
-#include <QUrl>
 
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/large_button.h"
@@ -31,16 +28,9 @@ CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* paren
           tr("%1 requests per second per node, %2% reads").arg(load.requestsPerSecond).arg(load.readPercent)),
       m_start(addLargeButton(ui::Icon::Resume, u"compareStart"_s, tr("Start over"))),
       m_partition(addLargeButton(ui::Icon::Partition, u"compareCut"_s, tr("Partition 3 | 2"))),
-      m_heal(addLargeButton(ui::Icon::Heal, u"compareHeal"_s, tr("Heal"))),
-      m_report(addLargeButton(ui::Icon::File, u"compareReport"_s, tr("Save report..."))),
-      m_open(ui::named(new QPushButton(tr("Open report"), this), u"compareOpenReport"_s)) {
+      m_heal(addLargeButton(ui::Icon::Heal, u"compareHeal"_s, tr("Heal"))) {
     m_heal->setShortcut(QKeySequence(u"Ctrl+Shift+H"_s));  // same shortcut as the Heal action of the main ensemble
-    layout()->addWidget(m_report);                         // right-aligned, after the status text
-    layout()->addWidget(m_open);
-    m_open->setFocusPolicy(Qt::TabFocus);
-    m_open->hide();
-    connect(m_open, &QPushButton::clicked, this,
-            [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_reportPath)); });
+
     auto* menu = ui::named(new QMenu(this), u"compareFaults"_s);
     for (const auto& [preset, text] : presetMenuItems()) {
         if (preset == FaultPreset::FlappingLink) menu->addSeparator();
@@ -51,23 +41,11 @@ CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* paren
     connect(m_partition, &ui::LargeButton::clicked, this,
             [this] { emit presetRequested(FaultPreset::LeaderInMajority); });
     connect(m_heal, &ui::LargeButton::clicked, this, &CompareButtonRow::healRequested);
-    connect(m_report, &ui::LargeButton::clicked, this, &CompareButtonRow::reportRequested);
     refresh(nullptr);
 }
 
 bool CompareButtonRow::canInjectFaults() const {
     return m_partition->isEnabled();
-}
-
-void CompareButtonRow::setPresenterMode(bool on) {
-    m_report->setVisible(!on);
-    m_open->setVisible(!on && !m_reportPath.isEmpty());
-}
-
-void CompareButtonRow::setSavedReportPath(const QString& file) {
-    m_reportPath = file;
-    m_open->setToolTip(file);
-    m_open->show();
 }
 
 /// Highlights the button for the suggested next step.
@@ -83,8 +61,7 @@ void CompareButtonRow::refresh(const ComparisonState* state) {
                    tr("Partition both systems in the same way. Click the arrow for other faults."));
     setButtonState(*m_heal, !disabledReason.isEmpty() || hasFaults ? disabledReason : tr("There are no active faults."),
                    tr("Clear all faults in both systems"));
-    setButtonState(*m_report, state ? QString() : disabledReason,
-                   tr("Save the results so far as HTML or PDF, with conclusions, metrics and steps to reproduce"));
+
     m_start->setPrimary(isFinished);
     m_partition->setPrimary(!isFinished && !hasFaults);
     m_heal->setPrimary(!isFinished && hasFaults);

@@ -18,10 +18,8 @@
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
-#include "app/ui/widgets/file_dialog.h"
 #include "app/workspaces/compare/cap_text.h"
 #include "app/workspaces/compare/compare_pane.h"
-#include "app/workspaces/compare/compare_report.h"
 #include "app/workspaces/compare/compare_text.h"
 #include "app/workspaces/compare/compare_timeline.h"
 
@@ -104,7 +102,6 @@ ComparePage::ComparePage(ComparisonSession& run, model::LiveStatus& live, QWidge
     connect(m_row, &CompareButtonRow::startRequested, this, &ComparePage::startOver);
     connect(m_row, &CompareButtonRow::presetRequested, this, qOverload<FaultPreset>(&ComparePage::injectFault));
     connect(m_row, &CompareButtonRow::healRequested, this, &ComparePage::heal);
-    connect(m_row, &CompareButtonRow::reportRequested, this, &ComparePage::saveReport);
     connect(m_timeline, &CompareTimeline::seekRequested, this, [this](VirtualTime moment) { showHistory({moment}); });
     for (std::size_t i = 0; i < m_panes.size(); ++i)
         connectPane(i);
@@ -201,7 +198,6 @@ void ComparePage::updateHeights() {
 
 void ComparePage::setPresenterMode(bool on) {
     m_isPresenting = on;
-    m_row->setPresenterMode(on);
     updateHeights();
     refresh();
 }
@@ -327,20 +323,6 @@ bool ComparePage::warnIfBusy() {
     if (m_run.thread.latestState()) return false;
     emit m_live.noticePosted(tr("The comparison is still being computed. Try again in a moment."));
     return true;
-}
-
-void ComparePage::saveReport() {
-    if (warnIfBusy()) return;
-    const QString filter = tr("Web page (*.html);;PDF (*.pdf)");
-    const ui::FileRequest request{ui::FileRequest::Save, tr("Save report"), filter,
-                                  tr("comparison", "file name") + u".html"_s};
-    ui::chooseFile(this, request, [this](const QString& file) {
-        const Result<void> saved = writeReport(file, *m_run.thread.liveState());
-        if (saved.ok() && ui::canReopenChosenFiles()) m_row->setSavedReportPath(file);
-        emit m_live.noticePosted(saved.ok()
-                                     ? tr("Saved: %1").arg(file)
-                                     : tr("Could not save the report: %1").arg(model::translated(saved.error())));
-    });
 }
 
 void ComparePage::updateRunning() {

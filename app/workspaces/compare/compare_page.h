@@ -84,7 +84,6 @@ private:
     /// Executes the commands on all systems immediately.
     void execute(const QStringList& commands);
     bool warnIfBusy();
-    void saveReport();
     bool isReplayPending(std::size_t pane, const ComparisonState* moment) const;
     void pollState();
     void refresh();

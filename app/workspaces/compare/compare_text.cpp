@@ -211,8 +211,9 @@ MetricRow latencyRow(const SystemMetrics& metrics) {
     return out;
 }
 
-/// Returns a clause that describes where the system was available, or an empty string if there is no data yet.
-QString availabilityClause(const SystemState& system, const compare::Availability& availability) {
+/// Returns a clause that describes where the system was recently available, or an empty string if there is no data yet.
+QString availabilityClause(const SystemState& system) {
+    const compare::Availability& availability = system.metrics.recentAvailability;
     const QString name = systemNameInSentence(system.plan);
     if (availability.overall.eligibleRequestCount == 0)
         return availability.stoppedServers.empty() ? QString() : CompareText::tr("%1 had no running nodes").arg(name);
@@ -336,11 +337,8 @@ QString recentAvailabilitySentence(const ComparisonState& state) {
         return recent.eligibleRequestCount > 0 && recent.successCount == recent.eligibleRequestCount &&
                recent.excludedCount == 0;
     });
-    const auto recentClause = [](const SystemState& system) {
-        return availabilityClause(system, system.metrics.recentAvailability);
-    };
-    const QString clauses =
-        isFullyAvailable ? CompareText::tr("both systems were fully available") : joinClauses(state, recentClause);
+    const QString clauses = isFullyAvailable ? CompareText::tr("both systems were fully available")
+                                             : joinClauses(state, availabilityClause);
     if (clauses.isEmpty()) return CompareText::tr("Waiting for responses.");
     return model::asSentence(recentPeriodPattern(state).arg(clauses));
 }
@@ -445,20 +443,6 @@ QString availabilityText(const AvailabilitySpan& span, int servers) {
     if (!span.readOnlyServers.empty()) return CompareText::tr("%1 read-only").arg(nodesText(span.readOnlyServers));
     return span.stoppedServers.empty() ? CompareText::tr("all nodes respond")
                                        : CompareText::tr("all running nodes respond");
-}
-
-QString runSummary(const SystemState& system) {
-    QStringList out{
-        model::asSentence(availabilityClause(system, system.metrics.overallAvailability)),
-        model::asSentence(CompareText::tr("observed consistency: %1 (%2)", "consistency model, explanation")
-                              .arg(consistencyRow(system.metrics).value, consistencyRow(system.metrics).details)),
-        system.metrics.lostWriteCounts.countExcludingConcurrent() == 0 && system.metrics.atRiskWriteCount > 0
-            ? QString()
-            : model::asSentence(lossClause(system)),
-        system.metrics.atRiskWriteCount > 0 ? model::asSentence(atRiskClause(system)) : QString(),
-        model::asSentence(writeLatencyClause(system))};
-    out.removeAll(QString());
-    return joinSentences(out);
 }
 
 QString activeFaultText(const ComparisonState& state) {

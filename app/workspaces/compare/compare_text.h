@@ -33,8 +33,6 @@ QString shortAvailabilityText(const AvailabilitySpan& span, int servers);
 /// Returns the caption that summarizes the comparison. `event`
 /// optionally describes what happened at the displayed point in history.
 ui::CaptionContent comparisonCaption(const ComparisonState& state, const QString& event = {});
-/// Summarizes the system's behavior over the whole run in a few sentences.
-QString runSummary(const SystemState& system);
 /// Returns a short description of the fault active at the displayed time, or an empty string if there is none.
 QString activeFaultText(const ComparisonState& state);
 

@@ -184,8 +184,6 @@ SystemMetrics metricsOf(const compare::ComparedSystem& system, VirtualTime deadl
     out.writeLatency = compare::latencyOf(history, true, changed);
     out.readLatency = compare::latencyOf(history, false, changed);
     findSlowServers(out, history, changed);
-    out.overallWriteLatency = compare::latencyOf(history, true);
-    out.overallReadLatency = compare::latencyOf(history, false);
     return out;
 }
 

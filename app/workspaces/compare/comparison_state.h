@@ -72,8 +72,6 @@ struct SystemMetrics {
     compare::LatencySummary readLatency;
     NodeSet slowServers;                ///< Servers whose write latency is more than twice the overall write latency.
     VirtualTime maxMedianWriteLatency;  ///< The highest median write latency among `slowServers`.
-    compare::LatencySummary overallWriteLatency;
-    compare::LatencySummary overallReadLatency;
 };
 /// Computes the current metrics of a system. A request counts as failed if it takes longer than `deadline`.
 SystemMetrics metricsOf(const compare::ComparedSystem& system, VirtualTime deadline);

@@ -106,11 +106,6 @@ scenario::Scenario ComparisonThread::exportScenario(std::size_t system, VirtualT
     return m_run->exportScenario(system, until);
 }
 
-ComparisonStatePtr ComparisonThread::liveState() const {
-    const std::lock_guard lock(m_runMutex);
-    return m_run->buildState();
-}
-
 ComparisonThread::Requests ComparisonThread::takeRequests() {
     std::unique_lock lock(m_mutex);
     const auto hasWork = [this] {
@@ -131,7 +126,7 @@ ComparisonThread::Requests ComparisonThread::takeRequests() {
 }
 
 void ComparisonThread::runLoop() {
-    const auto isObsolete = [this](std::uint64_t) {
+    const auto isObsolete = [this] {
         const std::lock_guard lock(m_mutex);
         return m_requests.shouldStop || m_requests.shouldRestart;
     };

@@ -43,9 +43,6 @@ public:
     /// Returns one system's run as a scenario that ends at `until` or at the current simulation time, whichever is
     /// earlier. May block until the worker finishes building the current ComparisonState.
     scenario::Scenario exportScenario(std::size_t system, VirtualTime until = VirtualTime::never()) const;
-    /// Returns the state at the current simulation time, even when viewing history. May block until the worker finishes
-    /// its current ComparisonState and this one has been built.
-    ComparisonStatePtr liveState() const;
     /// Returns the initial plan. Call this only from the thread that calls startPlan().
     const compare::ComparisonPlan& plan() const { return *m_plan; }
 

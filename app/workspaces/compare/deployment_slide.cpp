@@ -72,7 +72,7 @@ QByteArray deploymentSlide(std::span<const compare::DeploymentResult> results, v
 Result<bool> measureAndWriteSlide(const std::vector<std::string>& deployments, const QString& file) {
     const std::optional<views::ExportFormat> format = views::exportFormatOf(file);
     const bool isPicture = format && std::ranges::count(views::PictureFormats, *format) > 0;
-    if (!isPicture) return Error{file.toStdString(), "the report of --sites is a slide; use .png, .svg or .pdf"};
+    if (!isPicture) return Error{file.toStdString(), "the name of a slide must end in .png, .svg or .pdf"};
 
     const auto parsed = compare::parseDeployments(deployments);
     QS_TRY(parsed);

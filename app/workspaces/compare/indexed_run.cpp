@@ -40,17 +40,14 @@ void IndexedRun::runUntil(VirtualTime until) {
     while (!m_isStopped) {
         m_comparison.runSlice(end);
         collectTraces();
-        m_isStopped = exceededLimit() || (m_shouldStop && m_shouldStop(m_records));
+        m_isStopped = m_comparison.exceededLimit() || (m_shouldStop && m_shouldStop());
         if (m_comparison.now() >= end) return;
     }
 }
 
 void IndexedRun::collectTraces() {
-    for (std::size_t i = 0; i < m_indices.size(); ++i) {
-        const trace::Batch batch = m_comparison.systems()[i].takeBatch();
-        m_records += batch.records.size();
-        m_indices[i].append(batch);
-    }
+    for (std::size_t i = 0; i < m_indices.size(); ++i)
+        m_indices[i].append(m_comparison.systems()[i].takeBatch());
 }
 
 void IndexedRun::execute(const std::vector<compare::TimedCommand>& timedCommands) {

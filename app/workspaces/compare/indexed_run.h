@@ -13,8 +13,8 @@ namespace qs::workspaces {
 
 class IndexedRun {
 public:
-    /// Called periodically during a long run with the total number of trace records. Returns true to stop the run.
-    using StopPredicate = std::function<bool(std::uint64_t records)>;
+    /// Called periodically during a long run. Returns true to stop the run.
+    using StopPredicate = std::function<bool()>;
 
     /// Starts the systems and runs them until the workload begins.
     explicit IndexedRun(const compare::ComparisonPlan& plan, StopPredicate shouldStop = {});
@@ -22,8 +22,6 @@ public:
     /// Returns true if the run was stopped by the stop predicate or by exceeding a resource limit. A stopped run no
     /// longer advances.
     bool isStopped() const { return m_isStopped; }
-    std::optional<std::string> exceededLimit() const { return m_comparison.exceededLimit(); }
-    bool hasViolation() const { return m_comparison.hasViolation(); }
     bool isFinished() const { return m_comparison.now() >= m_comparison.plan().endTime; }
     void runFor(VirtualTime span) { runUntil(m_comparison.now() + span); }
     /// Runs up to the given time, recording metrics along the way so that the history can be displayed.
@@ -54,7 +52,6 @@ private:
     compare::Comparison m_comparison;
     StopPredicate m_shouldStop;
     bool m_isStopped = false;
-    std::uint64_t m_records = 0;  ///< The number of trace records in m_indices.
     std::deque<model::TraceIndex> m_indices;
     std::vector<MetricsSample> m_samples;
     std::vector<FaultPeriod> m_faultHistory;

@@ -1,4 +1,4 @@
-// `quorumscope compare`, as far as it prints text. The application adds the option --report.
+// `quorumscope compare`, as far as it prints text. The application adds the option --output.
 #include <iostream>
 
 #include "engine/base/io/output_file.h"
@@ -72,8 +72,8 @@ CompareCommand addCompareCommand(Command program) {
         "(default: 60ms,20ms,50ms).\n\n"
         "Examples:\n"
         "  quorumscope compare partition.comparison\n"
-        "  quorumscope compare partition.comparison --report report.html\n"
-        "  quorumscope compare --sites 3+2 --sites 2+2+1");
+        "  quorumscope compare --sites 3+2 --sites 2+2+1\n"
+        "  quorumscope compare --sites 3+2 --sites 2+2+1 --output slide.png");
     const Option file = command.addOption("FILE", "", "Comparison file", fileName(options->file));
     const Option jepsen = command.addOption(
         "--jepsen", "PREFIX", "Write each system's client history in Jepsen format to files with this prefix",

@@ -95,12 +95,9 @@ private slots:
         QCOMPARE(std::get<Invocation>(parsed(line)).display.theme, u"dark"_s);
     }
 
-    void parsesReport() {
-        const auto options = optionsOf<CompareOptions>(u"compare a.comparison --report o.pdf --language zh_CN"_s);
-        QCOMPARE(options.comparisonPath, u"a.comparison"_s);
-        QCOMPARE(options.reportPath, u"o.pdf"_s);
-
-        const auto slide = optionsOf<CompareOptions>(u"compare --sites 3+2 --sites 2+2+1 --report o.png"_s);
+    void parsesSlide() {
+        const auto slide = optionsOf<CompareOptions>(u"compare --sites 3+2 --sites 2+2+1 --output o.png"_s);
+        QCOMPARE(slide.slidePath, u"o.png"_s);
         QCOMPARE(slide.deployments, (std::vector<std::string>{"3+2", "2+2+1"}));
     }
 
@@ -264,7 +261,7 @@ private slots:
         QTest::newRow("tiny window") << u"export a.scenario --window --at 3s --output o.png --size 1x1"_s << u"'1x1'"_s;
         QTest::newRow("unknown theme") << u"--theme pink"_s << u"'pink'"_s;
         QTest::newRow("trace without headless") << u"--recording t"_s << u"--recording"_s;
-        QTest::newRow("report as JSON") << u"compare a --report o.html --json"_s << u"--json"_s;
+        QTest::newRow("slide as JSON") << u"compare --sites 3 --output o.png --json"_s << u"--json"_s;
         QTest::newRow("fast run with a program") << u"run a --fast -- b"_s << u"a program"_s;
         QTest::newRow("fast run with a port") << u"run a --transcript t --port 3000"_s << u"--transcript"_s;
         QTest::newRow("fast run with a setting") << u"run a --fast --set a=1"_s << u"--param"_s;
@@ -272,7 +269,7 @@ private slots:
         QTest::newRow("branch of standard input") << u"run - --branch a"_s << u"--branch"_s;
         QTest::newRow("JUnit without a scenario") << u"run - --junit o.xml"_s << u"--junit"_s;
         QTest::newRow("JUnit without headless") << u"a --junit o.xml"_s << u"--junit"_s;
-        QTest::newRow("report without a comparison") << u"compare --report o.html"_s << u"FILE"_s;
+        QTest::newRow("slide without sites") << u"compare a --output o.png"_s << u"--sites"_s;
         QTest::newRow("action without cluster") << u"status"_s << u"quorumscope cluster status"_s;
         QTest::newRow("cluster without action") << u"cluster"_s << u"subcommand"_s;
         QTest::newRow("option before subcommand") << u"--seed 2 run -"_s << u"--seed"_s;

@@ -3,15 +3,12 @@
 #include <QAbstractButton>
 #include <QAction>
 #include <QApplication>
-#include <QDesktopServices>
 #include <QHelpEvent>
 #include <QLabel>
 #include <QMenu>
-#include <QSignalSpy>
 #include <QTest>
 #include <QToolButton>
 #include <QToolTip>
-#include <QUrl>
 
 #include "app/model/store/text.h"
 #include "app/ui/frame/caption_bar.h"
@@ -81,7 +78,7 @@ struct Fixture {
     void pause() {
         press("comparePause");
         catchUp();
-        const VirtualTime end = page.comparisonThread().liveState()->now;
+        const VirtualTime end = page.comparisonThread().latestState()->now;
         QVERIFY(QTest::qWaitFor([&] { return page.displayedState()->now == end; }, TimeoutMs));
     }
     bool waitForPartition(bool isActive) {
@@ -92,27 +89,20 @@ struct Fixture {
 };
 
 QString formatMetrics(const compare::Availability& available, compare::ConsistencyLevel consistency,
-                      const compare::StaleReadStats& stale, std::size_t atRisk, const compare::LostWriteCounts& lost,
-                      const compare::LatencySummary& writes, const compare::LatencySummary& reads) {
-    return u"%1 of %2, %3, %4 stale by %5, %6 at risk, %7 lost, %8 writes in %9, "_s.arg(available.overall.successCount)
-               .arg(available.overall.eligibleRequestCount)
-               .arg(QLatin1String(toString(consistency).data()))
-               .arg(stale.count)
-               .arg(stale.maxStaleness.us)
-               .arg(atRisk)
-               .arg(lost.totalCount())
-               .arg(writes.count)
-               .arg(writes.median.us) +
-           u"%1 reads in %2"_s.arg(reads.count).arg(reads.p99.us);
+                      const compare::StaleReadStats& stale, std::size_t atRisk, const compare::LostWriteCounts& lost) {
+    return u"%1 of %2, %3, %4 stale by %5, %6 at risk, %7 lost"_s.arg(available.overall.successCount)
+        .arg(available.overall.eligibleRequestCount)
+        .arg(QLatin1String(toString(consistency).data()))
+        .arg(stale.count)
+        .arg(stale.maxStaleness.us)
+        .arg(atRisk)
+        .arg(lost.totalCount());
 }
 
 }  // namespace
 
 class TstCompare : public QObject {
     Q_OBJECT
-
-signals:
-    void opened(const QUrl& url);
 
 private slots:
     void firstStateHasMetrics() {
@@ -134,7 +124,6 @@ private slots:
         for (SystemState& system : state.systems) {
             system.metrics.consistency = compare::ConsistencyLevel::Linearizable;
             QCOMPARE(metricRowsOf(system, state).at(1).value, u"no anomaly yet"_s);
-            QVERIFY(!runSummary(system).contains(u"linearizable"));
         }
     }
 
@@ -180,14 +169,12 @@ private slots:
             const compare::OperationHistory& history = system.history();
             const SystemMetrics& shown = last->systems[i].metrics;
             QVERIFY(system.rejections().empty());
-            QCOMPARE(
-                formatMetrics(shown.overallAvailability, shown.consistency, shown.staleReads, shown.atRiskWriteCount,
-                              shown.lostWriteCounts, shown.overallWriteLatency, shown.overallReadLatency),
-                formatMetrics(compare::availabilityOf(history, plan.workload.deadline, {}, last->now),
-                              compare::classifyConsistency(history, system.lineage()),
-                              compare::countStaleReads(history), system.atRiskWriteCount(),
-                              compare::countLostWrites(history, system.lineage(), system.partitions()),
-                              compare::latencyOf(history, true), compare::latencyOf(history, false)));
+            QCOMPARE(formatMetrics(shown.overallAvailability, shown.consistency, shown.staleReads,
+                                   shown.atRiskWriteCount, shown.lostWriteCounts),
+                     formatMetrics(compare::availabilityOf(history, plan.workload.deadline, {}, last->now),
+                                   compare::classifyConsistency(history, system.lineage()),
+                                   compare::countStaleReads(history), system.atRiskWriteCount(),
+                                   compare::countLostWrites(history, system.lineage(), system.partitions())));
         }
         const SystemState& zab = last->systems.at(0);
         const SystemState& store = last->systems.at(1);
@@ -258,7 +245,7 @@ private slots:
         QVERIFY(QTest::qWaitFor([&] { return !b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
         b.catchUp();
         QVERIFY(b.page.displayedState()->now == end);
-        QVERIFY(b.page.comparisonThread().liveState()->now == end);  // stays paused, because the user had paused it
+        QVERIFY(b.page.comparisonThread().latestState()->now == end);  // stays paused, because the user had paused it
     }
 
     /// The side of an isolated leader returns an unacknowledged write. The counterexample must end with such a read,
@@ -488,8 +475,8 @@ private slots:
         const MetricRow line = metricRowsOf(store, *state)[3];
         QVERIFY(line.isError);
         QCOMPARE(line.value, QString::number(store.lostWrites.size()));
-        QVERIFY2(runSummary(store).contains(u"lost %1 acknowledged write(s)."_s.arg(store.lostWrites.size())),
-                 qPrintable(runSummary(store)));
+        const QString cost = comparisonCaption(*state).explanation;
+        QVERIFY2(cost.contains(u"lost %1 acknowledged write(s)"_s.arg(store.lostWrites.size())), qPrintable(cost));
         QVERIFY(lostWriteText(store.lostWrites.front()).contains(u"overwritten by the earlier write"_s));
     }
 
@@ -500,11 +487,9 @@ private slots:
             run.execute({{{}, fault + " 1,2"}});
             run.runFor(VirtualTime::ofMs(4000));
             const ComparisonStatePtr some = run.buildState();
-            for (const SystemState& system : some->systems) {
+            for (const SystemState& system : some->systems)
                 QCOMPARE(metricRowsOf(system, *some).front().details, u"all running nodes respond"_s);
-                QVERIFY2(runSummary(system).contains(u"was available on all running nodes"_s),
-                         qPrintable(runSummary(system)));
-            }
+            QCOMPARE(comparisonCaption(*some).description.count(u"was available on all running nodes"_s), 2);
             QVERIFY(!comparisonCaption(*some).description.contains(u"fully available"_s));
             run.execute({{{}, fault + " 3,4,5"}});
             run.runFor(VirtualTime::ofMs(4000));
@@ -668,18 +653,13 @@ private slots:
         QCOMPARE(metricRowsOf(last->systems[0], *last).front().details, u"no node responds"_s);
     }
 
-    void opensSavedReport() {
-        CompareButtonRow row({});
-        row.show();
-        auto* open = row.findChild<QAbstractButton*>(u"compareOpenReport"_s);
-        QVERIFY(!open->isVisible());
-        row.setSavedReportPath(u"/some/report.html"_s);
-        QVERIFY(open->isVisible());
-        QDesktopServices::setUrlHandler(u"file"_s, this, "opened");
-        QSignalSpy asked(this, &TstCompare::opened);
-        open->click();
-        QDesktopServices::unsetUrlHandler(u"file"_s);
-        QCOMPARE(asked.value(0).value(0).toUrl().toLocalFile(), u"/some/report.html"_s);
+    void longRunCanBeStopped() {
+        const auto plan = compare::parsePlan("system zab\nsystem eventual\nload until=4s\nat 86400000s\n", "f");
+        int slices = 0;
+        IndexedRun run(*plan, [&slices] { return ++slices == 5; });
+        run.fastForward(plan->endTime);
+        QVERIFY(run.isStopped());
+        QVERIFY(run.buildState()->liveTime == VirtualTime::ofMs(5000));
     }
 
     void showsSiblingsInFull() {
@@ -782,7 +762,7 @@ private slots:
         b.catchUp();
         const ComparisonStatePtr hidden = b.page.comparisonThread().latestState();
         b.catchUp();  // A running comparison would advance between the two states that this requests.
-        QVERIFY(b.page.comparisonThread().liveState()->now == hidden->now);
+        QVERIFY(b.page.comparisonThread().latestState()->now == hidden->now);
         b.page.show();
         QVERIFY(b.waitUntil(hidden->now + VirtualTime::ofMs(1000)));
     }
