@@ -4,9 +4,9 @@
 
 #include "app/ui/style/event_watcher.h"
 #include "app/ui/widgets/builders.h"
-#include "app/views/common/sites_dialog.h"
 #include "app/views/faults/active_fault_list.h"
 #include "app/views/faults/fault_palette.h"
+#include "app/views/topology/sites_dialog.h"
 
 namespace qs::views {
 

@@ -10,8 +10,8 @@
 #include "app/model/text/site_text.h"
 #include "app/ui/style/icons.h"
 #include "app/views/common/message_style.h"
-#include "app/views/common/sites_dialog.h"
 #include "app/views/topology/fault_actions.h"
+#include "app/views/topology/sites_dialog.h"
 
 namespace qs::views {
 

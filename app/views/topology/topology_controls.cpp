@@ -8,10 +8,10 @@
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
-#include "app/views/common/sites_dialog.h"
 #include "app/views/topology/card_layout.h"
 #include "app/views/topology/fault_actions.h"
 #include "app/views/topology/scene_painter.h"
+#include "app/views/topology/sites_dialog.h"
 #include "app/views/topology/topology_commands.h"
 
 namespace qs::views {

@@ -6,12 +6,15 @@
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
-#include "app/workspaces/compare/site_map_editor.h"
+#include "app/views/topology/site_map_editor.h"
+#include "app/workspaces/compare/deployment_edits.h"
 #include "app/workspaces/compare/system_text.h"
 
 namespace qs::workspaces {
 
 using namespace Qt::StringLiterals;
+using views::PlacedNode;
+using views::SiteMapEditor;
 
 namespace {
 
@@ -60,14 +63,45 @@ DeploymentEditor::DeploymentEditor(const QString& letter, QWidget* parent)
     controls->setSpacing(4);
     ui::vbox(this, ui::NoMargins, {controls, {m_map, 1}})->setSpacing(8);
 
-    const auto addServer = [this](PlacedServer::Kind kind) {
-        emit changeRequested(withServer(m_map->deployment(), {m_map->deployment().leaderSite, kind}));
+    const auto addServer = [this](PlacedNode::Kind kind) {
+        emit changeRequested(withServer(m_deployment, {m_deployment.leaderSite, kind}));
     };
-    connect(m_addVoter, &QPushButton::clicked, this, [addServer] { addServer(PlacedServer::Kind::Voter); });
-    connect(m_addObserver, &QPushButton::clicked, this, [addServer] { addServer(PlacedServer::Kind::Observer); });
+    connect(m_addVoter, &QPushButton::clicked, this, [addServer] { addServer(PlacedNode::Kind::Voter); });
+    connect(m_addObserver, &QPushButton::clicked, this, [addServer] { addServer(PlacedNode::Kind::Observer); });
     connect(m_protocol->menu(), &QMenu::aboutToShow, this, &DeploymentEditor::fillProtocolMenu);
     connect(m_preset->menu(), &QMenu::aboutToShow, this, &DeploymentEditor::fillPresetMenu);
-    connect(m_map, &SiteMapEditor::changeRequested, this, &DeploymentEditor::changeRequested);
+    connectMap();
+}
+
+void DeploymentEditor::connectMap() {
+    connect(m_map, &SiteMapEditor::moveRequested, this, [this](PlacedNode server, std::size_t site) {
+        emit changeRequested(withServerMoved(m_deployment, server, site));
+    });
+    connect(m_map, &SiteMapEditor::removeRequested, this,
+            [this](PlacedNode server) { emit changeRequested(withoutServer(m_deployment, server)); });
+    connect(m_map, &SiteMapEditor::menuAboutToShow, this, &DeploymentEditor::extendServerMenu);
+
+    connect(m_map, &SiteMapEditor::roundTripRequested, this, [this](std::size_t pair, VirtualTime time) {
+        compare::Deployment changed = m_deployment;
+        changed.roundTrips[pair] = time;
+        emit changeRequested(changed);
+    });
+}
+
+void DeploymentEditor::extendServerMenu(QMenu* menu, PlacedNode server) {
+    menu->addSeparator();
+
+    const bool canLeadElsewhere = traitsOf(m_deployment.protocol).hasLeader && server.kind == PlacedNode::Kind::Voter &&
+                                  server.site != m_deployment.leaderSite;
+    if (canLeadElsewhere) {
+        compare::Deployment changed = m_deployment;
+        changed.leaderSite = server.site;
+        menu->addAction(tr("Make leader"), this, [this, changed] { emit changeRequested(changed); })
+            ->setObjectName(u"makeLeader"_s);
+    }
+
+    menu->addAction(tr("Remove"), this, [this, server] { emit changeRequested(withoutServer(m_deployment, server)); })
+        ->setObjectName(u"removeServer"_s);
 }
 
 void DeploymentEditor::setDeployment(const compare::Deployment& deployment) {
@@ -76,11 +110,12 @@ void DeploymentEditor::setDeployment(const compare::Deployment& deployment) {
     m_preset->setText(voterSumText(deployment));
     m_addVoter->setText(hasVoters ? tr("Add voter") : tr("Add server"));
     m_addObserver->setVisible(hasVoters);
-    m_map->setDeployment(deployment);
+    m_deployment = deployment;
+    m_map->setPlacement(placementOf(deployment));
 }
 
 void DeploymentEditor::addChoice(QMenu& menu, const QString& text, const compare::Deployment& deployment) {
-    ui::addCheckableAction(menu, text, deployment == m_map->deployment(),
+    ui::addCheckableAction(menu, text, deployment == m_deployment,
                            [this, deployment] { emit changeRequested(deployment); });
 }
 
@@ -89,7 +124,7 @@ void DeploymentEditor::fillProtocolMenu() {
     menu.clear();
     for (const Protocol protocol : protocolsWith(&ProtocolTraits::hasZnodes)) {
         for (const bool isReadOnly : {false, true}) {
-            const compare::Deployment choice = withProtocol(m_map->deployment(), protocol, isReadOnly);
+            const compare::Deployment choice = withProtocol(m_deployment, protocol, isReadOnly);
             if (choice.problem().empty()) addChoice(menu, deploymentProtocolName(choice), choice);
         }
     }
@@ -99,7 +134,7 @@ void DeploymentEditor::fillPresetMenu() {
     QMenu& menu = *m_preset->menu();
     menu.clear();
     for (const DeploymentPreset& preset : deploymentPresets())
-        addChoice(menu, preset.title, withPreset(m_map->deployment(), preset));
+        addChoice(menu, preset.title, withPreset(m_deployment, preset));
 }
 
 }  // namespace qs::workspaces

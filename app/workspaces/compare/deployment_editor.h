@@ -9,9 +9,12 @@ class QMenu;
 class QPushButton;
 class QToolButton;
 
-namespace qs::workspaces {
-
+namespace qs::views {
 class SiteMapEditor;
+struct PlacedNode;
+}  // namespace qs::views
+
+namespace qs::workspaces {
 
 /// Returns the name of the deployment's protocol, such as "Raft" or "ZAB, read-only".
 QString deploymentProtocolName(const compare::Deployment& deployment);
@@ -29,16 +32,19 @@ signals:
     void changeRequested(const qs::compare::Deployment& deployment);
 
 private:
+    void connectMap();
+    void extendServerMenu(QMenu* menu, views::PlacedNode server);
     void fillProtocolMenu();
     void fillPresetMenu();
     /// Adds an item that is checked if `deployment` is the current one.
     void addChoice(QMenu& menu, const QString& text, const compare::Deployment& deployment);
 
+    compare::Deployment m_deployment;
     QToolButton* m_protocol;
     QToolButton* m_preset;
     QPushButton* m_addVoter;
     QPushButton* m_addObserver;
-    SiteMapEditor* m_map;
+    views::SiteMapEditor* m_map;
 };
 
 }  // namespace qs::workspaces

@@ -3,7 +3,11 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "app/model/store/text.h"
+
 namespace qs::workspaces {
+
+using views::PlacedNode;
 
 namespace {
 
@@ -11,32 +15,59 @@ class DeploymentPresetText {
     Q_DECLARE_TR_FUNCTIONS(DeploymentPreset)
 };
 
-int& countOfKind(compare::Deployment& deployment, PlacedServer server) {
-    if (server.kind == PlacedServer::Kind::Observer) return deployment.observers.at(server.site);
+class ServerCountText {
+    Q_DECLARE_TR_FUNCTIONS(SiteMap)
+public:
+    static QString of(const compare::Deployment& deployment, std::size_t site);
+};
+
+/// Returns a text such as "3 voters, 1 observer".
+QString ServerCountText::of(const compare::Deployment& deployment, std::size_t site) {
+    const int voters = deployment.voters[site];
+    const int observers = deployment.observers[site];
+    if (!traitsOf(deployment.protocol).hasLeader) return voters == 1 ? tr("1 server") : tr("%1 servers").arg(voters);
+
+    QString voterText = voters == 1 ? tr("1 voter") : tr("%1 voters").arg(voters);
+    QString observerText = observers == 1 ? tr("1 observer") : tr("%1 observers").arg(observers);
+    if (observers == 0) return voterText;
+    if (voters == 0) return observerText;
+    return tr("%1, %2").arg(voterText, observerText);
+}
+
+int& countOfKind(compare::Deployment& deployment, PlacedNode server) {
+    if (server.kind == PlacedNode::Kind::Observer) return deployment.observers.at(server.site);
     return deployment.voters.at(server.site);
 }
 
 }  // namespace
 
-std::vector<PlacedServer> serversOf(const compare::Deployment& deployment) {
-    std::vector<PlacedServer> out;
+QString siteTitle(std::size_t site) {
+    return model::translated(siteLabel(DefaultSiteNames.at(site)));
+}
+
+views::Placement placementOf(const compare::Deployment& deployment) {
+    views::Placement out;
+    out.roundTrips = deployment.roundTrips;
+
     for (std::size_t site = 0; site < Sites::MaxCount; ++site) {
+        out.sites.push_back({siteTitle(site), ServerCountText::of(deployment, site)});
+
         const bool hasLeader = traitsOf(deployment.protocol).hasLeader && site == deployment.leaderSite;
         for (int i = 0; i < deployment.voters[site]; ++i)
-            out.push_back({site, hasLeader && i == 0 ? PlacedServer::Kind::Leader : PlacedServer::Kind::Voter});
+            out.nodes.push_back({site, hasLeader && i == 0 ? PlacedNode::Kind::Leader : PlacedNode::Kind::Voter});
         for (int i = 0; i < deployment.observers[site]; ++i)
-            out.push_back({site, PlacedServer::Kind::Observer});
+            out.nodes.push_back({site, PlacedNode::Kind::Observer});
     }
     return out;
 }
 
-compare::Deployment withServer(compare::Deployment deployment, PlacedServer server) {
+compare::Deployment withServer(compare::Deployment deployment, PlacedNode server) {
     ++countOfKind(deployment, server);
-    if (server.kind == PlacedServer::Kind::Leader) deployment.leaderSite = server.site;
+    if (server.kind == PlacedNode::Kind::Leader) deployment.leaderSite = server.site;
     return deployment;
 }
 
-compare::Deployment withoutServer(compare::Deployment deployment, PlacedServer server) {
+compare::Deployment withoutServer(compare::Deployment deployment, PlacedNode server) {
     --countOfKind(deployment, server);
     if (deployment.voters.at(deployment.leaderSite) > 0) return deployment;
 
@@ -45,7 +76,7 @@ compare::Deployment withoutServer(compare::Deployment deployment, PlacedServer s
     return deployment;
 }
 
-compare::Deployment withServerMoved(const compare::Deployment& deployment, PlacedServer server, std::size_t site) {
+compare::Deployment withServerMoved(const compare::Deployment& deployment, PlacedNode server, std::size_t site) {
     return withoutServer(withServer(deployment, {site, server.kind}), server);
 }
 

@@ -5,27 +5,21 @@
 #include <QString>
 #include <vector>
 
+#include "app/views/topology/site_map.h"
 #include "engine/simulation/compare/deployment.h"
 
 namespace qs::workspaces {
 
-/// A server of a deployment. Servers of the same kind in one site are interchangeable, except for the leader.
-struct PlacedServer {
-    enum class Kind { Leader, Voter, Observer };
+/// Returns the translated name of one of the DefaultSiteNames.
+QString siteTitle(std::size_t site);
+/// Returns the deployment as a map shows it. The servers have no numbers, and are ordered by site and then by kind.
+views::Placement placementOf(const compare::Deployment& deployment);
 
-    std::size_t site = 0;
-    Kind kind = Kind::Voter;
-    bool operator==(const PlacedServer&) const = default;
-};
-
-/// Returns the servers, ordered by site and then by kind.
-std::vector<PlacedServer> serversOf(const compare::Deployment& deployment);
-
-compare::Deployment withServer(compare::Deployment deployment, PlacedServer server);
-/// Requires: `server` is one of serversOf().
-compare::Deployment withoutServer(compare::Deployment deployment, PlacedServer server);
-/// Requires: `server` is one of serversOf().
-compare::Deployment withServerMoved(const compare::Deployment& deployment, PlacedServer server, std::size_t site);
+compare::Deployment withServer(compare::Deployment deployment, views::PlacedNode server);
+/// Requires: `server` is in placementOf().
+compare::Deployment withoutServer(compare::Deployment deployment, views::PlacedNode server);
+/// Requires: `server` is in placementOf().
+compare::Deployment withServerMoved(const compare::Deployment& deployment, views::PlacedNode server, std::size_t site);
 /// If the protocol has no observers, they become ordinary servers.
 compare::Deployment withProtocol(compare::Deployment deployment, Protocol protocol, bool isReadOnlyModeEnabled);
 

@@ -6,9 +6,9 @@
 #include "app/ui/widgets/builders.h"
 #include "app/workspaces/compare/deployment_conclusions.h"
 #include "app/workspaces/compare/deployment_editor.h"
+#include "app/workspaces/compare/deployment_edits.h"
 #include "app/workspaces/compare/outage_table.h"
 #include "app/workspaces/compare/site_latency_chart.h"
-#include "app/workspaces/compare/site_map.h"
 
 namespace qs::workspaces {
 
@@ -30,8 +30,8 @@ public:
         maps->setSpacing(ui::scaled(40));
         for (std::size_t i = 0; i < results.size(); ++i) {
             const compare::Deployment& deployment = results[i].deployment;
-            auto* map = new SiteMap;
-            map->setDeployment(deployment);
+            auto* map = new views::SiteMap;
+            map->setPlacement(placementOf(deployment));
             const QString letter = model::toQString(compare::deploymentLetter(i));
             maps->addLayout(titled(tr("%1: %2").arg(letter, deploymentProtocolName(deployment)), map), 1);
         }

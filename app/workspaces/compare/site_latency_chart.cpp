@@ -11,7 +11,7 @@
 #include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 #include "app/views/history/charts/axis_scale.h"
-#include "app/workspaces/compare/site_map.h"
+#include "app/workspaces/compare/deployment_edits.h"
 
 namespace qs::workspaces {
 

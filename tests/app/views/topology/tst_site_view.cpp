@@ -1,14 +1,14 @@
 // Tests the sites in the topology view: their layout, and the mouse actions on them.
 #include <QComboBox>
-#include <QDoubleSpinBox>
 #include <QMenu>
 #include <QPushButton>
-#include <QRadioButton>
+#include <QSpinBox>
 #include <QTest>
 
 #include "app/model/text/caption_text.h"
-#include "app/views/common/sites_dialog.h"
 #include "app/views/topology/site_layout.h"
+#include "app/views/topology/site_map_editor.h"
+#include "app/views/topology/sites_dialog.h"
 #include "app/views/topology/topology_canvas.h"
 #include "tests/support/simulator_fixture.h"
 
@@ -193,16 +193,48 @@ private slots:
         auto* dialog = f.canvas.findChild<SitesDialog*>();
         QVERIFY(dialog->sites() == f.sites());
 
-        dialog->findChild<QRadioButton*>(u"node1InSite2"_s)->click();
+        // Node 1 follows the three nodes of East.
+        auto* map = dialog->findChild<SiteMapEditor*>();
+        QTest::mouseClick(map, Qt::LeftButton, {}, map->mapLayout().nodes.at(3).center().toPoint());
+        map->findChild<QAction*>(u"moveToSite2"_s)->trigger();
+        map->findChild<QMenu*>()->close();
         QCOMPARE(dialog->sites().siteOf(NodeId{1}), std::size_t{2});
         auto* count = dialog->findChild<QComboBox*>(u"siteCount"_s);
         count->setCurrentIndex(0);
-        QVERIFY(dialog->sites().empty());
+        QVERIFY(dialog->sites() == Sites());
 
         count->setCurrentIndex(2);
-        dialog->findChild<QDoubleSpinBox*>(u"roundTrip0"_s)->setValue(80);
-        dialog->accept();
+        QVERIFY(map->findChild<QSpinBox*>(u"roundTrip1"_s)->isHidden());
+        auto* roundTrip = map->findChild<QSpinBox*>(u"roundTrip0"_s);
+        roundTrip->setFocus();
+        roundTrip->selectAll();
+        QTest::keyClicks(roundTrip, u"80"_s);
+        QTest::keyClick(roundTrip, Qt::Key_Return);
         QCOMPARE(f.lines, QStringList{u"sites East=1,3,4,5 West=2 East<->West=80ms"_s});
+    }
+
+    void dialogKeepsNamesAndFractionalRoundTrips() {
+        Fixture f;
+        f.executeCommand("sites West=1,2,3 Moon=4,5 West<->Moon=1250us");
+        const SitesDialog dialog(f.sites(), f.index.shownState().membership(), nullptr);
+        QVERIFY(dialog.sites() == f.sites());
+        QCOMPARE(dialog.findChild<QSpinBox*>(u"roundTrip0"_s)->text(), u"1.25 ms"_s);
+
+        dialog.findChild<QComboBox*>(u"siteCount"_s)->setCurrentIndex(3);
+        QCOMPARE(dialog.findChild<SiteMapEditor*>()->placement().sites.at(1).title, u"Moon"_s);
+        QCOMPARE(dialog.sites().list.at(2).name, "East");
+    }
+
+    /// Paxos can have 27 nodes.
+    void mapWrapsCrowdedSite() {
+        const Placement placement{.sites = {{u"East"_s}}, .nodes = std::vector<PlacedNode>(27)};
+        const SiteMapLayout layout(placement, {620, 230});
+
+        for (std::size_t i = 0; i < placement.nodes.size(); ++i) {
+            QVERIFY(layout.nodes.at(i).width() >= 16);
+            QVERIFY(layout.sites.at(0).contains(layout.nodes[i]));
+            QVERIFY(layout.nodeAt(layout.nodes[i].center()) == i);
+        }
     }
 };
 

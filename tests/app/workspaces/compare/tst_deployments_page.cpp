@@ -16,13 +16,14 @@
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
+#include "app/views/topology/site_map_editor.h"
 #include "app/workspaces/compare/compare_page.h"
 #include "app/workspaces/compare/compare_tab.h"
 #include "app/workspaces/compare/deployment_comparison.h"
+#include "app/workspaces/compare/deployment_edits.h"
 #include "app/workspaces/compare/deployment_slide.h"
 #include "app/workspaces/compare/outage_table.h"
 #include "app/workspaces/compare/site_latency_chart.h"
-#include "app/workspaces/compare/site_map_editor.h"
 #include "tests/support/clipped_text.h"
 #include "tests/support/painted_text.h"
 #include "tests/support/results.h"
@@ -49,7 +50,7 @@ struct Fixture {
     DeploymentComparison& comparison = shared.deployments();
     OutageTable& table = *tab.findChild<OutageTable*>();
     QWidget& editor = *tab.findChild<QWidget*>(u"deploymentA"_s);
-    SiteMapEditor& map = *editor.findChild<SiteMapEditor*>();
+    views::SiteMapEditor& map = *editor.findChild<views::SiteMapEditor*>();
     std::optional<scenario::Scenario> explored;
 
     Fixture() {
@@ -81,7 +82,7 @@ struct Fixture {
     }
 
     void drag(std::size_t server, QPointF target) {
-        QTest::mousePress(&map, Qt::LeftButton, {}, map.mapLayout().servers.at(server).center().toPoint());
+        QTest::mousePress(&map, Qt::LeftButton, {}, map.mapLayout().nodes.at(server).center().toPoint());
         QMouseEvent move(QEvent::MouseMove, target, map.mapToGlobal(target), Qt::NoButton, Qt::LeftButton, {});
         QApplication::sendEvent(&map, &move);
         QTest::mouseRelease(&map, Qt::LeftButton, {}, target.toPoint());
@@ -89,7 +90,7 @@ struct Fixture {
     void dragToSite(std::size_t server, std::size_t site) { drag(server, map.mapLayout().sites.at(site).center()); }
 
     void selectInServerMenu(const QString& item) {
-        const std::unique_ptr<QMenu> menu(map.findChild<QMenu*>(u"serverMenu"_s));
+        const std::unique_ptr<QMenu> menu(map.findChild<QMenu*>(u"placedNodeMenu"_s));
         QVERIFY(menu && menu->findChild<QAction*>(item));
         menu->findChild<QAction*>(item)->trigger();
     }
@@ -297,7 +298,7 @@ private slots:
     void presetsKeepProtocolAndRoundTrips() {
         Fixture f;
         f.set("raft 3+2");
-        f.map.findChild<QSpinBox*>(u"roundTrip1"_s)->setValue(35);
+        f.map.findChild<QSpinBox*>(u"roundTrip1"_s)->setValue(35'000);
         f.itemsOf(u"deploymentPreset"_s).at(2)->trigger();
         QCOMPARE(f.edited(), u"raft 2+2 round-trips=60ms,35ms,50ms"_s);
     }
@@ -313,8 +314,9 @@ private slots:
         };
         QCOMPARE(enter(u"3 s"_s), u"3000 ms"_s);
         QCOMPARE(enter(u"0.5s"_s), u"500 ms"_s);
+        QCOMPARE(enter(u"0.25"_s), u"0.25 ms"_s);
         QCOMPARE(enter(u"40"_s), u"40 ms"_s);
-        for (const QString& invalid : {u"3 min"_s, u"0,5 s"_s, u"11 s"_s, u"0"_s})
+        for (const QString& invalid : {u"3 min"_s, u"0,5 s"_s, u"11 s"_s, u"-1"_s})
             QCOMPARE(enter(invalid), u"40 ms"_s);
         QCOMPARE(f.edited(), u"zab 3+2 round-trips=40ms,20ms,50ms"_s);
     }
@@ -324,7 +326,7 @@ private slots:
             for (const Protocol protocol : protocolsWith(&ProtocolTraits::hasZnodes)) {
                 const compare::Deployment changed = withProtocol(preset.deployment, protocol, false);
                 QVERIFY(changed.problem().empty());
-                QCOMPARE(serversOf(changed).size(), serversOf(preset.deployment).size());
+                QCOMPARE(placementOf(changed).nodes.size(), placementOf(preset.deployment).nodes.size());
                 QVERIFY(withPreset(changed, preset).problem().empty());
             }
         }
