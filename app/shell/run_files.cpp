@@ -208,12 +208,15 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
             ui::showWarning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
             return;
         }
-        const bool isSavedRun = replay || (scenario->view && !backend::isLesson(*scenario) &&
-                                           !model::toQString(scenario->file).startsWith(builtInScenarioDirectory()));
+        // A file that the recent files list as a saved run may since have been edited into a lesson.
+        const bool isLesson = backend::isLesson(*scenario);
+        const bool isBuiltIn = model::toQString(scenario->file).startsWith(builtInScenarioDirectory());
+        const bool isSavedRun = !isLesson && (replay || (scenario->view && !isBuiltIn));
+
         const auto open = [this, file = *scenario, isSavedRun, page](std::size_t branch) {
             openScenario({file, isSavedRun, page, branch});
         };
-        if (backend::isLesson(*scenario) || scenario->branches.empty()) return open(0);
+        if (isLesson || scenario->branches.empty()) return open(0);
         if (scenario->view) return open(scenario->view->branch);
         promptForBranch(*scenario, m_window, open);
     };

@@ -286,6 +286,16 @@ private slots:
         }
     }
 
+    void recentRunThatHasBecomeLessonOpensAsLesson() {
+        const QByteArray lesson = "task \"Crash node 1\"\n  kill 1\ngoal role 1 down\nexplain \"Done.\"\n";
+        m_files->addRecentFile(write(u"edited.scenario"_s, lesson), true);
+
+        QSignalSpy opened(m_files, &RunFiles::openRequested);
+        recent().first()->trigger();
+        QTRY_COMPARE(opened.count(), 1);
+        QVERIFY(!std::get<ScenarioFile>(opened.first().at(0).value<OpenRequest>()).shouldReplay);
+    }
+
     /// Loading does not block the GUI. An invalid file or a canceled load leaves the current run untouched.
     void loadsLargeFileInBackground() {
         const QByteArray comments = (QByteArray("# ") + QByteArray(98, 'x') + '\n').repeated(40'000);
