@@ -143,8 +143,8 @@ EFFECTS = [
     (r"fuzz .*", "", "grep -i seeds out"),
     (r"list (checks|scenarios)", "", "grep -E '^Z-01|zab_overview' out"),
     (r"model-check .*", "", "grep -i states out"),
-    (r"run \S+ --fast", "scenario FILE; scenario slower.scenario; scenario test.scenario", "grep '^ok: ' out"),
-    (r"run \S+ --transcript \S+", "scenario FILE; scenario slower.scenario", "cat * 2>&1 | grep -i LEADING"),
+    (r"run \S+ --fast", "scenario FILE; scenario mine.scenario; scenario test.scenario", "grep '^ok: ' out"),
+    (r"run \S+ --transcript \S+", "scenario FILE", "cat * 2>&1 | grep -i LEADING"),
     (r"connect .*", "", "test ! -s out"),
     (r"help cluster create", "", "grep -e --from-configs out"),
 ]
