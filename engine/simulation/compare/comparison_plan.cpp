@@ -35,7 +35,6 @@ public:
         const auto parsed = scenario::parse(steps, m_file, {}, scenario::EnsembleCheck::None);
         if (!parsed) return parsed.error();
         m_out.name = parsed->name;
-        m_out.question = parsed->question;
         for (const scenario::ScenarioStep& step : parsed->steps)
             if (!readStep(step)) return *m_error;
         return std::move(m_out);
@@ -134,18 +133,6 @@ Result<ComparisonPlan> parsePlan(std::string_view text, const std::string& file)
 std::string format(const SystemPlan& system) {
     const std::string line = scenario::formatEnsembleLine(system.config).substr(std::string_view("ensemble ").size());
     return line + (system.syncsBeforeReads ? " read=sync" : "");
-}
-
-std::string format(const ComparisonPlan& plan) {
-    std::string out;
-    if (!plan.name.text.empty()) out += fmt::format("scenario {}\n", scenario::formatQuotedText(plan.name));
-    if (!plan.question.text.empty()) out += fmt::format("question {}\n", scenario::formatQuotedText(plan.question));
-    for (const SystemPlan& system : plan.systems)
-        out += fmt::format("system {}\n", format(system));
-    out += fmt::format("load {}\n\n", format(plan.workload));
-    for (const TimedCommand& entry : plan.script)
-        out += fmt::format("at {} {}\n", formatDuration(entry.scheduledTime), entry.command);
-    return fmt::format("{}at {}\n", out, formatDuration(plan.endTime));
 }
 
 }  // namespace qs::compare

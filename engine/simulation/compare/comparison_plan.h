@@ -1,7 +1,6 @@
 // The plan of a comparison and its text format: two to four systems, one workload, and one shared command list.
 //
 //   comparison = scenario TEXT               the name, as in a scenario file (GRAMMAR.md)
-//                [ question TEXT ]           the question that the comparison answers
 //                system PROTOCOL SETTING...  two to four lines, like `ensemble` lines, with equal node counts;
 //                                            see SystemPlan for read=sync
 //                [ load SETTING... ]         see Workload
@@ -29,7 +28,6 @@ struct SystemPlan {
 
 struct ComparisonPlan {
     BilingualText name;
-    BilingualText question;  ///< May be empty.
     std::vector<SystemPlan> systems;
     Workload workload;
     std::vector<TimedCommand> script;  ///< Commands for all systems, in chronological order.
@@ -40,7 +38,5 @@ struct ComparisonPlan {
 Result<ComparisonPlan> parsePlan(std::string_view text, const std::string& file);
 /// Formats the arguments of a `system` line.
 std::string format(const SystemPlan& system);
-/// Formats the plan so that parsePlan() can read it back.
-std::string format(const ComparisonPlan& plan);
 
 }  // namespace qs::compare

@@ -46,12 +46,6 @@ Workload readWorkload(scenario::LineReader& in) {
     return out;
 }
 
-std::string format(const Workload& load) {
-    return fmt::format("rate={}/s reads={}% keys={} deadline={} from={}{}", load.requestsPerSecond, load.readPercent,
-                       load.registerCount, formatDuration(load.deadline), formatDuration(load.startTime),
-                       load.stopTime.isNever() ? "" : " until=" + formatDuration(load.stopTime));
-}
-
 std::string registerPath(std::uint32_t key) {
     return "/r" + std::to_string(key);
 }

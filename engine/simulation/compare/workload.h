@@ -24,8 +24,6 @@ struct Workload {
 
 /// Reads the settings that follow the `load` keyword. Errors are reported through `in`.
 Workload readWorkload(scenario::LineReader& in);
-/// Formats the settings so that readWorkload() can read them back.
-std::string format(const Workload& load);
 
 /// A command and the time at which it runs. A workload command also carries the operation that it starts.
 struct TimedCommand {

@@ -75,6 +75,14 @@ std::string lines(const AssignTask& s, const std::string& indent) {
     return out;
 }
 
+/// Formats a condition as in a `goal` line, such as "role 1 leading".
+std::string formatCondition(const GoalCondition& condition) {
+    std::string out = format(std::visit([](const auto& each) { return StepAction(each); }, condition));
+    const std::string timeout = within({});
+    if (const auto at = out.rfind(timeout); at != std::string::npos) out.erase(at, timeout.size());
+    return out.substr(std::string_view("expect ").size());
+}
+
 std::string text(const ReachGoal& s) {
     std::vector<std::string> conditions;
     conditions.reserve(s.conditions.size());
@@ -172,13 +180,6 @@ std::string text(const StepAction& action, const std::string& indent) {
 
 std::string format(const StepAction& action) {
     return text(action, "  ");
-}
-
-std::string formatCondition(const GoalCondition& condition) {
-    std::string out = format(std::visit([](const auto& each) { return StepAction(each); }, condition));
-    const std::string timeout = within({});
-    if (const auto at = out.rfind(timeout); at != std::string::npos) out.erase(at, timeout.size());
-    return out.substr(std::string_view("expect ").size());
 }
 
 std::string formatQuotedText(const BilingualText& bilingual) {

@@ -9,7 +9,6 @@
 #include "engine/simulation/scenario/keywords.h"
 #include "engine/simulation/scenario/line_reader.h"
 #include "engine/simulation/scenario/scenario.h"
-#include "engine/simulation/scenario/scenario_bounds.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::scenario {
@@ -22,6 +21,9 @@ constexpr std::uint64_t MaxEvents = 1'000'000'000;
 constexpr std::uint64_t MaxRepeats = 10000;
 constexpr std::size_t MaxParameters = 100;
 constexpr std::size_t MaxTerms = 8;
+constexpr std::size_t MaxHints = 8;
+/// The timeout of a step that has no `within`.
+constexpr VirtualTime DefaultTimeout = VirtualTime::ofMs(10'000);
 constexpr std::string_view ByteOrderMark = "\xef\xbb\xbf";
 
 }  // namespace

@@ -408,8 +408,6 @@ private:
 std::string format(const Scenario& scenario);
 /// Formats one step. A lesson step can span several lines.
 std::string format(const StepAction& action);
-/// Formats a condition as in a `goal` line, such as "role 1 leading".
-std::string formatCondition(const GoalCondition& condition);
 /// Returns the solution of the task that is the first of `steps`.
 std::span<const ScenarioStep> solutionOf(std::span<const ScenarioStep> steps);
 /// Returns the goal of the task that is the first of `steps`, or null if the task has none.

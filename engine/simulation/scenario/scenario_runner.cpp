@@ -3,8 +3,6 @@
 #include <algorithm>
 
 #include "engine/base/overload.h"
-#include "engine/simulation/scenario/record_number.h"
-#include "engine/simulation/scenario/scenario_bounds.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 #include "engine/trace/stream/stream_writer.h"
 
@@ -13,6 +11,18 @@ namespace qs::scenario {
 namespace {
 
 constexpr std::size_t MaxResponseBytes = std::size_t{16} << 20U;
+/// The trace that a lesson may produce while it skips to a page or restores moves. About an hour of heartbeats.
+constexpr std::uint64_t MaxSkippedRecords = 1'000'000;
+
+/// Makes a command for one message apply to the first such message on its link. Returns false if it is not for one.
+bool forgetRecordNumber(command::Command& command) {
+    return std::visit(
+        [](auto& each) {
+            if constexpr (requires { each.messages.sentSeq; }) return std::exchange(each.messages.sentSeq, 0) != 0;
+            return false;
+        },
+        static_cast<command::CommandVariant&>(command));
+}
 
 client::ResponseWithClientName withoutPayload(client::ResponseWithClientName response) {
     // Swap instead of assigning, so that the large buffers are freed.
