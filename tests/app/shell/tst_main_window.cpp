@@ -320,7 +320,7 @@ private slots:
     /// built-in scenarios is ignored because users do not save there.
     void fileDialogsShareLastFolder() {
         const QTemporaryDir folder;
-        rememberFolderOf(folder.filePath(u"some.csv"_s));
+        rememberFolderOf(folder.filePath(u"some.png"_s));
         rememberFolderOf(builtInScenarioDirectory() + u"/zab_overview.scenario"_s);
         m_window->runFiles().setInitialOptions(EnsembleOptions{});
         const auto initialFolder = [](const std::function<void()>& openDialog) {
@@ -343,14 +343,13 @@ private slots:
         QStringList triggered;
         for (QAction* each : m_window->findChildren<QAction*>()) {
             const bool saves = each->objectName() == u"exportConfigs" || each->objectName() == u"znodeExport" ||
-                               each->text() == u"Save as &PNG..." || each->text().endsWith(u"as &CSV..."_s) ||
-                               each->shortcut() == QKeySequence(u"Ctrl+O"_s);
+                               each->text() == u"Save as &PNG..." || each->shortcut() == QKeySequence(u"Ctrl+O"_s);
             if (!saves) continue;
             triggered << each->text();
             QVERIFY2(each->isEnabled(), qPrintable(each->text()));
             QCOMPARE(QDir(initialFolder([each] { each->trigger(); })), QDir(folder.path()));
         }
-        QCOMPARE(triggered.size(), 5);
+        QCOMPARE(triggered.size(), 4);
         QCOMPARE(QDir(initialFolder([this] { m_window->runFiles().save(u"kill 1\n"_s); })), QDir(folder.path()));
     }
 

@@ -74,7 +74,6 @@ QToolButton* ChartsBar::makeMoreButton() {
     menu->addAction(tr("&Reset zoom"), this, &ChartsBar::zoomResetRequested);
     menu->addSeparator();
     menu->addAction(tr("Save as &PNG..."), this, &ChartsBar::exportPngRequested);
-    menu->addAction(tr("Export whole run as &CSV..."), this, &ChartsBar::exportCsvRequested);
     return button;
 }
 

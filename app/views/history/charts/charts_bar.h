@@ -30,7 +30,6 @@ signals:
     void zoomRequested(double factor);
     void zoomResetRequested();
     void exportPngRequested();
-    void exportCsvRequested();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

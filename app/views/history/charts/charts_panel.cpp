@@ -10,7 +10,6 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/views/history/charts/axis_scale.h"
-#include "app/views/history/charts/chart_csv.h"
 #include "app/views/history/charts/charts_bar.h"
 #include "app/views/history/charts/plot_view.h"
 #include "app/views/history/charts/time_chart.h"
@@ -80,11 +79,9 @@ void ChartsPanel::connectBar() {
         windowMoved();
     });
     connect(m_bar, &ChartsBar::exportPngRequested, this, [this] {
-        askForFile(tr("Save charts as image"), tr("PNG images (*.png)"), u"charts.png"_s, &ChartsPanel::savePng);
-    });
-    connect(m_bar, &ChartsBar::exportCsvRequested, this, [this] {
-        askForFile(tr("Export metrics for the whole run"), tr("CSV files (*.csv)"), u"activity.csv"_s,
-                   &ChartsPanel::saveCsv);
+        ui::chooseFile(this,
+                       {ui::FileRequest::Save, tr("Save charts as image"), tr("PNG images (*.png)"), u"charts.png"_s},
+                       std::bind_front(&ChartsPanel::savePng, this));
     });
 }
 
@@ -214,20 +211,9 @@ void ChartsPanel::resizeEvent(QResizeEvent* event) {
 
 // --- Saving --------------------------------------------------------------------------------------------------------
 
-void ChartsPanel::askForFile(const QString& title, const QString& filter, const QString& suggestedName,
-                             void (ChartsPanel::*save)(const QString&)) {
-    ui::chooseFile(this, {ui::FileRequest::Save, title, filter, suggestedName}, std::bind_front(save, this));
-}
-
 void ChartsPanel::savePng(const QString& file) {
     const Result<void> saved = saveFile(file, [this](QIODevice& out) { m_area->grab().save(&out, "PNG"); });
     emit statusMessage(saved.ok() ? tr("Saved the charts to %1").arg(file)
-                                  : tr("Could not save %1").arg(model::translated(saved.error())));
-}
-
-void ChartsPanel::saveCsv(const QString& file) {
-    const Result<void> saved = saveFile(file, activityToCsv(m_index.activity(), m_index.liveState().now()));
-    emit statusMessage(saved.ok() ? tr("Exported the run's metrics to %1").arg(file)
                                   : tr("Could not save %1").arg(model::translated(saved.error())));
 }
 

@@ -32,8 +32,6 @@ public:
     TimeSpan visibleSpan() const;
     /// Saves the charts as an image and reports the result through statusMessage().
     void savePng(const QString& file);
-    /// Exports the activity of the whole run (see chart_csv.h) and reports the result through statusMessage().
-    void saveCsv(const QString& file);
 
 signals:
     void statusMessage(const QString& line);
@@ -52,8 +50,6 @@ private:
     void seekTo(double second);
     void scheduleRefresh();
     void alignHeadings();
-    void askForFile(const QString& title, const QString& filter, const QString& suggestedName,
-                    void (ChartsPanel::*save)(const QString&));
     /// Returns the latest time that the charts show.
     VirtualTime latestTime() const { return m_frozenAt.value_or(m_index.liveState().now()); }
 

@@ -10,7 +10,6 @@
 #include <QWheelEvent>
 
 #include "app/ui/style/theme.h"
-#include "app/views/history/charts/chart_csv.h"
 #include "app/views/history/charts/charts_panel.h"
 #include "app/views/history/charts/plot_view.h"
 #include "app/views/history/charts/time_chart.h"
@@ -246,37 +245,14 @@ private slots:
         }
     }
 
-    void csvCoversWholeRunWithOneLinePerBucket() {
-        Fixture f;
-        const QByteArrayList lines = activityToCsv(f.index.activity(), s(100)).split('\n');
-        QCOMPARE(lines.size(), 400 + 2);
-        QVERIFY(lines.first().startsWith("begin_s,width_s,committed,"));
-        QCOMPARE(lines.first().count(','), 10 + 3 * 3);
-        QByteArray shown;
-        int committed = 0;
-        for (const QByteArray& line : lines.mid(1, 400)) {
-            QCOMPARE(line.count(','), 10 + 3 * 3);
-            QVERIFY(line.endsWith('\r'));
-            committed += line.split(',')[2].toInt();
-            if (line.startsWith("46.000,")) shown = line;
-        }
-        QCOMPARE(committed, 98);
-        QCOMPARE(shown, QByteArray("46.000,0.250,1,0,1,20.000,20.000,20.000,20.000,0,1,0,1.000,45,0,1.000,45,0,0.000,"
-                                   "cut 1->2; dead 3\r"));
-    }
-
     void exportsReadableFilesAndReportsFailure() {
         Fixture f;
         const QTemporaryDir folder;
         QSignalSpy notices(f.panel.get(), &ChartsPanel::statusMessage);
         f.panel->savePng(folder.filePath(u"charts.png"_s));
         QVERIFY(QImage(folder.filePath(u"charts.png"_s)).width() > 800);
-        f.panel->saveCsv(folder.filePath(u"run.csv"_s));
-        QFile csv(folder.filePath(u"run.csv"_s));
-        QVERIFY(csv.open(QIODevice::ReadOnly));
-        QCOMPARE(csv.readAll(), activityToCsv(f.index.activity(), f.index.liveState().now()));
-        f.panel->saveCsv(folder.filePath(u"missing/run.csv"_s));
-        QCOMPARE(notices.size(), 3);
+        f.panel->savePng(folder.filePath(u"missing/charts.png"_s));
+        QCOMPARE(notices.size(), 2);
         QVERIFY(notices.last().first().toString().contains(u"Could not save"_s));
     }
 
