@@ -115,7 +115,8 @@ qs_module(views/clients USES engine/base engine/analysis engine/analysis/history
 qs_module(views/messages USES engine/trace/command ui/* model/*)
 qs_module(views/faults USES engine/base ui/* model/* views/common views/topology views/messages)
 qs_module(views/playback USES engine/base engine/trace/* engine/analysis common ui/* model/* views/common)
-qs_module(views/history/charts USES engine/base common ui/* model/* LINKS Qt6::Charts)
+qs_module(views/history/charts USES engine/base engine/analysis/history common common/theme ui/* model/* diagnostics
+          LINKS Qt6::Charts)
 qs_module(views/history/events USES engine/base engine/trace/command ui/* model/*)
 qs_module(views/history/sequence USES engine/trace/record engine/analysis common ui/* model/* views/common)
 qs_module(views/history/timeline USES engine/base engine/trace/command engine/trace/record engine/analysis ui/* model/*

@@ -85,13 +85,6 @@ QWidget* WindowPanels::makeMessages() {
     return new views::InboxPanel(m_index, m_state, m_context.sink, m_live);
 }
 
-QWidget* WindowPanels::makeCharts() {
-    auto* panel = new views::ChartsPanel(m_index, m_state);
-    connect(panel, &views::ChartsPanel::statusMessage, &m_live, &model::LiveStatus::noticePosted);
-    connect(&m_live, &model::LiveStatus::refreshRequested, panel, &views::ChartsPanel::refreshNow);
-    return panel;
-}
-
 QWidget* WindowPanels::makeRules() {
     auto* panel = new views::RulesPanel(m_context);
     connect(panel, &views::RulesPanel::ruleSwitchRequested, &m_context.live, &model::LiveStatus::ruleSwitchRequested);
@@ -125,7 +118,7 @@ QList<ui::Panel> WindowPanels::describePanels() {
         {u"events"_s, tr("Events"), ui::Icon::Events, tr("The event log, the console and pending messages"),
          [this] { return new views::EventsPanel(m_context, makeMessages()); }},
         {u"charts"_s, tr("Charts"), ui::Icon::Charts, tr("Throughput, latency and other metrics"),
-         [this] { return makeCharts(); }},
+         [this] { return new views::ChartsPanel(m_index, m_state, m_live); }},
         {u"rules"_s, tr("Rules"), ui::Icon::Invariants, tr("The rules of the protocol, and what they guarantee"),
          [this] { return makeRules(); }, violated}};
     const auto findPanel = [&panels](const QString& name) { return std::ranges::find(panels, name, &ui::Panel::name); };

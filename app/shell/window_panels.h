@@ -38,7 +38,6 @@ private:
     QList<ui::Panel> describePanels();
     QWidget* makeZnodes();
     QWidget* makeMessages();
-    QWidget* makeCharts();
     QWidget* makeRules();
     /// Opens the panel, switching to the Explore tab first if the current workspace has no sidebar.
     void reveal(const QString& name);

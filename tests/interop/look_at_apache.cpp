@@ -1,12 +1,11 @@
 // Tests the `quorumscope connect` window against the three Apache servers that test_attach.py starts and populates.
 // QS_SERVERS lists their TLS addresses, and QS_FOLDER is the certificate directory. Server 3 allows only the srvr
 // four-letter word.
-#include <QChartView>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QXYSeries>
 
 #include "app/client/tls_files.h"
+#include "app/views/history/charts/time_chart.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/workspaces/remote/server_table.h"
 #include "app/workspaces/remote/session_table.h"
@@ -47,10 +46,9 @@ private slots:
         showTab(ChartsTab);
         const auto curves = [this] {
             int out = 0;
-            for (const QChartView* view : m_window->findChildren<QChartView*>())
-                for (const QAbstractSeries* series : view->chart()->series())
-                    if (const auto* line = qobject_cast<const QXYSeries*>(series))
-                        out += line->count() > 1 && line->at(1).y() > Many;
+            for (const TimeChart* chart : m_window->findChildren<TimeChart*>())
+                for (const Curve& curve : chart->content().curves)
+                    out += curve.points.size() > 1 && curve.points.at(1).y() > Many;
             return out;
         };
         QTRY_COMPARE_WITH_TIMEOUT(curves(), 3, WaitTimeoutMs);

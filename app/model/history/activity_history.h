@@ -1,43 +1,32 @@
-// Aggregates a run's activity over time for the charts. Each record is processed once. To bound memory, the last few
-// minutes are stored in 250 ms buckets and older data in progressively wider ones.
+// Measures a run's activity over time for the Charts panel. Each record is processed once.
 #pragma once
 
-#include <deque>
 #include <map>
 #include <vector>
 
 #include "app/model/history/band_list.h"
-#include "app/model/history/latency_histogram.h"
+#include "app/model/history/time_series.h"
 #include "app/model/state/cluster_state.h"
 #include "app/model/state/interval_index.h"
 #include "engine/analysis/client_index.h"
 
 namespace qs::model {
 
-inline constexpr VirtualTime BucketWidth = VirtualTime::ofMs(250);
+/// The resolution of the metrics that change faster than once per second.
+inline constexpr VirtualTime LevelResolution = VirtualTime::ofMs(250);
 
 /// A node's availability to clients. Serving means leading, following or observing in an established epoch. A node is
 /// Absent before it is added and after it is deleted.
 enum class ServiceState : std::uint8_t { Serving, ReadOnly, NotServing, Frozen, Down, Absent };
 
+/// The series are unknown while the node is absent.
 struct NodeActivity {
-    std::int32_t lagTxnCount = 0;           ///< The number of committed transactions that the node has not applied.
-    std::int32_t inFlightMessageCount = 0;  ///< The number of messages in flight to the node, excluding heartbeats.
-};
-
-/// The activity in one interval of virtual time. Lag, in-flight messages and outstanding proposals are peak values.
-struct ActivityBucket {
-    VirtualTime begin;
-    VirtualTime width;
-    std::int64_t commitCount = 0;               ///< number of Committed records
-    std::int32_t electionCount = 0;             ///< number of leaders established
-    LatencyHistogram writeLatency;              ///< Write latency, from arrival at a replica to the response.
-    std::int32_t outstandingProposalCount = 0;  ///< The number of uncommitted proposals.
-    std::vector<NodeActivity> nodes;            ///< Per-node values, in the order of ActivityHistory::nodes().
-
-    VirtualTime end() const { return begin + width; }
-    /// Merges the bucket `later` into this one. Requires: `later` begins where this bucket ends.
-    void merge(const ActivityBucket& later);
+    /// The number of committed transactions that the node has not applied.
+    TimeSeries lag{TimeSeries::Kind::Level, LevelResolution};
+    /// The number of messages in flight to the node, excluding heartbeats.
+    TimeSeries inFlightMessages{TimeSeries::Kind::Level, LevelResolution};
+    std::int64_t appliedPosition = 0;  ///< The position of the node's last applied transaction in the history.
+    bool isRemoved = false;
 };
 
 class ActivityHistory final : public analysis::Projection {
@@ -49,57 +38,52 @@ public:
 
     void apply(const trace::Record& r) override;
     void restore(const trace::Checkpoint& checkpoint) override;
-    /// Extends the time range to `time` when there are no new records.
+    /// Adds the latencies of a second that has ended by `time`.
     void advance(VirtualTime time);
 
-    const std::vector<NodeId>& nodes() const { return m_nodes; }
+    VirtualTime begin() const { return m_begin; }
+    const TimeSeries& commits() const { return m_commits; }
+    /// Returns the number of leaders established so far.
+    const TimeSeries& elections() const { return m_elections; }
+    /// Returns the number of uncommitted proposals.
+    const TimeSeries& pendingProposals() const { return m_pendingProposals; }
+    /// Returns the time from the arrival of a write at a node to the response.
+    const LatencySeries& writeLatency() const { return m_writeLatency; }
+    const std::map<NodeId, NodeActivity>& nodes() const { return m_nodes; }
     const BandList<FaultKind>& faults() const { return m_faults; }
     /// Returns the intervals in which a node was in any state but Serving. A node is Down until it first starts.
     const BandList<ServiceState>& outages() const { return m_outages; }
-    VirtualTime begin() const { return m_begin; }
-    /// Returns the end of the newest bucket, which is the only one that can still change.
-    VirtualTime end() const;
-    /// Returns the buckets that overlap the time range. Adjacent buckets are merged so that at most `maxCount` + 1
-    /// remain. Every bucket except the last is at least `minWidth` wide. Buckets are aligned to multiples of their
-    /// width so that charts do not flicker while scrolling. Requires: maxCount > 0.
-    std::vector<ActivityBucket> bucketsBetween(VirtualTime from, VirtualTime to, VirtualTime minWidth,
-                                               int maxCount) const;
-    /// Returns the number of leaders established before `time`, at bucket granularity.
-    std::int64_t electionCountBefore(VirtualTime time) const;
-
-    static constexpr std::size_t MaxRecentBuckets = 1200;
-    static constexpr std::size_t MaxOldBuckets = 1200;
 
 private:
+    /// Returns null if the node is absent.
+    NodeActivity* findNode(NodeId node);
+    void addNode(NodeId node, VirtualTime at);
     void applyToNodes(const trace::Record& r);
-    ActivityBucket& ensureBucket(VirtualTime at);
-    void archiveOldestBucket();
     void applyToBands(const trace::Record& r);
     void applyToQueues(const trace::Record& r);
     void applyToLags(const trace::Record& r);
     void adjustInFlight(VirtualTime at, NodeId to, int delta);
-    void setOutstanding(VirtualTime at, NodeId leader, int open);
+    void setPending(VirtualTime at, NodeId leader, int count);
     void setLags(VirtualTime at);
 
     const RecordStore* m_records;
-    VirtualTime m_begin;  ///< The start of the first bucket.
     const IntervalIndex* m_intervals;
     const analysis::ClientIndex* m_clients;
     const ClusterState* m_before;
-    std::vector<NodeId> m_nodes;
-    std::map<NodeId, std::size_t> m_indexOf;  ///< The positions in m_nodes of the nodes that still exist.
+    VirtualTime m_begin;
+
+    TimeSeries m_commits{TimeSeries::Kind::Rate};
+    TimeSeries m_elections{TimeSeries::Kind::Level, LevelResolution};
+    TimeSeries m_pendingProposals{TimeSeries::Kind::Level, LevelResolution};
+    LatencySeries m_writeLatency;
+    std::map<NodeId, NodeActivity> m_nodes;
     BandList<FaultKind> m_faults;
     BandList<ServiceState> m_outages;
-    /// The position of each node's last applied transaction in the history, in the order of m_nodes.
-    std::vector<std::int64_t> m_applied;
-    std::int64_t m_decided = 0;  ///< The position of the last committed transaction.
-    std::map<NodeId, int> m_outstandingByLeader;
-    std::vector<NodeActivity> m_levels;  ///< The current values for each node, in the order of m_nodes.
-    std::int32_t m_outstanding = 0;
 
-    std::vector<ActivityBucket> m_old;  ///< Buckets older than m_recent. All but the last are m_oldWidth wide.
-    std::deque<ActivityBucket> m_recent;
-    VirtualTime m_oldWidth = BucketWidth;
+    std::int64_t m_decided = 0;  ///< The position of the last committed transaction.
+    std::map<NodeId, int> m_pendingByLeader;
+    VirtualTime m_second;                  ///< The start of the current second.
+    std::vector<VirtualTime> m_latencies;  ///< Those of the writes that have completed in the current second.
 };
 
 }  // namespace qs::model

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/model/history/activity_history.h"
+
 namespace qs::model {
 
 namespace {
@@ -20,8 +22,9 @@ TraceIndex::TraceIndex(const trace::EnsembleSettings& settings, QObject* parent)
       m_seeker(m_records, m_live),
       m_intervals(m_records, settings.membership),
       m_clients(tables()),
-      m_activity(settings.membership, m_records, m_intervals, m_clients, m_live),
-      m_captions(m_records, m_clients, m_live) {}
+      m_activity(std::make_unique<ActivityHistory>(settings.membership, m_records, m_intervals, m_clients, m_live)),
+      m_captions(m_records, m_clients, m_live),
+      m_projections{&m_intervals, m_activity.get(), &m_captions, &m_clients, &m_live} {}
 
 void TraceIndex::applyBatch(const trace::Batch& batch) {
     m_records.append(batch);
@@ -76,7 +79,7 @@ void TraceIndex::restart(const trace::Checkpoint& checkpoint, const trace::Batch
 
     const bool isContinuous = checkpoint.lastSeq >= m_appliedAfter && checkpoint.lastSeq <= m_appliedUpTo;
     if (!isContinuous) {
-        m_activity = ActivityHistory(members, m_records, m_intervals, m_clients, m_live);
+        *m_activity = ActivityHistory(members, m_records, m_intervals, m_clients, m_live);
         m_appliedUpTo = 0;
     }
     emit aboutToRestart(isContinuous);
@@ -84,7 +87,7 @@ void TraceIndex::restart(const trace::Checkpoint& checkpoint, const trace::Batch
     for (const trace::Record& record : checkpoint.retained)
         apply(record);
     for (analysis::Projection* projection : m_projections) {
-        const bool hasKeptState = projection == &m_activity && isContinuous;
+        const bool hasKeptState = projection == m_activity.get() && isContinuous;
         if (checkpoint.lastSeq != 0 && !hasKeptState) projection->restore(checkpoint);
     }
     if (!isContinuous) {
@@ -98,7 +101,7 @@ void TraceIndex::restart(const trace::Checkpoint& checkpoint, const trace::Batch
 
 void TraceIndex::apply(const trace::Record& record) {
     for (analysis::Projection* projection : m_projections) {
-        const bool hasApplied = projection == &m_activity && isReplayed(record);
+        const bool hasApplied = projection == m_activity.get() && isReplayed(record);
         if (!hasApplied) projection->apply(record);
     }
     m_appliedUpTo = std::max(m_appliedUpTo, record.seq);
@@ -113,7 +116,7 @@ void TraceIndex::applyRecordsOf(const trace::Batch& batch) {
     for (const trace::Narration& narration : batch.narrations)
         m_captions.addNarration(narration);
     m_live.advance(batch.endTime);
-    m_activity.advance(m_live.now());
+    m_activity->advance(m_live.now());
 
     for (const trace::Violation& violation : batch.violations)
         if (m_violations.size() < MaxViolations) m_violations.push_back(violation);

@@ -6,9 +6,9 @@
 #pragma once
 
 #include <QObject>
+#include <memory>
 #include <vector>
 
-#include "app/model/history/activity_history.h"
 #include "app/model/history/caption_log.h"
 #include "app/model/history/state_seeker.h"
 #include "app/model/state/cluster_state.h"
@@ -17,6 +17,8 @@
 #include "engine/analysis/client_index.h"
 
 namespace qs::model {
+
+class ActivityHistory;
 
 class TraceIndex : public QObject {
     Q_OBJECT
@@ -84,7 +86,7 @@ public:
     const std::vector<trace::Violation>& violations() const { return m_violations; }
     const IntervalIndex& intervals() const { return m_intervals; }
     const analysis::ClientIndex& clientIndex() const { return m_clients; }
-    const ActivityHistory& activity() const { return m_activity; }
+    const ActivityHistory& activity() const { return *m_activity; }
     const CaptionLog& captions() const { return m_captions; }
 
 signals:
@@ -122,11 +124,12 @@ private:
     std::uint64_t m_appliedUpTo = 0;
     IntervalIndex m_intervals;
     analysis::ClientIndex m_clients;
-    ActivityHistory m_activity;  ///< Outlives a continuous restart, so that the charts cover the whole run.
+    /// Outlives a continuous restart, so that the charts cover the whole run.
+    std::unique_ptr<ActivityHistory> m_activity;
     CaptionLog m_captions;
     /// The projections, in the order in which they receive a record. While a projection handles a record, the earlier
     /// projections have already applied it and the later ones have not.
-    std::vector<analysis::Projection*> m_projections{&m_intervals, &m_activity, &m_captions, &m_clients, &m_live};
+    std::vector<analysis::Projection*> m_projections;
     std::vector<trace::CheckerStatus> m_checks;
     std::vector<trace::Violation> m_violations;
 };

@@ -113,6 +113,8 @@ signals:
     void noticePosted(const QString& text);
     /// Requests an immediate refresh of views that normally update a few times per second.
     void refreshRequested();
+    /// Emitted to turn on Keep writing.
+    void keepWritingRequested();
 
 private:
     BranchState m_branches;

@@ -34,16 +34,15 @@ QList<Metric> metricsOf(const analysis::Incident& incident) {
     return {Metric::Latency};
 }
 
-QList<SampleCurves> chartsOf(const analysis::Incident& incident, const HistorySummary& history) {
+QList<views::ChartContent> chartsOf(const analysis::Incident& incident, const HistorySummary& history) {
     const VirtualTime end = std::min(incident.end, history.run.now);
     const VirtualTime context = std::max(ChartContext, VirtualTime{(end - incident.start).us / 2});
     const Period period{std::max(incident.start - context, history.startTime),
                         std::min(end + context, history.run.now)};
 
-    QList<SampleCurves> out;
+    QList<views::ChartContent> out;
     for (const Metric metric : metricsOf(incident)) {
-        SampleCurves chart(metric, history, period);
-        chart.incident = {incident.start, end};
+        const views::ChartContent chart = SampleCurves::chartOf(metric, history, period, Period{incident.start, end});
         if (!chart.curves.isEmpty()) out << chart;
     }
     return out;
@@ -79,7 +78,7 @@ Report Reports::overview(const HistorySummary& history, VirtualTime since) {
     Report out{.title = tr("Activity from %1 to %2").arg(history.timeText(since), history.timeText(history.run.now)),
                .fileName = u"activity"_s};
     for (const Metric metric : {Metric::Latency, Metric::Fsync, Metric::Sessions, Metric::Watches})
-        out.charts.emplaceBack(metric, history, Period{since, history.run.now});
+        out.charts << SampleCurves::chartOf(metric, history, {since, history.run.now});
     return out;
 }
 

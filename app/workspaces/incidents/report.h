@@ -12,7 +12,7 @@ struct Report {
     QStringList paragraphs = {};
     QString waterfallTitle = {};
     std::vector<diagnostics::WaterfallRow> waterfall = {};
-    QList<SampleCurves> charts = {};
+    QList<views::ChartContent> charts = {};
     QList<QStringList> table = {};  ///< The first row has the titles. Only an exported page has room for it.
 
     /// What Replay shows: the request with this ClientCall record, or else the history from `replayTime` on.

@@ -9,7 +9,7 @@
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"
-#include "app/workspaces/incidents/sample_chart.h"
+#include "app/views/history/charts/time_chart.h"
 #include "app/workspaces/incidents/waterfall_view.h"
 
 namespace qs::workspaces {
@@ -110,10 +110,10 @@ QString ReportPage::sectionOf(const Report& report, bool isFirst) const {
         out += imageOf(waterfall, waterfall.sizeHint().height(), waterfall.accessibleDescription());
     }
 
-    for (const SampleCurves& curves : report.charts) {
-        SampleChart chart;
-        chart.setCurves(curves, history->run.clock);
-        out += imageOf(chart, ui::scaled(ExportedChartHeight), curves.title());
+    for (const views::ChartContent& content : report.charts) {
+        views::TimeChart chart;
+        chart.setContent(content, history->run.clock);
+        out += imageOf(chart, ui::scaled(ExportedChartHeight), content.title);
     }
     return out;
 }

@@ -7,8 +7,8 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/page_button.h"
 #include "app/ui/widgets/wrapped_label.h"
+#include "app/views/history/charts/time_chart.h"
 #include "app/workspaces/incidents/report_page.h"
-#include "app/workspaces/incidents/sample_chart.h"
 #include "app/workspaces/incidents/waterfall_view.h"
 
 namespace qs::workspaces {
@@ -18,6 +18,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int MinWidthForTwoCharts = 840;
+constexpr int MinChartHeight = 170;
+constexpr int MaxChartHeight = 280;
 
 }  // namespace
 
@@ -113,7 +115,7 @@ void ReportView::showParagraphs() {
 
 void ReportView::showCharts() {
     while (m_charts.size() < m_report.charts.size())
-        m_charts << new SampleChart(widget());
+        m_charts << new views::TimeChart(widget());
 
     const bool hasTwoColumns = m_report.charts.size() > 2 && width() >= ui::scaled(MinWidthForTwoCharts);
     const int columns = hasTwoColumns ? 2 : 1;
@@ -121,13 +123,15 @@ void ReportView::showCharts() {
     m_chartGrid->setColumnStretch(1, columns - 1);
 
     for (int i = 0; i < m_charts.size(); ++i) {
-        SampleChart* chart = m_charts[i];
+        views::TimeChart* chart = m_charts[i];
         m_chartGrid->removeWidget(chart);
         chart->setVisible(i < m_report.charts.size());
         if (i >= m_report.charts.size()) continue;
 
         m_chartGrid->addWidget(chart, i / columns, i % columns);
-        chart->setCurves(m_report.charts[i], m_history->run.clock);
+        chart->setMinimumHeight(ui::scaled(MinChartHeight));
+        chart->setMaximumHeight(ui::scaled(MaxChartHeight));
+        chart->setContent(m_report.charts[i], m_history->run.clock);
     }
 }
 

@@ -14,9 +14,12 @@ class PageButton;
 class WrappedLabel;
 }  // namespace qs::ui
 
+namespace qs::views {
+class TimeChart;
+}
+
 namespace qs::workspaces {
 
-class SampleChart;
 class WaterfallView;
 
 class ReportView : public QScrollArea {
@@ -52,7 +55,7 @@ private:
     ui::WrappedLabel* m_waterfallTitle;
     WaterfallView* m_waterfall;
     QGridLayout* m_chartGrid;
-    QList<SampleChart*> m_charts;  ///< Those that the report does not need are hidden.
+    QList<views::TimeChart*> m_charts;  ///< Those that the report does not need are hidden.
 };
 
 }  // namespace qs::workspaces

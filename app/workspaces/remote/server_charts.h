@@ -10,7 +10,6 @@
 
 #include "app/client/server_report.h"
 #include "app/views/history/charts/chart_content.h"
-#include "app/views/history/charts/time_window.h"
 
 namespace qs::views {
 class TimeChart;
@@ -21,35 +20,29 @@ namespace qs::workspaces {
 class ServerCharts : public QWidget {
     Q_OBJECT
 public:
-    /// How long samples are kept before they are discarded.
-    static constexpr double RetentionSeconds = 3600;
-
     /// `names` has one entry per server.
     explicit ServerCharts(const QStringList& names, QWidget* parent = nullptr);
 
     /// Adds a sample at the current time. A `report` of nullopt means that the server did not respond, which leaves a
     /// gap in that server's curves.
     void addSample(int server, const std::optional<client::ServerReport>& report);
-    /// Adds a sample at the given number of seconds since the window was opened. Times must be ascending.
-    void addSample(int server, const std::optional<client::ServerReport>& report, double second);
+    /// Adds a sample at the given time since the window was opened. Times must be ascending.
+    void addSample(int server, const std::optional<client::ServerReport>& report, VirtualTime at);
 
 private:
     enum Metric { Latency, Connections, Outstanding, Znodes, MetricCount };
-    struct Sample {
-        double elapsedSeconds = 0;
-        std::optional<client::ServerReport> report;
-        std::optional<double> latencyMs;  ///< Mean latency since the previous sample, or nullopt if unknown.
+    struct Server {
+        QString name;
+        std::vector<model::TimeSeries> series;  ///< One for each Metric.
+        std::optional<client::ServerReport> lastReport = {};
     };
 
-    static std::array<views::ChartDescriptor, MetricCount> chartDescriptors();
-    static std::optional<double> valueOf(const Sample& sample, Metric metric);
-    views::ChartContent contentOf(Metric metric) const;
+    static std::array<views::ChartContent, MetricCount> describeCharts();
     void draw();
 
-    const QStringList m_names;
+    QList<Server> m_servers;
     QElapsedTimer m_elapsed;
-    double m_now = 0;                            ///< Time of the latest sample.
-    std::vector<std::vector<Sample>> m_samples;  ///< Per server, oldest first.
+    VirtualTime m_now;  ///< The time of the latest sample.
     views::TimeWindow m_window;
     std::array<views::TimeChart*, MetricCount> m_charts{};
 };

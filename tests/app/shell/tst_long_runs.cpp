@@ -7,6 +7,7 @@
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/language_manager.h"
 #include "app/common/save_file.h"
+#include "app/model/history/activity_history.h"
 #include "app/model/store/text.h"
 #include "app/shell/host_window.h"
 #include "app/shell/live_session.h"
@@ -245,10 +246,13 @@ private slots:
         QVERIFY(index.records().lastSeq() - index.records().firstSeq() < 2000);
         QCOMPARE(paged.shownValue(), "300");
         QCOMPARE(responses, 301);
-        std::int64_t commits = 0;
-        for (const ActivityBucket& bucket : index.activity().bucketsBetween({}, index.activity().end(), {}, 1000))
-            commits += bucket.commitCount;
-        QCOMPARE(commits, 302);  // including the session
+        const TimeSpan wholeRun{{}, index.now() + TimeSeries::OneSecond};
+        QVERIFY(wholeRun.to.ms() < TimeSeries::MaxPoints * 1000);  // Each point covers one second.
+        const Stretches rates = index.activity().commits().stretches(wholeRun);
+        double commits = 0;
+        for (const QPointF& point : rates.first())
+            commits += point.y();
+        QCOMPARE(commits, 302.0);  // including the session
 
         paged.run.index.seekToRecord(400);
         paged.run.viewState.setCursor(Cursor{{}, 400});

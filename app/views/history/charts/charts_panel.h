@@ -1,21 +1,20 @@
 // The Charts panel shows up to three charts with a shared time range. The charts are redrawn at most four times per
-// second as trace records arrive. Clicking a chart moves all views to the clicked time.
+// second as trace records arrive, and only while the panel is visible. Clicking a chart moves all views to that time.
 #pragma once
 
 #include <QWidget>
-#include <map>
-#include <optional>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/run/live_status.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/widgets/single_shot_timer.h"
-#include "app/views/history/charts/chart_content.h"
+#include "app/views/history/charts/activity_charts.h"
 
 class QBoxLayout;
+class QComboBox;
+class QMenu;
 
 namespace qs::views {
 
-class ChartsBar;
 class TimeChart;
 
 class ChartsPanel : public QWidget {
@@ -23,45 +22,40 @@ class ChartsPanel : public QWidget {
 public:
     static constexpr int MaxVisibleCharts = 3;
 
-    ChartsPanel(const model::TraceIndex& index, model::ViewState& state, QWidget* parent = nullptr);
+    ChartsPanel(const model::TraceIndex& index, model::ViewState& state, model::LiveStatus& live,
+                QWidget* parent = nullptr);
 
     void refreshNow();
-
-    /// Returns the visible charts in display order.
-    QList<ChartKind> selectedCharts() const;
-    TimeSpan visibleSpan() const;
-    /// Saves the charts as an image and reports the result through statusMessage().
+    /// Saves the charts as an image, and reports the result in a notice.
     void savePng(const QString& file);
-
-signals:
-    void statusMessage(const QString& line);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void connectBar();
-    void setChartSelected(ChartKind kind, bool on);
-    void showSelectedCharts();
-    TimeChart* chartOf(ChartKind kind);
-    void setMode(TimeWindow::Mode mode);
-    void setFrozen(bool frozen);
-    void windowMoved();
-    void seekTo(double second);
+    void restoreSelection();
+    void toggleChart(ChartKind kind);
+    QWidget* makeMenuButton();
+    QWidget* makeEmptyState();
+    void setUpRangeBox();
     void scheduleRefresh();
-    void alignHeadings();
-    /// Returns the latest time that the charts show.
-    VirtualTime latestTime() const { return m_frozenAt.value_or(m_index.liveState().now()); }
+    /// Returns whether Keep writing is available, and would fill the time range.
+    bool shouldOfferWriting() const;
+    void seekTo(VirtualTime time);
 
     const model::TraceIndex& m_index;
     model::ViewState& m_state;
-    ChartsBar* m_bar;
-    QWidget* m_area;
-    QBoxLayout* m_row;
-    std::map<ChartKind, TimeChart*> m_charts;  ///< All charts created so far, visible or not.
-    QList<ChartKind> m_selectedCharts;         ///< The visible charts, in order of selection.
+    model::LiveStatus& m_live;
+    const QList<ChartKind> m_available = ActivityCharts::kindsOf(m_index.settings().protocol);
+    QList<ChartKind> m_selected;  ///< In the order of selection.
     TimeWindow m_window;
     std::optional<VirtualTime> m_frozenAt;
+
+    QComboBox* m_range;
+    QWidget* m_emptyState;  ///< Replaces the empty charts while there are few writes.
+    QWidget* m_area;
+    QBoxLayout* m_row;
+    std::array<TimeChart*, MaxVisibleCharts> m_charts{};
     ui::SingleShotTimer m_timer{this, &ChartsPanel::refreshNow};
 };
 

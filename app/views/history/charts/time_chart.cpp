@@ -1,21 +1,17 @@
 #include "app/views/history/charts/time_chart.h"
 
-#include <QChart>
+#include <QApplication>
+#include <QCategoryAxis>
 #include <QGraphicsLayout>
+#include <QHelpEvent>
 #include <QLineSeries>
-#include <QValueAxis>
-#include <algorithm>
-#include <cmath>
-#include <utility>
+#include <QToolTip>
 
-#include "app/ui/style/event_watcher.h"
+#include "app/diagnostics/history_text.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/widgets/builders.h"
-#include "app/ui/widgets/wrapped_label.h"
 #include "app/views/history/charts/axis_scale.h"
-#include "app/views/history/charts/chart_style.h"
-#include "app/views/history/charts/plot_view.h"
 
 namespace qs::views {
 
@@ -23,182 +19,379 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int HeadingHeightDivisor = 4;  ///< A heading taller than the chart height divided by this value is shortened.
-/// The value axis gets a label at every quarter only if the plot is at least this many text lines tall.
-constexpr int MinLinesForQuarterTicks = 16;
-constexpr double ColumnsPerLabel = 9;  ///< Minimum spacing of time axis labels, in digit widths.
+constexpr QSize MinChartSize{160, 90};
+/// Most labels of a value axis are narrower, so the plots of several charts line up.
+constexpr int MinValueLabelWidth = 42;
+constexpr int TimeLabelHeight = 22;
+constexpr int TimeLabelSpacing = 40;
+constexpr double ShortestPlottedMs = 0.1;
+constexpr double LaneBarShare = 0.6;
+/// The space above the lanes for the labels of other bands, as a share of the lanes' height.
+constexpr double LaneHeadroom = 0.35;
+constexpr double ZoomStep = 0.7;  ///< The factor for each key press or wheel notch.
+constexpr double PanStep = 0.2;
 
-QString colored(const QColor& color, const QString& text) {
-    return u"<span style='color:%1'>%2</span>"_s.arg(color.name(), text);
+/// Removes the labels of the axis, and sets its range.
+void resetAxis(QCategoryAxis& axis, double from, double to) {
+    for (const QString& label : axis.categoriesLabels())
+        axis.remove(label);
+    axis.setRange(from, to);
+    axis.setStartValue(from - 1);
 }
 
 }  // namespace
 
-TimeChart::TimeChart(const ChartDescriptor& descriptor, QWidget* parent)
-    : QWidget(parent),
-      m_descriptor(descriptor),
-      m_heading(new ui::WrappedLabel(this)),
-      m_gap(new QSpacerItem(0, 0)),
-      m_chart(new QChart),
-      m_view(new PlotView(m_chart, this)),
-      m_time(new QValueAxis(this)),
-      m_value(new QValueAxis(this)) {
-    setObjectName(u"chart_%1"_s.arg(descriptor.id));
-    m_heading->setTextFormat(Qt::RichText);
-    m_heading->setToolTip(descriptor.description);
-    m_chart->legend()->hide();
-    m_chart->setMargins({0, 0, 0, 0});
-    m_chart->layout()->setContentsMargins(0, 4, 8, 0);
-    m_chart->setBackgroundVisible(false);
-    m_chart->addAxis(m_time, Qt::AlignBottom);
-    m_chart->addAxis(m_value, Qt::AlignLeft);
-    m_time->setTickType(QValueAxis::TicksDynamic);
-    m_time->setTickAnchor(0);
-    m_value->setLabelFormat(u"%g"_s);
-    auto* column = ui::vbox(this, ui::NoMargins, {m_heading});
-    column->setSpacing(2);
-    column->addSpacerItem(m_gap);
-    column->addWidget(m_view, 1);
-    applyPalette();
-    ui::onFontChange(this, [this] { applyPalette(); });
-    ui::onEvent(this, QEvent::PaletteChange, [this] { applyPalette(); });
+TimeChart::TimeChart(QWidget* parent)
+    : QChartView(new QChart, parent), m_timeAxis(new QCategoryAxis), m_valueAxis(new QCategoryAxis) {
+    setRenderHint(QPainter::Antialiasing);
+    setFrameShape(QFrame::NoFrame);
+    setFocusPolicy(Qt::NoFocus);
+    setMinimumSize(MinChartSize);
+    setViewportUpdateMode(FullViewportUpdate);
+    viewport()->setAutoFillBackground(false);
+
+    chart()->legend()->hide();
+    chart()->setMargins({});
+    chart()->layout()->setContentsMargins(0, 0, 0, 0);
+    chart()->setBackgroundVisible(false);
+    chart()->addAxis(m_timeAxis, Qt::AlignBottom);
+    chart()->addAxis(m_valueAxis, Qt::AlignLeft);
+
+    for (QCategoryAxis* axis : {m_timeAxis, m_valueAxis}) {
+        axis->setLabelsPosition(QCategoryAxis::AxisLabelsPositionOnValue);
+        axis->setTruncateLabels(false);
+        axis->setLineVisible(false);
+    }
+    m_timeAxis->setGridLineVisible(false);
 }
 
-QString TimeChart::heading() const {
-    return m_heading->text();
-}
+void TimeChart::setContent(const ChartContent& content, const analysis::WallClock& clock) {
+    if (content == m_content) return;
 
-int TimeChart::headingHeight() const {
-    return m_heading->heightForWidth(width());
-}
-
-void TimeChart::reserveHeadingHeight(int height) {
-    const int gap = std::max(height - headingHeight(), 0);
-    if (gap == m_gap->sizeHint().height()) return;
-    m_gap->changeSize(0, gap, QSizePolicy::Minimum, QSizePolicy::Fixed);
-    layout()->invalidate();
-}
-
-void TimeChart::setContent(const ChartContent& content, const QList<FaultBand>& faults, const TimeSpan& span) {
     m_content = content;
-    syncSeries();
-    double highest = 0;
-    for (qsizetype i = 0; i < content.curves.size(); ++i) {
-        const QList<QPointF>& points = content.curves[i].points;
-        m_series[i]->replace(points);
-        m_series[i]->setPointsVisible(points.size() == 1);  // One point makes no line.
-        for (const QPointF& point : points)
-            highest = std::max(highest, point.y());
-    }
-    for (qsizetype i = content.curves.size(); i < m_series.size(); ++i)
-        m_series[i]->clear();
-    // Make the axis maximum twice a round number, so that the middle label is also round.
-    const double half = roundUpAxisValue(highest / 2);
-    m_value->setRange(0, 2 * half);
-    // Label every quarter of the value axis only if the plot is tall enough and the labels would be integers.
-    const bool tall = m_view->height() >= MinLinesForQuarterTicks * fontMetrics().height();
-    m_value->setTickCount(tall && std::fmod(half, 2) == 0 ? 5 : 3);
-    updateTimeAxis(span);
-    m_view->setContent(content, faults, m_descriptor.placeholder);
-    updateHeading();
-    m_view->setAccessibleName(tr("%1, %2").arg(m_descriptor.title, m_descriptor.unit));
+    m_clock = clock;
+    setObjectName(u"chart_"_s + content.id);
+    redraw();
 }
 
-/// Shortens the legend if the heading would otherwise take too much height from the plot.
-void TimeChart::updateHeading() {
-    const std::pair layoutKey{headingText(false, true), size()};
-    if (std::exchange(m_layoutKey, layoutKey) != layoutKey) {
-        for (const bool brief : {false, true}) {
-            m_heading->setWrappedText(headingText(brief, true));
-            m_brief = brief;
-            m_maxHeadingHeight = headingHeight();
-            if (m_maxHeadingHeight <= height() / HeadingHeightDivisor) break;
-        }
-    }
-    m_heading->setWrappedText(headingText(m_brief, false));
-    m_heading->setMinimumHeight(m_maxHeadingHeight);
+void TimeChart::control(TimeWindow& window) {
+    m_window = &window;
+    setFocusPolicy(Qt::StrongFocus);
 }
 
-QString TimeChart::headingText(bool brief, bool widest) const {
-    return u"<b>%1</b> %2 %3"_s.arg(m_descriptor.title, m_descriptor.unit, legend(brief, widest));
-}
-
-void TimeChart::updateTimeAxis(const TimeSpan& span) {
-    m_span = span;
-    const double length = inSeconds(span.length());
-    const int maxTicks = std::max(2, int(width() / (ColumnsPerLabel * fontMetrics().horizontalAdvance(u'0'))));
-    const double step = timeTickInterval(length, maxTicks);
-    m_time->setRange(inSeconds(span.from), inSeconds(span.to));
-    m_time->setTickInterval(step);
-    m_time->setLabelFormat(u"%.%1f s"_s.arg(decimalPlacesFor(step)));
-    m_view->setSpan(inSeconds(span.from), inSeconds(span.to));
-}
-
-/// Creates a series for each curve that lacks one, and sets the pens. The availability chart has a single, empty
-/// series. Series are reused, because creating a series costs more than filling it.
-void TimeChart::syncSeries() {
-    const bool lanes = m_descriptor.hasLanes;
-    while (m_series.size() < std::max<qsizetype>(m_content.curves.size(), lanes ? 1 : 0)) {
-        auto* series = new QLineSeries(this);
-        m_chart->addSeries(series);
-        series->attachAxis(m_time);
-        series->attachAxis(m_value);
-        m_series.append(series);
-    }
-    for (qsizetype i = 0; i < m_content.curves.size(); ++i)
-        m_series[i]->setPen(penOf(m_content.curves[i].style, ui::themeOf(palette())));
-}
-
-QString TimeChart::legend(bool brief, bool widest) const {
-    const Theme theme = ui::themeOf(palette());
-    QStringList parts;
-    for (const Curve& curve : m_content.curves) {
-        if (curve.continuesInNextCurve) continue;
-        const QPen pen = penOf(curve.style, theme);
-        const QString value = curve.points.isEmpty() ? u"–"_s : m_descriptor.formatValue(curve.points.last().y());
-        const QString latest = widest ? u"00000"_s : value;
-        const bool isOnlyCurve = curve.name.isEmpty();
-        QString name = latest;
-        if (!isOnlyCurve) name = brief ? curve.shortName : tr("%1 %2").arg(curve.name, latest);
-        // <nobr> keeps the symbol of a curve and its name on one line.
-        parts << u"<nobr>%1 %2</nobr>"_s.arg(colored(pen.color(), legendSymbolOf(pen)), name.toHtmlEscaped());
-    }
-    if (m_content.lanes.isEmpty()) return parts.join(u"&nbsp; "_s);
-    for (const model::ServiceState service :
-         {model::ServiceState::Serving, model::ServiceState::NotServing, model::ServiceState::ReadOnly,
-          model::ServiceState::Frozen, model::ServiceState::Down}) {
-        const bool occurs = std::ranges::any_of(m_content.lanes, [service](const AvailabilityLane& lane) {
-            return std::ranges::count(lane.intervals, service, &AvailabilityLane::Interval::service) > 0;
-        });
-        if (!occurs) continue;
-        parts << u"<nobr>%1 %2</nobr>"_s.arg(colored(colorOf(service, theme), legendSymbolOf(service)),
-                                             ChartText::serviceLabel(service));
-    }
-    return parts.join(u"&nbsp; "_s);
-}
-
-void TimeChart::applyPalette() {
-    const Theme theme = ui::themeOf(palette());
-    const QFont small = ui::scaledFont(font(), 0.85);
-    for (QValueAxis* axis : {m_time, m_value}) {
-        axis->setLabelsBrush(theme.mutedText);
-        axis->setGridLineColor(theme.gridLine);
-        axis->setLinePenColor(theme.border);
-        axis->setLabelsFont(small);
-    }
-    if (m_descriptor.hasLanes) {
-        // PlotView draws node IDs instead of axis labels. Transparent labels and a margin reserve the space.
-        m_chart->setMargins({QFontMetrics(small).horizontalAdvance(u'M'), 0, 0, 0});
-        m_value->setLabelsBrush(QBrush(Qt::transparent));
-        m_value->setLabelFormat(u"nnn"_s);
-        m_value->setGridLineVisible(false);
-    }
-    syncSeries();
+void TimeChart::changeEvent(QEvent* event) {
+    QChartView::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) redraw();
 }
 
 void TimeChart::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    if (m_span.to > m_span.from) updateTimeAxis(m_span);
+    QChartView::resizeEvent(event);
+    redraw();
+}
+
+// --- Series and axes -------------------------------------------------------------------------------------------------
+
+void TimeChart::redraw() {
+    if (m_content.span.length() == VirtualTime{}) return;
+
+    const Theme theme = ui::themeOf(palette());
+    for (QCategoryAxis* axis : {m_timeAxis, m_valueAxis}) {
+        axis->setLabelsBrush(theme.mutedText);
+        axis->setGridLineColor(theme.gridLine);
+        axis->setLabelsFont(ui::uiFont(ui::FontSize::Small));
+    }
+
+    fillSeries();
+    labelValueAxis();
+    int labelWidth = ui::scaled(MinValueLabelWidth);
+    for (const QString& label : m_valueAxis->categoriesLabels())
+        labelWidth = std::max(labelWidth, QFontMetrics(m_valueAxis->labelsFont()).horizontalAdvance(label));
+
+    m_heading = ChartHeading(m_content, size());
+    chart()->setPlotArea(
+        QRectF(rect()).adjusted(labelWidth + 8, m_heading.height() + 6, -4, -ui::scaled(TimeLabelHeight)));
+    labelTimeAxis();
+    chart()->layout()->activate();  // Otherwise, the next frame would have no labels.
+
+    setAccessibleName(m_heading.texts().join(tr(", ")));
+    viewport()->update();
+}
+
+void TimeChart::fillSeries() {
+    qsizetype usedCount = 0;
+    const auto fillNext = [&](QList<QPointF> points, const QPen& pen) {
+        if (usedCount == m_lines.size()) {
+            auto* series = new QLineSeries;
+            chart()->addSeries(series);
+            series->attachAxis(m_timeAxis);
+            series->attachAxis(m_valueAxis);
+            m_lines << series;
+        }
+
+        for (QPointF& point : points)
+            point.setY(positionOf(point.y()));
+        m_lines[usedCount]->replace(points);
+        m_lines[usedCount++]->setPen(pen);
+    };
+
+    for (const Curve& curve : std::as_const(m_content.curves))
+        for (const QList<QPointF>& line : curve.lines)
+            fillNext(line, linePenOf(curve, ui::themeOf(palette())));
+
+    // Empty the remaining series. Without any series, the chart could not map values to positions.
+    while (usedCount < m_lines.size() || m_lines.isEmpty())
+        fillNext({}, {});
+}
+
+double TimeChart::positionOf(double value) const {
+    return m_content.hasDurations ? std::log10(std::max(value, ShortestPlottedMs)) : value;
+}
+
+void TimeChart::labelValueAxis() {
+    if (!m_content.lanes.isEmpty()) {
+        const auto laneCount = static_cast<double>(m_content.lanes.size());
+        resetAxis(*m_valueAxis, 0.5 - laneCount, 0.5 + LaneHeadroom * laneCount);
+        return setAccessibleDescription(m_content.description);
+    }
+
+    double lowest = model::TimeSeries::Unknown;
+    double highest = 0;
+    for (const Curve& curve : std::as_const(m_content.curves)) {
+        for (const QPointF& point : curve.points) {
+            lowest = std::fmin(lowest, point.y());
+            highest = std::max(highest, point.y());
+        }
+    }
+
+    double bottom = 0;
+    double step = roundUpAxisValue(highest / 2);
+    double top = 2 * step;
+    if (m_content.hasDurations && !m_content.isEmpty()) {
+        constexpr double MaxSteps = 5;
+        bottom = std::floor(positionOf(lowest));
+        top = std::max(bottom + 1, positionOf(highest));
+        step = std::ceil((top - bottom) / MaxSteps);
+    }
+
+    // The margin keeps a curve on the first or last grid line from being clipped.
+    const double margin = (top - bottom) / 12;
+    resetAxis(*m_valueAxis, bottom - margin, top + margin);
+    if (m_content.isEmpty() && !m_content.placeholder.isEmpty()) return setAccessibleDescription(m_content.placeholder);
+
+    for (int i = 0; bottom + i * step <= top; ++i) {
+        const double position = bottom + i * step;
+        m_valueAxis->append(m_content.formatValue(m_content.hasDurations ? std::pow(10, position) : position),
+                            position);
+    }
+    setAccessibleDescription(tr("The highest value is %1.").arg(m_content.formatValue(highest)));
+}
+
+QString TimeChart::timeText(VirtualTime time, int decimals) const {
+    if (m_clock.isReal()) return diagnostics::HistoryText::time(time, m_clock);
+    return tr("%1 s").arg(inSeconds(time), 0, 'f', decimals);
+}
+
+void TimeChart::labelTimeAxis() {
+    const TimeSpan& span = m_content.span;
+    const qreal plotWidth = chart()->plotArea().width();
+    const qreal textWidth = QFontMetricsF(m_timeAxis->labelsFont()).horizontalAdvance(timeText(span.to, 0));
+    const int maxLabelCount = std::max(2, static_cast<int>(plotWidth / (textWidth + ui::scaled(TimeLabelSpacing))));
+
+    double seconds = timeTickInterval(inSeconds(span.length()), maxLabelCount);
+    if (m_clock.isReal()) seconds = std::max(seconds, 1.0);
+    const VirtualTime step = fromSeconds(seconds);
+
+    // The labels are at round clock times. A label is centered on its time, and must not be clipped at the right edge.
+    const VirtualTime pastRoundTime{VirtualTime::ofMs(m_clock.toUnixMs(span.from)).us % step.us};
+    const VirtualTime first = VirtualTime::ofMs(span.from.ms()) - pastRoundTime;
+    const VirtualTime last = timeAt(width() - textWidth * 2 / 3);
+
+    resetAxis(*m_timeAxis, inSeconds(span.from), inSeconds(span.to));
+    for (VirtualTime time = first; time <= last; time = time + step)
+        if (time >= span.from) m_timeAxis->append(timeText(time, decimalPlacesFor(seconds)), inSeconds(time));
+}
+
+// --- Geometry and painting -------------------------------------------------------------------------------------------
+
+qreal TimeChart::xOf(VirtualTime time) const {
+    const QRectF plot = chart()->plotArea();
+    const TimeSpan& span = m_content.span;
+    const VirtualTime offset = std::clamp(time, span.from, span.to) - span.from;
+    return plot.left() + plot.width() * inSeconds(offset) / inSeconds(span.length());
+}
+
+VirtualTime TimeChart::timeAt(qreal x) const {
+    const QRectF plot = chart()->plotArea();
+    const double share = std::clamp((x - plot.left()) / std::max(plot.width(), 1.0), 0.0, 1.0);
+    return m_content.span.from + fromSeconds(share * inSeconds(m_content.span.length()));
+}
+
+QRectF TimeChart::areaOf(const ChartBand& band) const {
+    QRectF area = chart()->plotArea();
+    area.setRight(xOf(band.span.to));
+    area.setLeft(std::min(xOf(band.span.from), area.right() - 2));  // A short band grows over the earlier ones.
+    if (!band.lane) return area;
+
+    const auto middle = static_cast<double>(-*band.lane);
+    area.setTop(chart()->mapToPosition({0, middle + LaneBarShare / 2}).y());
+    area.setBottom(chart()->mapToPosition({0, middle - LaneBarShare / 2}).y());
+    return area;
+}
+
+void TimeChart::drawBackground(QPainter* painter, const QRectF&) {
+    const Theme theme = ui::themeOf(palette());
+    painter->fillRect(chart()->plotArea(), theme.surface);
+    for (const ChartBand& band : std::as_const(m_content.bands))
+        painter->fillRect(areaOf(band), brushOf(band.style, theme));
+    paintBandLabels(*painter, theme);
+
+    // Qt Charts would drop the names of most lanes, because it pads its labels.
+    const QFont font = ui::uiFont(ui::FontSize::Small);
+    qreal freeFrom = 0;
+    for (int lane = 0; lane < m_content.lanes.size(); ++lane) {
+        QRectF box(0, 0, chart()->plotArea().left() - 6, QFontMetricsF(font).ascent());
+        box.moveTop(chart()->mapToPosition(QPointF(0, -lane)).y() - box.height() / 2);
+        if (box.top() < freeFrom) continue;
+
+        ui::drawText(*painter, font, theme.text, box, Qt::AlignRight | Qt::AlignVCenter | Qt::TextDontClip,
+                     m_content.lanes.at(lane));
+        freeFrom = box.bottom();
+    }
+}
+
+/// Skips a label that does not fit into its band, or that would cover an earlier one.
+void TimeChart::paintBandLabels(QPainter& painter, const Theme& theme) const {
+    const QFont font = ui::uiFont(ui::FontSize::Small);
+    qreal freeFrom = 0;
+    for (const ChartBand& band : m_content.bands) {
+        if (band.lane || band.label.isEmpty()) continue;
+
+        const QRectF box = areaOf(band).adjusted(3, 0, -3, 0);
+        const qreal right = box.left() + QFontMetricsF(font).horizontalAdvance(band.label);
+        if (box.left() < freeFrom || right > box.right()) continue;
+
+        ui::drawText(painter, font, theme.mutedText, box, Qt::AlignTop, band.label);
+        freeFrom = right + 6;
+    }
+}
+
+void TimeChart::drawForeground(QPainter* painter, const QRectF&) {
+    const Theme theme = ui::themeOf(palette());
+    const QRectF plot = chart()->plotArea();
+    const auto stripOf = [&plot](qreal left, qreal right) {
+        return QRectF(left, plot.top(), right - left, plot.height()).normalized();
+    };
+
+    m_heading.paint(*painter, theme);
+    for (const Curve& curve : std::as_const(m_content.curves))
+        for (const QPointF& dot : curve.dots)
+            paintDot(*painter, chart()->mapToPosition({dot.x(), positionOf(dot.y())}), curve, theme);
+
+    if (m_content.isEmpty())
+        ui::drawText(*painter, ui::uiFont(ui::FontSize::Small), theme.mutedText, plot.adjusted(0, 12, 0, 0),
+                     Qt::AlignCenter | Qt::TextWordWrap, m_content.placeholder);
+
+    const std::optional<VirtualTime>& cursor = m_content.cursor;
+    if (cursor && *cursor >= m_content.span.from && *cursor <= m_content.span.to)
+        painter->fillRect(stripOf(xOf(*cursor) - 1, xOf(*cursor) + 1), theme.accent);
+
+    if (m_drag) painter->fillRect(stripOf(m_drag->from, m_drag->to) & plot, QBrush(theme.accent, Qt::Dense6Pattern));
+    if (hasFocus()) ui::drawRoundedRect(*painter, theme.accent, Qt::NoBrush, plot, 0);
+}
+
+// --- Mouse and keys --------------------------------------------------------------------------------------------------
+
+void TimeChart::mousePressEvent(QMouseEvent* event) {
+    if (!m_window || event->button() != Qt::LeftButton) return event->ignore();
+
+    m_drag = {event->pos().x(), event->pos().x()};
+}
+
+void TimeChart::mouseMoveEvent(QMouseEvent* event) {
+    if (!m_drag) return;
+
+    m_drag->to = event->pos().x();
+    viewport()->update();
+}
+
+void TimeChart::mouseReleaseEvent(QMouseEvent* event) {
+    if (!m_drag || event->button() != Qt::LeftButton) return event->ignore();
+
+    const auto [left, right] = std::minmax({m_drag->from, event->pos().x()});
+    m_drag.reset();
+    viewport()->update();
+    if (right - left < QApplication::startDragDistance()) return emit timeClicked(timeAt(event->pos().x()));
+
+    m_window->zoomTo({timeAt(left), timeAt(right)});
+    emit windowMoved();
+}
+
+void TimeChart::wheelEvent(QWheelEvent* event) {
+    if (!m_window) return event->ignore();  // The page scrolls.
+
+    const QPointF notches = QPointF(event->angleDelta()) / QWheelEvent::DefaultDeltasPerStep;
+    if (event->modifiers().testFlag(Qt::ShiftModifier) || std::abs(notches.x()) > std::abs(notches.y())) {
+        m_window->pan(-(notches.x() + notches.y()) * PanStep);
+    } else {
+        m_window->zoom(std::pow(ZoomStep, notches.y()), timeAt(event->position().x()));
+    }
+    emit windowMoved();
+}
+
+/// Passes no key to the base class, which would scroll the view.
+void TimeChart::keyPressEvent(QKeyEvent* event) {
+    if (!m_window) return event->ignore();
+
+    const VirtualTime middle = timeAt(chart()->plotArea().center().x());
+    switch (event->key()) {
+        case Qt::Key_Plus:
+        case Qt::Key_Equal:
+            m_window->zoom(ZoomStep, middle);
+            break;
+        case Qt::Key_Minus:
+            m_window->zoom(1 / ZoomStep, middle);
+            break;
+        case Qt::Key_Left:
+            m_window->pan(-PanStep);
+            break;
+        case Qt::Key_Right:
+            m_window->pan(PanStep);
+            break;
+        case Qt::Key_0:
+            m_window->follow(m_window->mode());
+            break;
+        default:
+            return event->ignore();
+    }
+    emit windowMoved();
+}
+
+QString TimeChart::toolTipAt(const QPoint& position) const {
+    if (position.y() < m_heading.height()) return m_content.description;
+
+    const VirtualTime time = timeAt(position.x());
+    QStringList lines{timeText(time, 2)};
+
+    // A curve has no value in its gaps.
+    const double maxDistance = inSeconds(m_content.span.length()) / (2 * ChartContent::MinLinePoints);
+    const auto distanceOf = [time](const QPointF& point) { return std::abs(point.x() - inSeconds(time)); };
+    for (const Curve& curve : m_content.curves) {
+        const QPointF nearest = std::ranges::min(curve.points, {}, distanceOf);
+        const QString& name = curve.name.isEmpty() ? m_content.title : curve.name;
+        if (distanceOf(nearest) <= maxDistance) lines << tr("%1: %2").arg(name, m_content.formatValue(nearest.y()));
+    }
+
+    for (const ChartBand& band : m_content.bands)
+        if (time >= band.span.from && time < band.span.to && !band.label.isEmpty()) lines << band.label;
+    return lines.join(u'\n');
+}
+
+bool TimeChart::viewportEvent(QEvent* event) {
+    if (event->type() != QEvent::ToolTip) return QChartView::viewportEvent(event);
+
+    const auto* help = static_cast<QHelpEvent*>(event);
+    QToolTip::showText(help->globalPos(), toolTipAt(help->pos()), this);
+    return true;
 }
 
 }  // namespace qs::views

@@ -1,66 +1,76 @@
-// A single chart: a heading with the legend and the latest values, above a plot.
+// The chart of all time series. Qt Charts draws the axes and the lines. This class adds the heading, the dots, the
+// bands and the cursor, and lets the user zoom and pan.
 #pragma once
 
-#include <QWidget>
+#include <QChartView>
 
-#include "app/views/history/charts/chart_content.h"
+#include "app/views/history/charts/chart_heading.h"
+#include "engine/analysis/history/wall_clock.h"
 
+class QCategoryAxis;
 class QLineSeries;
-class QSpacerItem;
-class QValueAxis;
-class QChart;
-
-namespace qs::ui {
-class WrappedLabel;
-}
 
 namespace qs::views {
 
-class PlotView;
-
-class TimeChart : public QWidget {
+class TimeChart : public QChartView {
     Q_OBJECT
 public:
-    explicit TimeChart(const ChartDescriptor& descriptor, QWidget* parent = nullptr);
-    explicit TimeChart(ChartKind kind, QWidget* parent = nullptr) : TimeChart(ChartText::descriptor(kind), parent) {}
+    explicit TimeChart(QWidget* parent = nullptr);
 
-    void setContent(const ChartContent& content, const QList<FaultBand>& faults, const TimeSpan& span);
-    PlotView& plot() { return *m_view; }
-    QString heading() const;
-    /// Returns the heading's height in pixels at the current width.
-    int headingHeight() const;
-    /// Reserves `height` pixels for the heading, so that adjacent plots line up.
-    void reserveHeadingHeight(int height);
+    /// The time axis shows clock times if `clock` is real. Requires: the content's span is not empty.
+    void setContent(const ChartContent& content, const analysis::WallClock& clock = analysis::WallClock());
+    const ChartContent& content() const { return m_content; }
+    /// Lets the user zoom and pan `window`, which must outlive the chart. Otherwise, the chart ignores all input.
+    void control(TimeWindow& window);
+
+    qreal xOf(VirtualTime time) const;
+    QString toolTipAt(const QPoint& position) const;
+
+    QSize sizeHint() const override { return minimumSize(); }
+
+signals:
+    void timeClicked(qs::VirtualTime time);
+    void windowMoved();
 
 protected:
+    void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void drawBackground(QPainter* painter, const QRectF& rect) override;
+    void drawForeground(QPainter* painter, const QRectF& rect) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
+    void wheelEvent(QWheelEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+    bool viewportEvent(QEvent* event) override;
 
 private:
-    void applyPalette();
-    void syncSeries();
-    void updateTimeAxis(const TimeSpan& span);
-    void updateHeading();
-    /// Returns the heading text. If `widest` is true, each number is replaced by the widest possible placeholder, for
-    /// use in measuring.
-    QString headingText(bool brief, bool widest) const;
-    QString legend(bool brief, bool widest) const;
+    /// The x positions of the pointer while its left button is down.
+    struct Drag {
+        int from = 0;
+        int to = 0;
+    };
 
-    const ChartDescriptor m_descriptor;
+    void redraw();
+    void fillSeries();
+    void labelValueAxis();
+    void labelTimeAxis();
+    QString timeText(VirtualTime time, int decimals) const;
+    /// Returns the position of a value on its axis.
+    double positionOf(double value) const;
+    VirtualTime timeAt(qreal x) const;
+    QRectF areaOf(const ChartBand& band) const;
+    void paintBandLabels(QPainter& painter, const Theme& theme) const;
+
     ChartContent m_content;
-    TimeSpan m_span{};
-    ui::WrappedLabel* m_heading;
-    /// Cache key for m_brief and m_maxHeadingHeight: the widest heading text and the chart size.
-    std::pair<QString, QSize> m_layoutKey;
-    bool m_brief = false;  ///< True if the heading uses short names.
-    /// The height of the heading when all of its numbers have their maximum width. This height is reserved so that
-    /// changing values do not shift the plot.
-    int m_maxHeadingHeight = 0;
-    QSpacerItem* m_gap;  ///< The space between the heading and the plot.
-    QChart* m_chart;
-    PlotView* m_view;
-    QValueAxis* m_time;
-    QValueAxis* m_value;
-    QList<QLineSeries*> m_series;
+    analysis::WallClock m_clock;
+    ChartHeading m_heading;
+    QCategoryAxis* m_timeAxis;
+    QCategoryAxis* m_valueAxis;
+    /// The series are reused, because creating one costs more than filling it.
+    QList<QLineSeries*> m_lines;
+    TimeWindow* m_window = nullptr;
+    std::optional<Drag> m_drag;
 };
 
 }  // namespace qs::views

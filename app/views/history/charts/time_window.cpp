@@ -2,59 +2,50 @@
 
 #include <algorithm>
 
+#include "app/views/history/charts/axis_scale.h"
+
 namespace qs::views {
 
-TimeSpan TimeWindow::span(VirtualTime now) const {
-    switch (m_mode) {
-        case Mode::LastMinute: {
-            const VirtualTime to = std::max(now, MinLastMinuteSpan);
-            return {std::max(to - OneMinute, VirtualTime{}), to};
-        }
-        case Mode::WholeRun:
-            return {{}, std::max(now, MinSpan)};
-        case Mode::Zoomed:
-            break;
-    }
-    return m_zoomed;
+TimeSpan TimeWindow::span() const {
+    if (m_zoomed) return *m_zoomed;
+    if (m_mode == Mode::WholeRun) return {{}, m_end};
+
+    VirtualTime to = std::max(m_end, MinLastMinuteSpan);
+    if (m_cursor && *m_cursor < to - OneMinute) to = VirtualTime{(m_cursor->us / OneMinute.us + 1) * OneMinute.us};
+    return {std::max(to - OneMinute, VirtualTime{}), to};
+}
+
+void TimeWindow::setTimes(VirtualTime now, std::optional<VirtualTime> cursor) {
+    m_end = std::max(now, MinSpan);
+    m_cursor = cursor;
 }
 
 void TimeWindow::follow(Mode mode) {
     m_mode = mode;
-    m_unzoomedMode = mode;
+    m_zoomed.reset();
 }
 
-void TimeWindow::setZoomed(TimeSpan span, VirtualTime now) {
-    const VirtualTime end = std::max(now, MinSpan);
-    const VirtualTime length = std::clamp(span.length(), MinSpan, end);
-    const VirtualTime from = std::clamp(span.from, VirtualTime{}, end - length);
+void TimeWindow::zoom(double factor, VirtualTime anchor) {
+    const TimeSpan before = span();
+    const VirtualTime length = std::max(fromSeconds(factor * inSeconds(before.length())), MinSpan);
+    if (length >= m_end) return follow(Mode::WholeRun);
+
+    const double anchorFraction = inSeconds(anchor - before.from) / inSeconds(before.length());
+    const VirtualTime from = anchor - fromSeconds(anchorFraction * inSeconds(length));
+    zoomTo({from, from + length});
+}
+
+void TimeWindow::zoomTo(const TimeSpan& span) {
+    const VirtualTime length = std::clamp(span.length(), MinSpan, m_end);
+    const VirtualTime from = std::clamp(span.from, VirtualTime{}, m_end - length);
     m_zoomed = {from, from + length};
-    m_mode = Mode::Zoomed;
 }
 
-void TimeWindow::zoom(double factor, VirtualTime anchor, VirtualTime now) {
-    const TimeSpan before = span(now);
-    const auto scaled = [factor](VirtualTime t) {
-        return VirtualTime{static_cast<std::int64_t>(double(t.us) * factor)};
-    };
-    if (scaled(before.length()) >= std::max(now, MinSpan)) {
-        showWholeRun();
-        return;
-    }
-    const VirtualTime length = std::max(scaled(before.length()), MinSpan);
-    const double anchorFraction = double((anchor - before.from).us) / double(before.length().us);
-    const VirtualTime from{anchor.us - static_cast<std::int64_t>(anchorFraction * double(length.us))};
-    setZoomed({from, from + length}, now);
-}
+void TimeWindow::pan(double fraction) {
+    if (!m_zoomed) return;
 
-void TimeWindow::pan(double fraction, VirtualTime now) {
-    if (m_mode != Mode::Zoomed) return;
-    const VirtualTime by{static_cast<std::int64_t>(fraction * double(m_zoomed.length().us))};
-    setZoomed({m_zoomed.from + by, m_zoomed.to + by}, now);
-}
-
-void TimeWindow::zoomToRange(VirtualTime a, VirtualTime b, VirtualTime now) {
-    const auto [from, to] = std::minmax(a, b);
-    setZoomed({from, to}, now);
+    const VirtualTime by = fromSeconds(fraction * inSeconds(m_zoomed->length()));
+    zoomTo({m_zoomed->from + by, m_zoomed->to + by});
 }
 
 }  // namespace qs::views

@@ -1,50 +1,46 @@
-// The time range that the charts show: the last minute, the whole run, or a zoomed range. Times are relative to the
-// start of the run, and `now` is the latest time.
+// The time range that a group of charts shows: the last minute, the whole run, or a zoomed range. Times are relative to
+// the start of the run.
 #pragma once
 
-#include "engine/base/virtual_time.h"
+#include <optional>
+
+#include "app/model/history/time_series.h"
 
 namespace qs::views {
 
-struct TimeSpan {
-    VirtualTime from;
-    VirtualTime to;
-    VirtualTime length() const { return to - from; }
-    bool operator==(const TimeSpan&) const = default;
-};
+using model::TimeSpan;
 
 class TimeWindow {
 public:
-    enum class Mode { LastMinute, WholeRun, Zoomed };
+    enum class Mode { LastMinute, WholeRun };
     static constexpr VirtualTime OneMinute = VirtualTime::ofMs(60'000);
     /// Minimum range in Mode::LastMinute, even if the run is shorter.
     static constexpr VirtualTime MinLastMinuteSpan = VirtualTime::ofMs(10'000);
-    /// Minimum visible time range in Mode::WholeRun and Mode::Zoomed.
+    /// Minimum range in Mode::WholeRun and while zoomed.
     static constexpr VirtualTime MinSpan = VirtualTime::ofMs(1'000);
 
     Mode mode() const { return m_mode; }
-    /// Returns the range to show at time `now`.
-    TimeSpan span(VirtualTime now) const;
+    bool isZoomed() const { return m_zoomed.has_value(); }
+    /// Returns the range to show. If the cursor precedes the last minute, Mode::LastMinute shows the cursor's minute.
+    TimeSpan span() const;
 
-    /// Switches to `mode`, which must not be Mode::Zoomed.
+    /// Sets the latest time, and the position in history if there is one.
+    void setTimes(VirtualTime now, std::optional<VirtualTime> cursor = {});
+    /// Switches to `mode`, and resets the zoom.
     void follow(Mode mode);
-    void showWholeRun() { follow(Mode::WholeRun); }
-    /// Resets the zoom and returns to the previous mode.
-    void resetZoom() { m_mode = m_unzoomedMode; }
     /// Scales the range by `factor`, keeping `anchor` at the same relative position. Switches to WholeRun if the range
     /// would cover the whole run.
-    void zoom(double factor, VirtualTime anchor, VirtualTime now);
-    /// Moves a zoomed span by a fraction of its length, within the run. Does nothing in the other modes.
-    void pan(double fraction, VirtualTime now);
-    /// Zooms to the range between `a` and `b`, given in either order.
-    void zoomToRange(VirtualTime a, VirtualTime b, VirtualTime now);
+    void zoom(double factor, VirtualTime anchor);
+    /// Zooms to `span`, or to the nearest range within the run.
+    void zoomTo(const TimeSpan& span);
+    /// Moves a zoomed range by a fraction of its length, within the run. Does nothing unless the window is zoomed.
+    void pan(double fraction);
 
 private:
-    void setZoomed(TimeSpan span, VirtualTime now);
-
     Mode m_mode = Mode::LastMinute;
-    Mode m_unzoomedMode = Mode::LastMinute;
-    TimeSpan m_zoomed{};
+    std::optional<TimeSpan> m_zoomed;
+    VirtualTime m_end = MinSpan;
+    std::optional<VirtualTime> m_cursor;
 };
 
 }  // namespace qs::views

@@ -1,10 +1,8 @@
-// Tests Activity with hand-written records: each metric, quantiles compared with sorted samples, and the memory bound
-// for a long run.
+// Tests each metric of ActivityHistory with hand-written records.
 #include <QTest>
 #include <algorithm>
-#include <limits>
-#include <numeric>
 
+#include "app/model/history/activity_history.h"
 #include "app/model/history/trace_index.h"
 #include "tests/support/batches.h"
 
@@ -18,14 +16,18 @@ namespace {
 constexpr VirtualTime ms(std::int64_t t) {
     return VirtualTime::ofMs(t);
 }
-constexpr int All = std::numeric_limits<int>::max();
 
 Zxid zxid(std::uint32_t counter) {
     return Zxid::of(Epoch{1}, counter);
 }
 
-std::vector<ActivityBucket> everything(const ActivityHistory& activity) {
-    return activity.bucketsBetween({}, activity.end(), BucketWidth, All);
+/// Returns the value of each bucket up to `end`.
+QList<double> valuesOf(const TimeSeries& series, VirtualTime end) {
+    QList<double> out;
+    for (const QList<QPointF>& stretch : series.stretches({{}, end}))
+        for (const QPointF& point : stretch)
+            out << point.y();
+    return out;
 }
 
 struct Fixture {
@@ -37,6 +39,15 @@ struct Fixture {
         return index.activity();
     }
     void upTo(VirtualTime at) { b.add(at, 1, trace::TimerFired{trace::TimerKind::LeaderTick}); }
+    const NodeActivity& node(std::uint8_t id) { return activity().nodes().at(NodeId{id}); }
+    /// Returns the median, the 99th percentile and the maximum of the first second, or nothing if it had no writes.
+    QList<double> latenciesMs() {
+        upTo(ms(1000));
+        QList<double> out;
+        for (const TimeSeries& series : activity().writeLatency().quantiles)
+            out << valuesOf(series, ms(1000));
+        return out;
+    }
 };
 
 }  // namespace
@@ -45,46 +56,22 @@ class TstActivity : public QObject {
     Q_OBJECT
 
 private slots:
-    void quantilesApproximateExactValues() {
-        LatencyHistogram histogram;
-        LatencyHistogram second;
-        std::vector<std::int64_t> samples;
-        std::uint64_t draw = 7;
-        for (int i = 0; i < 5000; ++i) {
-            draw = draw * 6364136223846793005u + 1442695040888963407u;
-            samples.push_back(static_cast<std::int64_t>((draw >> 33) % 2'000'000));
-            (i % 3 == 0 ? histogram : second).add(samples.back());
-        }
-        histogram.merge(second);
-        std::sort(samples.begin(), samples.end());
-        QCOMPARE(histogram.count(), std::int64_t{5000});
-        for (const int percent : {1, 50, 90, 99, 100}) {
-            const double exact = double(samples[static_cast<std::size_t>(5000 * percent / 100 - 1)]);
-            const double got = double(histogram.percentileUs(percent));
-            QVERIFY2(std::abs(got - exact) <= exact / 15 + 1, qPrintable(QString::number(percent)));
-        }
-        QCOMPARE(histogram.maxUs(), samples.back());
+    void computesQuantilesOfEachSecond() {
+        Fixture f;
+        for (int xid = 1; xid <= 200; ++xid)
+            f.b.add(ms(0), 2, trace::ClientCall{ConnectionId{1}, {}, xid, 1, {}});
+        for (int xid = 1; xid <= 200; ++xid)
+            f.b.add(ms(xid), 2, trace::ClientReturn{ConnectionId{1}, {}, xid, 1, {}, {}, 0});
+        QCOMPARE(f.latenciesMs(), (QList<double>{100, 198, 200}));
     }
 
-    void quantilesOfEqualSamplesAreExact() {
-        LatencyHistogram histogram;
-        for (int i = 0; i < 3; ++i)
-            histogram.add(20'000);
-        QCOMPARE(histogram.percentileUs(50), std::int64_t{20'000});
-        QCOMPARE(histogram.percentileUs(99), std::int64_t{20'000});
-    }
-
-    void countsCommitsPerBucket() {
+    void countsCommitsPerSecond() {
         Fixture f;
         for (std::uint32_t i = 1; i <= 3; ++i) {
             const auto txn = f.b.create(zxid(i), "/n");
-            f.b.add(ms(i == 3 ? 600 : 100), 1, trace::Committed{txn, zxid(i), 6});
+            f.b.add(ms(i == 3 ? 2600 : 100), 1, trace::Committed{txn, zxid(i), 6});
         }
-        const auto buckets = everything(f.activity());
-        QCOMPARE(buckets.size(), std::size_t{3});
-        QCOMPARE(buckets[0].commitCount, 2);
-        QCOMPARE(buckets[1].commitCount, 0);
-        QCOMPARE(buckets[2].commitCount, 1);
+        QCOMPARE(valuesOf(f.activity().commits(), ms(3000)), (QList<double>{2, 0, 1}));
     }
 
     void measuresWriteLatencyAndIgnoresReads() {
@@ -93,16 +80,14 @@ private slots:
         f.b.add(ms(0), 2, trace::ClientCall{ConnectionId{1}, {}, 2, 4, {}});
         f.b.add(ms(30), 2, trace::ClientReturn{ConnectionId{1}, {}, 1, 1, {}, {}, 0});
         f.b.add(ms(40), 2, trace::ClientReturn{ConnectionId{1}, {}, 2, 4, {}, {}, 0});
-        const auto buckets = everything(f.activity());
-        QCOMPARE(buckets[0].writeLatency.count(), std::int64_t{1});
-        QCOMPARE(buckets[0].writeLatency.percentileUs(99), std::int64_t{30'000});
+        QCOMPARE(f.latenciesMs(), (QList<double>{30, 30, 30}));
     }
 
     void countsReconfigAsWrite() {
         Fixture f;
         f.b.add(ms(0), 2, trace::ClientCall{ConnectionId{1}, {}, 1, 16, {}});
         f.b.add(ms(30), 2, trace::ClientReturn{ConnectionId{1}, {}, 1, 16, {}, {}, 0});
-        QCOMPARE(everything(f.activity())[0].writeLatency.count(), std::int64_t{1});
+        QCOMPARE(f.latenciesMs(), (QList<double>{30, 30, 30}));
     }
 
     void writeWithoutResponseHasNoLatency() {
@@ -113,7 +98,7 @@ private slots:
         f.b.add(ms(30), 3, trace::ClientCall{ConnectionId{2}, {}, 1, 1, {}});
         f.b.add(ms(40), 3, trace::NodeKilled{1});
         f.b.add(ms(50), 3, trace::ClientReturn{ConnectionId{2}, {}, 1, 1, {}, {}, 0});
-        QCOMPARE(everything(f.activity())[0].writeLatency.count(), std::int64_t{0});
+        QVERIFY(f.latenciesMs().isEmpty());
     }
 
     void lagCountsCommittedButUnappliedTxns() {
@@ -126,11 +111,10 @@ private slots:
         }
         f.b.add(ms(2000), 3, trace::TreeReset{{5}, zxid(5)});
         f.upTo(ms(3000));
-        const auto buckets = everything(f.activity());
-        QCOMPARE(buckets.back().nodes[0].lagTxnCount, 0);
-        QCOMPARE(buckets.back().nodes[1].lagTxnCount, 3);
-        QCOMPARE(buckets.back().nodes[2].lagTxnCount, 0);
-        QCOMPARE(buckets[6].nodes[2].lagTxnCount, 5);  // a bucket stores the maximum lag in its interval
+        QCOMPARE(f.node(1).lag.current(), 0.0);
+        QCOMPARE(f.node(2).lag.current(), 3.0);
+        QCOMPARE(f.node(3).lag.current(), 0.0);
+        QCOMPARE(valuesOf(f.node(3).lag, ms(3000)).at(6), 5.0);
     }
 
     void nodeAtUncommittedTxnHasNoLag() {
@@ -140,7 +124,7 @@ private slots:
         f.b.add(ms(0), 1, trace::Committed{first, zxid(1), 6});
         f.b.add(ms(0), 2, trace::TreeReset{second, zxid(2)});
         f.upTo(ms(600));
-        QCOMPARE(everything(f.activity()).back().nodes[1].lagTxnCount, 0);
+        QCOMPARE(f.node(2).lag.current(), 0.0);
     }
 
     void inFlightMessagesAndOpenProposalsAreGauges() {
@@ -153,50 +137,8 @@ private slots:
         f.b.add(ms(800), 1, trace::MessageDropped{lost, trace::DropReason::DroppedByCommand});
         f.b.add(ms(900), 1, trace::NodeKilled{1});
         f.upTo(ms(1500));
-        const auto buckets = everything(f.activity());
-        QCOMPARE(buckets[0].nodes[1].inFlightMessageCount, 2);
-        QCOMPARE(buckets[1].nodes[1].inFlightMessageCount, 2);
-        QCOMPARE(buckets.back().nodes[1].inFlightMessageCount, 0);
-        QCOMPARE(buckets[1].outstandingProposalCount, 1);
-        QCOMPARE(buckets.back().outstandingProposalCount, 0);
-    }
-
-    void longRunStaysBoundedAndKeepsTotals() {
-        Fixture f;
-        constexpr std::uint32_t Seconds = 5000;
-        for (std::uint32_t i = 1; i <= Seconds; ++i) {
-            const auto txn = f.b.create(zxid(i), "/n");
-            f.b.add(ms(i * 1000), 1, trace::Committed{txn, zxid(i), 6});
-        }
-        const ActivityHistory& activity = f.activity();
-        const auto buckets = everything(activity);
-        QVERIFY(buckets.size() <= ActivityHistory::MaxOldBuckets + ActivityHistory::MaxRecentBuckets);
-        std::int64_t committed = 0;
-        VirtualTime reached;
-        for (const ActivityBucket& bucket : buckets) {
-            QCOMPARE(bucket.begin.us, reached.us);
-            reached = bucket.end();
-            committed += bucket.commitCount;
-        }
-        QCOMPARE(committed, std::int64_t{Seconds});
-        QCOMPARE(buckets.back().width.us, BucketWidth.us);
-        const auto few = activity.bucketsBetween({}, activity.end(), BucketWidth, 100);
-        QVERIFY(few.size() <= 100);
-        QCOMPARE(
-            std::accumulate(few.begin(), few.end(), std::int64_t{0},
-                            [](std::int64_t sum, const ActivityBucket& bucket) { return sum + bucket.commitCount; }),
-            std::int64_t{Seconds});
-    }
-
-    void slidingWindowKeepsBucketBoundaries() {
-        Fixture f;
-        f.upTo(ms(100'000));
-        const ActivityHistory& activity = f.activity();
-        const auto first = activity.bucketsBetween(ms(10'100), ms(70'100), ms(1000), 300);
-        const auto second = activity.bucketsBetween(ms(10'900), ms(70'900), ms(1000), 300);
-        QCOMPARE(first.front().begin.us, ms(10'000).us);
-        QCOMPARE(second.front().begin.us, first.front().begin.us);
-        QCOMPARE(first.front().width.us, ms(1000).us);
+        QCOMPARE(valuesOf(f.node(2).inFlightMessages, ms(1200)), (QList<double>{2, 2, 1, 0, 0}));
+        QCOMPARE(valuesOf(f.activity().pendingProposals(), ms(1200)), (QList<double>{1, 1, 1, 0, 0}));
     }
 
     void tracksFaultAndOutageIntervals() {

@@ -4,6 +4,7 @@
 #include <QTest>
 #include <deque>
 
+#include "app/model/history/activity_history.h"
 #include "app/model/history/trace_index.h"
 #include "app/model/run/event_log_model.h"
 #include "app/model/run/live_command_sink.h"
@@ -151,7 +152,7 @@ private slots:
         b.add(VirtualTime::ofMs(9000), 1, trace::TimerFired{});
         index.append(b.take());
         QVERIFY(index.shownState().zab().proposals().empty());
-        QCOMPARE(index.activity().bucketsBetween({}, VirtualTime::ofMs(250), {}, 10).front().commitCount, 1);
+        QCOMPARE(index.activity().commits().stretches({{}, index.now()}).first().first().y(), 1.0);
     }
 
     void statusDescribesWriteAvailability() {

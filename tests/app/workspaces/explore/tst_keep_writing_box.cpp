@@ -41,6 +41,13 @@ private slots:
         QCOMPARE(b.tickAfter(500), 0);
     }
 
+    void anotherViewCanTurnItOn() {
+        Fixture b;
+        emit b.live.keepWritingRequested();
+        QVERIFY(b.box.isChecked());
+        QCOMPARE(b.tickAfter(500), 1);
+    }
+
     void waitsInHistoryAndWhilePaused() {
         Fixture b;
         b.box.click();

@@ -92,8 +92,8 @@ private slots:
             history.samples.push_back({.at = VirtualTime::ofMs(second * 1000), .requestCount = 1, .sessionCount = 4});
         const Period period{{}, VirtualTime::ofMs(10'000)};
 
-        QCOMPARE(SampleCurves(Metric::Latency, history, period).curves.first().stretches.size(), 2);
-        const QList<QList<QPointF>> sessions = SampleCurves(Metric::Sessions, history, period).curves.first().stretches;
+        QCOMPARE(SampleCurves::chartOf(Metric::Latency, history, period).curves.first().dots.size(), 3);
+        const model::Stretches sessions = SampleCurves::chartOf(Metric::Sessions, history, period).curves.first().lines;
         QCOMPARE(sessions.size(), 1);
         QVERIFY(sessions.first().contains(QPointF(5.5, 4)));
     }

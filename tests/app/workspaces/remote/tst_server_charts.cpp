@@ -22,12 +22,15 @@ private slots:
         charts.show();
         ServerReport report;
         report.znodeCount = 4'630;
-        charts.addSample(0, report, 5);
-        charts.addSample(1, report, 5);
-        charts.addSample(0, std::nullopt, 10);
+        charts.addSample(0, report, VirtualTime::ofMs(5'000));
+        charts.addSample(1, report, VirtualTime::ofMs(5'000));
+        charts.addSample(0, std::nullopt, VirtualTime::ofMs(10'000));
         report.znodeCount = 4'631;
-        charts.addSample(0, report, 15);
-        const QString heading = charts.findChild<TimeChart*>(u"chart_serverZnodes"_s)->heading();
+        charts.addSample(0, report, VirtualTime::ofMs(15'000));
+
+        const auto* chart = charts.findChild<TimeChart*>(u"chart_serverZnodes"_s);
+        QCOMPARE(chart->content().curves.first().dots.size(), 2);
+        const QString heading = chart->accessibleName();
         QCOMPARE(heading.count(u"a:1"_s), 1);
         QVERIFY2(heading.contains(u"4631"_s) && heading.contains(u"4630"_s), qPrintable(heading));
     }

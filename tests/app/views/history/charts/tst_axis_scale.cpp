@@ -54,49 +54,64 @@ private slots:
 
     void lastMinuteScrollsAndWholeRunGrows() {
         TimeWindow window;
-        QCOMPARE(window.span(s(2)), (TimeSpan{s(0), s(10)}));
-        QCOMPARE(window.span(s(30)), (TimeSpan{s(0), s(30)}));
-        QCOMPARE(window.span(s(100)), (TimeSpan{s(40), s(100)}));
-        window.showWholeRun();
-        QCOMPARE(window.span(s(100)), (TimeSpan{s(0), s(100)}));
-        QCOMPARE(window.span(s(200)), (TimeSpan{s(0), s(200)}));
+        const auto spanAt = [&window](int now) {
+            window.setTimes(s(now));
+            return window.span();
+        };
+        QCOMPARE(spanAt(2), (TimeSpan{s(0), s(10)}));
+        QCOMPARE(spanAt(30), (TimeSpan{s(0), s(30)}));
+        QCOMPARE(spanAt(100), (TimeSpan{s(40), s(100)}));
+
+        window.follow(TimeWindow::Mode::WholeRun);
+        QCOMPARE(spanAt(100), (TimeSpan{s(0), s(100)}));
+        QCOMPARE(spanAt(200), (TimeSpan{s(0), s(200)}));
+    }
+
+    void lastMinuteContainsTheCursor() {
+        TimeWindow window;
+        window.setTimes(s(500), s(450));
+        QCOMPARE(window.span(), (TimeSpan{s(440), s(500)}));
+        window.setTimes(s(500), s(130));
+        QCOMPARE(window.span(), (TimeSpan{s(120), s(180)}));
     }
 
     void zoomKeepsAnchorAndStopsFollowing() {
         TimeWindow window;
-        window.showWholeRun();
-        window.zoom(0.5, s(25), s(100));
-        QCOMPARE(window.span(s(100)), (TimeSpan{VirtualTime::ofMs(12'500), VirtualTime::ofMs(62'500)}));
-        QCOMPARE(window.span(s(500)), (TimeSpan{VirtualTime::ofMs(12'500), VirtualTime::ofMs(62'500)}));
-        window.resetZoom();
-        QCOMPARE(window.mode(), TimeWindow::Mode::WholeRun);
+        window.follow(TimeWindow::Mode::WholeRun);
+        window.setTimes(s(100));
+        window.zoom(0.5, s(25));
+        window.setTimes(s(500));
+        QCOMPARE(window.span(), (TimeSpan{VirtualTime::ofMs(12'500), VirtualTime::ofMs(62'500)}));
     }
 
     void clampsZoomToMinSpanAndWholeRun() {
         TimeWindow window;
-        window.showWholeRun();
+        window.setTimes(s(100));
         for (int i = 0; i < 50; ++i)
-            window.zoom(0.5, s(50), s(100));
-        QCOMPARE(window.span(s(100)).length().us, TimeWindow::MinSpan.us);
+            window.zoom(0.5, s(50));
+        QCOMPARE(window.span().length().us, TimeWindow::MinSpan.us);
+
         for (int i = 0; i < 50; ++i)
-            window.zoom(2, s(50), s(100));
+            window.zoom(2, s(50));
         QCOMPARE(window.mode(), TimeWindow::Mode::WholeRun);
+        QVERIFY(!window.isZoomed());
     }
 
     void clampsPanToRun() {
         TimeWindow window;
-        window.zoomToRange(s(30), s(20), s(100));
-        QCOMPARE(window.span(s(100)), (TimeSpan{s(20), s(30)}));
-        window.pan(-10, s(100));
-        QCOMPARE(window.span(s(100)), (TimeSpan{s(0), s(10)}));
-        window.pan(100, s(100));
-        QCOMPARE(window.span(s(100)), (TimeSpan{s(90), s(100)}));
+        window.setTimes(s(100));
+        window.zoomTo({s(20), s(30)});
+        window.pan(-10);
+        QCOMPARE(window.span(), (TimeSpan{s(0), s(10)}));
+        window.pan(100);
+        QCOMPARE(window.span(), (TimeSpan{s(90), s(100)}));
     }
 
     void ignoresPanWhileFollowing() {
         TimeWindow window;
-        window.pan(-1, s(100));
-        QCOMPARE(window.span(s(100)), (TimeSpan{s(40), s(100)}));
+        window.setTimes(s(100));
+        window.pan(-1);
+        QCOMPARE(window.span(), (TimeSpan{s(40), s(100)}));
     }
 };
 

@@ -1,7 +1,8 @@
 // Tests the Charts panel with real mouse and key events: selecting charts, zooming and panning, clicking to move the
-// cursor, pausing updates, and exporting files.
+// cursor, pausing updates, the empty state, and saving an image.
 #include <QImage>
-#include <QLabel>
+#include <QMenu>
+#include <QPushButton>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -11,7 +12,6 @@
 
 #include "app/ui/style/theme.h"
 #include "app/views/history/charts/charts_panel.h"
-#include "app/views/history/charts/plot_view.h"
 #include "app/views/history/charts/time_chart.h"
 #include "tests/support/batches.h"
 #include "tests/support/simulator_fixture.h"
@@ -36,6 +36,7 @@ constexpr VirtualTime s(int seconds) {
 struct Fixture {
     TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     ViewState state;
+    LiveStatus live;
     test::Batches b;
     std::uint32_t counter = 0;
     std::unique_ptr<ChartsPanel> panel;
@@ -53,7 +54,7 @@ struct Fixture {
         b.add(s(50), 0, trace::FaultChanged{FaultKind::Cut, false, NodeId{1}, NodeId{2}});
         run(51, 100);
         index.append(b.take());
-        panel = std::make_unique<ChartsPanel>(index, state);
+        panel = std::make_unique<ChartsPanel>(index, state, live);
         panel->resize(900, 260);
         panel->show();
         panel->activateWindow();
@@ -71,20 +72,50 @@ struct Fixture {
                   trace::ClientReturn{ConnectionId{1}, {}, int(counter), 1, {}, {}, 0});
         }
     }
-    QToolButton* chip(const QString& id) { return panel->findChild<QToolButton*>(u"chip_"_s + id); }
-    TimeChart* chart(const QString& id) { return panel->findChild<TimeChart*>(u"chart_"_s + id); }
-    PlotView& plot() { return chart(u"throughput"_s)->plot(); }
-    void click(const QString& id) { QTest::mouseClick(chip(id), Qt::LeftButton); }
-    QPoint at(double second) {
-        return {int(std::lround(plot().xOf(second))), int(plot().chart()->plotArea().center().y())};
+    /// Returns the IDs of the visible charts.
+    QStringList shown() const {
+        QStringList out;
+        for (const TimeChart* chart : panel->findChildren<TimeChart*>())
+            if (chart->isVisible()) out << chart->content().id;
+        return out;
+    }
+    TimeChart& plot() { return *panel->findChild<TimeChart*>(); }
+    TimeSpan span() { return plot().content().span; }
+    void toggle(const QString& id) { panel->findChild<QAction*>(u"show_"_s + id)->trigger(); }
+    ChartContent wholeRun(ChartKind kind) const { return ActivityCharts::contentOf(kind, index, {{}, s(100)}, s(100)); }
+    QPoint at(int second) { return {qRound(plot().xOf(s(second))), qRound(plot().chart()->plotArea().center().y())}; }
+    void passUntil(VirtualTime time) {
+        b.add(time, 1, trace::TimerFired{trace::TimerKind::LeaderTick});
+        index.append(b.take());
+        panel->refreshNow();
     }
     void wheel(int delta, Qt::KeyboardModifiers modifiers, const QPoint& where) {
         QWheelEvent event(where, plot().viewport()->mapToGlobal(where), {}, {0, delta}, Qt::NoButton, modifiers,
                           Qt::NoScrollPhase, false);
         QApplication::sendEvent(plot().viewport(), &event);
     }
-    double length() { return double(panel->visibleSpan().length().us) / 1e6; }
+    double length() { return double(span().length().us) / 1e6; }
 };
+
+/// Returns a chart of one minute, with a write in each of its first `count` seconds.
+ChartContent latencyChart(int count, int latencyMs) {
+    const VirtualTime latency = VirtualTime::ofMs(latencyMs);
+    LatencySeries series;
+    for (int second = 0; second < count; ++second)
+        series.add(s(second), {latency, latency, latency});
+
+    ChartContent chart = ActivityCharts::describe(ChartKind::Latency);
+    chart.span = {{}, s(60)};
+    chart.now = s(60);
+    chart.addLatencyCurves(series);
+    return chart;
+}
+
+/// Returns the last band of the lane.
+ChartBand lastBandOf(const ChartContent& chart, qsizetype lane) {
+    return *std::find_if(chart.bands.rbegin(), chart.bands.rend(),
+                         [lane](const auto& band) { return band.lane == lane; });
+}
 
 }  // namespace
 
@@ -95,41 +126,42 @@ private slots:
     void init() { QSettings().clear(); }
 
     void showsAtMostThreeChartsAndRemembersThem() {
+        const QStringList selected{u"lag"_s, u"elections"_s, u"availability"_s};
         {
             Fixture f;
-            QCOMPARE(f.panel->selectedCharts().size(), 3);
-            f.click(u"lag"_s);
-            f.click(u"elections"_s);
-            QCOMPARE(f.panel->selectedCharts(), QList({ChartKind::Lag, ChartKind::Elections, ChartKind::Availability}));
-            QVERIFY(!f.chip(u"throughput"_s)->isChecked());
-            QVERIFY(!f.chart(u"throughput"_s)->isVisible());
-            QVERIFY(f.chart(u"lag"_s)->isVisible());
+            QCOMPARE(f.shown().size(), 3);
+            f.toggle(u"lag"_s);
+            f.toggle(u"elections"_s);
+            QCOMPARE(f.shown(), selected);
+
+            emit f.panel->findChild<QMenu*>()->aboutToShow();
+            QVERIFY(!f.panel->findChild<QAction*>(u"show_throughput"_s)->isChecked());
+            QVERIFY(f.panel->findChild<QAction*>(u"show_availability"_s)->isChecked());
         }
-        Fixture again;
-        QCOMPARE(again.panel->selectedCharts(), QList({ChartKind::Lag, ChartKind::Elections, ChartKind::Availability}));
+        QCOMPARE(Fixture().shown(), selected);
     }
 
     void cannotHideLastChart() {
         Fixture f;
-        for (const QString& id : {u"throughput"_s, u"latency"_s, u"availability"_s})
-            f.click(id);
-        QCOMPARE(f.panel->selectedCharts(), QList({ChartKind::Availability}));
-        QVERIFY(f.chip(u"availability"_s)->isChecked());
+        for (const QString& id : f.shown())
+            f.toggle(id);
+        QCOMPARE(f.shown(), QStringList{u"availability"_s});
     }
 
     void wheelAndKeysZoomPanAndReset() {
         Fixture f;
         QCOMPARE(f.length(), 60.0);
-        f.wheel(120, {}, f.at(70));
+        const QPoint anchor = f.at(70);
+        f.wheel(120, {}, anchor);
         QVERIFY(std::abs(f.length() - 42) < 0.01);
-        QVERIFY(std::abs(f.plot().timeInSecondsAt(f.at(70)) - 70) < 0.5);
+        QVERIFY(std::abs(f.at(70).x() - anchor.x()) <= 1);
         QTest::keyClick(&f.plot(), Qt::Key_Plus);
         QVERIFY(f.length() < 30);
-        const VirtualTime from = f.panel->visibleSpan().from;
+        const VirtualTime from = f.span().from;
         QTest::keyClick(&f.plot(), Qt::Key_Left);
-        QVERIFY(f.panel->visibleSpan().from < from);
+        QVERIFY(f.span().from < from);
         f.wheel(-120, Qt::ShiftModifier, f.at(70));
-        QVERIFY(f.panel->visibleSpan().from >= from);
+        QVERIFY(f.span().from >= from);
         QTest::keyClick(&f.plot(), Qt::Key_0);
         QCOMPARE(f.length(), 60.0);
     }
@@ -152,125 +184,157 @@ private slots:
         QVERIFY(!f.state.cursor());
     }
 
+    void followsTheCursorIntoEarlierMinutes() {
+        Fixture f;
+        f.index.seekToTime(s(10));
+        QTRY_COMPARE(f.span(), (TimeSpan{s(0), s(60)}));
+        QVERIFY(f.plot().content().cursor == s(10));
+
+        f.index.goLive();
+        QTRY_VERIFY(!f.plot().content().cursor);
+        QCOMPARE(f.span().to.us, f.index.now().us);
+    }
+
     void pausedChartsIgnoreNewRecords() {
         Fixture f;
-        QTest::mouseClick(f.panel->findChild<QToolButton*>(u"chartsPause"_s), Qt::LeftButton);
-        const TimeSpan before = f.panel->visibleSpan();
-        const QString heading = f.chart(u"throughput"_s)->heading();
-        f.b.add(s(500), 1, trace::TimerFired{trace::TimerKind::LeaderTick});
-        f.index.append(f.b.take());
-        f.panel->refreshNow();
-        QCOMPARE(f.panel->visibleSpan(), before);
-        QCOMPARE(f.chart(u"throughput"_s)->heading(), heading);
-        QTest::mouseClick(f.panel->findChild<QToolButton*>(u"chartsPause"_s), Qt::LeftButton);
-        QVERIFY(f.panel->visibleSpan().to > s(400));
+        f.panel->findChild<QToolButton*>(u"chartsPause"_s)->click();
+        const ChartContent before = f.plot().content();
+        f.passUntil(s(500));
+        QCOMPARE(f.plot().content(), before);
+
+        f.panel->findChild<QToolButton*>(u"chartsPause"_s)->click();
+        QCOMPARE(f.span().to.us, s(500).us);
+    }
+
+    void offersToKeepWritingWhileNobodyWrites() {
+        Fixture f;
+        auto* button = f.panel->findChild<QPushButton*>(u"chartsKeepWriting"_s);
+        QVERIFY(!button->isVisible());
+
+        f.passUntil(s(157));  // Only a few writes remain in the last minute.
+        QVERIFY(button->isVisible());
+        QCOMPARE(f.shown().size(), 3);
+
+        f.passUntil(s(500));
+        QVERIFY(button->isVisible());
+        QCOMPARE(f.shown(), QStringList{u"availability"_s});
+
+        connect(&f.live, &LiveStatus::keepWritingRequested, [&f] { f.state.setKeepsWriting(true); });
+        f.state.setCursor(Cursor{s(490)});
+        QTest::mouseClick(button, Qt::LeftButton);
+        QVERIFY(!f.state.cursor());
+        QVERIFY(!button->isVisible());
+        QCOMPARE(f.shown().size(), 3);
+    }
+
+    void recordingDoesNotOfferToKeepWriting() {
+        Fixture f;
+        f.live.setCapabilities({.isReadOnly = true});
+        f.passUntil(s(500));
+        QVERIFY(!f.panel->findChild<QPushButton*>(u"chartsKeepWriting"_s)->isVisible());
+        QCOMPARE(f.shown().size(), 3);
     }
 
     void curvesMatchRecordedActivity() {
-        Fixture f;
-        const TimeSpan span{s(0), s(100)};
-        const auto throughput = chartContentOf(ChartKind::Throughput, f.index, span, s(100)).curves.first().points;
-        QVERIFY(throughput.contains(QPointF(61, 1.0)));
-        const auto latency = chartContentOf(ChartKind::Latency, f.index, span, s(100));
+        const Fixture f;
+        QVERIFY(f.wholeRun(ChartKind::Throughput).curves.first().points.contains(QPointF(60.5, 1.0)));
+
+        const ChartContent latency = f.wholeRun(ChartKind::Latency);
         QCOMPARE(latency.curves.size(), 3);
-        QCOMPARE(latency.curves.last().name, u"p99"_s);
         QCOMPARE(latency.curves.last().points.last().y(), 20.0);
-        const auto lag = chartContentOf(ChartKind::Lag, f.index, span, s(100));
-        QCOMPARE(lag.curves[0].points.last().y(), 0.0);
-        QCOMPARE(lag.curves[1].points.last().y(), 98.0);
-        for (const ChartKind kind : ChartKinds) {
-            for (const Curve& curve : chartContentOf(kind, f.index, span, s(100)).curves)
-                QVERIFY(curve.points.size() <= MaxCurvePoints);
-        }
+
+        const ChartContent lag = f.wholeRun(ChartKind::Lag);
+        QCOMPARE(lag.curves[1].points.last().y(), 99.0);
     }
 
     void availabilityLanesAreContiguousAndShowDowntime() {
-        Fixture f;
-        const auto content = chartContentOf(ChartKind::Availability, f.index, {s(0), s(100)}, s(100));
+        const ChartContent content = Fixture().wholeRun(ChartKind::Availability);
         QCOMPARE(content.lanes.size(), 3);
-        for (const AvailabilityLane& lane : content.lanes) {
-            double reached = 0;
-            for (const auto& stretch : lane.intervals) {
-                QCOMPARE(stretch.from, reached);
-                reached = stretch.to;
-            }
-            QCOMPARE(reached, 100.0);
-        }
-        QCOMPARE(content.lanes[0].intervals.last().service, ServiceState::Serving);
-        QCOMPARE(content.lanes[2].intervals.last().service, ServiceState::Down);
-        QCOMPARE(content.lanes[2].intervals.last().from, 45.0);
+
+        std::array<VirtualTime, 3> reached{};
+        for (const ChartBand& band : content.bands)
+            if (band.lane) QVERIFY(band.span.from == std::exchange(reached.at(std::size_t(*band.lane)), band.span.to));
+        QVERIFY(reached == (std::array{s(100), s(100), s(100)}));
+
+        QCOMPARE(lastBandOf(content, 0).label, u"node 1: serving"_s);
+        QCOMPARE(lastBandOf(content, 2).label, u"node 3: not running"_s);
+        QCOMPARE(lastBandOf(content, 2).span.from.us, s(45).us);
     }
 
-    void mergesOverlappingFaults() {
+    void toolTipNamesTheFaultsOfItsTime() {
         Fixture f;
-        const auto faults = faultBandsIn(f.index, {s(0), s(100)}, s(100));
-        QCOMPARE(faults.size(), 2);
-        const auto stretches = mergeFaultBands(faults);
-        QCOMPARE(stretches.size(), 1);
-        QCOMPARE(stretches.first().begin, 40.0);
-        QCOMPARE(stretches.first().end, 100.0);
-        QCOMPARE(stretches.first().faults.size(), 2);
+        const QString during = f.plot().toolTipAt(f.at(47));
+        QVERIFY2(during.contains(u"link 1→2 cut"_s) && during.contains(u"node 3 down"_s), qPrintable(during));
+        QVERIFY2(during.contains(u"Throughput: 1"_s), qPrintable(during));
+        QVERIFY(!f.plot().toolTipAt(f.at(60)).contains(u"cut"_s));
     }
 
     void partitionIsOneFault() {
-        const auto cut = [](int from, int to, double begin) {
-            return FaultBand{FaultKind::Cut, NodeId(std::uint8_t(from)), NodeId(std::uint8_t(to)), begin, 9};
-        };
-        const QList<FaultBand> split{cut(1, 3, 2), cut(3, 1, 2), cut(2, 3, 2), cut(3, 2, 2)};
-        QCOMPARE(faultSummary(split), u"links cut"_s);
-        QCOMPARE(faultSummary({cut(1, 3, 2)}), u"link 1→3 cut"_s);
-        QVERIFY(faultSummary(split + QList{cut(1, 2, 5)}).startsWith(u'2'));
-        QCOMPARE(faultSummary(split + QList{FaultBand{FaultKind::Dead, NodeId{3}, {}, 4, 9}}),
-                 u"node 3 down · links cut"_s);
+        SimulatorFixture f;
+        f.executeCommand("cut 1<->all");
+        f.pass(1000);
+
+        const ChartContent content = ActivityCharts::contentOf(ChartKind::Throughput, f.index, {{}, s(4)}, s(4));
+        QCOMPARE(content.bands.size(), 1);
+        QCOMPARE(content.bands.first().label, u"links cut"_s);
+    }
+
+    void fewSamplesAreDots() {
+        const Curve few = latencyChart(3, 5).curves.first();
+        QCOMPARE(few.dots.size(), 3);
+        QVERIFY(few.lines.isEmpty());
+
+        const Curve many = latencyChart(30, 5).curves.first();
+        QCOMPARE(many.lines.size(), 1);
+        QVERIFY(many.dots.isEmpty());
+    }
+
+    void legendListsOnlyWhatIsDrawn() {
+        const auto legendOf = [](const ChartContent& content) { return ChartHeading(content, {900, 300}).texts(); };
+        QCOMPARE(legendOf(latencyChart(0, 5)), QStringList{u"Write latency"_s});
+        QVERIFY(legendOf(latencyChart(3, 5)).contains(u"Median: 5 ms"_s));
+
+        const QStringList states = legendOf(Fixture().wholeRun(ChartKind::Availability));
+        QVERIFY(states.contains(u"not running"_s) && !states.contains(u"frozen"_s));
     }
 
     /// Checked for a range of chart widths.
     void widerNumberDoesNotShiftPlot() {
-        TimeChart chart(ChartKind::Latency);
-        const auto put = [&chart](double value) {
-            ChartContent content;
-            content.isEmpty = false;
-            for (const QString& name : {u"p50"_s, u"p90"_s, u"p99"_s})
-                content.curves.append({name, name, {CurveStyle::Kind::Request, 0}, {{1, value}}});
-            chart.setContent(content, {}, {s(0), s(10)});
-            QCoreApplication::processEvents();
-            return chart.plot().y();
-        };
-        chart.show();
         for (int width = 200; width < 420; width += 4) {
-            chart.resize(width, 300);
-            const int before = put(1);
-            QCOMPARE(put(45.4), before);
-            QCOMPARE(put(1234), before);
+            const auto heightWith = [width](int ms) {
+                return ChartHeading(latencyChart(3, ms), {width, 300}).height();
+            };
+            QCOMPARE(heightWith(45), heightWith(1));
+            QCOMPARE(heightWith(1234), heightWith(1));
         }
     }
 
-    void exportsReadableFilesAndReportsFailure() {
+    void savesImageAndReportsFailure() {
         Fixture f;
         const QTemporaryDir folder;
-        QSignalSpy notices(f.panel.get(), &ChartsPanel::statusMessage);
+        const QSignalSpy notices(&f.live, &LiveStatus::noticePosted);
         f.panel->savePng(folder.filePath(u"charts.png"_s));
         QVERIFY(QImage(folder.filePath(u"charts.png"_s)).width() > 800);
+
         f.panel->savePng(folder.filePath(u"missing/charts.png"_s));
         QCOMPARE(notices.size(), 2);
         QVERIFY(notices.last().first().toString().contains(u"Could not save"_s));
     }
 
     void everyChartPaintsInBothThemes() {
-        Fixture f;
-        for (const ChartKind kind : ChartKinds) {
-            if (!f.panel->selectedCharts().contains(kind)) f.click(ChartText::descriptor(kind).id);
-            for (const Theme& theme : {lightTheme(), darkTheme()}) {
-                f.panel->setPalette(QPalette(theme.raisedSurface, theme.background));
-                QCOMPARE(themeOf(f.chart(ChartText::descriptor(kind).id)->palette()).isDark(), theme.isDark());
-                QVERIFY(!f.chart(ChartText::descriptor(kind).id)->grab().isNull());
-                QVERIFY(f.chart(ChartText::descriptor(kind).id)->heading().contains(ChartText::descriptor(kind).title));
-            }
+        const Fixture f;
+        TimeChart chart;
+        chart.resize(400, 200);
+        for (const ChartKind kind : ActivityCharts::kindsOf(Protocol::Zab)) {
+            chart.setContent(f.wholeRun(kind));
+            QVERIFY(chart.accessibleName().contains(ActivityCharts::describe(kind).title));
+
+            chart.setPalette(paletteOf(lightTheme()));
+            const QImage light = chart.grab().toImage();
+            chart.setPalette(paletteOf(darkTheme()));
+            QVERIFY(chart.grab().toImage() != light);
         }
     }
-
-private:
-    test::TemporarySettings m_settings;
 
     void paxosNodesServeWhileTheyRun() {
         simulator::SimulatorConfig config;
@@ -279,15 +343,20 @@ private:
         f.executeCommand("kill A2");
         f.pass(1000);
 
-        const ChartContent content = chartContentOf(ChartKind::Availability, f.index, {s(0), s(4)}, s(4));
+        const ChartContent content = ActivityCharts::contentOf(ChartKind::Availability, f.index, {{}, s(4)}, s(4));
         QCOMPARE(content.lanes.size(), 6);
-        for (const AvailabilityLane& lane : content.lanes)
-            QCOMPARE(lane.intervals.last().service, lane.name == u"A2" ? ServiceState::Down : ServiceState::Serving);
+        for (qsizetype lane = 0; lane < content.lanes.size(); ++lane)
+            QCOMPARE(lastBandOf(content, lane).style.name,
+                     content.lanes[lane] == u"A2" ? u"not running"_s : u"serving"_s);
 
-        const ChartsPanel panel(f.index, f.view);
-        QCOMPARE(panel.selectedCharts(), (QList{ChartKind::Queues, ChartKind::Availability}));
-        QVERIFY(!panel.findChild<QToolButton*>(u"chip_elections"_s));
+        LiveStatus live;
+        const ChartsPanel panel(f.index, f.view, live);
+        QVERIFY(!panel.findChild<QAction*>(u"show_elections"_s));
+        QVERIFY(!panel.findChild<QPushButton*>(u"chartsKeepWriting"_s)->isVisibleTo(&panel));
     }
+
+private:
+    test::TemporarySettings m_settings;
 };
 
 QTEST_MAIN(TstChartsPanel)
