@@ -121,7 +121,7 @@ struct FaultCaption {
 /// One row of faults.def.
 struct FaultType {
     FaultKind kind{};
-    std::string_view name = {};  ///< Identifies the fault in JSON and CSV files.
+    std::string_view name = {};  ///< Identifies the fault in JSON.
     FaultScope scope = FaultScope::Node;
     /// The fault that this one is a part of. The timeline shows only that group, and clearing it clears all parts.
     std::optional<FaultKind> partOf = {};

@@ -29,14 +29,22 @@ std::vector<ClientMenuItem> clientMenuItems(const std::string& client, Connectio
                                      model::resetConnectionCommand(client, external),
                                      ClientActions::tr("will reconnect")}};
     if (!command::isValidClientName(client)) return out;
+
     const ClientFault fault = state.faults().ofClient(client);
-    out.push_back(!fault.unreachableNodes.empty() ? reconnectAction(client, fault.unreachableNodes)
-                                                  : isolateClientMenuItem(client, state));
-    const bool isDelayed = fault.delay.us != 0;
-    const VirtualTime delay = isDelayed ? fault.delay : DefaultDelay;
-    out.push_back({ui::Icon::Slow, isDelayed ? ClientActions::tr("Remove delay") : ClientActions::tr("Delay messages"),
-                   command::injectOnClient(FaultKind::ClientDelay, client).withAmount(isDelayed ? 0 : DefaultDelay.us),
-                   ClientActions::tr("by %1").arg(model::toQString(formatDuration(delay)))});
+    const bool isIsolated = !fault.unreachableNodes.empty();
+    out.push_back(isIsolated ? reconnectAction(client, fault.unreachableNodes) : isolateClientMenuItem(client, state));
+
+    const auto addDelayItem = [&](const QString& title, VirtualTime shown, VirtualTime requested) {
+        out.push_back({ui::Icon::Slow, title,
+                       command::injectOnClient(FaultKind::ClientDelay, client).withAmount(requested.us),
+                       ClientActions::tr("by %1").arg(model::durationText(shown))});
+    };
+    if (fault.delay.us == 0) {
+        addDelayItem(ClientActions::tr("Delay messages"), DefaultDelay, DefaultDelay);
+    } else {
+        addDelayItem(ClientActions::tr("Remove delay"), fault.delay, {});
+    }
+
     out.push_back({ui::Icon::Clock, ClientActions::tr("Expire session"), command::ExpireSession{client, {}},
                    ClientActions::tr("releases locks")});
     return out;

@@ -27,8 +27,8 @@ bool isFreeze(const ActiveFault& fault) {
 /// Returns true for the faults of links and timers.
 bool isClearedByHealAll(const ActiveFault& fault) {
     const auto* set = std::get_if<command::SetFault>(&fault.recoveryCommand);
-    return set ? set->fault.type().scope == FaultScope::Link || set->fault.kind == FaultKind::Timers
-               : std::holds_alternative<command::ReleaseAll>(fault.recoveryCommand);
+    if (!set) return std::holds_alternative<command::ReleaseAll>(fault.recoveryCommand);
+    return set->fault.type().scope == FaultScope::Link || set->fault.kind == FaultKind::Timers;
 }
 
 }  // namespace
