@@ -149,8 +149,8 @@ qs_module(workspaces/fault_test USES engine/base engine/base/io common ui/* back
           cluster/daemon testing/run testing/campaign views/history/charts)
 qs_module(workspaces/incidents USES engine/analysis/* common ui/* recording model/* diagnostics
           views/history/charts)
-qs_module(workspaces/debug USES engine/base engine/zookeeper/codec engine/trace/* common ui/* model/* views/common
-          views/topology views/clients views/faults workspaces/fault_test workspaces/incidents)
+qs_module(workspaces/debug USES engine/base engine/zookeeper/codec engine/trace/* common ui/* model/* diagnostics
+          views/common views/topology views/clients views/faults workspaces/fault_test workspaces/incidents)
 qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common ui/* net
           model/* client views/topology views/znodes/editor views/znodes/actions views/znodes/browser
           views/clients views/history/charts)

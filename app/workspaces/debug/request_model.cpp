@@ -8,7 +8,7 @@
 namespace qs::workspaces {
 
 RequestModel::RequestModel(const model::Run& run, QObject* parent)
-    : QAbstractTableModel(parent), m_run(run), m_formatter(run) {
+    : QAbstractTableModel(parent), m_run(run), m_formatter(run), m_owners(run.index) {
     connect(&run.index, &model::TraceIndex::restarted, this, [this] {
         m_formatter = CallFormatter(m_run);
         rebuild();
@@ -45,6 +45,7 @@ int RequestModel::startedCount() const {
 void RequestModel::refresh() {
     m_cachedCall = -1;
     if (!m_filter.isEmpty()) {
+        m_owners.update();
         refilterCompleted();
         continueFiltering();
     }
@@ -94,7 +95,10 @@ bool RequestModel::matchesFilter(const model::ClientCallEntry& call) {
         .receivedAt = cells.time, .latency = cells.latency, .session = cells.session, .zxid = cells.zxid};
     if (m_query->isExact() && m_query->matches(request)) return true;
 
-    return std::ranges::any_of(QStringList{cells.clientName, cells.requestText(), cells.result} + cells.operations,
+    QStringList texts = QStringList{cells.clientName, cells.requestText(), cells.result} + cells.operations;
+    const analysis::ClientProcess& owner = m_owners.ownerOf(cells.session);
+    if (owner.processId != 0) texts << diagnostics::HistoryText::process(owner);
+    return std::ranges::any_of(texts,
                                [this](const QString& text) { return text.contains(m_filter, Qt::CaseInsensitive); });
 }
 
@@ -182,4 +186,5 @@ QVariant RequestModel::headerData(int section, Qt::Orientation orientation, int 
 
 }  // namespace qs::workspaces
 
+#include "app/diagnostics/history_text.h"
 #include "moc_request_model.cpp"

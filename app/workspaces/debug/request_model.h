@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/ui/widgets/single_shot_timer.h"
+#include "app/views/clients/session_owners.h"
 #include "app/workspaces/debug/call_text.h"
 #include "app/workspaces/incidents/history_query.h"
 
@@ -70,6 +71,7 @@ private:
     int m_rows = 0;                  ///< The row count last reported to the views.
     ui::SingleShotTimer m_filterTimer{this, &RequestModel::refresh};
     mutable CallFormatter m_formatter;
+    views::SessionOwners m_owners;           ///< Updated only while there is a filter.
     mutable CallText m_cachedText;           ///< Text of the most recently requested row.
     mutable std::int64_t m_cachedCall = -1;  ///< Index of the call in m_cachedText, or -1.
 };

@@ -17,12 +17,11 @@ constexpr VirtualTime OneSecond = VirtualTime::ofMs(1000);
 
 /// Parses the time of a simulation, such as "12.5 s".
 std::optional<Period> parseVirtualTime(const QString& text) {
-    static const QRegularExpression pattern(uR"(^(\d{1,9})(\.\d{1,6})? ?s$)"_s);
-    const QRegularExpressionMatch match = pattern.match(text);
-    if (!match.hasMatch()) return std::nullopt;
+    const std::optional<VirtualTime> time = parseDuration(text.toStdString());
+    if (!time) return std::nullopt;
 
-    const VirtualTime time{qRound64((match.captured(1) + match.captured(2)).toDouble() * 1e6)};
-    return Period{time, match.captured(2).isEmpty() ? time + OneSecond : time};
+    const bool isExact = text.contains(u'.');
+    return Period{*time, isExact ? *time : *time + OneSecond};
 }
 
 std::optional<Period> parsePeriod(const QString& text, const diagnostics::RunContext& run) {

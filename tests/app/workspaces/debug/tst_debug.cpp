@@ -464,6 +464,11 @@ private slots:
         for (int row = 0; row < b.sessions->model()->rowCount(); ++row)
             processes << b.sessions->model()->index(row, SessionRow::ProcessColumn).data().toString();
         QCOMPARE(processes.join(u'|'), u"worker.py (PID 71) ×3|||worker.py (PID 72)"_s);
+
+        b.page.setFilter(u"worker.py"_s);
+        QTRY_COMPARE(b.requests->model()->rowCount(), 4);
+        b.page.setFilter(u"PID 72"_s);
+        QTRY_COMPARE(b.requests->model()->rowCount(), 1);
     }
 };
 
