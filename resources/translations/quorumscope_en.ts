@@ -353,16 +353,6 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>DataReading</name>
-    <message numerus="yes">
-        <source>… %n more byte(s)</source>
-        <translation>
-            <numerusform>… %n more byte</numerusform>
-            <numerusform>… %n more bytes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>DebugPage</name>
     <message numerus="yes">
         <source>%n program(s) connected</source>
@@ -605,33 +595,6 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>ImportDialog</name>
-    <message numerus="yes">
-        <source>%n znode(s) from %1</source>
-        <translation>
-            <numerusform>%n znode from %1</numerusform>
-            <numerusform>%n znodes from %1</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>InboxModel</name>
-    <message numerus="yes">
-        <source>%n message(s)</source>
-        <translation>
-            <numerusform>%n message</numerusform>
-            <numerusform>%n messages</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n timer(s)</source>
-        <translation>
-            <numerusform>%n timer</numerusform>
-            <numerusform>%n timers</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>IncidentText</name>
     <message numerus="yes">
         <source>Too few of the %n voter(s) could reach each other to form a quorum.</source>
@@ -823,16 +786,6 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>PaxosInboxPanel</name>
-    <message numerus="yes">
-        <source>%n message(s) in flight</source>
-        <translation>
-            <numerusform>%n message in flight</numerusform>
-            <numerusform>%n messages in flight</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>PaxosScene</name>
     <message numerus="yes">
         <source>promised by %1; %n more needed</source>
@@ -856,16 +809,6 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>&amp;%n virtual second from now</numerusform>
             <numerusform>&amp;%n virtual seconds from now</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>PlotView</name>
-    <message numerus="yes">
-        <source>%n link outage(s)</source>
-        <translation>
-            <numerusform>%n link outage</numerusform>
-            <numerusform>%n link outages</numerusform>
         </translation>
     </message>
 </context>
@@ -944,37 +887,6 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>RequestsPage</name>
-    <message numerus="yes">
-        <source>%n request(s) at about %1.</source>
-        <translation>
-            <numerusform>%n request at about %1.</numerusform>
-            <numerusform>%n requests at about %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n request(s) since %1.</source>
-        <translation>
-            <numerusform>%n request since %1.</numerusform>
-            <numerusform>%n requests since %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n matching request(s) since %1.</source>
-        <translation>
-            <numerusform>%n matching request since %1.</numerusform>
-            <numerusform>%n matching requests since %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Saved %n request(s) to %1</source>
-        <translation>
-            <numerusform>Saved %n request to %1</numerusform>
-            <numerusform>Saved %n requests to %1</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>SequenceText</name>
     <message numerus="yes">
         <source>%n repeated vote(s)</source>
@@ -992,7 +904,7 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>SessionModel</name>
+    <name>SessionRow</name>
     <message numerus="yes">
         <source>%1 and %n more</source>
         <translation>

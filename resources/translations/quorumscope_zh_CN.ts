@@ -24,54 +24,6 @@
         <translation>ACL 条目</translation>
     </message>
     <message>
-        <source>Scheme</source>
-        <translation>认证方式</translation>
-    </message>
-    <message>
-        <source>Identity</source>
-        <translation>身份</translation>
-    </message>
-    <message>
-        <source>Create</source>
-        <translation>创建</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>删除</translation>
-    </message>
-    <message>
-        <source>Read</source>
-        <translation>读</translation>
-    </message>
-    <message>
-        <source>Write</source>
-        <translation>写</translation>
-    </message>
-    <message>
-        <source>Admin</source>
-        <translation>管理</translation>
-    </message>
-    <message>
-        <source>&amp;Add entry</source>
-        <translation>添加条目(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Remove entry</source>
-        <translation>移除条目(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Op&amp;en to all</source>
-        <translation>对所有人开放(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Read &amp;only</source>
-        <translation>只读(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Only &amp;me</source>
-        <translation>仅限我(&amp;M)</translation>
-    </message>
-    <message>
         <source>&amp;User</source>
         <translation>用户(&amp;U)</translation>
     </message>
@@ -116,16 +68,8 @@
         <translation>⚠ 用户 %1 的密码与 ACL 不匹配。即使密码错误，登录也会成功。</translation>
     </message>
     <message>
-        <source>The ACL has no entry for %1.</source>
-        <translation>ACL 中没有 %1 的条目。</translation>
-    </message>
-    <message>
         <source>⚠ Sign in first. The auth scheme refers to the users you are signed in as.</source>
         <translation>⚠ 请先登录。auth 认证方式会将权限授予当前已登录的用户。</translation>
-    </message>
-    <message>
-        <source>⚠ You entered several passwords for one user, and the auth scheme accepts all of them. Click &quot;Only me&quot; to use only the last password.</source>
-        <translation>⚠ 你为同一用户输入过多个密码，使用 auth 认证方式时这些密码都会生效。单击“仅限我”可只保留最后输入的密码。</translation>
     </message>
     <message>
         <source>⚠ No entry has Admin permission, so nobody will be able to change this ACL.</source>
@@ -192,16 +136,8 @@
         <translation>ACL 至少需要一个条目。</translation>
     </message>
     <message>
-        <source>Each entry needs a scheme (world, auth, digest or ip). Schemes and identities cannot contain commas.</source>
-        <translation>每个条目都需要指定认证方式（world、auth、digest 或 ip），认证方式和身份中不能包含逗号。</translation>
-    </message>
-    <message>
         <source>Add this user to the ACL or sign in before saving.</source>
         <translation>保存前，请先将该用户加入 ACL，或以该用户身份登录。</translation>
-    </message>
-    <message>
-        <source>An entry has no identity. Enter an address for the ip scheme, or a user name and password for the digest scheme.</source>
-        <translation>部分条目未填写身份。ip 认证方式需填写地址，digest 认证方式需填写用户名和密码。</translation>
     </message>
     <message>
         <source>This replaces the ACL of all descendants, even if the existing ACL is stricter. Znodes are updated one at a time, and the operation stops at the first error. This cannot be undone.</source>
@@ -210,6 +146,38 @@
     <message>
         <source>Apply to the whole su&amp;btree</source>
         <translation>应用到整个子树(&amp;B)</translation>
+    </message>
+    <message>
+        <source>the only ID of the world scheme is anyone</source>
+        <translation>world 认证方式的 ID 只能是 anyone</translation>
+    </message>
+    <message>
+        <source>the ID is missing</source>
+        <translation>缺少 ID</translation>
+    </message>
+    <message>
+        <source>a digest ID is USER:HASH, with the hash of the password and not the password itself</source>
+        <translation>digest 的 ID 格式为 USER:HASH，其中应填写密码的哈希值，而不是密码本身</translation>
+    </message>
+    <message>
+        <source>expected SCHEME:ID:PERMISSIONS, with permissions from the letters cdrwa</source>
+        <translation>格式应为 SCHEME:ID:PERMISSIONS，权限由字母 cdrwa 组成</translation>
+    </message>
+    <message>
+        <source>⚠ Invalid ACL entry &quot;%1&quot;: %2.</source>
+        <translation>⚠ ACL 条目“%1”无效：%2。</translation>
+    </message>
+    <message>
+        <source>Separate entries with commas or line breaks. Examples: world:anyone:r, ip:10.0.0.0/8:rw, and auth::cdrwa for the users you are signed in as. The letters stand for create, delete, read, write and admin.</source>
+        <translation>用逗号或换行分隔条目。例如 world:anyone:r、ip:10.0.0.0/8:rw，以及表示当前已登录用户的 auth::cdrwa。这些字母依次表示创建、删除、读取、写入和管理。</translation>
+    </message>
+    <message>
+        <source>⚠ The servers may reject &quot;%1&quot;. Check its scheme and its ID.</source>
+        <translation>⚠ 服务器可能会拒绝“%1”。请检查其认证方式和 ID。</translation>
+    </message>
+    <message>
+        <source>⚠ You entered several passwords for one user, and the auth scheme accepts all of them. Use &quot;Add to ACL&quot; instead.</source>
+        <translation>⚠ 你为同一用户输入过多个密码，使用 auth 认证方式时这些密码都会生效。请改用“加入 ACL”。</translation>
     </message>
 </context>
 <context>
@@ -330,6 +298,133 @@
     <message>
         <source>Znode</source>
         <translation>znode</translation>
+    </message>
+</context>
+<context>
+    <name>ActivityCharts</name>
+    <message>
+        <source>serving</source>
+        <translation>服务中</translation>
+    </message>
+    <message>
+        <source>read-only</source>
+        <translation>只读</translation>
+    </message>
+    <message>
+        <source>not serving</source>
+        <translation>未提供服务</translation>
+    </message>
+    <message>
+        <source>frozen</source>
+        <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>not running</source>
+        <translation>未运行</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>fault</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>links cut</source>
+        <translation>链路断开</translation>
+    </message>
+    <message>
+        <source>Throughput</source>
+        <translation>吞吐量</translation>
+    </message>
+    <message>
+        <source>commits per second</source>
+        <translation>每秒提交数</translation>
+    </message>
+    <message>
+        <source>Transactions committed by leaders per virtual second.</source>
+        <translation>Leader 每秒（虚拟时间）提交的事务数。</translation>
+    </message>
+    <message>
+        <source>No commits in this time range.</source>
+        <translation>该时间段内没有事务提交。</translation>
+    </message>
+    <message>
+        <source>Write latency</source>
+        <translation>写入延迟</translation>
+    </message>
+    <message>
+        <source>Virtual time that a node takes to respond to a write after receiving it. A point that covers several seconds shows the slowest of them.</source>
+        <translation>节点从收到写请求到返回响应所用的虚拟时间。一个点覆盖多秒时，显示其中最慢的一秒。</translation>
+    </message>
+    <message>
+        <source>No writes completed in this time range.</source>
+        <translation>该时间段内没有已完成的写入。</translation>
+    </message>
+    <message>
+        <source>Commit lag</source>
+        <translation>提交滞后</translation>
+    </message>
+    <message>
+        <source>transactions behind</source>
+        <translation>落后的事务数</translation>
+    </message>
+    <message>
+        <source>Transactions that a leader has committed but this node has not applied. For a crashed node, these are the transactions missed so far. After a node starts, all transactions count as unapplied until it syncs with the leader.</source>
+        <translation>Leader 已提交但该节点尚未应用的事务数。对于已崩溃的节点，即迄今错过的事务数。刚启动的节点在与 Leader 完成同步之前，视为未应用任何事务。</translation>
+    </message>
+    <message>
+        <source>No node lagged in this time range.</source>
+        <translation>该时间段内没有节点落后。</translation>
+    </message>
+    <message>
+        <source>Elections</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>leaders established</source>
+        <translation>Leader 上任次数</translation>
+    </message>
+    <message>
+        <source>Number of leaders that have taken over since the run started.</source>
+        <translation>自运行开始以来 Leader 上任的次数。</translation>
+    </message>
+    <message>
+        <source>No leader has taken over yet.</source>
+        <translation>还没有 Leader 上任。</translation>
+    </message>
+    <message>
+        <source>Queues</source>
+        <translation>队列</translation>
+    </message>
+    <message>
+        <source>messages in flight</source>
+        <translation>在途消息数</translation>
+    </message>
+    <message>
+        <source>Messages in flight to each node (excluding heartbeats) and uncommitted proposals. Shows the maximum for each interval.</source>
+        <translation>发往各节点的在途消息数（不含心跳）和尚未提交的提案数，取每个时间段内的最大值。</translation>
+    </message>
+    <message>
+        <source>Nothing was queued in this time range.</source>
+        <translation>该时间段内没有排队的消息。</translation>
+    </message>
+    <message>
+        <source>Availability</source>
+        <translation>可用性</translation>
+    </message>
+    <message>
+        <source>Periods when each node was serving requests. Even while a node is serving, a write succeeds only if enough nodes acknowledge it.</source>
+        <translation>各节点处理请求的时段。即使节点正在提供服务，写入也只有在足够多的节点确认后才会成功。</translation>
+    </message>
+    <message>
+        <source>pending proposals</source>
+        <translation>未提交的提案</translation>
+    </message>
+    <message>
+        <source>proposals</source>
+        <translation>提案</translation>
     </message>
 </context>
 <context>
@@ -2576,185 +2671,26 @@ The current branch is kept, with everything that the clients have done.</source>
     </message>
 </context>
 <context>
-    <name>ChartText</name>
+    <name>ChartContent</name>
     <message>
-        <source>Throughput</source>
-        <translation>吞吐量</translation>
+        <source>Median</source>
+        <translation>中位数</translation>
     </message>
     <message>
-        <source>Write latency</source>
-        <translation>写入延迟</translation>
+        <source>99th percentile</source>
+        <translation>第 99 百分位</translation>
     </message>
     <message>
-        <source>Commit lag</source>
-        <translation>提交滞后</translation>
+        <source>Maximum</source>
+        <translation>最大值</translation>
     </message>
     <message>
-        <source>Elections</source>
-        <translation>选举</translation>
+        <source>max</source>
+        <translation>最大</translation>
     </message>
     <message>
-        <source>Queues</source>
-        <translation>队列</translation>
-    </message>
-    <message>
-        <source>Availability</source>
-        <translation>可用性</translation>
-    </message>
-    <message>
-        <source>commits per second</source>
-        <translation>每秒提交数</translation>
-    </message>
-    <message>
-        <source>ms</source>
-        <translation>ms</translation>
-    </message>
-    <message>
-        <source>transactions behind</source>
-        <translation>落后的事务数</translation>
-    </message>
-    <message>
-        <source>messages in flight</source>
-        <translation>在途消息数</translation>
-    </message>
-    <message>
-        <source>by node</source>
-        <translation>各节点服务状态</translation>
-    </message>
-    <message>
-        <source>Transactions committed by leaders per virtual second.</source>
-        <translation>Leader 每秒（虚拟时间）提交的事务数。</translation>
-    </message>
-    <message>
-        <source>Virtual time that a node takes to respond to a write after receiving it. p50 is the median, and p99 is the 99th percentile.</source>
-        <translation>节点从收到写请求到返回响应所用的虚拟时间。p50 为中位数，p99 为第 99 百分位数。</translation>
-    </message>
-    <message>
-        <source>Transactions that a leader has committed but this node has not applied. For a crashed node, these are the transactions missed so far. After a node starts, all transactions count as unapplied until it syncs with the leader.</source>
-        <translation>Leader 已提交但该节点尚未应用的事务数。对于已崩溃的节点，即迄今错过的事务数。刚启动的节点在与 Leader 完成同步之前，视为未应用任何事务。</translation>
-    </message>
-    <message>
-        <source>Messages in flight to each node (excluding heartbeats) and uncommitted proposals. Shows the maximum for each interval.</source>
-        <translation>发往各节点的在途消息数（不含心跳）和尚未提交的提案数，取每个时间段内的最大值。</translation>
-    </message>
-    <message>
-        <source>No commits in this time range. Write to a znode to see a commit.</source>
-        <translation>该时间段内没有事务提交。写入 znode 后即可看到提交记录。</translation>
-    </message>
-    <message>
-        <source>No writes completed in this time range.</source>
-        <translation>该时间段内没有已完成的写入。</translation>
-    </message>
-    <message>
-        <source>No node lagged in this time range.</source>
-        <translation>该时间段内没有节点落后。</translation>
-    </message>
-    <message>
-        <source>Nothing was queued in this time range.</source>
-        <translation>该时间段内没有排队的消息。</translation>
-    </message>
-    <message>
-        <source>The run has not started.</source>
-        <translation>运行尚未开始。</translation>
-    </message>
-    <message>
-        <source>serving</source>
-        <translation>服务中</translation>
-    </message>
-    <message>
-        <source>read-only</source>
-        <translation>只读</translation>
-    </message>
-    <message>
-        <source>not serving</source>
-        <translation>未提供服务</translation>
-    </message>
-    <message>
-        <source>frozen</source>
-        <translation>已冻结</translation>
-    </message>
-    <message>
-        <source>pending proposals</source>
-        <translation>未提交的提案</translation>
-    </message>
-    <message>
-        <source>leaders established</source>
-        <translation>Leader 上任次数</translation>
-    </message>
-    <message>
-        <source>Number of leaders that have taken over since the run started. Each one is marked with a vertical line.</source>
-        <translation>自运行开始以来 Leader 上任的次数，每次都用一条竖线标出。</translation>
-    </message>
-    <message>
-        <source>No leader has taken over yet.</source>
-        <translation>还没有 Leader 上任。</translation>
-    </message>
-    <message>
-        <source>not running</source>
-        <translation>未运行</translation>
-    </message>
-    <message>
-        <source>Periods when each node was serving requests. Even while a node is serving, a write succeeds only if enough nodes acknowledge it.</source>
-        <translation>各节点处理请求的时段。即使节点正在提供服务，写入也只有在足够多的节点确认后才会成功。</translation>
-    </message>
-</context>
-<context>
-    <name>ChartsBar</name>
-    <message>
-        <source>Charts</source>
-        <translation>图表</translation>
-    </message>
-    <message>
-        <source>Time range</source>
-        <translation>时间范围</translation>
-    </message>
-    <message>
-        <source>Last minute</source>
-        <translation>最近 1 分钟</translation>
-    </message>
-    <message>
-        <source>Whole run</source>
-        <translation>全程</translation>
-    </message>
-    <message>
-        <source>The range of virtual time to show. Drag or scroll in a chart to zoom in.</source>
-        <translation>图表显示的虚拟时间范围。拖动或滚动滚轮可放大局部。</translation>
-    </message>
-    <message>
-        <source>Freeze</source>
-        <translation>暂停刷新</translation>
-    </message>
-    <message>
-        <source>Stop updating the charts while the run continues</source>
-        <translation>暂停更新图表，但不暂停运行</translation>
-    </message>
-    <message>
-        <source>More</source>
-        <translation>更多</translation>
-    </message>
-    <message>
-        <source>Zoom &amp;in</source>
-        <translation>放大(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Zoom &amp;out</source>
-        <translation>缩小(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;Reset zoom</source>
-        <translation>重置缩放(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Save as &amp;PNG...</source>
-        <translation>另存为 PNG(&amp;P)...</translation>
-    </message>
-    <message>
-        <source>Export whole run as &amp;CSV...</source>
-        <translation>将全程数据导出为 CSV(&amp;C)...</translation>
-    </message>
-    <message>
-        <source>Zoomed</source>
-        <translation>已缩放</translation>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -2768,14 +2704,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>PNG 图片 (*.png)</translation>
     </message>
     <message>
-        <source>Export metrics for the whole run</source>
-        <translation>导出全程数据</translation>
-    </message>
-    <message>
-        <source>CSV files (*.csv)</source>
-        <translation>CSV 文件 (*.csv)</translation>
-    </message>
-    <message>
         <source>Saved the charts to %1</source>
         <translation>图表已保存到 %1</translation>
     </message>
@@ -2784,8 +2712,48 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>无法保存 %1</translation>
     </message>
     <message>
-        <source>Exported the run&apos;s metrics to %1</source>
-        <translation>全程数据已导出到 %1</translation>
+        <source>Freeze</source>
+        <translation>暂停刷新</translation>
+    </message>
+    <message>
+        <source>Stop updating the charts while the run continues</source>
+        <translation>暂停更新图表，但不暂停运行</translation>
+    </message>
+    <message>
+        <source>Save as &amp;PNG...</source>
+        <translation>另存为 PNG(&amp;P)...</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>图表</translation>
+    </message>
+    <message>
+        <source>Last minute</source>
+        <translation>最近 1 分钟</translation>
+    </message>
+    <message>
+        <source>Whole run</source>
+        <translation>全程</translation>
+    </message>
+    <message>
+        <source>Zoomed</source>
+        <translation>已缩放</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>时间范围</translation>
+    </message>
+    <message>
+        <source>The range of virtual time to show. To zoom in, drag or scroll in a chart, or press +.</source>
+        <translation>图表显示的虚拟时间范围。在图表中拖动、滚动滚轮或按加号可放大局部。</translation>
+    </message>
+    <message>
+        <source>Keep writing</source>
+        <translation>持续写入</translation>
+    </message>
+    <message>
+        <source>The charts need a steady stream of writes.</source>
+        <translation>图表需要持续的写入。</translation>
     </message>
 </context>
 <context>
@@ -3647,10 +3615,6 @@ The current branch is kept, with everything that the clients have done.</source>
         </translation>
     </message>
     <message>
-        <source>Saved %1, from %2 to %3.</source>
-        <translation>已保存 %1，时间从 %2 到 %3。</translation>
-    </message>
-    <message>
         <source>Cluster &apos;%1&apos; is already stopped.</source>
         <translation>集群“%1”已处于停止状态。</translation>
     </message>
@@ -3669,6 +3633,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Reads that set no watch are not being recorded.</source>
         <translation>当前不记录未设置 Watch 的读请求。</translation>
+    </message>
+    <message>
+        <source>Server %1 is already down.</source>
+        <translation>服务器 %1 已停止运行。</translation>
     </message>
 </context>
 <context>
@@ -4380,14 +4348,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>恢复</translation>
     </message>
     <message>
-        <source>Save report...</source>
-        <translation>保存报告...</translation>
-    </message>
-    <message>
-        <source>Open report</source>
-        <translation>打开报告</translation>
-    </message>
-    <message>
         <source>Start over</source>
         <translation>重新开始</translation>
     </message>
@@ -4422,10 +4382,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Clear all faults in both systems</source>
         <translation>清除两个系统中的所有故障</translation>
-    </message>
-    <message>
-        <source>Save the results so far as HTML or PDF, with conclusions, metrics and steps to reproduce</source>
-        <translation>将目前的结果保存为网页或 PDF，包括结论、指标和复现步骤</translation>
     </message>
 </context>
 <context>
@@ -4499,27 +4455,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>对比仍在计算中，请稍后再试。</translation>
     </message>
     <message>
-        <source>Web page (*.html);;PDF (*.pdf)</source>
-        <translation>网页 (*.html);;PDF (*.pdf)</translation>
-    </message>
-    <message>
-        <source>Save report</source>
-        <translation>保存报告</translation>
-    </message>
-    <message>
-        <source>comparison</source>
-        <comment>file name</comment>
-        <translation>对比</translation>
-    </message>
-    <message>
-        <source>Saved: %1</source>
-        <translation>已保存：%1</translation>
-    </message>
-    <message>
-        <source>Could not save the report: %1</source>
-        <translation>无法保存报告：%1</translation>
-    </message>
-    <message>
         <source>Paused. Press Space to resume.</source>
         <translation>已暂停。按空格键继续。</translation>
     </message>
@@ -4546,137 +4481,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Click to replay the same run on a different system.</source>
         <translation>单击可换用其他系统重放本次运行。</translation>
-    </message>
-</context>
-<context>
-    <name>CompareReport</name>
-    <message>
-        <source>Comparison</source>
-        <translation>对比</translation>
-    </message>
-    <message>
-        <source>CAP trade-offs in this run</source>
-        <translation>本次运行中的 CAP 取舍</translation>
-    </message>
-    <message>
-        <source>Systems compared</source>
-        <translation>参与对比的系统</translation>
-    </message>
-    <message>
-        <source>Results by partition</source>
-        <translation>各次分区的结果</translation>
-    </message>
-    <message>
-        <source>Availability over time</source>
-        <translation>可用性随时间的变化</translation>
-    </message>
-    <message>
-        <source>Summary of the run</source>
-        <translation>运行总结</translation>
-    </message>
-    <message>
-        <source>Metrics</source>
-        <translation>指标</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>依据</translation>
-    </message>
-    <message>
-        <source>Reproducing this run</source>
-        <translation>如何复现</translation>
-    </message>
-    <message>
-        <source>Metric definitions</source>
-        <translation>指标说明</translation>
-    </message>
-    <message>
-        <source>A fault was still active when the run ended: %1.</source>
-        <translation>运行结束时仍存在故障：%1。</translation>
-    </message>
-    <message>
-        <source>Each system has %1 nodes. Every node has one reader and one writer that connect only to that node. Together they send %2 requests per second, of which %3% are reads. The run lasted %4 s of virtual time.</source>
-        <translation>每个系统有 %1 个节点。每个节点配有一个读客户端和一个写客户端，二者只连接该节点，每秒共发送 %2 个请求，其中 %3% 为读请求。本次运行持续了 %4 s（虚拟时间）。</translation>
-    </message>
-    <message>
-        <source>no writes acknowledged on %1</source>
-        <translation>%1 未确认任何写入</translation>
-    </message>
-    <message>
-        <source>excluded while crashed or frozen: %1</source>
-        <translation>以下节点在崩溃或冻结期间不计入统计：%1</translation>
-    </message>
-    <message>
-        <source>stale reads: %1</source>
-        <translation>读到旧数据：%1 次</translation>
-    </message>
-    <message>
-        <source>writes at risk: %1</source>
-        <translation>可能丢失的写入：%1</translation>
-    </message>
-    <message>
-        <source>lost writes: %1</source>
-        <translation>丢失的写入：%1</translation>
-    </message>
-    <message>
-        <source>no requests to measure</source>
-        <translation>没有可统计的请求</translation>
-    </message>
-    <message>
-        <source>%1% available</source>
-        <translation>可用性 %1%</translation>
-    </message>
-    <message>
-        <source>%1 to %2 s</source>
-        <translation>%1 到 %2 s</translation>
-    </message>
-    <message>
-        <source>Partition %1</source>
-        <translation>分区 %1</translation>
-    </message>
-    <message>
-        <source>nodes %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>Each row counts only requests whose send time and deadline both fall within that partition. An isolated node may keep serving reads until it detects the partition.</source>
-        <translation>每行只统计发送时间和截止时间都在该次分区期间的请求。被隔离的节点在发现分区之前仍可能响应读请求。</translation>
-    </message>
-    <message>
-        <source>In this table, lost writes are writes that were overwritten by the other side of the partition.</source>
-        <translation>此表中，“丢失的写入”指被分区另一侧的写入覆盖的写操作。</translation>
-    </message>
-    <message>
-        <source>Green: all running nodes respond.</source>
-        <translation>绿色：所有运行中的节点均可用。</translation>
-    </message>
-    <message>
-        <source>Yellow: some nodes serve only reads.</source>
-        <translation>黄色：部分节点只能读，不能写。</translation>
-    </message>
-    <message>
-        <source>Time runs from left to right and ends at the blue line.</source>
-        <translation>时间从左向右推进，到蓝线为止。</translation>
-    </message>
-    <message>
-        <source>%1: most recent lost writes</source>
-        <translation>%1：最近丢失的写入</translation>
-    </message>
-    <message>
-        <source>To get exactly the same results, save these lines to a file and run %1.</source>
-        <translation>将以下内容保存为文件并运行 %1，即可得到完全相同的结果。</translation>
-    </message>
-    <message>
-        <source>The percentage of all requests that succeeded before their deadline. Requests to crashed or frozen nodes are not counted.</source>
-        <translation>在截止时间前成功的请求占全部请求的比例。发往已崩溃或已冻结节点的请求不计入。</translation>
-    </message>
-    <message>
-        <source>Time from request to response, measured over the whole run. The first value is the median write latency.</source>
-        <translation>从发出请求到收到响应的耗时，统计范围为整个运行过程。第一个数值是写延迟的中位数。</translation>
-    </message>
-    <message>
-        <source>Red: at least one running node does not respond, or no node is running.</source>
-        <translation>红色：至少一个运行中的节点无响应，或没有节点在运行。</translation>
     </message>
 </context>
 <context>
@@ -5110,11 +4914,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>%1 read-only</source>
         <translation>%1 只读</translation>
-    </message>
-    <message>
-        <source>observed consistency: %1 (%2)</source>
-        <comment>consistency model, explanation</comment>
-        <translation>观测到的一致性：%1（%2）</translation>
     </message>
     <message>
         <source>Partition %1</source>
@@ -5707,10 +5506,6 @@ is running</source>
         <translation>临时 znode 属于其会话，不会导入</translation>
     </message>
     <message>
-        <source>the source is ephemeral, and the copy is persistent</source>
-        <translation>源是临时 znode，副本是持久 znode</translation>
-    </message>
-    <message>
         <source>the existing znode is ephemeral, and belongs to another session</source>
         <translation>已有的 znode 是临时 znode，属于另一个会话</translation>
     </message>
@@ -5871,10 +5666,6 @@ is running</source>
         <translation>十六进制数据无效。每个字节须用两位十六进制数字（0-9、a-f）表示。</translation>
     </message>
     <message>
-        <source>Invalid ACL. Use comma-separated entries such as world:anyone:r or auth::cdrwa.</source>
-        <translation>ACL 无效。条目格式如 world:anyone:r 或 auth::cdrwa，多个条目以逗号分隔。</translation>
-    </message>
-    <message>
         <source>⚠ Not created: %1.</source>
         <translation>⚠ 未创建：%1。</translation>
     </message>
@@ -5901,6 +5692,10 @@ is running</source>
     <message>
         <source>Container: deleted after its last child</source>
         <translation>容器：最后一个子节点删除后自动删除</translation>
+    </message>
+    <message>
+        <source>The data is too long to edit, but you can create the znode. Press Ctrl+Z to undo pasting.</source>
+        <translation>数据过长，无法编辑，但仍可创建该 znode。按 Ctrl+Z 可撤销粘贴。</translation>
     </message>
 </context>
 <context>
@@ -6019,20 +5814,12 @@ is running</source>
         <source>not a hex digit (0-9, a-f)</source>
         <translation>不是十六进制数字（0-9、a-f）</translation>
     </message>
-    <message>
-        <source>%1 cannot encode this character</source>
-        <translation>%1 中没有此字符</translation>
-    </message>
 </context>
 <context>
     <name>DataPane</name>
     <message>
         <source>Pretty</source>
         <translation>格式化</translation>
-    </message>
-    <message>
-        <source>Show one value or element per line. Unedited parts are saved unchanged.</source>
-        <translation>每行显示一个值或元素。未修改的部分按原样保存。</translation>
     </message>
     <message>
         <source>Data format</source>
@@ -6051,117 +5838,36 @@ is running</source>
         <translation>JSON</translation>
     </message>
     <message>
-        <source>XML</source>
-        <translation>XML</translation>
-    </message>
-    <message>
         <source>Hex</source>
         <translation>十六进制</translation>
-    </message>
-    <message>
-        <source>Hex dump</source>
-        <translation>十六进制转储</translation>
-    </message>
-    <message>
-        <source>Numbers</source>
-        <translation>数字</translation>
     </message>
     <message>
         <source>Znode data</source>
         <translation>znode 数据</translation>
     </message>
     <message>
-        <source>Znode data (read-only)</source>
-        <translation>znode 数据（只读）</translation>
-    </message>
-    <message>
-        <source>The data cannot be shown in this format.</source>
-        <translation>无法以该格式显示数据。</translation>
-    </message>
-    <message>
         <source>Invalid hex data. Enter two hex digits (0-9, a-f) per byte.</source>
         <translation>十六进制数据无效。每个字节须用两位十六进制数字（0-9、a-f）表示。</translation>
-    </message>
-    <message>
-        <source>The data is binary. Saving it as text would corrupt it.</source>
-        <translation>这是二进制数据，以文本形式保存会损坏数据。</translation>
     </message>
     <message>
         <source>⚠ Too large to save: %1 bytes (the limit for this znode is %2).</source>
         <translation>⚠ 数据过大，无法保存：共 %1 字节，该 znode 的上限为 %2 字节。</translation>
     </message>
     <message>
-        <source>Preview (%1 bytes total). Click to load all.</source>
-        <translation>当前为预览（共 %1 字节），单击可加载全部数据。</translation>
-    </message>
-    <message>
-        <source>Read-only. Select Hex to edit the data.</source>
-        <translation>只读。请选择“十六进制”进行编辑。</translation>
-    </message>
-    <message>
-        <source>Read-only. Select Text or Hex to edit the data.</source>
-        <translation>只读。请选择“文本”或“十六进制”进行编辑。</translation>
-    </message>
-    <message>
-        <source>⚠ &lt;a href=&quot;problem&quot;&gt;Line %1, column %2&lt;/a&gt;: %3</source>
-        <translation>⚠ &lt;a href=&quot;problem&quot;&gt;第 %1 行第 %2 列&lt;/a&gt;：%3</translation>
-    </message>
-    <message>
         <source>No matches.</source>
         <translation>未找到匹配项。</translation>
     </message>
     <message>
-        <source>Text encoding</source>
-        <translation>文本编码</translation>
+        <source>Show one value per line. Unedited parts are saved unchanged.</source>
+        <translation>每行显示一个值。未修改的部分按原样保存。</translation>
     </message>
     <message>
-        <source>The data is not editable text in %1.</source>
-        <translation>按 %1 解码后，数据不是可编辑的文本。</translation>
+        <source>Line %1, column %2</source>
+        <translation>第 %1 行第 %2 列</translation>
     </message>
     <message>
-        <source>Read-only: the data is not UTF-8, or contains whitespace that the text editor cannot preserve. Select another encoding or Hex to edit the data.</source>
-        <translation>只读：数据不是 UTF-8，或含有文本编辑器无法保留的空白字符。请选择其他编码或十六进制来编辑数据。</translation>
-    </message>
-    <message>
-        <source>The selected encoding cannot represent all of the text.</source>
-        <translation>文本中含有其编码不支持的字符。</translation>
-    </message>
-    <message>
-        <source>Text encoding, remembered for each znode</source>
-        <translation>文本编码，按 znode 分别记住</translation>
-    </message>
-</context>
-<context>
-    <name>DataReading</name>
-    <message numerus="yes">
-        <source>… %n more byte(s)</source>
-        <translation>
-            <numerusform>… 还有 %n 个字节</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Unix time (ms): %1</source>
-        <translation>Unix 时间戳（ms）：%1</translation>
-    </message>
-    <message>
-        <source>Unix time (s): %1</source>
-        <translation>Unix 时间戳（s）：%1</translation>
-    </message>
-    <message>
-        <source>Decimal: %1</source>
-        <translation>十进制：%1</translation>
-    </message>
-    <message>
-        <source>%1-bit big-endian: %2</source>
-        <translation>%1 位大端序：%2</translation>
-    </message>
-    <message>
-        <source>%1-bit little-endian: %2</source>
-        <translation>%1 位小端序：%2</translation>
-    </message>
-    <message>
-        <source>unsigned: %1</source>
-        <translation>无符号：%1</translation>
+        <source>⚠ %1: %2</source>
+        <translation>⚠ %1：%2</translation>
     </message>
 </context>
 <context>
@@ -6210,18 +5916,6 @@ is running</source>
     <message>
         <source>Programs</source>
         <translation>程序</translation>
-    </message>
-    <message>
-        <source>Show the connected programs, and inject faults</source>
-        <translation>显示已连接的程序并注入故障</translation>
-    </message>
-    <message>
-        <source>Requests</source>
-        <translation>请求</translation>
-    </message>
-    <message>
-        <source>Show the requests of the whole history</source>
-        <translation>显示完整历史中的请求</translation>
     </message>
     <message>
         <source>Fault test</source>
@@ -6286,6 +5980,10 @@ is running</source>
     <message>
         <source>Since the start</source>
         <translation>自启动以来</translation>
+    </message>
+    <message>
+        <source>Show the programs and their requests, and inject faults</source>
+        <translation>显示程序及其请求，并注入故障</translation>
     </message>
 </context>
 <context>
@@ -6362,6 +6060,14 @@ is running</source>
     <message>
         <source>Add server</source>
         <translation>添加服务器</translation>
+    </message>
+    <message>
+        <source>Make leader</source>
+        <translation>设为 Leader</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
     </message>
 </context>
 <context>
@@ -6475,29 +6181,6 @@ is running</source>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-</context>
-<context>
-    <name>DiffView</name>
-    <message>
-        <source>▲ Previous</source>
-        <translation>▲ 上一处</translation>
-    </message>
-    <message>
-        <source>▼ Next</source>
-        <translation>▼ 下一处</translation>
-    </message>
-    <message>
-        <source>No differences</source>
-        <translation>没有差异</translation>
-    </message>
-    <message>
-        <source>Difference %1 of %2</source>
-        <translation>第 %1 处差异，共 %2 处</translation>
-    </message>
-    <message>
-        <source>Compare %1</source>
-        <translation>比较 %1</translation>
     </message>
 </context>
 <context>
@@ -6684,48 +6367,8 @@ is running</source>
         <translation>在此刻显示你自己的文字</translation>
     </message>
     <message>
-        <source>Add &amp;question...</source>
-        <translation>添加问题(&amp;Q)...</translation>
-    </message>
-    <message>
-        <source>Ask students to predict what happens after this moment</source>
-        <translation>让学生预测此刻之后会发生什么</translation>
-    </message>
-    <message>
-        <source>Add &amp;goal...</source>
-        <translation>添加目标(&amp;G)...</translation>
-    </message>
-    <message>
-        <source>Ask students to reach this state on their own</source>
-        <translation>让学生自己达到这一状态</translation>
-    </message>
-    <message>
-        <source>Ed&amp;it lesson...</source>
-        <translation>编辑课程(&amp;I)...</translation>
-    </message>
-    <message>
-        <source>List, change and save your questions and goals</source>
-        <translation>查看、修改和保存你的问题与目标</translation>
-    </message>
-    <message>
-        <source>Only a simulation can be replayed with captions, questions and goals.</source>
-        <translation>只有模拟才能带着解说、问题和目标重放。</translation>
-    </message>
-    <message>
-        <source>The simulation has stopped.</source>
-        <translation>模拟已停止。</translation>
-    </message>
-    <message>
-        <source>Wait until the lesson or the replay has ended.</source>
-        <translation>请等待课程或重放结束。</translation>
-    </message>
-    <message>
-        <source>Add a question</source>
-        <translation>添加问题</translation>
-    </message>
-    <message>
-        <source>Add a goal</source>
-        <translation>添加目标</translation>
+        <source>Only a simulation can be replayed with captions.</source>
+        <translation>只有模拟才能带着解说重放。</translation>
     </message>
 </context>
 <context>
@@ -7390,10 +7033,6 @@ is running</source>
         <translation>哪些操作能达成目标？</translation>
     </message>
     <message>
-        <source>Which moves reach the goal? The next steps show one solution.</source>
-        <translation>哪些操作能达成目标？接下来的步骤会展示一种解法。</translation>
-    </message>
-    <message>
         <source>If %1 fails, it leaves %2 of %3 voters, which is not a quorum.</source>
         <translation>如果%1发生故障，%3 个投票节点中只剩 %2 个，无法构成多数派。</translation>
     </message>
@@ -7966,14 +7605,6 @@ is running</source>
         <translation>时序图(&amp;Q)</translation>
     </message>
     <message>
-        <source>&amp;Animation</source>
-        <translation>动画(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Web page that steps through the events</source>
-        <translation>可逐步查看事件的网页(&amp;W)</translation>
-    </message>
-    <message>
         <source> s</source>
         <translation> s</translation>
     </message>
@@ -8030,12 +7661,8 @@ is running</source>
         <translation>已保存：%1</translation>
     </message>
     <message>
-        <source>The export was canceled.</source>
-        <translation>导出已取消。</translation>
-    </message>
-    <message>
-        <source>Web page with the whole &amp;lesson and its questions</source>
-        <translation>包含整节课程及其问题的网页(&amp;L)</translation>
+        <source>Exporting...</source>
+        <translation>正在导出...</translation>
     </message>
 </context>
 <context>
@@ -8054,34 +7681,6 @@ is running</source>
     <message>
         <source>the diagram would have %1 rows, but this format allows %2; select a shorter span</source>
         <translation>时序图将有 %1 行，但此格式最多允许 %2 行，请选择较短的时段</translation>
-    </message>
-    <message>
-        <source>the animation would last more than %1 minutes; select a shorter span</source>
-        <translation>动画将超过 %1 分钟，请选择较短的时段</translation>
-    </message>
-    <message>
-        <source>the animation could not be encoded</source>
-        <translation>无法编码动画</translation>
-    </message>
-    <message>
-        <source>the page would have more than %1 steps; select a shorter span</source>
-        <translation>网页将超过 %1 步，请选择较短的时段</translation>
-    </message>
-    <message>
-        <source>Previous</source>
-        <translation>上一步</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>下一步</translation>
-    </message>
-    <message>
-        <source>Step</source>
-        <translation>步骤</translation>
-    </message>
-    <message>
-        <source>Use the arrow keys to step through the run.</source>
-        <translation>使用方向键逐步查看运行过程。</translation>
     </message>
     <message>
         <source>%1 belongs to the server, and cannot be exported.</source>
@@ -8902,205 +8501,12 @@ is running</source>
     </message>
 </context>
 <context>
-    <name>FoundRequestModel</name>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Program</source>
-        <translation>程序</translation>
-    </message>
-    <message>
-        <source>Server</source>
-        <translation>服务器</translation>
-    </message>
-    <message>
-        <source>Request</source>
-        <translation>请求</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>结果</translation>
-    </message>
-    <message>
-        <source>Latency</source>
-        <translation>延迟</translation>
-    </message>
-</context>
-<context>
     <name>FutureChoice</name>
     <message numerus="yes">
         <source>This scenario has %n branches with the same beginning. Which one do you want to play?</source>
         <translation>
             <numerusform>此场景有 %n 个分支，开头部分相同。要播放哪个分支？</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>GoalDialog</name>
-    <message>
-        <source>Goal at %1</source>
-        <translation>%1 处的目标</translation>
-    </message>
-    <message>
-        <source>Optional. One hint per line, the vaguest first.</source>
-        <translation>可选。每行一条提示，最笼统的放在最前。</translation>
-    </message>
-    <message>
-        <source>&amp;Start before</source>
-        <translation>起点(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Goal</source>
-        <translation>目标(&amp;G)</translation>
-    </message>
-    <message>
-        <source>&amp;Task</source>
-        <translation>任务(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Hints</source>
-        <translation>提示(&amp;H)</translation>
-    </message>
-    <message>
-        <source>The student may reach the goal in any way. Your own actions since the start become the solution. The explanation appears when all selected conditions hold.</source>
-        <translation>学生可以用任何方法达成目标。你从起点开始的操作就是参考解法。所选条件全部成立时会出现讲解。</translation>
-    </message>
-    <message>
-        <source>Replaying the run...</source>
-        <translation>正在重放...</translation>
-    </message>
-    <message>
-        <source>Crash or freeze nodes</source>
-        <translation>让节点崩溃或冻结</translation>
-    </message>
-    <message>
-        <source>Cut links</source>
-        <translation>切断链路</translation>
-    </message>
-    <message>
-        <source>Delay or deliver messages</source>
-        <translation>延迟或投递消息</translation>
-    </message>
-    <message>
-        <source>Drop messages</source>
-        <translation>丢弃消息</translation>
-    </message>
-    <message>
-        <source>Fire timers</source>
-        <translation>触发定时器</translation>
-    </message>
-    <message>
-        <source>Send requests</source>
-        <translation>发送请求</translation>
-    </message>
-    <message>
-        <source>Disrupt clients</source>
-        <translation>干扰客户端</translation>
-    </message>
-    <message>
-        <source>Anything else</source>
-        <translation>其他操作</translation>
-    </message>
-    <message>
-        <source>Allowed moves</source>
-        <translation>允许的操作</translation>
-    </message>
-    <message>
-        <source>None of your actions since the previous step has led to a state that can be a goal. Act on the ensemble, let the run show the result, and then add the goal.</source>
-        <translation>自上一个步骤以来，你的操作还没有产生可以作为目标的状态。请先操作集群，等运行显示出结果后再添加目标。</translation>
-    </message>
-    <message>
-        <source>%1 at %2</source>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
-        <source>Your own solution makes such a move</source>
-        <translation>你的解法用到了这类操作</translation>
-    </message>
-    <message>
-        <source>%1 (as at the start)</source>
-        <translation>%1（起点时已成立）</translation>
-    </message>
-    <message>
-        <source>reach a state in which %1</source>
-        <translation>达到以下状态：%1</translation>
-    </message>
-    <message>
-        <source> and </source>
-        <translation>，并且</translation>
-    </message>
-    <message>
-        <source>Select a condition that does not hold at the start.</source>
-        <translation>请选择一个在起点不成立的条件。</translation>
-    </message>
-    <message>
-        <source>Enter the task.</source>
-        <translation>请输入任务。</translation>
-    </message>
-    <message>
-        <source>Enter at most %1 hints.</source>
-        <translation>最多只能输入 %1 条提示。</translation>
-    </message>
-    <message>
-        <source>Move nodes between sites</source>
-        <translation>在站点之间移动节点</translation>
-    </message>
-</context>
-<context>
-    <name>GoalText</name>
-    <message>
-        <source>at least one node is down</source>
-        <translation>至少有一个节点已停机</translation>
-    </message>
-    <message>
-        <source>at least %1 nodes are down</source>
-        <translation>至少有 %1 个节点已停机</translation>
-    </message>
-    <message>
-        <source>node %1 is down</source>
-        <translation>节点 %1 已停机</translation>
-    </message>
-    <message>
-        <source>node %1 is the leader</source>
-        <translation>节点 %1 是 Leader</translation>
-    </message>
-    <message>
-        <source>%1 exists on node %2</source>
-        <translation>节点 %2 上存在 %1</translation>
-    </message>
-    <message>
-        <source>%1 has the value &quot;%2&quot; on node %3</source>
-        <translation>节点 %3 上 %1 的值为“%2”</translation>
-    </message>
-    <message>
-        <source>the invariant &quot;%1&quot; is violated</source>
-        <translation>不变式“%1”被违反</translation>
-    </message>
-    <message>
-        <source>there is no leader</source>
-        <translation>没有 Leader</translation>
-    </message>
-    <message>
-        <source>there is a leader</source>
-        <translation>存在 Leader</translation>
-    </message>
-    <message>
-        <source>the value &quot;%1&quot; is chosen</source>
-        <translation>值“%1”已被选定</translation>
-    </message>
-    <message>
-        <source>%1 clients believe that they hold the lock</source>
-        <translation>%1 个客户端都认为自己持有锁</translation>
-    </message>
-    <message>
-        <source>a client has read a stale value</source>
-        <translation>有客户端读到了旧数据</translation>
-    </message>
-    <message>
-        <source>all running nodes serve the same data</source>
-        <translation>所有运行中的节点提供相同的数据</translation>
     </message>
 </context>
 <context>
@@ -9439,6 +8845,10 @@ is running</source>
         <source>The history has no transaction %1, so it is taken as a time.</source>
         <translation>历史记录中没有事务 %1，因此将其视为时间。</translation>
     </message>
+    <message>
+        <source>Saved %1, from %2 to %3.</source>
+        <translation>已保存 %1，时间从 %2 到 %3。</translation>
+    </message>
 </context>
 <context>
     <name>HistoryCoverage</name>
@@ -9649,8 +9059,8 @@ is running</source>
 <context>
     <name>HistorySource</name>
     <message>
-        <source>%1: the protocol &apos;%2&apos; has no leader or sessions, and therefore no incidents; use &apos;quorumscope trace&apos; to print its events</source>
-        <translation>%1：协议“%2”没有 Leader 和会话，因此也没有异常事件；请用“quorumscope trace”输出其中的事件</translation>
+        <source>%1: the protocol &apos;%2&apos; has no leader or sessions, and therefore no incidents; use &apos;quorumscope history trace&apos; to print its events</source>
+        <translation>%1：协议“%2”没有 Leader 和会话，因此也没有异常事件；请用“quorumscope history trace”输出其中的事件</translation>
     </message>
 </context>
 <context>
@@ -9779,71 +9189,6 @@ is running</source>
     </message>
 </context>
 <context>
-    <name>ImportDialog</name>
-    <message>
-        <source>Import &amp;ephemerals as persistent instead of skipping them</source>
-        <translation>将临时节点导入为持久节点，而不是跳过(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Import znodes</source>
-        <translation>导入 znode</translation>
-    </message>
-    <message>
-        <source>&amp;Import</source>
-        <translation>导入(&amp;I)</translation>
-    </message>
-    <message>
-        <source>From</source>
-        <translation>来源</translation>
-    </message>
-    <message>
-        <source>Target &amp;znode</source>
-        <translation>目标 znode(&amp;Z)</translation>
-    </message>
-    <message>
-        <source>Invalid path: %1.</source>
-        <translation>路径无效：%1。</translation>
-    </message>
-    <message>
-        <source>/zookeeper is reserved for the server.</source>
-        <translation>/zookeeper 是服务器的保留路径。</translation>
-    </message>
-    <message>
-        <source>The parent znode %1 does not exist.</source>
-        <translation>父节点 %1 不存在。</translation>
-    </message>
-    <message>
-        <source>Scanning znodes...</source>
-        <translation>正在扫描 znode...</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n znode(s) from %1</source>
-        <translation>
-            <numerusform>来自 %1 的 %n 个 znode</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Not shown: %1 more. &apos;quorumscope znode import&apos; lists all differences.</source>
-        <translation>另有 %1 项未显示。“quorumscope znode import”会列出所有差异。</translation>
-    </message>
-    <message>
-        <source>&amp;Overwrite the data and ACLs of existing znodes</source>
-        <translation>覆盖已有 znode 的数据和 ACL(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;Differences</source>
-        <translation>差异(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Znodes to create: %1, to change: %2, to skip: %3.</source>
-        <translation>要创建的 znode：%1，要更改：%2，要跳过：%3。</translation>
-    </message>
-    <message>
-        <source>No differences from the source are expected.</source>
-        <translation>预计与源没有差异。</translation>
-    </message>
-</context>
-<context>
     <name>Inbox</name>
     <message>
         <source>Outside the fault model: a connection never drops or duplicates individual messages. To do so anyway, select &quot;Allow drops and duplicates&quot;.</source>
@@ -9914,21 +9259,12 @@ is running</source>
         <translation>查询 Leader</translation>
     </message>
     <message>
-        <source>%1 to %2</source>
-        <comment>a message</comment>
-        <translation>%1 到 %2</translation>
-    </message>
-    <message>
         <source>%1 left</source>
         <translation>剩余 %1</translation>
     </message>
     <message>
         <source>unread: frozen</source>
         <translation>未读取：进程已冻结</translation>
-    </message>
-    <message>
-        <source>held, next</source>
-        <translation>已暂扣，位于队首</translation>
     </message>
     <message>
         <source>queued</source>
@@ -9958,50 +9294,16 @@ is running</source>
 <context>
     <name>InboxModel</name>
     <message>
-        <source>Node %3: %1, %2</source>
-        <extracomment>%1 is a count such as &quot;3 messages&quot;, %2 is a count such as &quot;2 timers&quot;, and %3 is the node ID</extracomment>
-        <translation>节点 %3：%1，%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n message(s)</source>
-        <translation>
-            <numerusform>%n 条消息</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n timer(s)</source>
-        <translation>
-            <numerusform>%n 个定时器</numerusform>
-        </translation>
+        <source>Node</source>
+        <translation>节点</translation>
     </message>
     <message>
-        <source>%1, %2</source>
-        <comment>a message and its route</comment>
-        <translation>%1，%2</translation>
+        <source>Message or timer</source>
+        <translation>消息或定时器</translation>
     </message>
     <message>
-        <source>From</source>
-        <translation>发送方</translation>
-    </message>
-    <message>
-        <source>timer</source>
-        <translation>定时器</translation>
-    </message>
-    <message>
-        <source>Type</source>
-        <translation>类型</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Detail</source>
-        <translation>详情</translation>
-    </message>
-    <message>
-        <source>Node %1: down</source>
-        <translation>节点 %1：已停机</translation>
+        <source>State</source>
+        <translation>状态</translation>
     </message>
 </context>
 <context>
@@ -10009,6 +9311,58 @@ is running</source>
     <message>
         <source>&amp;Manual delivery: hold every message</source>
         <translation>手动投递：暂扣每条消息(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Allow dr&amp;ops and duplicates (outside model)</source>
+        <translation>允许丢弃和重复消息（超出故障模型）(&amp;O)</translation>
+    </message>
+    <message>
+        <source>ZAB assumes reliable FIFO connections. Dropping or duplicating a single message breaks this assumption, so later violations are marked as outside the fault model.</source>
+        <translation>ZAB 假设连接可靠且按序传输（FIFO）。丢弃或重复发送单条消息会破坏这一假设，此后出现的不变式违反都将标记为“超出故障模型”。</translation>
+    </message>
+    <message>
+        <source>Pending messages and timers</source>
+        <translation>待处理的消息和定时器</translation>
+    </message>
+    <message>
+        <source>Press Enter to deliver or fire the selected item, or Delete to drop it.</source>
+        <translation>按 Enter 投递或触发所选项，按 Delete 丢弃。</translation>
+    </message>
+    <message>
+        <source>&amp;Deliver</source>
+        <translation>投递(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Ho&amp;ld</source>
+        <translation>暂扣(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Release</source>
+        <translation>放行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Dro&amp;p</source>
+        <translation>丢弃(&amp;P)</translation>
+    </message>
+    <message>
+        <source>D&amp;uplicate</source>
+        <translation>重复(&amp;U)</translation>
+    </message>
+    <message>
+        <source>No messages in flight.</source>
+        <translation>没有在途消息。</translation>
+    </message>
+    <message>
+        <source>Double-click a message to deliver it.</source>
+        <translation>双击消息即可投递。</translation>
+    </message>
+    <message>
+        <source>F&amp;ire</source>
+        <translation>触发(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Select a message or timer above.</source>
+        <translation>请先在上方选择消息或定时器。</translation>
     </message>
 </context>
 <context>
@@ -10039,10 +9393,6 @@ is running</source>
     <message>
         <source>Incidents</source>
         <translation>异常事件</translation>
-    </message>
-    <message>
-        <source>Overview</source>
-        <translation>概览</translation>
     </message>
     <message>
         <source>, </source>
@@ -10716,6 +10066,22 @@ is running</source>
         <source>Searching...</source>
         <translation>正在搜索...</translation>
     </message>
+    <message>
+        <source>Selected request</source>
+        <translation>选中的请求</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>概览</translation>
+    </message>
+    <message>
+        <source>Search result</source>
+        <translation>搜索结果</translation>
+    </message>
+    <message>
+        <source>This request is no longer stored.</source>
+        <translation>此请求已不再保存。</translation>
+    </message>
 </context>
 <context>
     <name>InvariantList</name>
@@ -10913,48 +10279,6 @@ is running</source>
     </message>
 </context>
 <context>
-    <name>LessonAssembly</name>
-    <message>
-        <source>A step cannot begin between %1 and %2, where the student works on a goal. Choose another moment, or let that goal start later.</source>
-        <translation>学生在 %1 到 %2 之间正在完成一个目标，步骤不能从这里开始。请选择其他时刻，或推后该目标的起点。</translation>
-    </message>
-    <message>
-        <source>In step %1, a student would reach the goal just by waiting. Start from an earlier action, or select other conditions.</source>
-        <translation>在第 %1 步中，学生只需等待就能达成目标。请从更早的操作开始，或选择其他条件。</translation>
-    </message>
-    <message>
-        <source>A student could not finish step %1: %2</source>
-        <translation>学生无法完成第 %1 步：%2</translation>
-    </message>
-    <message>
-        <source>This run cannot become a lesson: %1</source>
-        <translation>此运行无法制作成课程：%1</translation>
-    </message>
-    <message>
-        <source>The lesson is invalid: %1</source>
-        <translation>课程无效：%1</translation>
-    </message>
-</context>
-<context>
-    <name>LessonAuthor</name>
-    <message>
-        <source>Added the step. Ensemble &gt; Edit lesson lists and saves the steps.</source>
-        <translation>已添加步骤。可在“集群 &gt; 编辑课程”中查看和保存。</translation>
-    </message>
-    <message>
-        <source>The later steps of your lesson stay in branch %1. Ensemble &gt; Edit lesson can move them.</source>
-        <translation>课程中较晚的步骤留在分支 %1 中。可在“集群 &gt; 编辑课程”中移动它们。</translation>
-    </message>
-    <message>
-        <source>The deleted branch had steps of your lesson. Ensemble &gt; Edit lesson can move them.</source>
-        <translation>已删除的分支中有课程的步骤。可在“集群 &gt; 编辑课程”中移动它们。</translation>
-    </message>
-    <message>
-        <source>Copied a link that opens your lesson at %1</source>
-        <translation>已复制链接，可在 %1 打开你的课程</translation>
-    </message>
-</context>
-<context>
     <name>LessonCard</name>
     <message>
         <source>, </source>
@@ -10983,89 +10307,6 @@ is running</source>
     <message>
         <source>Exercise</source>
         <translation>练习</translation>
-    </message>
-</context>
-<context>
-    <name>LessonDialog</name>
-    <message>
-        <source>&amp;Edit...</source>
-        <translation>编辑(&amp;E)...</translation>
-    </message>
-    <message>
-        <source>&amp;Move here...</source>
-        <translation>移到此刻(&amp;M)...</translation>
-    </message>
-    <message>
-        <source>&amp;Remove</source>
-        <translation>删除(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Edit lesson</source>
-        <translation>编辑课程</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>步骤</translation>
-    </message>
-    <message>
-        <source>Move the step to the moment that the window shows</source>
-        <translation>将该步骤移到窗口当前显示的时刻</translation>
-    </message>
-    <message>
-        <source>&amp;Save lesson...</source>
-        <translation>保存课程(&amp;S)...</translation>
-    </message>
-    <message>
-        <source>Copy &amp;link</source>
-        <translation>复制链接(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Save &amp;only the run...</source>
-        <translation>只保存运行(&amp;O)...</translation>
-    </message>
-    <message>
-        <source>Save the run and its branches, without the questions and goals</source>
-        <translation>保存运行及其分支，不含问题和目标</translation>
-    </message>
-    <message>
-        <source>&amp;Title</source>
-        <translation>标题(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Untitled lesson</source>
-        <translation>未命名课程</translation>
-    </message>
-    <message>
-        <source>Goal from %1 to %2: %3</source>
-        <translation>%1 到 %2 的目标：%3</translation>
-    </message>
-    <message>
-        <source>Question at %1: %2</source>
-        <translation>%1 处的问题：%2</translation>
-    </message>
-    <message>
-        <source>(In a deleted branch) %1</source>
-        <translation>（在已删除的分支中）%1</translation>
-    </message>
-    <message>
-        <source>(In branch %1) %2</source>
-        <translation>（在分支 %1 中）%2</translation>
-    </message>
-    <message>
-        <source>To add a step, select Ensemble &gt; Add question or Add goal.</source>
-        <translation>要添加步骤，请选择“集群 &gt; 添加问题”或“添加目标”。</translation>
-    </message>
-    <message>
-        <source>The lesson has only the numbered steps, which are in the current branch. To include another step, go to its new moment, and click Move here.</source>
-        <translation>课程只包含带编号的步骤，即当前分支中的步骤。要加入其他步骤，请先转到它的新时刻，再单击“移到此刻”。</translation>
-    </message>
-    <message>
-        <source>Optional. What the student should remember, shown at the end.</source>
-        <translation>可选。学生应记住的要点，在课程结束时显示。</translation>
-    </message>
-    <message>
-        <source>Reca&amp;p</source>
-        <translation>小结(&amp;P)</translation>
     </message>
 </context>
 <context>
@@ -11304,10 +10545,6 @@ is running</source>
     <message>
         <source>The simulation is paused. Press Page Down or Space to see the answer.</source>
         <translation>模拟已暂停。按 Page Down 或空格查看答案。</translation>
-    </message>
-    <message>
-        <source>Select an answer. The next steps show what happens.</source>
-        <translation>请选择一个答案。后面的步骤会展示实际结果。</translation>
     </message>
     <message>
         <source>Show the rules (Ctrl+Shift+U)</source>
@@ -12447,61 +11684,6 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>NodeInboxPanel</name>
-    <message>
-        <source>ZAB assumes reliable FIFO connections. Dropping or duplicating a single message breaks this assumption, so later violations are marked as outside the fault model.</source>
-        <translation>ZAB 假设连接可靠且按序传输（FIFO）。丢弃或重复发送单条消息会破坏这一假设，此后出现的不变式违反都将标记为“超出故障模型”。</translation>
-    </message>
-    <message>
-        <source>Pending messages and timers by node</source>
-        <translation>各节点待处理的消息和定时器</translation>
-    </message>
-    <message>
-        <source>Press Enter to deliver or fire the selected item, or Delete to drop it.</source>
-        <translation>按 Enter 投递或触发所选项，按 Delete 丢弃。</translation>
-    </message>
-    <message>
-        <source>&amp;Deliver</source>
-        <translation>投递(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Ho&amp;ld</source>
-        <translation>暂扣(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Release</source>
-        <translation>放行(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Dro&amp;p</source>
-        <translation>丢弃(&amp;P)</translation>
-    </message>
-    <message>
-        <source>D&amp;uplicate</source>
-        <translation>重复(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Time is paused and no timers fire. Select a message to deliver it manually.</source>
-        <translation>时间已暂停，定时器不会触发。选择一条消息即可手动投递。</translation>
-    </message>
-    <message>
-        <source>Messages and timers are processed automatically. You can also deliver, fire or hold them.</source>
-        <translation>消息和定时器会自动处理。也可以手动投递、触发或暂扣。</translation>
-    </message>
-    <message>
-        <source>Select a message or timer above.</source>
-        <translation>请先在上方选择消息或定时器。</translation>
-    </message>
-    <message>
-        <source>F&amp;ire</source>
-        <translation>触发(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Allow dr&amp;ops and duplicates (outside model)</source>
-        <translation>允许丢弃和重复消息（超出故障模型）(&amp;O)</translation>
-    </message>
-</context>
-<context>
     <name>NoticeBar</name>
     <message>
         <source>Dismiss notice (Esc)</source>
@@ -12533,29 +11715,6 @@ token (czxid) %4</source>
     <message>
         <source>Not measured yet</source>
         <translation>尚未测量</translation>
-    </message>
-</context>
-<context>
-    <name>PageDialog</name>
-    <message>
-        <source>&amp;Add</source>
-        <translation>添加(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Apply</source>
-        <translation>应用(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Explanation</source>
-        <translation>讲解(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Enter the explanation.</source>
-        <translation>请输入讲解。</translation>
-    </message>
-    <message>
-        <source>Playing the lesson as a student...</source>
-        <translation>正在以学生身份试运行课程...</translation>
     </message>
 </context>
 <context>
@@ -13320,54 +12479,6 @@ token (czxid) %4</source>
     <message>
         <source>How long to wait for a reply before resending a message. Scenario option: retry=</source>
         <translation>等待响应的时间，超时后重发消息。场景选项：retry=</translation>
-    </message>
-</context>
-<context>
-    <name>PaxosInboxPanel</name>
-    <message>
-        <source>No messages in flight.</source>
-        <translation>没有在途消息。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n message(s) in flight</source>
-        <translation>
-            <numerusform>%n 条在途消息</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>PaxosMessageList</name>
-    <message>
-        <source>Fire</source>
-        <translation>触发</translation>
-    </message>
-    <message>
-        <source>Deliver</source>
-        <translation>投递</translation>
-    </message>
-    <message>
-        <source>Pending messages and timers</source>
-        <translation>待处理的消息和定时器</translation>
-    </message>
-    <message>
-        <source>Drop</source>
-        <translation>丢弃</translation>
-    </message>
-    <message>
-        <source>Duplicate</source>
-        <translation>重复</translation>
-    </message>
-    <message>
-        <source>Drop the message so that it never arrives.</source>
-        <translation>丢弃该消息，接收方将不会收到。</translation>
-    </message>
-    <message>
-        <source>Fire the timer now.</source>
-        <translation>立即触发该定时器。</translation>
-    </message>
-    <message>
-        <source>Deliver only this message now.</source>
-        <translation>立即投递该消息，其他消息继续等待。</translation>
     </message>
 </context>
 <context>
@@ -16169,31 +15280,6 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>PlotView</name>
-    <message>
-        <source>links cut</source>
-        <translation>链路断开</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n link outage(s)</source>
-        <translation>
-            <numerusform>%n 次链路断开</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Press + or - to zoom, the arrow keys to pan, and 0 to reset the zoom.</source>
-        <translation>按加号或减号缩放，按方向键平移，按 0 重置缩放。</translation>
-    </message>
-    <message>
-        <source>At %1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-</context>
-<context>
     <name>PresetText</name>
     <message>
         <source>3 | 2, leader on the majori&amp;ty side</source>
@@ -16263,61 +15349,6 @@ token (czxid) %4</source>
     <message>
         <source>The protocol of etcd</source>
         <translation>etcd 使用的协议</translation>
-    </message>
-</context>
-<context>
-    <name>QuestionDialog</name>
-    <message>
-        <source>Question at %1</source>
-        <translation>%1 处的问题</translation>
-    </message>
-    <message>
-        <source>&amp;Question</source>
-        <translation>问题(&amp;Q)</translation>
-    </message>
-    <message>
-        <source>The lesson stops at this moment and asks the question. It then plays what you do next. The explanation appears when that has played out, before your next question or goal, or at the end of the run.</source>
-        <translation>课程会在此刻停下并提问，然后播放你接下来的操作。这些操作的结果呈现完毕后，讲解会在下一个问题或目标之前，或在运行结束时出现。</translation>
-    </message>
-    <message>
-        <source>The simulation shows a different outcome.</source>
-        <translation>模拟得到的是另一种结果。</translation>
-    </message>
-    <message>
-        <source>Correct</source>
-        <translation>正确</translation>
-    </message>
-    <message>
-        <source>Optional</source>
-        <translation>可选</translation>
-    </message>
-    <message>
-        <source>Choice %1 is correct</source>
-        <translation>选项 %1 是正确答案</translation>
-    </message>
-    <message>
-        <source>Why choice %1 is wrong</source>
-        <translation>选项 %1 错在哪里</translation>
-    </message>
-    <message>
-        <source>Why it is wrong (optional)</source>
-        <translation>错在哪里（可选）</translation>
-    </message>
-    <message>
-        <source>Choice &amp;%1</source>
-        <translation>选项 &amp;%1</translation>
-    </message>
-    <message>
-        <source>Enter the question.</source>
-        <translation>请输入问题。</translation>
-    </message>
-    <message>
-        <source>Enter at least two choices.</source>
-        <translation>请至少输入两个选项。</translation>
-    </message>
-    <message>
-        <source>Mark the correct choice.</source>
-        <translation>请标出正确选项。</translation>
     </message>
 </context>
 <context>
@@ -17618,14 +16649,6 @@ token (czxid) %4</source>
         <translation>地址、会话或服务器</translation>
     </message>
     <message>
-        <source>Sessions</source>
-        <translation>会话</translation>
-    </message>
-    <message>
-        <source>Ephemera&amp;l znodes</source>
-        <translation>临时节点(&amp;L)</translation>
-    </message>
-    <message>
         <source>Cannot list the clients of %1 because the four-letter command &quot;cons&quot; is not allowed. Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump</source>
         <translation>%1 未启用四字命令 cons，无法获取客户端列表。请在 zoo.cfg 中添加：4lw.commands.whitelist=srvr,cons,dump</translation>
     </message>
@@ -17826,8 +16849,8 @@ token (czxid) %4</source>
         <translation>更多</translation>
     </message>
     <message>
-        <source>Copy, move, import and export znodes</source>
-        <translation>复制、移动、导入和导出 znode</translation>
+        <source>Copy, paste and export znodes</source>
+        <translation>复制、粘贴和导出 znode</translation>
     </message>
 </context>
 <context>
@@ -18253,87 +17276,8 @@ token (czxid) %4</source>
         <translation>自 %1 以来的活动</translation>
     </message>
     <message>
-        <source>No matching requests from %1 to this point. Earlier history was not searched. To search it, use the Requests page.</source>
-        <translation>从 %1 到此刻没有匹配的请求。未搜索更早的历史，如需搜索，请使用“请求”页面。</translation>
-    </message>
-</context>
-<context>
-    <name>RequestsPage</name>
-    <message>
-        <source>Export CSV</source>
-        <translation>导出 CSV</translation>
-    </message>
-    <message>
-        <source>Save the listed requests as a CSV file</source>
-        <translation>将列出的请求保存为 CSV 文件</translation>
-    </message>
-    <message>
-        <source>Requests</source>
-        <translation>请求</translation>
-    </message>
-    <message>
-        <source>Sort by %1</source>
-        <translation>按%1排序</translation>
-    </message>
-    <message>
-        <source>Searching...</source>
-        <translation>正在搜索...</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n request(s) at about %1.</source>
-        <translation>
-            <numerusform>%1 前后有 %n 个请求。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No request since %1 has the session or transaction %2.</source>
-        <translation>自 %1 以来，没有请求属于会话或事务 %2。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n request(s) since %1.</source>
-        <translation>
-            <numerusform>自 %1 以来有 %n 个请求。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n matching request(s) since %1.</source>
-        <translation>
-            <numerusform>自 %1 以来有 %n 个匹配的请求。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The first %1 in this order are listed.</source>
-        <translation>仅列出按此顺序的前 %1 个。</translation>
-    </message>
-    <message>
-        <source>The history has gaps, so requests may be missing.</source>
-        <translation>历史中有缺失，因此可能遗漏请求。</translation>
-    </message>
-    <message>
-        <source>Select a request to see where it spent its time.</source>
-        <translation>选择请求即可查看其时间花在何处。</translation>
-    </message>
-    <message>
-        <source>This request is no longer stored.</source>
-        <translation>此请求已不再保存。</translation>
-    </message>
-    <message>
-        <source>Export requests</source>
-        <translation>导出请求</translation>
-    </message>
-    <message>
-        <source>CSV files (*.csv)</source>
-        <translation>CSV 文件 (*.csv)</translation>
-    </message>
-    <message>
-        <source>Export failed</source>
-        <translation>导出失败</translation>
-    </message>
-    <message numerus="yes">
-        <source>Saved %n request(s) to %1</source>
-        <translation>
-            <numerusform>已将 %n 个请求保存到 %1</numerusform>
-        </translation>
+        <source>No matching requests from %1 to this point. Earlier history was not searched. To search it, use the command quorumscope history requests.</source>
+        <translation>从 %1 到此处没有匹配的请求。未搜索更早的历史。如需搜索，请使用 quorumscope history requests 命令。</translation>
     </message>
 </context>
 <context>
@@ -18830,14 +17774,6 @@ token (czxid) %4</source>
         <source>Copied a link that opens this step at %1</source>
         <translation>已复制链接，可在 %1 打开这一步</translation>
     </message>
-    <message>
-        <source>If you leave this ensemble, the questions and goals that you have not saved will be lost.</source>
-        <translation>离开此集群后，尚未保存的问题和目标将会丢失。</translation>
-    </message>
-    <message>
-        <source>Save lesson</source>
-        <translation>保存课程</translation>
-    </message>
 </context>
 <context>
     <name>RunLink</name>
@@ -19028,42 +17964,7 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>SampleChart</name>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>The highest value is %1.</source>
-        <translation>最高值为 %1。</translation>
-    </message>
-    <message>
-        <source>Incident</source>
-        <translation>异常事件</translation>
-    </message>
-    <message>
-        <source>Records missing</source>
-        <translation>记录缺失</translation>
-    </message>
-</context>
-<context>
     <name>SampleCurves</name>
-    <message>
-        <source>Median</source>
-        <translation>中位数</translation>
-    </message>
-    <message>
-        <source>99th percentile</source>
-        <translation>第 99 百分位</translation>
-    </message>
-    <message>
-        <source>Maximum</source>
-        <translation>最大值</translation>
-    </message>
     <message>
         <source>Server %1</source>
         <translation>服务器 %1</translation>
@@ -19091,6 +17992,14 @@ token (czxid) %4</source>
     <message>
         <source>No request was recorded in this period.</source>
         <translation>此时段内未记录到请求。</translation>
+    </message>
+    <message>
+        <source>Incident</source>
+        <translation>异常事件</translation>
+    </message>
+    <message>
+        <source>Records missing</source>
+        <translation>记录缺失</translation>
     </message>
 </context>
 <context>
@@ -19452,6 +18361,17 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>SessionList</name>
+    <message>
+        <source>Sessions</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>转到 %1</translation>
+    </message>
+</context>
+<context>
     <name>SessionModel</name>
     <message>
         <source>node %1</source>
@@ -19461,12 +18381,6 @@ token (czxid) %4</source>
         <source>none</source>
         <comment>a session without a connection</comment>
         <translation>未连接</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <translation>
-            <numerusform>%1 及另外 %n 个</numerusform>
-        </translation>
     </message>
     <message>
         <source>delayed</source>
@@ -19478,33 +18392,8 @@ token (czxid) %4</source>
         <translation>%1，超时时间为 %2 ms。超时后，Leader 会在下一个 tick 判定会话过期。</translation>
     </message>
     <message>
-        <source>Client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Server</source>
-        <comment>a node</comment>
-        <translation>服务器</translation>
-    </message>
-    <message>
-        <source>Ephemerals</source>
-        <translation>临时节点</translation>
-    </message>
-    <message>
-        <source>Watches</source>
-        <translation>Watch</translation>
-    </message>
-    <message>
         <source>%1: the session has expired. No server can notify the client while it is isolated.</source>
         <translation>%1：会话已过期。客户端处于隔离状态时，服务器无法通知它。</translation>
-    </message>
-    <message>
-        <source>Process</source>
-        <translation>进程</translation>
     </message>
     <message>
         <source>%1 ×%2</source>
@@ -19512,13 +18401,14 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>SessionTableModel</name>
+    <name>SessionRow</name>
     <message>
         <source>Client</source>
         <translation>客户端</translation>
     </message>
     <message>
         <source>Server</source>
+        <comment>a node</comment>
         <translation>服务器</translation>
     </message>
     <message>
@@ -19530,17 +18420,26 @@ token (czxid) %4</source>
         <translation>临时节点</translation>
     </message>
     <message>
-        <source>Requests</source>
-        <translation>请求</translation>
+        <source>Watches</source>
+        <translation>Watch</translation>
     </message>
     <message>
-        <source>Last request</source>
-        <translation>最近的请求</translation>
+        <source>State</source>
+        <translation>状态</translation>
     </message>
     <message>
-        <source>Latency</source>
-        <translation>延迟</translation>
+        <source>Process</source>
+        <translation>进程</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 and %n more</source>
+        <translation>
+            <numerusform>%1 及另外 %n 个</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>SessionTableModel</name>
     <message>
         <source>%1: %2. This list is incomplete.</source>
         <translation>%1：%2。此列表不完整。</translation>
@@ -19554,8 +18453,8 @@ token (czxid) %4</source>
         <translation>%1（本窗口）</translation>
     </message>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
+        <source>Requests: %1, last: %2, mean latency: %3 ms</source>
+        <translation>请求数：%1，最近：%2，平均延迟：%3 ms</translation>
     </message>
 </context>
 <context>
@@ -19579,14 +18478,6 @@ token (czxid) %4</source>
     <message>
         <source>&amp;Expire session</source>
         <translation>使会话过期(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Sessions</source>
-        <translation>会话</translation>
-    </message>
-    <message>
-        <source>Go to %1</source>
-        <translation>转到 %1</translation>
     </message>
     <message>
         <source>The client keeps this name after a restart.</source>
@@ -19916,6 +18807,13 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>SideBySide</name>
+    <message>
+        <source>Compare %1</source>
+        <translation>比较 %1</translation>
+    </message>
+</context>
+<context>
     <name>SignInDialog</name>
     <message>
         <source>Sign in</source>
@@ -20038,10 +18936,6 @@ token (czxid) %4</source>
 <context>
     <name>SiteMap</name>
     <message>
-        <source>Sites and their servers</source>
-        <translation>站点及其服务器</translation>
-    </message>
-    <message>
         <source>1 server</source>
         <translation>1 台服务器</translation>
     </message>
@@ -20074,16 +18968,16 @@ token (czxid) %4</source>
         <translation>往返时间</translation>
     </message>
     <message>
-        <source>No servers</source>
-        <translation>没有服务器</translation>
+        <source>Sites and their nodes</source>
+        <translation>站点及其节点</translation>
+    </message>
+    <message>
+        <source>No nodes</source>
+        <translation>没有节点</translation>
     </message>
 </context>
 <context>
     <name>SiteMapEditor</name>
-    <message>
-        <source>Drag a server to another site, or click it to move it, remove it or make it the leader. With the keyboard, select a server with the arrow keys and press Enter.</source>
-        <translation>将服务器拖到其他站点，或单击它以移动、移除或设为 Leader。使用键盘时，用方向键选择服务器，然后按 Enter。</translation>
-    </message>
     <message>
         <source>Round-trip time between %1 and %2</source>
         <translation>%1与%2之间的往返时间</translation>
@@ -20093,16 +18987,12 @@ token (czxid) %4</source>
         <translation>移到%1</translation>
     </message>
     <message>
-        <source>Make leader</source>
-        <translation>设为 Leader</translation>
+        <source>Drag a node to another site, or click it to open its menu. With the keyboard, select a node with the arrow keys and press Enter.</source>
+        <translation>将节点拖到其他站点，或单击它以打开菜单。使用键盘时，用方向键选择节点，然后按 Enter。</translation>
     </message>
     <message>
-        <source>Remove</source>
-        <translation>移除</translation>
-    </message>
-    <message>
-        <source>Drag a server here</source>
-        <translation>将服务器拖到此处</translation>
+        <source>Drag a node here</source>
+        <translation>将节点拖到此处</translation>
     </message>
 </context>
 <context>
@@ -20130,22 +19020,6 @@ token (czxid) %4</source>
     <message>
         <source>&amp;Data centers</source>
         <translation>数据中心(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Node %1 in %2</source>
-        <translation>节点 %1 位于%2</translation>
-    </message>
-    <message>
-        <source> ms</source>
-        <translation> ms</translation>
-    </message>
-    <message>
-        <source>Round trip %1 ↔ %2</source>
-        <translation>往返时间 %1 ↔ %2</translation>
     </message>
 </context>
 <context>
@@ -20718,10 +19592,6 @@ token (czxid) %4</source>
         <translation>复制子树(&amp;B)</translation>
     </message>
     <message>
-        <source>Pas&amp;te as child...</source>
-        <translation>粘贴为子节点(&amp;T)...</translation>
-    </message>
-    <message>
         <source>Export data to &amp;file...</source>
         <translation>导出数据到文件(&amp;F)...</translation>
     </message>
@@ -20734,20 +19604,8 @@ token (czxid) %4</source>
         <translation>导出子树(&amp;E)...</translation>
     </message>
     <message>
-        <source>&amp;Import subtree...</source>
-        <translation>导入子树(&amp;I)...</translation>
-    </message>
-    <message>
         <source>Busy: %1</source>
         <translation>请等待当前操作完成：%1</translation>
-    </message>
-    <message>
-        <source>client you: multi create …</source>
-        <translation>client you: multi create …</translation>
-    </message>
-    <message>
-        <source>Paste znodes copied from this or another ensemble</source>
-        <translation>粘贴从本集群或其他集群复制的 znode</translation>
     </message>
     <message>
         <source>Load the file into the editor for review before saving</source>
@@ -20840,26 +19698,6 @@ token (czxid) %4</source>
         </translation>
     </message>
     <message>
-        <source>Import znodes</source>
-        <translation>导入 znode</translation>
-    </message>
-    <message>
-        <source>Exported znodes (*.json);;All files (*)</source>
-        <translation>导出的 znode (*.json);;所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Import failed</source>
-        <translation>导入失败</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Importing into %1</source>
-        <translation>正在导入到 %1</translation>
-    </message>
-    <message>
         <source>Unreadable znodes</source>
         <translation>无法读取的 znode</translation>
     </message>
@@ -20872,12 +19710,32 @@ token (czxid) %4</source>
         <translation>跳过(&amp;S)</translation>
     </message>
     <message>
-        <source>Import incomplete</source>
-        <translation>导入不完整</translation>
-    </message>
-    <message>
         <source>The copy differs from the source.</source>
         <translation>副本与源不同。</translation>
+    </message>
+    <message>
+        <source>Not shown: %1 more. &apos;quorumscope znode import&apos; lists all differences.</source>
+        <translation>另有 %1 项未显示。“quorumscope znode import”会列出所有差异。</translation>
+    </message>
+    <message>
+        <source>Pas&amp;te as child</source>
+        <translation>粘贴为子节点(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Paste znodes copied from this or another ensemble. Existing znodes are not overwritten.</source>
+        <translation>粘贴从本集群或其他集群复制的 znode。已有的 znode 不会被覆盖。</translation>
+    </message>
+    <message>
+        <source>Paste incomplete</source>
+        <translation>粘贴不完整</translation>
+    </message>
+    <message>
+        <source>Nothing was pasted, because %1 already has the same znodes.</source>
+        <translation>%1 已有相同的 znode，因此未粘贴任何内容。</translation>
+    </message>
+    <message>
+        <source>Pasting %1</source>
+        <translation>正在粘贴 %1</translation>
     </message>
 </context>
 <context>
@@ -21197,12 +20055,20 @@ token (czxid) %4</source>
 <context>
     <name>TimeChart</name>
     <message>
-        <source>%1, %2</source>
-        <translation>%1，%2</translation>
+        <source>, </source>
+        <translation>，</translation>
     </message>
     <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
+        <source>The highest value is %1.</source>
+        <translation>最高值为 %1。</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -24451,10 +23317,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>导出(&amp;E)...</translation>
     </message>
     <message>
-        <source>Save or copy a picture, a sequence diagram, an animation or a web page</source>
-        <translation>保存或复制图片、时序图、动画或网页</translation>
-    </message>
-    <message>
         <source>Und&amp;o last move</source>
         <translation>撤销上一步(&amp;O)</translation>
     </message>
@@ -24477,6 +23339,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>switch between data centers and partitions</source>
         <translation>在“数据中心”和“分区期间”之间切换</translation>
+    </message>
+    <message>
+        <source>Save or copy a picture or a sequence diagram</source>
+        <translation>保存或复制图片或时序图</translation>
     </message>
 </context>
 <context>
@@ -25095,6 +23961,17 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
 </context>
 <context>
+    <name>ZnodeDataEdit</name>
+    <message>
+        <source>Read-only: editing would be too slow beyond %L1 characters, %L2 lines, or %L3 characters in a line. Use &quot;Load data from file&quot;.</source>
+        <translation>只读：超过 %L1 个字符、%L2 行或单行 %L3 个字符时，编辑会过于缓慢。请使用“从文件加载数据”。</translation>
+    </message>
+    <message>
+        <source>Read-only: the data is not UTF-8, or has characters or mixed line endings that the text editor cannot preserve. Select Hex to edit the data.</source>
+        <translation>只读：数据不是 UTF-8，或含有文本编辑器无法保留的字符或混用的换行符。请选择十六进制来编辑数据。</translation>
+    </message>
+</context>
+<context>
     <name>ZnodeEditor</name>
     <message>
         <source>Select a znode to see its data.</source>
@@ -25155,14 +24032,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Your latest changes will be saved after the current save.</source>
         <translation>本次保存完成后，将继续保存你的最新更改。</translation>
-    </message>
-    <message>
-        <source>the text has a syntax error</source>
-        <translation>文本有语法错误</translation>
-    </message>
-    <message>
-        <source>%1 was not saved because its text has a syntax error.</source>
-        <translation>%1 未保存：文本有语法错误。</translation>
     </message>
     <message>
         <source>Not saved: %1</source>
@@ -25588,17 +24457,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>until it has no children and is unmodified for %1 (TTL)</source>
         <translation>无子节点且 %1 内未被修改时自动删除（TTL 节点）</translation>
-    </message>
-</context>
-<context>
-    <name>qs::workspaces::IncidentList</name>
-    <message>
-        <source>Search result</source>
-        <translation>搜索结果</translation>
-    </message>
-    <message>
-        <source>Overview</source>
-        <translation>概览</translation>
     </message>
 </context>
 <context>
