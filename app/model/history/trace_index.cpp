@@ -149,7 +149,8 @@ bool hasTentativeChanges(const TraceIndex& index, const NodeState& replica) {
 }
 
 tree::Tree effectiveTreeOf(const TraceIndex& index, const NodeState& replica) {
-    return hasTentativeChanges(index, replica) ? index.treeAfter(replica.lastCommittedTxn) : replica.tree;
+    const bool isCurrent = replica.isAlive && !hasTentativeChanges(index, replica);
+    return isCurrent ? replica.tree : index.treeAfter(replica.lastCommittedTxn);
 }
 
 }  // namespace qs::model

@@ -137,7 +137,7 @@ private:
 /// Returns whether the node's tree has changes that no client can read and that may be uncommitted. A prospective ZAB
 /// leader applies its whole log before a quorum has acknowledged it.
 bool hasTentativeChanges(const TraceIndex& index, const NodeState& replica);
-/// Returns the node's tree without such changes.
+/// Returns the node's tree without such changes. For a node that is down, that is the tree after its last commit.
 tree::Tree effectiveTreeOf(const TraceIndex& index, const NodeState& replica);
 
 }  // namespace qs::model

@@ -501,6 +501,24 @@ private slots:
         QCOMPARE(b.state.selectedZnode(), u"/deep"_s);
     }
 
+    void comparesWithLastStateOfCrashedNode() {
+        RunFixture simulator;
+        for (const char* line :
+             {"client ada at 1", "client ada: create /before", "kill 2", "client ada: create /after"}) {
+            simulator.executeCommand(line);
+            simulator.pass(3000);
+        }
+
+        ZnodePanel panel(simulator.run.index, simulator.run.viewState, simulator.run.clients, simulator);
+        panel.refreshNow();
+        auto* other = in<QComboBox>(panel, "znodeOther");
+        QTest::keyClick(other, Qt::Key_Down);
+        QTest::keyClick(other, Qt::Key_Down);
+        QCOMPARE(other->currentText(), u"Node 2 (down)"_s);
+        panel.refreshNow();
+        QCOMPARE(in<QLabel>(panel, "znodeDifferences")->text(), u"≠ 1"_s);
+    }
+
     void enterShowsDataOfTwoNodesSideBySide() {
         Fixture b;
         b.e.create("/a", "old");
