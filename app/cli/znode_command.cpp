@@ -2,6 +2,7 @@
 
 #include "app/cli/option_values.h"
 #include "app/cli/usage.h"
+#include "app/model/znodes/client_text.h"
 #include "engine/zookeeper/tree/acl_text.h"
 #include "engine/zookeeper/tree/tree.h"
 
@@ -100,10 +101,12 @@ void ZnodeParser::addCreate() {
         .excludes(ttl);
 
     const auto acl = [this](const QString& text) {
-        return tree::parseAcl((m_options.acl = text).toStdString()).has_value();
+        const auto entries = tree::parseAcl((m_options.acl = text).toStdString());
+        return entries && std::ranges::none_of(*entries, model::hasPlainPassword);
     };
-    create.addOption("--acl", "ACL", "SCHEME:ID:PERMS[,...] (default: world:anyone:cdrwa)",
-                     storedBy(acl, u"an ACL such as world:anyone:r"_s));
+    create.addOption(
+        "--acl", "ACL", "SCHEME:ID:PERMS[,...] (default: world:anyone:cdrwa)",
+        storedBy(acl, u"an ACL such as world:anyone:r or digest:USER:HASH:cdrwa, without a plain password"_s));
 }
 
 void ZnodeParser::addWatch() {

@@ -1,6 +1,8 @@
 #include "app/model/znodes/client_text.h"
 
 #include <QCoreApplication>
+#include <algorithm>
+#include <array>
 
 #include "app/model/store/znode_text.h"
 #include "engine/zookeeper/tree/acl.h"
@@ -14,6 +16,15 @@ QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode e
     if (request.verb != command::ClientVerb::Create || error != tree::ErrorCode::NoNode) return errorReasonText(error);
     const std::string parent(tree::parentPath(request.path));
     return QCoreApplication::translate("Rejection", "the parent %1 does not exist").arg(QString::fromStdString(parent));
+}
+
+bool hasPlainPassword(const tree::Acl& entry) {
+    if (entry.scheme != "digest") return false;
+
+    const QByteArray hash = QString::fromStdString(entry.id).section(u':', 1).toUtf8();
+    const auto bytes = QByteArray::fromBase64Encoding(hash, QByteArray::AbortOnBase64DecodingErrors);
+    constexpr std::array Lengths{20, 32, 64};  // The digest lengths in bytes of SHA-1, SHA-256 and SHA-512.
+    return !bytes || std::ranges::count(Lengths, bytes.decoded.size()) == 0;
 }
 
 void addIdentity(QStringList& identities, const std::string& userAndPassword) {

@@ -12,5 +12,8 @@ namespace qs::model {
 QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode error);
 /// Appends the digest identity for "user:password" to the list, removing any earlier occurrence.
 void addIdentity(QStringList& identities, const std::string& userAndPassword);
+/// Returns true if a digest entry has no Base64 hash after the user's name. A server would take the password for a
+/// hash, and nobody could sign in.
+bool hasPlainPassword(const tree::Acl& entry);
 
 }  // namespace qs::model

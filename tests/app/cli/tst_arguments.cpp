@@ -259,6 +259,7 @@ private slots:
         QTest::newRow("time without unit") << u"export a.scenario --at 3 --output o.png"_s << u"'3'"_s;
         QTest::newRow("negative time") << u"export a.scenario --at=-3s --output o.png"_s << u"'-3s'"_s;
         QTest::newRow("tiny window") << u"export a.scenario --window --at 3s --output o.png --size 1x1"_s << u"'1x1'"_s;
+        QTest::newRow("password in an ACL") << u"znode create a /a --acl digest:bob:secret:r"_s << u"plain password"_s;
         QTest::newRow("unknown theme") << u"--theme pink"_s << u"'pink'"_s;
         QTest::newRow("trace without headless") << u"--recording t"_s << u"--recording"_s;
         QTest::newRow("slide as JSON") << u"compare --sites 3 --output o.png --json"_s << u"--json"_s;

@@ -9,7 +9,6 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <algorithm>
-#include <array>
 
 #include "app/common/plain_text.h"
 #include "app/model/clients/gui_client.h"
@@ -27,24 +26,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns true if a digest identity has the form "user:HASH" with a Base64 hash, rather than a plain password.
-bool isHashed(const std::string& id) {
-    const std::size_t colon = id.find(':');
-    if (colon == std::string::npos) return false;
-    const auto hash = QByteArray::fromStdString(id.substr(colon + 1));
-    const auto bytes = QByteArray::fromBase64Encoding(hash, QByteArray::AbortOnBase64DecodingErrors);
-    constexpr std::array Lengths{20, 32, 64};  // The digest lengths in bytes of SHA-1, SHA-256 and SHA-512.
-    return bytes && std::ranges::find(Lengths, bytes.decoded.size()) != Lengths.end();
-}
-
 /// Returns what is wrong with the entry as a clause, or an empty string. Servers can have plug-ins for other schemes.
 QString entryProblem(const tree::Acl& entry) {
     if (entry.scheme == "world" && entry.id != "anyone")
         return AclDialog::tr("the only ID of the world scheme is anyone");
     if (entry.scheme != "auth" && entry.id.empty()) return AclDialog::tr("the ID is missing");
 
-    // A server would take a plain password for a hash, and nobody could sign in.
-    if (entry.scheme == "digest" && !isHashed(entry.id))
+    if (model::hasPlainPassword(entry))
         return AclDialog::tr("a digest ID is USER:HASH, with the hash of the password and not the password itself");
     return {};
 }
@@ -237,15 +225,18 @@ void AclDialog::addUser() {
     m_text->setFocus();
 }
 
-/// Returns true if no entry is known to grant the GUI's client Read or Admin permission. IP entries are ignored,
-/// because the client's address as seen by the servers is unknown.
-bool AclDialog::locksOut() const {
-    return std::ranges::none_of(typedAcl().entries, [this](const tree::Acl& entry) {
-        const bool isMine = entry.scheme == "world" || entry.scheme == "auth" ||
-                            ((entry.scheme == "digest" || entry.scheme == "sasl") &&
-                             m_identities.contains(QString::fromStdString(entry.id)));
-        return isMine && (grants(entry, tree::AclPermission::Read) || grants(entry, tree::AclPermission::Admin));
+/// Returns true if an entry is known to grant the permission to the GUI's client. IP entries are ignored, because the
+/// client's address as seen by the servers is unknown.
+bool AclDialog::grantsMe(tree::AclPermission permission) const {
+    return std::ranges::any_of(typedAcl().entries, [&](const tree::Acl& entry) {
+        const bool namesUser = entry.scheme == "digest" || entry.scheme == "sasl";
+        const bool namesMe = namesUser && m_identities.contains(QString::fromStdString(entry.id));
+        return (entry.scheme == "world" || entry.scheme == "auth" || namesMe) && grants(entry, permission);
     });
+}
+
+bool AclDialog::locksOut() const {
+    return !grantsMe(tree::AclPermission::Read) && !grantsMe(tree::AclPermission::Admin);
 }
 
 /// Returns a warning about the access that the entries grant, or an empty string.
@@ -276,6 +267,10 @@ QString AclDialog::warningAbout(const std::vector<tree::Acl>& entries) const {
             "permissions.");
 
     if (locksOut()) return tr("\u26a0 You may lose access, because you are not signed in as a user listed in the ACL.");
+    if (!grantsMe(tree::AclPermission::Admin))
+        return tr(
+            "\u26a0 You may be unable to change this ACL again, because you are not signed in as a user with Admin "
+            "permission.");
     return {};
 }
 

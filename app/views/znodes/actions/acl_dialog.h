@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/views/znodes/actions/pending_dialog_tracker.h"
+#include "engine/zookeeper/tree/acl.h"
 
 class QCheckBox;
 class QLabel;
@@ -66,6 +67,7 @@ private:
     bool hasCredentials() const;
     void signIn();
     void addUser();
+    bool grantsMe(tree::AclPermission permission) const;
     bool locksOut() const;
     QString warningAbout(const std::vector<tree::Acl>& entries) const;
     void refresh();

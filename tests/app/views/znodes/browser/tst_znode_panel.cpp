@@ -852,6 +852,11 @@ private slots:
             QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"Anyone can still access"_s));
             typeAcl(d, in<QPlainTextEdit>(d, "aclText")->toPlainText().section(u'\n', 1));
             QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"You may lose access"_s));
+
+            const QString onlyBob = in<QPlainTextEdit>(d, "aclText")->toPlainText();
+            typeAcl(d, onlyBob + u",world:anyone:r"_s);
+            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"unable to change this ACL"_s));
+            typeAcl(d, onlyBob);
             in<QPushButton>(d, "aclSave")->click();
             QVERIFY(d.isVisible());
             d.findChild<QMessageBox*>()->button(QMessageBox::Save)->click();
