@@ -71,7 +71,7 @@ QString contentPreview(const tree::Data& data) {
 }
 
 QString toHexText(const std::string& bytes) {
-    constexpr qsizetype LineLength = qsizetype{16} * 3;  // Each byte takes two digits and a separator.
+    constexpr qsizetype LineLength = qsizetype{8} * 3;  // Each byte takes two digits and a separator.
     QString out = QString::fromLatin1(QByteArray::fromStdString(bytes).toHex(' '));
     for (qsizetype end = LineLength - 1; end < out.size(); end += LineLength)
         out[end] = u'\n';

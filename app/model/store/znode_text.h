@@ -19,7 +19,7 @@ bool isPlainText(std::string_view bytes);
 /// Returns the first 60 characters of the data, with an ellipsis if more than whitespace follows. Returns a size such
 /// as "3 bytes" for binary data, and an empty string for null or empty data.
 QString contentPreview(const tree::Data& data);
-/// Formats the bytes as hex, 16 per line, such as "68 65 6c 6c 6f".
+/// Formats the bytes as hex, 8 per line so that they fit a narrow panel, such as "68 65 6c 6c 6f".
 QString toHexText(const std::string& bytes);
 /// Parses hex digits, ignoring spaces, tabs and newlines. Returns nullopt if the text is not valid hex.
 std::optional<std::string> fromHexText(const QString& text);
