@@ -83,8 +83,7 @@ ExportParser::ExportParser(cli::Command program, DisplayOptions& display)
         .required();
     m_command.addOption("--output", "FILE", "The file to write", fileName(out.outputPath)).required();
 
-    const cli::Option at =
-        m_command.addOption("--at", "TIME", "The time of the view (default: as saved, or the end)", exportTime(out.at));
+    m_command.addOption("--at", "TIME", "The time of the view (default: as saved, or the end)", exportTime(out.at));
     m_command.addOption("--branch", "NAME", "The branch to export (default: as saved, or the first)",
                         anyText(out.branch));
     m_command.addOption("--beside", "NAME", "Show this branch side by side", anyText(out.besideBranch));
@@ -94,8 +93,8 @@ ExportParser::ExportParser(cli::Command program, DisplayOptions& display)
                         exportTime(out.from));
     m_command.addOption("--to", "TIME", "The end of the span (default: the end of the run)", exportTime(out.to));
 
-    m_command.addFlag("--window", "Export the whole window as PNG, at the time --at of a scenario", m_wantsWindow)
-        .needs(at);
+    m_command.addFlag("--window", "Export a screenshot of the whole window, at the time --at of a scenario",
+                      m_wantsWindow);
     m_command.addOption("--size", "WxH", "The size of that window (default: 1440x900)", windowSize(out.windowSize));
 
     m_command.addFlag("--worksheet", "Export a lesson's questions and answers as PDF", m_wantsWorksheet);
@@ -141,6 +140,7 @@ void ExportParser::checkSource(const ExportOptions& options) const {
     if (const auto error = checkScenarioName(options.source, "file, cluster").failure())
         throw UsageError{QString::fromStdString(error->message())};
 
+    requireThat(!m_wantsWindow || !options.at.isEmpty(), u"--window requires --at"_s);
     requireThat(
         options.content != ExportContent::BugReport,
         u"a page for a bug report requires a recording or a cluster; export a scenario as .png, .svg, .pdf or .mmd"_s);

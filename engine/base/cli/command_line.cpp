@@ -45,10 +45,17 @@ std::optional<std::string> similarOption(const std::string& typed, const std::ve
     return first ? first : similarWord(typed.substr(dash + 1), names);
 }
 
-/// Returns true if the option's help has this word. Its default value does not say what the option is.
-bool mentions(const CLI::Option& option, const std::string& word) {
-    const std::string& help = option.get_description();
-    return (help.substr(0, help.find("(default")) + " ").find(" " + word + " ") != std::string::npos;
+/// Returns the only visible option or argument that has `word` as its name or in its help, or null.
+const CLI::Option* describedBy(const std::string& word, const CLI::App& command) {
+    const auto found = command.get_options([&word](const CLI::Option* option) {
+        // The default value does not say what the option is.
+        const std::string& help = option->get_description();
+        const std::string subject = " " + CLI::detail::to_lower(help.substr(0, help.find("(default"))) + " ";
+        const bool isMentioned =
+            subject.find(" " + word + " ") != std::string::npos || subject.starts_with(" " + word + ",");
+        return !option->get_group().empty() && (option->check_lname(word) || isMentioned);
+    });
+    return found.size() == 1 ? found.front() : nullptr;
 }
 
 }  // namespace
@@ -243,6 +250,22 @@ Error Command::unknownCommandError(const std::string& typed) const {
     return Error{{}, fmt::format("unknown subcommand '{}'; {}", typed, suggestCommand(typed).value_or(helpHint()))};
 }
 
+std::optional<std::string> Command::suggestOption(const std::string& word) const {
+    std::vector<std::string> names;
+    for (const std::string& option : visibleOptions())
+        names.push_back(option.substr(2));
+    if (const std::optional<std::string> similar = similarOption(word, names)) return "--" + *similar;
+
+    if (const CLI::Option* own = describedBy(word, *m_app))
+        return own->nonpositional() ? own->get_name() : fullName() + " " + own->get_name();
+
+    for (const Command each : visibleCommands()) {
+        const CLI::Option* other = describedBy(word, *each.m_app);
+        if (other && other->nonpositional()) return each.fullName() + " " + other->get_name();
+    }
+    return std::nullopt;
+}
+
 std::optional<Error> Command::explainUnexpectedArgument() const {
     if (m_app->remaining_size() == 0) return std::nullopt;
     const std::string first = m_app->remaining().front();
@@ -253,19 +276,10 @@ std::optional<Error> Command::explainUnexpectedArgument() const {
     }
 
     const std::string typed = withoutValue(first);
-    const std::string word = typed.substr(typed.starts_with("--") ? 2 : 1);
-    std::vector<std::string> names;
-    std::vector<std::string> described;
-    for (const std::string& option : visibleOptions()) {
-        names.push_back(option.substr(2));
-        if (mentions(*m_app->get_option(option), word)) described.push_back(names.back());
-    }
-
-    std::optional<std::string> similar = similarOption(word, names);
-    if (!similar && described.size() == 1) similar = described.front();
-    if (!similar) return Error{{}, fmt::format("unknown option '{}'; {}", typed, helpHint())};
-    if (typed == "--" + *similar) return std::nullopt;
-    return Error{{}, fmt::format("unknown option '{}'; did you mean '--{}'?", typed, *similar)};
+    const std::optional<std::string> meant = suggestOption(typed.substr(typed.starts_with("--") ? 2 : 1));
+    if (!meant) return Error{{}, fmt::format("unknown option '{}'; {}", typed, helpHint())};
+    if (typed == *meant) return std::nullopt;
+    return Error{{}, fmt::format("unknown option '{}'; did you mean '{}'?", typed, *meant)};
 }
 
 std::optional<Command> Command::selectedCommand() const {

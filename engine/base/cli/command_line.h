@@ -103,6 +103,8 @@ private:
     std::string fullName() const;
     std::size_t positionalCount() const;
     Error unknownCommandError(const std::string& typed) const;
+    /// Returns the option or argument that `word` may mean, also one of a subcommand, or nullopt.
+    std::optional<std::string> suggestOption(const std::string& word) const;
     /// Returns a better error than CLI11's for the first argument that this command did not expect, if there is one.
     std::optional<Error> explainUnexpectedArgument() const;
     std::string helpHint() const;

@@ -185,6 +185,10 @@ private slots:
         add("run a --first-port 3000", "did you mean '--port'?");
         add("cluster create demo --replicas 5", "did you mean '--servers'?");
         add("run a --trace t", "did you mean '--recording'?");
+        add("--screenshot a.png", "did you mean 'quorumscope export --window'?");
+        add("--worksheet a.pdf", "did you mean 'quorumscope export --worksheet'?");
+        add("--scenario a", "did you mean 'quorumscope FILE'?");
+        add("compare --sites 3 --report a.png", "did you mean '--output'?");
         add("fuzz --seed 1", "did you mean '--seeds'?");
         add("fault-test --fautls outage -- ./app", "did you mean '--faults'?");
 
