@@ -46,6 +46,16 @@ QStringList takeEarlyOptions(QStringList& arguments) {
     return out;
 }
 
+/// Whatever opens a window also takes the name of a cluster.
+decltype(Invocation::options) openClusterOr(const QString& name, decltype(Invocation::options) otherwise) {
+    if (!isUnknownWord(name) || !cluster::Cluster::names().contains(name)) return otherwise;
+
+    ClusterOptions out;
+    out.action = ClusterAction::Open;
+    out.name = name;
+    return out;
+}
+
 /// The program under test, whose arguments must not be parsed as ours.
 struct TrailingProgram {
     QStringList words;
@@ -62,7 +72,6 @@ private:
     void checkFirstWord() const;
     void checkEarlyOptions(cli::Command subcommand) const;
     decltype(Invocation::options) finish(const QStringList& program) const;
-    decltype(Invocation::options) finishWindow() const;
     std::string complete(const QStringList& words) const;
 
     cli::CommandLine m_line{"quorumscope", ProgramDescription, std::string(ProgramHelp) + ExitCodesHelp};
@@ -165,7 +174,10 @@ void ArgumentParser::checkEarlyOptions(cli::Command subcommand) const {
 
 decltype(Invocation::options) ArgumentParser::finish(const QStringList& program) const {
     const std::optional<cli::Command> selected = m_root.selectedCommand();
-    if (!selected) return finishWindow();
+    if (!selected) {
+        const WindowOptions window = m_window.finish();
+        return openClusterOr(window.path, window);
+    }
     checkEarlyOptions(*selected);
 
     if (selected == m_cluster.command()) return m_cluster.finish();
@@ -175,20 +187,12 @@ decltype(Invocation::options) ArgumentParser::finish(const QStringList& program)
     if (selected == m_run.command()) return m_run.finish(program);
     if (selected == m_faultTest.command()) return m_faultTest.finish(program);
     if (selected == m_export.command()) return m_export.finish();
-    if (selected == m_connect.command()) return m_connect.finish();
+    if (selected == m_connect.command()) {
+        const ConnectOptions connection = m_connect.finish();
+        return openClusterOr(connection.connectString, connection);
+    }
     if (selected == m_compare.command()) return m_compare.finish();
     return std::ranges::find(m_engineCommands, *selected, &cli::Subcommand::command)->action;
-}
-
-/// Like every command that reads a recording, the window also takes the name of a cluster.
-decltype(Invocation::options) ArgumentParser::finishWindow() const {
-    const WindowOptions window = m_window.finish();
-    if (!isUnknownWord(window.path) || !cluster::Cluster::names().contains(window.path)) return window;
-
-    ClusterOptions out;
-    out.action = ClusterAction::Open;
-    out.name = window.path;
-    return out;
 }
 
 /// Returns nothing where a file name is expected, which the shell then completes itself.

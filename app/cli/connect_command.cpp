@@ -12,7 +12,8 @@ ConnectParser::ConnectParser(cli::Command program, DisplayOptions& display)
     : m_command(program.addCommand("connect", "Inspect a running ZooKeeper ensemble in a window",
                                    "Examples:\n  quorumscope connect zk1:2181,zk2:2181/app")) {
     m_command
-        .addOption("ADDRESS", "", "HOST:PORT[,...][/CHROOT]. The window is read-only until you allow changes",
+        .addOption("ADDRESS", "",
+                   "HOST:PORT[,...][/CHROOT], which is read-only until you allow changes, or a local cluster",
                    anyText(m_options.connectString))
         .required();
     addThemeOption(m_command, display);
