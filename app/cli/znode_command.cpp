@@ -93,9 +93,10 @@ void ZnodeParser::addCreate() {
         m_options.ttlMs = time.value_or(VirtualTime()).ms();
         return m_options.ttlMs > 0;
     };
-    const cli::Option ttl = create.addOption("--ttl", "DURATION",
-                                             "Delete the znode after it has been unchanged and childless for this long",
-                                             storedBy(storeTtl, u"a duration of at least 1ms, such as 5s or 10m"_s));
+    const cli::Option ttl = create.addOption(
+        "--ttl", "DURATION",
+        "Delete the znode once it has been unchanged and childless for this long. Servers check once a minute",
+        storedBy(storeTtl, u"a duration of at least 1ms, such as 5s or 10m"_s));
     create.addFlag("--container", "Delete the znode after its last child", m_options.isContainer)
         .excludes(sequential)
         .excludes(ttl);

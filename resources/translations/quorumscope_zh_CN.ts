@@ -179,6 +179,10 @@
         <source>⚠ You entered several passwords for one user, and the auth scheme accepts all of them. Use &quot;Add to ACL&quot; instead.</source>
         <translation>⚠ 你为同一用户输入过多个密码，使用 auth 认证方式时这些密码都会生效。请改用“加入 ACL”。</translation>
     </message>
+    <message>
+        <source>⚠ You may be unable to change this ACL again, because you are not signed in as a user with Admin permission.</source>
+        <translation>⚠ 你尚未以拥有管理权限的用户登录，之后可能无法再修改此 ACL。</translation>
+    </message>
 </context>
 <context>
     <name>ActiveFaultList</name>
@@ -4316,7 +4320,7 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>kill, stop, restart, freeze, thaw NODES; add-server [observer]; remove-server NODE
 cut, heal A-&gt;B or A&lt;-&gt;B; heal all
 hold, release, deliver, drop, duplicate [KIND] A-&gt;B; hold timers NODES; fire TIMER NODES
-disk NODES full, failing, slow N, hold, sync, crash N, poweroff N, lying, wipe, rot, ok
+disk NODES full, failing, slow TIME, hold, sync, crash N, poweroff N, lying, wipe, rot, ok
 client NAME at NODES; client NAME: create PATH DATA
 drop, drop response, expire, cut, heal client NAME; delay client NAME TIME
 sites East=1,2 West=3 East&lt;-&gt;West=60ms
@@ -4325,7 +4329,7 @@ Press Tab to complete a word, and Up or Down to browse the history.</source>
         <translation>kill、stop、restart、freeze、thaw NODES；add-server [observer]；remove-server NODE
 cut、heal A-&gt;B 或 A&lt;-&gt;B；heal all
 hold、release、deliver、drop、duplicate [KIND] A-&gt;B；hold timers NODES；fire TIMER NODES
-disk NODES full、failing、slow N、hold、sync、crash N、poweroff N、lying、wipe、rot、ok
+disk NODES full、failing、slow TIME、hold、sync、crash N、poweroff N、lying、wipe、rot、ok
 client NAME at NODES；client NAME: create PATH DATA
 drop、drop response、expire、cut、heal client NAME；delay client NAME TIME
 sites East=1,2 West=3 East&lt;-&gt;West=60ms
@@ -5930,10 +5934,6 @@ is running</source>
         <translation>搜索历史</translation>
     </message>
     <message>
-        <source>Search by time, session ID, zxid, path or program (Ctrl+F)</source>
-        <translation>按时间、会话 ID、zxid、路径或程序搜索（Ctrl+F）</translation>
-    </message>
-    <message>
         <source>Time range</source>
         <translation>时间范围</translation>
     </message>
@@ -5984,6 +5984,10 @@ is running</source>
     <message>
         <source>Show the programs and their requests, and inject faults</source>
         <translation>显示程序及其请求，并注入故障</translation>
+    </message>
+    <message>
+        <source>Search by time, session ID, zxid, path or program, or by a latency such as &gt;100ms (Ctrl+F)</source>
+        <translation>按时间、会话 ID、zxid、路径、程序或延迟（如 &gt;100ms）搜索（Ctrl+F）</translation>
     </message>
 </context>
 <context>
@@ -9298,12 +9302,12 @@ is running</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>Message or timer</source>
-        <translation>消息或定时器</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>状态</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>待处理</translation>
     </message>
 </context>
 <context>
@@ -10581,8 +10585,8 @@ is running</source>
         <translation>新分支会断开外部客户端。请先使用“从此处创建分支”（Ctrl+B）。</translation>
     </message>
     <message>
-        <source>The cluster has stopped. Start it on the Clusters tab.</source>
-        <translation>集群已停止。请在“集群”标签页上启动它。</translation>
+        <source>This run of the cluster has ended. Start or open the cluster on the Clusters tab.</source>
+        <translation>集群的本次运行已结束。请在“集群”标签页上启动或打开集群。</translation>
     </message>
 </context>
 <context>
@@ -18284,10 +18288,6 @@ token (czxid) %4</source>
         <translation>正在查询...</translation>
     </message>
     <message>
-        <source>%1 ms, max %2</source>
-        <translation>%1 ms，最大 %2</translation>
-    </message>
-    <message>
         <source>Lag</source>
         <translation>滞后</translation>
     </message>
@@ -18295,6 +18295,10 @@ token (czxid) %4</source>
         <source>unknown</source>
         <comment>lag</comment>
         <translation>未知</translation>
+    </message>
+    <message>
+        <source>%1 ms, max %2 ms</source>
+        <translation>%1 ms，最大 %2 ms</translation>
     </message>
 </context>
 <context>

@@ -100,7 +100,8 @@ bool LiveCommandSink::isDoubleClick(std::span<const command::Command> commands) 
 }
 
 QString LiveCommandSink::disabledReason(const command::Command& command) const {
-    if (m_live.hasClusterStopped()) return tr("The cluster has stopped. Start it on the Clusters tab.");
+    if (m_live.hasClusterStopped())
+        return tr("This run of the cluster has ended. Start or open the cluster on the Clusters tab.");
     const QString reason = historyReason();
     return reason.isEmpty() ? m_sink.disabledReason(command) : reason;
 }

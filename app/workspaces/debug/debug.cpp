@@ -77,7 +77,8 @@ QWidget* DebugTab::createToolbar() {
 
     ui::setUpFilterField(*m_search, {}, tr("Search the history"));
     ui::onEvent(m_search, QEvent::Resize, [this] { fitSearchHint(); });
-    m_search->setToolTip(tr("Search by time, session ID, zxid, path or program (Ctrl+F)"));
+    m_search->setToolTip(
+        tr("Search by time, session ID, zxid, path or program, or by a latency such as >100ms (Ctrl+F)"));
     m_search->setMaxLength(MaxSearchLength);
     m_search->addAction(ui::lineIcon(ui::Icon::Search), QLineEdit::LeadingPosition);
     connect(m_search, &QLineEdit::textChanged, this, [this] { m_searchTimer.start(SearchDelayMs); });

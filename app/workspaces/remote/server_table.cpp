@@ -97,7 +97,7 @@ QString ServerTableModel::cellText(const client::ServerReport& report, int colum
             return lag ? locale.toString(*lag) : tr("unknown", "lag");
         }
         case Latency:
-            return tr("%1 ms, max %2")
+            return tr("%1 ms, max %2 ms")
                 .arg(locale.toString(report.meanLatencyMs, 'f', 1), locale.toString(report.maxLatencyMs));
         case Connections:
             return locale.toString(report.connectionCount);

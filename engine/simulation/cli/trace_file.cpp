@@ -100,7 +100,8 @@ void printCheckText(const TraceCheckResult& result, std::ostream& out) {
     if (!result.hasBeginning)
         out << "the file lacks the beginning of the run, so these results are those of the run itself\n";
     if (result.isUnfinished) out << "the file ends before the run, which is still running or was killed\n";
-    out << fmt::format("{}: {} records, {} of virtual time\n", result.verdict(), result.recordCount, result.endTime);
+    out << fmt::format("{}: {} records in {}\n", result.verdict(), result.recordCount,
+                       describeDuration(result.endTime));
 }
 
 void printCheckJson(const TraceCheckResult& result, std::ostream& out) {
