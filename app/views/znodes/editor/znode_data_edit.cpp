@@ -104,7 +104,12 @@ void ZnodeDataEdit::onTextChanged() {
     const int tag = document()->firstBlock().blockFormat().intProperty(TagProperty);
     if (m_states.contains(tag)) m_tag = tag;
 
-    if (!isTooLong()) setDraft(draftWithText(toPlainText()));
+    if (!isTooLong()) {
+        // toPlainText() would also replace no-break spaces.
+        QString text = document()->toRawText();
+        text.replace(QChar::ParagraphSeparator, u'\n').replace(QChar::LineSeparator, u'\n');
+        setDraft(draftWithText(text));
+    }
     emit changed();
 }
 
@@ -173,10 +178,14 @@ void ZnodeDataEdit::keyPressEvent(QKeyEvent* event) {
 
 /// A paste that makes the text too long is kept and can be saved, but Qt never lays it out as it is.
 void ZnodeDataEdit::insertFromMimeData(const QMimeData* source) {
-    const QTextCursor cursor = textCursor();
+    QTextCursor cursor = textCursor();
     const QString pasted = source->text().replace(u"\r\n"_s, u"\n"_s);
     const QString text = draft().text.left(cursor.selectionStart()) + pasted + draft().text.mid(cursor.selectionEnd());
-    if (!isTooLongToEdit(text)) return QPlainTextEdit::insertFromMimeData(source);
+    if (!isTooLongToEdit(text)) {
+        // At the start of the text, the base class would reset the block's format, which stores the tag.
+        cursor.insertText(pasted);
+        return ensureCursorVisible();
+    }
 
     // Minified JSON usually fits once it is pretty-printed.
     const DataDraft edited = draftWithText(text);

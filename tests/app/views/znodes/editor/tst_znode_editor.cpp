@@ -426,6 +426,26 @@ private slots:
         QVERIFY(b.savedBytes() == QString(json).remove(u' ').toStdString());
     }
 
+    void formatSurvivesPasteOverWholeText() {
+        Fixture b;
+        b.open("a", 0);
+        b.format->setCurrentIndex(2);
+        QGuiApplication::clipboard()->setText(u"68 69"_s);
+        b.text->selectAll();
+        b.text->paste();
+        b.editor.save();
+        QCOMPARE(b.savedBytes(), std::string("hi"));
+    }
+
+    void keepsPastedNoBreakSpace() {
+        Fixture b;
+        b.open("", 0);
+        QGuiApplication::clipboard()->setText(u"a\u00a0b\nc"_s);
+        b.text->paste();
+        b.editor.save();
+        QCOMPARE(b.savedBytes(), std::string("a\u00a0b\nc"));
+    }
+
     void formatSurvivesNewLineInEmptiedText() {
         Fixture b;
         b.open("a", 0);
