@@ -8,6 +8,7 @@
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <algorithm>
 
 #include "app/common/plain_text.h"
@@ -218,9 +219,20 @@ void AclDialog::signIn() {
     }
 }
 
-/// Appends an entry with all permissions for the entered user, because nobody can type the hash of a password.
+/// Adds an entry for the entered user, because nobody can type the hash of a password. A user who is listed already
+/// gets the new password, and keeps the permissions.
 void AclDialog::addUser() {
-    m_text->appendPlainText(entryText({tree::AllPermissions, "digest", tree::digestIdentity(typedCredentials())}));
+    const std::string identity = tree::digestIdentity(typedCredentials());
+    const QString prefix = u"digest:%1:"_s.arg(m_user->text());
+    const QRegularExpression listed(QRegularExpression::escape(prefix) + uR"([^:,\s]*(?=:))"_s);
+
+    QTextCursor entry = m_text->document()->find(listed, 0, QTextDocument::FindCaseSensitively);
+    if (entry.isNull()) {
+        m_text->appendPlainText(entryText({tree::AllPermissions, "digest", identity}));
+    } else {
+        entry.insertText(QString::fromStdString("digest:" + identity));
+    }
+
     m_password->clear();
     m_text->setFocus();
 }

@@ -807,6 +807,7 @@ private slots:
                 in<QLineEdit>(d, "aclPassword")->setText(password);
                 in<QPushButton>(d, button)->click();
             };
+            submit("aclAddUser", u"replaced"_s);
             submit("aclAddUser", u"pw"_s);
             submit("aclAddUser", {});
 
