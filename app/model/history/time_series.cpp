@@ -62,7 +62,8 @@ void TimeSeries::widenOldBuckets() {
     m_buckets.insert(m_buckets.end(), recent, buckets.end());
 }
 
-Stretches TimeSeries::stretches(const TimeSpan& span) const {
+Stretches TimeSeries::stretches(const TimeSpan& span, VirtualTime now) const {
+    now = std::max(now, span.to);
     VirtualTime width = widthFor(span.length(), MaxPoints);
     if (span.from < m_oldUntil) width = std::max(width, m_oldWidth);
 
@@ -74,14 +75,14 @@ Stretches TimeSeries::stretches(const TimeSpan& span) const {
     bool isInterrupted = true;
     for (VirtualTime begin = first; begin <= span.to; begin = begin + width) {
         double value = Unknown;
-        for (; next != m_buckets.end() && next->at < begin + width && next->at <= span.to; ++next) {
+        for (; next != m_buckets.end() && next->at < begin + width && next->at <= now; ++next) {
             value = combine(value, next->value);
             valueWithoutSamples = next->valueAfter;
         }
         if (std::isnan(value)) value = valueWithoutSamples;
 
         if (m_kind == Kind::Rate) {
-            if (begin + width > span.to) break;  // The rate of an incomplete bucket would be too low.
+            if (begin + width > now) break;  // The rate of an incomplete bucket would be too low.
             value /= secondsOf(width);
         }
 

@@ -50,7 +50,8 @@ public:
     double current() const { return m_buckets.empty() ? Unknown : m_buckets.back().valueAfter; }
     /// Returns at most MaxPoints + 1 points, one in the middle of each bucket. The curve begins with the first sample.
     /// Buckets are aligned to multiples of their width, so that a chart does not flicker while it scrolls.
-    Stretches stretches(const TimeSpan& span) const;
+    /// The last bucket has the samples until `now`, which defaults to the end of the span.
+    Stretches stretches(const TimeSpan& span, VirtualTime now = {}) const;
 
 private:
     struct Bucket {

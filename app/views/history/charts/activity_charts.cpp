@@ -64,25 +64,35 @@ void addAvailabilityLanes(ChartContent& chart, const model::TraceIndex& index, c
     }
 }
 
-/// Links that are cut at the same time, as in a partition, become one band.
+/// Real servers report the effects of one command at slightly different times.
+bool coincide(const TimeSpan& a, const TimeSpan& b) {
+    constexpr VirtualTime Tolerance = VirtualTime::ofMs(250);
+    return std::abs((a.from - b.from).us) < Tolerance.us && std::abs((a.to - b.to).us) < Tolerance.us;
+}
+
+/// Faults of one kind that begin and end together, such as the cuts of a partition, become one band.
 void addFaultBands(ChartContent& chart, const model::TraceIndex& index, const TimeSpan& known) {
     const BandStyle style{ActivityCharts::tr("fault"), &Theme::errorTint};
     const auto nameOf = [&index](NodeId node) { return model::nodeDisplayName(node, index.tables()); };
 
-    std::optional<TimeSpan> previousCut;
+    std::optional<FaultKind> previousKind;
+    NodeSet nodes;
     for (const auto& [key, begin, end] : index.activity().faults().bandsBetween(known.from, known.to)) {
         const TimeSpan span{begin, std::min(end, known.to)};
-        const bool isCut = key.kind == FaultKind::Cut;
-        if (isCut && previousCut == span) {
-            chart.bands.last().label = ActivityCharts::tr("links cut");
+        const FaultTexts& texts = typeOf(key.kind).texts;
+        const bool isSameKind = std::exchange(previousKind, key.kind) == key.kind;
+        const bool continuesBand = isSameKind && coincide(chart.bands.last().span, span);
+        if (!continuesBand) {
+            const QString receiver = key.to ? nameOf(key.to) : QString();
+            chart.bands.append({style, span, model::faultTableText(texts.band, nameOf(key.from), receiver)});
+            nodes = NodeSet::of(key.from);
             continue;
         }
 
-        const QString receiver = key.to ? nameOf(key.to) : QString();
-        chart.bands.append(
-            {style, span, model::faultTableText(typeOf(key.kind).texts.band, nameOf(key.from), receiver)});
-        previousCut.reset();
-        if (isCut) previousCut = span;
+        nodes.insert(key.from);
+        chart.bands.last().label = key.kind == FaultKind::Cut
+                                       ? ActivityCharts::tr("links cut")
+                                       : model::faultTableText(texts.marker, model::nodesPhrase(nodes, index.tables()));
     }
 }
 
@@ -150,6 +160,7 @@ ChartContent ActivityCharts::contentOf(ChartKind kind, const model::TraceIndex& 
     ChartContent chart = describe(kind);
     chart.span = span;
     chart.now = now;
+    if (!index.isLive()) chart.cursor = index.now();
     addFaultBands(chart, index, known);
 
     switch (kind) {

@@ -9,8 +9,15 @@ using namespace Qt::StringLiterals;
 
 void ChartContent::addCurve(Curve curve, const model::TimeSeries& series) {
     const VirtualTime end = std::clamp(now.value_or(span.to), span.from, span.to);
-    const model::Stretches stretches = series.stretches({span.from, end});
+    const model::Stretches stretches = series.stretches({span.from, end}, now.value_or(end));
     if (stretches.isEmpty()) return;
+
+    if (now) {
+        constexpr VirtualTime MaxAge = VirtualTime::ofMs(2000);
+        const VirtualTime shown = cursor.value_or(*now);
+        const model::Stretches recent = series.stretches({std::max(VirtualTime(), shown - MaxAge), shown});
+        if (!recent.isEmpty()) curve.currentValue = recent.last().last().y();
+    }
 
     for (const QList<QPointF>& stretch : stretches)
         curve.points += stretch;

@@ -17,6 +17,7 @@ struct Curve {
     /// Each point is drawn either as a part of a line, or as a dot.
     model::Stretches lines = {};
     QList<QPointF> dots = {};
+    std::optional<double> currentValue = {};  ///< For the legend. Unset if nothing recent was measured.
 
     bool operator==(const Curve&) const = default;
 };
@@ -67,7 +68,8 @@ public:
     bool hasDurations = false;
 
     TimeSpan span = {};
-    /// The present, if the chart follows it. The curves end there, and the legend has their last values.
+    /// The present, if the chart follows it. The curves end there. The legend has their values at `cursor`, or else at
+    /// present.
     std::optional<VirtualTime> now = {};
     std::optional<VirtualTime> cursor = {};
     QList<Curve> curves = {};

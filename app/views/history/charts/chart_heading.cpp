@@ -64,7 +64,8 @@ void ChartHeading::listEntries(const ChartContent& content, Detail detail) {
         };
 
         if (content.now && detail != Detail::NoValues) {
-            m_entries.append({curve, withValue(curve.points.last().y()), withValue(WidestValue)});
+            const QString text = curve.currentValue ? withValue(*curve.currentValue) : name;
+            m_entries.append({curve, text, withValue(WidestValue)});
         } else if (!name.isEmpty()) {
             m_entries.append({curve, name});
         }

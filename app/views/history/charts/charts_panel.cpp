@@ -193,8 +193,7 @@ void ChartsPanel::refreshNow() {
     for (const ChartKind kind : m_available) {
         if (!m_selected.contains(kind)) continue;
 
-        ChartContent content = ActivityCharts::contentOf(kind, m_index, m_window.span(), now);
-        content.cursor = cursor;
+        const ChartContent content = ActivityCharts::contentOf(kind, m_index, m_window.span(), now);
         if (!offersWriting || !content.isEmpty()) m_charts[shownCount++]->setContent(content);
     }
 

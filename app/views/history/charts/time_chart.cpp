@@ -259,7 +259,8 @@ void TimeChart::drawBackground(QPainter* painter, const QRectF&) {
     }
 }
 
-/// Skips a label that does not fit into its band, or that would cover an earlier one.
+/// Skips a label that does not fit into its band, or that would cover an earlier one. A label counts the other
+/// bands that begin below it, as in "node 1 down +2".
 void TimeChart::paintBandLabels(QPainter& painter, const Theme& theme) const {
     const QFont font = ui::uiFont(ui::FontSize::Small);
     qreal freeFrom = 0;
@@ -267,10 +268,19 @@ void TimeChart::paintBandLabels(QPainter& painter, const Theme& theme) const {
         if (band.lane || band.label.isEmpty()) continue;
 
         const QRectF box = areaOf(band).adjusted(3, 0, -3, 0);
-        const qreal right = box.left() + QFontMetricsF(font).horizontalAdvance(band.label);
-        if (box.left() < freeFrom || right > box.right()) continue;
+        const qreal labelEnd = box.left() + QFontMetricsF(font).horizontalAdvance(band.label);
+        if (box.left() < freeFrom || labelEnd > box.right()) continue;
 
-        ui::drawText(painter, font, theme.mutedText, box, Qt::AlignTop, band.label);
+        const auto coveredCount = std::ranges::count_if(m_content.bands, [&](const ChartBand& other) {
+            return !other.lane && &other != &band && other.span.from >= band.span.from &&
+                   xOf(other.span.from) < labelEnd;
+        });
+
+        const QString label = coveredCount == 0 ? band.label : u"%1 +%2"_s.arg(band.label).arg(coveredCount);
+        const qreal right = box.left() + QFontMetricsF(font).horizontalAdvance(label);
+        if (right > box.right()) continue;
+
+        ui::drawText(painter, font, theme.mutedText, box, Qt::AlignTop, label);
         freeFrom = right + 6;
     }
 }

@@ -47,6 +47,7 @@ private slots:
     }
 
     void rateOmitsTheIncompleteBucket() {
+        QCOMPARE(sampled(TimeSeries::Kind::Rate).stretches({ms(1200), ms(1400)}, ms(3900)).size(), 1);
         QCOMPARE(sampled(TimeSeries::Kind::Rate).stretches({{}, ms(3900)}), (Stretches{{{1.5, 7}, {2.5, 0}}}));
     }
 

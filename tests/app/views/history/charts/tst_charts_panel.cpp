@@ -279,6 +279,30 @@ private slots:
         QCOMPARE(content.bands.first().label, u"links cut"_s);
     }
 
+    void faultOfSeveralNodesNamesThemAll() {
+        SimulatorFixture f;
+        f.executeCommand("disk 1 slow 10ms");
+        f.pass(5);  // as on real processes
+        f.executeCommand("disk 2 slow 10ms");
+        f.pass(1000);
+
+        const ChartContent content = ActivityCharts::contentOf(ChartKind::Throughput, f.index, {{}, s(4)}, s(4));
+        QCOMPARE(content.bands.size(), 1);
+        QCOMPARE(content.bands.first().label, u"disk fault: nodes 1 and 2"_s);
+    }
+
+    void legendFollowsCursor() {
+        TimeSeries level(TimeSeries::Kind::Level);
+        level.add(s(0), 7);
+        level.add(s(30), 9);
+
+        ChartContent chart = latencyChart(0, 0);
+        chart.addCurve({}, level);
+        chart.cursor = s(10);
+        chart.addCurve({}, level);
+        QVERIFY(chart.curves[0].currentValue == 9 && chart.curves[1].currentValue == 7);
+    }
+
     void fewSamplesAreDots() {
         const Curve few = latencyChart(3, 5).curves.first();
         QCOMPARE(few.dots.size(), 3);
@@ -292,7 +316,8 @@ private slots:
     void legendListsOnlyWhatIsDrawn() {
         const auto legendOf = [](const ChartContent& content) { return ChartHeading(content, {900, 300}).texts(); };
         QCOMPARE(legendOf(latencyChart(0, 5)), QStringList{u"Write latency"_s});
-        QVERIFY(legendOf(latencyChart(3, 5)).contains(u"Median: 5 ms"_s));
+        QVERIFY(legendOf(latencyChart(60, 5)).contains(u"Median: 5 ms"_s));
+        QVERIFY(legendOf(latencyChart(3, 5)).contains(u"Median"_s));  // The last write was a minute ago.
 
         const QStringList states = legendOf(Fixture().wholeRun(ChartKind::Availability));
         QVERIFY(states.contains(u"not running"_s) && !states.contains(u"frozen"_s));
