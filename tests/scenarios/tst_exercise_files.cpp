@@ -314,7 +314,7 @@ private slots:
         row("not a state", task + "goal response ada ok\n", "test:3:6: expected a condition on the ensemble");
         row("no task", "goal leader\n", "test:1:1: a `goal` must follow the block of its `task`");
         row("indented", "ask \"Q\"\n  right \"R\"\n  wrong \"W\" because \"B\"\n" + task + "  goal leader\n",
-            "test:4:1: a `task` with anything but commands in its block needs a `goal` after that block");
+            "test:6:1: a `goal` must follow the block of its `task`, without indentation");
         row("missing", task, "test:1:1: a `task` without an `ask` needs a `goal`");
         row("unknown move", "task \"T\"\n  allow crash magic\n  kill 1\ngoal leader\n",
             "test:2:15: expected crash, cut");

@@ -110,6 +110,9 @@ private:
         if (verb.text == "wait") return add(in, DelayStep{false, in.readDuration()});
         if (verb.text == "say") return add(in, ShowCaption{nonEmptyText(in, "quoted text")});
         if (verb.text == "ask" || verb.text == "task") return beginLessonBlock(in, verb.text == "ask");
+        if (verb.text == "right" || verb.text == "wrong") return in.fail(verb, "indent a choice below its `ask`");
+        if (verb.text == "hint" || verb.text == "allow" || verb.text == "manual")
+            return in.fail(verb, "indent this line directly below its `task`, before the commands");
         if (verb.text == "goal") return goal(in);
         if (verb.text == "explain") return explanation(in);
         if (verb.text == "recap") return recapText(in, verb, m_out.recap.summary);

@@ -64,6 +64,10 @@ private slots:
         add("another line below a question", "ask \"Q\"\n  kill 1\n",
             "f:2:3: expected a choice: right TEXT, or wrong "
             "TEXT because TEXT, found \"kill\"");
+        add("choice without indentation", "ask \"Q\"\nright \"A\"\n", "f:2:1: indent a choice below its `ask`");
+        add("hint after a command", "task \"T\"\n  kill 1\n  hint \"H\"\n", "f:3:3: indent this line directly below");
+        add("forbidden solution", "task \"T\"\n  allow crash\n  cut 3<->all\ngoal leader not 3\nexplain \"E\"\n",
+            "f:3:1: the student may not make this move; its task needs `allow cut`");
         add("no explanation", Question + "expect leader\n", "f:1:1: this page has no `explain`");
         add("two questions", Question + Question + end, "f:4:1: the previous page has no `explain`");
         add("no question", end, "f:2:1: `explain` must follow an `ask`");
