@@ -307,7 +307,11 @@ std::optional<Cursor> CaptionLog::nextNarrationCursor(std::uint64_t seq) const {
 }
 
 Cursor CaptionLog::presentationStart() const {
-    std::uint64_t seq = m_commands.empty() ? m_records->lastSeq() : m_commands.front().seq - 1;
+    // In a saved run, the commands that create the example znodes precede those of the user.
+    auto first = std::ranges::find(m_commands, true, &CommandEntry::isFromUser);
+    if (first == m_commands.end()) first = m_commands.begin();
+
+    std::uint64_t seq = m_commands.empty() ? m_records->lastSeq() : first->seq - 1;
     if (!m_narrations.empty()) seq = std::min(seq, m_narrations.front().precedingSeq);
     return m_records->firstSeq() > 1 ? Cursor() : Cursor{m_records->at(seq).at, seq};
 }

@@ -39,8 +39,8 @@ public:
     std::optional<Cursor> nextCaptionCursor(std::uint64_t seq) const;
     /// Returns the position of the first narration after record `seq`, if any.
     std::optional<Cursor> nextNarrationCursor(std::uint64_t seq) const;
-    /// Returns where a presentation begins: at the first narration, or just before the first command if that is
-    /// earlier.
+    /// Returns where a presentation begins: at the first narration, or just before the user's first command if that
+    /// is earlier. Without such a command, the scenario's first command counts.
     Cursor presentationStart() const;
     /// Returns the last position with a caption or narration at or before record `seq`.
     std::optional<Cursor> lastStop(std::uint64_t seq) const;

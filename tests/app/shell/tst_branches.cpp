@@ -371,6 +371,16 @@ private slots:
         }
     }
 
+    void presentationSkipsCommandsBeforeTheUsers() {
+        open("at 1s client zoe at all\nat 5s\nby user\nkill 1\nat 9s\nview\n");
+        m_host.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&m_host));
+
+        QTest::keyClick(m_host.windowHandle(), Qt::Key_F5);
+        QVERIFY(index().now().ms() > 4000 && index().node(NodeId{1}).isAlive);
+        QTest::keyClick(m_host.windowHandle(), Qt::Key_Escape);
+    }
+
     void savedRunIsPresentedWithClicker() {
         open("at 1s say \"one\"\nat 100s kill 1\nat 200s say \"two\"\nat 300s say \"three\"\nat 301s\nview\n");
         m_host.activateWindow();
