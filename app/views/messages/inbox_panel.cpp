@@ -172,6 +172,9 @@ void InboxPanel::openMenu(QPoint position) {
     QMenu& menu = *new QMenu(this);
     menu.setAttribute(Qt::WA_DeleteOnClose);
     menu.setToolTipsVisible(true);
+
+    // The buttons apply to the current row, which changes when its message arrives.
+    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, &menu, &QMenu::close);
     for (QPushButton* button : m_buttons) {
         QAction* action = menu.addAction(button->text(), button, &QPushButton::click);
         action->setEnabled(button->isEnabled());

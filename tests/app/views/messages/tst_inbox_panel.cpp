@@ -3,6 +3,7 @@
 #include <QAbstractItemModelTester>
 #include <QCheckBox>
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
@@ -103,6 +104,27 @@ private slots:
         QVERIFY(!b.model().indexOf(newest).isValid());
         b.view.selectRecord(newest);
         QCOMPARE(b.model().rowAt(b.tree->currentIndex())->sentSeq, newest);
+    }
+
+    void menuClosesWhenItsMessageArrives() {
+        RunFixture b(3, Protocol::Paxos);
+        InboxPanel panel(b.run.index, b.run.viewState, b, b.live);
+        panel.show();
+        b.executeCommand("hold all->all");
+        b.executeCommand("propose P1 tea");
+        b.pass(50);
+        panel.refreshNow();
+
+        auto* list = panel.findChild<QTreeView*>(u"inbox"_s);
+        list->setCurrentIndex(list->model()->index(0, 0));
+        emit list->customContextMenuRequested(list->visualRect(list->currentIndex()).center());
+        const QMenu* menu = panel.findChild<QMenu*>();
+        QVERIFY(menu->isVisible());
+
+        QTest::keyClick(list, Qt::Key_Return);
+        b.pass(0);
+        panel.refreshNow();
+        QVERIFY(!menu->isVisible());
     }
 
     void repeatedEnterDeliversMessagesButFiresNoTimer_data() {
