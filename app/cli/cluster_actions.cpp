@@ -44,13 +44,16 @@ int exitCodeOfRefusal(const Text& refusal) {
     return std::ranges::count(Unknown, refusal.phrase) > 0 ? process::ExitBadInput : process::ExitRefused;
 }
 
-/// Returns false if one of the servers may be down.
-bool areRunning(const command::NodeSelection& servers, cluster::DaemonConnection& daemon) {
-    const auto isSelectedAndDown = [&servers](const ServerStatus& server) {
-        return server.pid == 0 && (servers.isGroup() || servers == command::selectNode(server.id));
+/// Returns true if every server that the selection may mean is running, or with `isRunning` false, is down.
+bool areAll(const command::NodeSelection& servers, bool isRunning, cluster::DaemonConnection& daemon) {
+    const auto differs = [&](const ServerStatus& server) {
+        const auto maySelect = [&server](const command::NodeSelector& each) {
+            return each.kind != command::NodeSelector::Kind::Node || each.node == server.id;
+        };
+        return (server.pid != 0) != isRunning && std::ranges::any_of(servers.set, maySelect);
     };
     const auto status = daemon.report();
-    return status && std::ranges::none_of(status->servers, isSelectedAndDown);
+    return status && std::ranges::none_of(status->servers, differs);
 }
 
 /// Returns true if the daemon has refused the command only because the requested state holds. The daemon must refuse
@@ -65,18 +68,22 @@ bool alreadyHolds(const command::Command& command, const Text& refusal, cluster:
         return !isAboutOneServer || servers.set.size() == 1;
     };
 
-    if (const auto* kill = std::get_if<command::Kill>(&command))
-        return reason == Phrase::IsAlreadyDown && coversAll(kill->nodes);
-    if (const auto* stop = std::get_if<command::Stop>(&command))
-        return reason == Phrase::IsAlreadyDown && coversAll(stop->nodes);
+    const auto areDown = [&](const command::NodeSelection& servers) {
+        return reason == Phrase::IsAlreadyDown && (coversAll(servers) || areAll(servers, false, daemon));
+    };
+
+    if (const auto* kill = std::get_if<command::Kill>(&command)) return areDown(kill->nodes);
+    if (const auto* stop = std::get_if<command::Stop>(&command)) return areDown(stop->nodes);
     if (const auto* start = std::get_if<command::Restart>(&command)) {
-        if (reason == Phrase::IsRunningOrCannotStart) return areRunning(start->nodes, daemon);
-        return reason == Phrase::IsRunning && coversAll(start->nodes);
+        if (reason == Phrase::IsRunning && coversAll(start->nodes)) return true;
+
+        const bool mayBeRunning = reason == Phrase::IsRunning || reason == Phrase::IsRunningOrCannotStart;
+        return mayBeRunning && areAll(start->nodes, true, daemon);
     }
 
     const auto* change = std::get_if<command::SetFault>(&command);
     if (!change || reason == Phrase::None || !coversAll(change->from)) return false;
-    if (reason == Phrase::IsDownOrFrozen) return areRunning(change->from, daemon);
+    if (reason == Phrase::IsDownOrFrozen) return areAll(change->from, true, daemon);
 
     const FaultResponses& own = change->fault.type().responses;
     const std::array unchanged{own.alreadyActive, own.notActive, Phrase::AlreadyInEffect, Phrase::LacksFault,
@@ -114,7 +121,9 @@ public:
         if (!lock) return report(lock.error(), process::ExitRefused);
         if (!*lock) return refuse(tr("cluster '%1' is busy with another command; try again").arg(m_cluster.name()));
         m_cluster.finishInterruptedChange();
-        if (action == Stop && m_cluster.state() != cluster::Cluster::State::Running)
+        if (action == Stop && m_cluster.state() == cluster::Cluster::State::Crashed)
+            return succeed(tr("Cluster '%1' is not running, because its daemon has crashed.").arg(m_cluster.name()));
+        if (action == Stop && m_cluster.state() == cluster::Cluster::State::Stopped)
             return succeed(tr("Cluster '%1' is already stopped.").arg(m_cluster.name()));
 
         cluster::ClusterLifecycle lifecycle(m_cluster, **lock);

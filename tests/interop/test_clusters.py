@@ -265,6 +265,7 @@ class BadInput(Case):
         done = self.cluster("status", "--json")
         self.assertEqual((done.returncode, json.loads(done.stdout)["state"]), (1, "crashed"))
         self.assertEqual([server["state"] for server in json.loads(done.stdout)["servers"]], ["down"] * 3)
+        self.assertIn("has crashed", self.cluster.ok("stop"))
         zk = client(self.cluster.start())
         self.assertTrue(zk.exists("/kept"))
         stop(zk)

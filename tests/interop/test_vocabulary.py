@@ -244,7 +244,8 @@ class Behavior(ClusterCase):
 
     def test_state_that_already_holds_is_a_success(self):
         for request in ("stop demo 1", "start demo 1", "exec demo stop 1", "exec demo kill 1", "exec demo restart 1",
-                        "exec demo restart all", "exec demo freeze 1", "exec demo thaw 1", "exec demo cut 1->2",
+                        "exec demo kill 1,2", "exec demo restart 1,2", "exec demo restart all",
+                        "exec demo freeze 1", "exec demo thaw 1", "exec demo cut 1->2",
                         "exec demo heal 1->2", "exec demo disk 1 ok", "record-reads demo on", "stop demo", "stop demo 1",
                         "start demo --owner PID"):
             for attempt in 1, 2:
