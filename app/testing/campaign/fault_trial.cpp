@@ -51,7 +51,7 @@ QStringList trialCommand(const FaultTestOptions& options, const QString& scenari
     };
     if (options.usesFixture) {
         add(u"--zookeeper-scenario"_s, scenario);
-        add(u"--zookeeper-trace"_s, trace);
+        add(u"--zookeeper-recording"_s, trace);
         return options.program + out;
     }
 

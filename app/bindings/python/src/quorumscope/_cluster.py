@@ -79,7 +79,8 @@ class ZooKeeperCluster:
     def __init__(self, servers: int = 3, *, observers: int = 0, protocol: str = "zab",
                  settings: Mapping[str, object] | None = None, apache: bool | str | os.PathLike[str] = False,
                  production_times: bool = False, listen: str | None = None, expects_client: bool = True,
-                 recording: str | os.PathLike[str] | None = None, trace: str | os.PathLike[str] | None = None) -> None:
+                 failure_recording: str | os.PathLike[str] | None = None,
+                 recording: str | os.PathLike[str] | None = None) -> None:
         """Starts the cluster, and returns once all servers are serving.
 
         :param servers: The number of voters.
@@ -90,9 +91,9 @@ class ZooKeeperCluster:
         :param production_times: True to use production timeouts instead of short ones.
         :param listen: The listen address for clients, such as "0.0.0.0" for a container. The default is 127.0.0.1.
         :param expects_client: False if the test may pass although no client connects.
-        :param recording: The file to write if the test fails. The default is a new file in quorumscope-failures.
-        :param trace: A file for a recording that is written even if the test passes."""
-        path = os.path.abspath(recording or f"{RECORDINGS}/run-{uuid.uuid4().hex[:8]}.qsrec")
+        :param failure_recording: The file to write if the test fails. The default is a new file in quorumscope-failures.
+        :param recording: A file for a recording that is written even if the test passes."""
+        path = os.path.abspath(failure_recording or f"{RECORDINGS}/run-{uuid.uuid4().hex[:8]}.qsrec")
         options = [f"--servers={servers}", f"--observers={observers}", f"--protocol={protocol}", "--failure-recording", path]
         for key, value in (settings or {}).items():
             options += ["--set", f"{key}={str(value).lower() if isinstance(value, bool) else value}"]
@@ -100,8 +101,8 @@ class ZooKeeperCluster:
             options.append("--apache" if apache is True else f"--apache={os.fspath(apache)}")
         if listen:
             options.append(f"--listen={listen}")
-        if trace:
-            options += ["--recording", os.fspath(trace)]
+        if recording:
+            options += ["--recording", os.fspath(recording)]
         if production_times:
             options.append("--production-times")
         self.recording: Path | None = None

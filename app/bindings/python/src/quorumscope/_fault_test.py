@@ -32,9 +32,9 @@ class FaultRun:
     def __init__(self, config: Any) -> None:
         # A path in addopts would add other tests.
         config.args[:] = [each for each in config.args if each in config.invocation_params.args] or config.args
-        if not config.option.zookeeper_trace:  # The user is reproducing a finding.
+        if not config.option.zookeeper_recording:  # The user is reproducing a finding.
             return
-        directory = os.path.dirname(config.option.zookeeper_trace)
+        directory = os.path.dirname(config.option.zookeeper_recording)
         vars(config.option).update(NEUTRAL_OPTIONS, basetemp=directory + "/tmp", log_file=os.devnull,
                                    zookeeper_recordings=directory)
 

@@ -63,7 +63,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
                     help="Add the findings of each fault_test marker to its file of accepted findings.")
     group.addoption("--zookeeper-scenario", type=os.path.abspath, metavar="FILE",
                     help="Reproduce the finding of a fault_test marker.")
-    group.addoption("--zookeeper-trace", help=argparse.SUPPRESS)  # Set in each run of a fault test.
+    group.addoption("--zookeeper-recording", help=argparse.SUPPRESS)  # Set in each run of a fault test.
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -92,7 +92,7 @@ def zookeeper(request: pytest.FixtureRequest) -> ZooKeeperCluster:
     item = request.node
     if not _run_of(item):
         recording = _new_recording_path(item)
-        cluster = ZooKeeperCluster(recording=recording, expects_client=_expects_client(item), **_cluster_arguments(item))
+        cluster = ZooKeeperCluster(failure_recording=recording, expects_client=_expects_client(item), **_cluster_arguments(item))
         _attach(item, cluster, recording)
     run: _Run = item._quorumscope
     return run.cluster
@@ -142,7 +142,7 @@ def _cluster_arguments(node: Any) -> dict[str, Any]:
     __tracebackhide__ = True
     option = node.config.option
     arguments = {"servers": option.zookeeper_servers, "apache": option.zookeeper_apache,
-                 "listen": option.zookeeper_listen, "trace": option.zookeeper_trace,
+                 "listen": option.zookeeper_listen, "recording": option.zookeeper_recording,
                  "settings": dict(setting.split("=", 1) for setting in option.zookeeper_set)}
     for marker in reversed(list(node.iter_markers("zookeeper"))):
         if marker.args:
@@ -243,7 +243,7 @@ def _paused_timeout(item: Any) -> Iterator[None]:
 def pytest_runtest_call(item: pytest.Item) -> Generator[None, Any, None]:
     outcome = yield
     run = _run_of(item)
-    if run and run.pid == os.getpid() and not outcome.excinfo and not item.config.option.zookeeper_trace:
+    if run and run.pid == os.getpid() and not outcome.excinfo and not item.config.option.zookeeper_recording:
         try:
             run.cluster.audit()
         except QuorumscopeError as error:
@@ -303,7 +303,7 @@ def _judge(item: Any, run: _Run, call: Any, report: Any) -> None:
         _finish(item, run, needs_verdict=run.has_failed or not run.is_exempt)
     except QuorumscopeError as error:
         # A fault test must tell a fault that was not reached from a test that fails without one.
-        is_judged_elsewhere = item.config.option.zookeeper_trace and error.verdict == "fault-missed"
+        is_judged_elsewhere = item.config.option.zookeeper_recording and error.verdict == "fault-missed"
         if not report.failed and not is_judged_elsewhere:
             _fail_report(item, call, report, str(error))
     if run.cluster.recording:
