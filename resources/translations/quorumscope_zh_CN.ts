@@ -3642,6 +3642,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>Server %1 is already down.</source>
         <translation>服务器 %1 已停止运行。</translation>
     </message>
+    <message>
+        <source>Cluster &apos;%1&apos; is not running, because its daemon has crashed.</source>
+        <translation>集群“%1”未在运行，因为其守护进程已崩溃。</translation>
+    </message>
 </context>
 <context>
     <name>ClusterConfig</name>
@@ -10492,7 +10496,7 @@ is running</source>
     </message>
     <message>
         <source>Click Back to replay the step.</source>
-        <translation>单击“后退”可重放本步骤。</translation>
+        <translation>单击“上一步”可重放本步骤。</translation>
     </message>
     <message>
         <source>You answered %1 of %2 correctly.</source>
@@ -19877,10 +19881,6 @@ token (czxid) %4</source>
         <translation>%1（发生于 %2）</translation>
     </message>
     <message>
-        <source>Clients that believed they held the lock. Where two bars overlap, one client was wrong.</source>
-        <translation>显示哪些客户端认为自己持有锁。两个时间条重叠，说明其中一个客户端判断有误。</translation>
-    </message>
-    <message>
         <source>%1, since %2</source>
         <translation>%1，始于 %2</translation>
     </message>
@@ -19903,6 +19903,10 @@ token (czxid) %4</source>
     <message>
         <source>The zigzag marks compressed time. This stretch lasts %1.</source>
         <translation>锯齿线表示被压缩的时间。这一段持续 %1。</translation>
+    </message>
+    <message>
+        <source>The clients whose znode held the lock. Where two bars overlap, one client may not have known that it had lost the lock.</source>
+        <translation>其 znode 持有锁的客户端。两个条形重叠时，其中一个客户端可能尚不知道自己已失去锁。</translation>
     </message>
 </context>
 <context>

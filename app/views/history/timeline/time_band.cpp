@@ -235,7 +235,9 @@ QString TimeBand::toolTipAt(QPointF point) const {
             return tr("The zigzag marks compressed time. This stretch lasts %1.").arg(model::toQString(each.duration));
     }
     if (!holderBars().empty())
-        return tr("Clients that believed they held the lock. Where two bars overlap, one client was wrong.");
+        return tr(
+            "The clients whose znode held the lock. Where two bars overlap, one client may not have known that it had "
+            "lost the lock.");
     const LeaderSpan* span = geometry.leaderSpanAt(point);
     if (!span) return {};
     const QString label = text().spanLabel(*span);
