@@ -9467,7 +9467,7 @@ is running</source>
     </message>
     <message>
         <source>No writes for %1</source>
-        <translation>%1内无法写入</translation>
+        <translation>%1 内无法写入</translation>
     </message>
     <message>
         <source>%1 outages of up to %2</source>
@@ -9675,7 +9675,7 @@ is running</source>
     </message>
     <message>
         <source>The connection was open, but silent for %1. The process was paused or cut off.</source>
-        <translation>连接未断开，但 %1内没有任何消息。进程被暂停了，或者网络中断了。</translation>
+        <translation>连接未断开，但 %1 内没有任何消息。进程被暂停了，或者网络中断了。</translation>
     </message>
     <message>
         <source>No client has connected with this session since the recording began.</source>
@@ -9767,7 +9767,7 @@ is running</source>
     </message>
     <message>
         <source>The client&apos;s connection to server %1 was open, but nothing arrived on it for the whole timeout of %2, not even a ping. No fault of the servers explains that. The process was paused, for example by a signal, a debugger or garbage collection, or the network cut it off.</source>
-        <translation>客户端到服务器 %1 的连接没有断开，但在整个 %2的超时时间内没有任何数据到达，连心跳也没有。服务器一侧没有能解释这一点的故障。进程被暂停了（例如因为信号、调试器或垃圾回收），或者网络将其隔断了。</translation>
+        <translation>客户端到服务器 %1 的连接没有断开，但在整个 %2 的超时时间内没有任何数据到达，连心跳也没有。服务器一侧没有能解释这一点的故障。进程被暂停了（例如因为信号、调试器或垃圾回收），或者网络将其隔断了。</translation>
     </message>
     <message>
         <source>At %1, server %2 dropped the client&apos;s connection.</source>
@@ -9837,7 +9837,7 @@ is running</source>
     </message>
     <message>
         <source>Its server, %1, could not renew the session, and the client did not reach another server within %2.</source>
-        <translation>它所连的服务器 %1 无法为会话续期，客户端也没有在 %2内连上其他服务器。</translation>
+        <translation>它所连的服务器 %1 无法为会话续期，客户端也没有在 %2 内连上其他服务器。</translation>
     </message>
     <message>
         <source>Its ephemeral znode %1 was deleted.</source>
@@ -9893,7 +9893,7 @@ is running</source>
     </message>
     <message>
         <source>%1 created %2 znodes in %3 that nobody deleted.</source>
-        <translation>%1 在 %3内创建了 %2 个无人删除的 znode。</translation>
+        <translation>%1 在 %3 内创建了 %2 个无人删除的 znode。</translation>
     </message>
     <message>
         <source>It asked for SASL, which Quorumscope&apos;s servers do not support.</source>
@@ -9987,7 +9987,7 @@ is running</source>
     </message>
     <message>
         <source>The client neither closed nor resumed its session. The timeout of %1 counts from its last request or ping.</source>
-        <translation>客户端既没有关闭会话，也没有恢复会话。%1的超时时间从它最后一次请求或心跳算起。</translation>
+        <translation>客户端既没有关闭会话，也没有恢复会话。%1 的超时时间从它最后一次请求或心跳算起。</translation>
     </message>
     <message>
         <source>At %1, one change by %2 sent a watch event to %3 sessions.</source>
@@ -10019,11 +10019,11 @@ is running</source>
     </message>
     <message>
         <source>%1 opened %2 sessions in %3 without closing them, for a total of %4.</source>
-        <translation>%1 在 %3内建立了 %2 个会话且没有关闭，总数达到 %4 个。</translation>
+        <translation>%1 在 %3 内建立了 %2 个会话且没有关闭，总数达到 %4 个。</translation>
     </message>
     <message>
         <source>%1 added %2 watches in %3 that did not fire, for a total of %4.</source>
-        <translation>%1 在 %3内添加了 %2 个未触发的 Watch，总数达到 %4 个。</translation>
+        <translation>%1 在 %3 内添加了 %2 个未触发的 Watch，总数达到 %4 个。</translation>
     </message>
     <message>
         <source>Quorumscope injected no related fault.</source>
@@ -17218,15 +17218,15 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The connection closed after %1 without a response, so the client does not know the outcome.</source>
-        <translation>连接在 %1后关闭，没有发出响应，因此客户端不知道结果。</translation>
+        <translation>连接在 %1 后关闭，没有发出响应，因此客户端不知道结果。</translation>
     </message>
     <message>
         <source>It responded after %1 with the result %2.</source>
-        <translation>它在 %1后作出响应，结果：%2。</translation>
+        <translation>它在 %1 后作出响应，结果：%2。</translation>
     </message>
     <message>
         <source>It responded after %1 with the result %2, as %3.</source>
-        <translation>它在 %1后作出响应，结果：%2（%3）。</translation>
+        <translation>它在 %1 后作出响应，结果：%2（%3）。</translation>
     </message>
     <message>
         <source>Wait for the response</source>
