@@ -26,8 +26,8 @@ constexpr int TimeLabelHeight = 22;
 constexpr int TimeLabelSpacing = 40;
 constexpr double ShortestPlottedMs = 0.1;
 constexpr double LaneBarShare = 0.6;
-/// The space above the lanes for the labels of other bands, as a share of the lanes' height.
-constexpr double LaneHeadroom = 0.35;
+/// The space for the labels of bands, as a share of the height of the curves or lanes below it.
+constexpr double BandLabelHeadroom = 0.35;
 constexpr double ZoomStep = 0.7;  ///< The factor for each key press or wheel notch.
 constexpr double PanStep = 0.2;
 
@@ -150,7 +150,7 @@ double TimeChart::positionOf(double value) const {
 void TimeChart::labelValueAxis() {
     if (!m_content.lanes.isEmpty()) {
         const auto laneCount = static_cast<double>(m_content.lanes.size());
-        resetAxis(*m_valueAxis, 0.5 - laneCount, 0.5 + LaneHeadroom * laneCount);
+        resetAxis(*m_valueAxis, 0.5 - laneCount, 0.5 + BandLabelHeadroom * laneCount);
         return setAccessibleDescription(m_content.description);
     }
 
@@ -175,7 +175,10 @@ void TimeChart::labelValueAxis() {
 
     // The margin keeps a curve on the first or last grid line from being clipped.
     const double margin = (top - bottom) / 12;
-    resetAxis(*m_valueAxis, bottom - margin, top + margin);
+    const bool hasBandLabels =
+        std::ranges::any_of(m_content.bands, [](const auto& band) { return !band.label.isEmpty(); });
+    const double headroom = hasBandLabels ? BandLabelHeadroom * (top - bottom) : 0;
+    resetAxis(*m_valueAxis, bottom - margin, top + margin + headroom);
     if (m_content.isEmpty() && !m_content.placeholder.isEmpty()) return setAccessibleDescription(m_content.placeholder);
 
     for (int i = 0; bottom + i * step <= top; ++i) {
