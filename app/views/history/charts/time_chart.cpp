@@ -175,10 +175,11 @@ void TimeChart::labelValueAxis() {
 
     // The margin keeps a curve on the first or last grid line from being clipped.
     const double margin = (top - bottom) / 12;
-    const bool hasBandLabels =
-        std::ranges::any_of(m_content.bands, [](const auto& band) { return !band.label.isEmpty(); });
-    const double headroom = hasBandLabels ? BandLabelHeadroom * (top - bottom) : 0;
-    resetAxis(*m_valueAxis, bottom - margin, top + margin + headroom);
+    double headroom = margin;
+    const auto hasLabel = [](const ChartBand& band) { return !band.label.isEmpty(); };
+    if (std::ranges::any_of(m_content.bands, hasLabel)) headroom += BandLabelHeadroom * (top - bottom);
+
+    resetAxis(*m_valueAxis, bottom - margin, top + headroom);
     if (m_content.isEmpty() && !m_content.placeholder.isEmpty()) return setAccessibleDescription(m_content.placeholder);
 
     for (int i = 0; bottom + i * step <= top; ++i) {
