@@ -27,7 +27,7 @@ qs_precompile(qt_widgets LINKS Qt6::Widgets HEADERS ${headers} ${widget_headers}
 string(JOIN "|" separate_units backend/local views/topology "views/history/(charts|txn_log)" "views/znodes/.+"
        "workspaces/(clusters|compare|debug|incidents|learn|recipes|remote)")
 
-set(linux_only net process backend/gateway backend/local client cluster/files cluster/backup cluster/history
+set(linux_only common/net common/process backend/gateway backend/local client cluster/files cluster/backup cluster/history
                cluster/daemon cluster/lifecycle testing/run testing/campaign cli workspaces/fault_test
                workspaces/incidents workspaces/debug workspaces/remote workspaces/clusters workspaces/data_directory)
 if(NOT EMSCRIPTEN)
@@ -37,6 +37,9 @@ endif()
 set(precompiled qt_core)
 qs_module(common USES engine/base engine/base/io engine/trace/* LINKS Qt6::Core)
 set_source_files_properties(common/web_site.cpp PROPERTIES COMPILE_DEFINITIONS QS_WEB_URL="${QS_WEB_URL}")
+qs_module(common/net USES engine/base engine/base/platform engine/trace/* engine/client/session common
+          LINKS Qt6::Network)
+qs_module(common/process USES engine/base engine/base/platform common/net)
 qs_module(common/theme LINKS Qt6::Gui fmt::fmt)
 
 set(precompiled qt_widgets)
@@ -45,20 +48,17 @@ qs_module(ui/widgets USES engine/base common ui/style)
 qs_module(ui/frame USES ui/style ui/widgets)
 
 set(precompiled qt_core)
-qs_module(net USES engine/base engine/base/platform engine/trace/* engine/client/session common
-          LINKS Qt6::Network)
-qs_module(process USES engine/base engine/base/platform net)
 qs_module(recording USES engine/base/io engine/trace/* engine/invariants common)
 
 qs_module(backend/api USES engine/base engine/trace/* engine/server/control engine/simulation/simulator
           engine/simulation/scenario common)
-qs_module(backend/gateway USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/command net
+qs_module(backend/gateway USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/command common/net
           backend/api)
 qs_module(backend/simulator USES engine/base engine/base/io engine/trace/* engine/simulation/simulator
-          engine/simulation/scenario common net backend/api backend/gateway)
+          engine/simulation/scenario common common/net backend/api backend/gateway)
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*
           engine/invariants engine/analysis engine/analysis/incidents engine/client/session engine/client/recipes
-          engine/server/control engine/simulation/executor common net backend/api)
+          engine/server/control engine/simulation/executor common common/net backend/api)
 qs_module(backend/recording USES engine/base engine/trace/* common recording backend/api)
 
 qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/config engine/trace/* common)
@@ -84,23 +84,23 @@ endif()
 qs_module(diagnostics USES engine/base engine/trace/record engine/analysis/* model/store)
 
 qs_module(client USES engine/base engine/base/io engine/base/platform engine/zookeeper/tree engine/trace/command
-          engine/client/session common net model/znodes LINKS PkgConfig::libsasl2)
+          engine/client/session common common/net model/znodes LINKS PkgConfig::libsasl2)
 
 qs_module(cluster/files USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec
-          engine/zookeeper/config engine/server/storage engine/server/control common net backend/local)
+          engine/zookeeper/config engine/server/storage engine/server/control common common/net backend/local)
 qs_module(cluster/backup USES engine/base engine/trace/record engine/server/storage engine/server/files common)
 qs_module(cluster/history USES engine/trace/* engine/invariants recording)
-qs_module(cluster/daemon USES engine/base engine/base/platform common net
-          process backend/api backend/local cluster/files cluster/history)
-qs_module(cluster/lifecycle USES engine/base common process model/store cluster/files cluster/daemon)
+qs_module(cluster/daemon USES engine/base engine/base/platform common common/net
+          common/process backend/api backend/local cluster/files cluster/history)
+qs_module(cluster/lifecycle USES engine/base common common/process model/store cluster/files cluster/daemon)
 
 qs_module(backend_factory USES engine/base backend/simulator backend/local backend/recording cluster/daemon)
 
 qs_module(testing/run USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
-          engine/invariants engine/analysis engine/simulation/scenario common net process recording backend/api
-          backend/simulator backend/local model/state cluster/files cluster/daemon backend_factory)
+          engine/invariants engine/analysis engine/simulation/scenario common common/net common/process recording
+          backend/api backend/simulator backend/local model/state cluster/files cluster/daemon backend_factory)
 qs_module(testing/campaign USES engine/base engine/base/io engine/zookeeper/tree engine/trace/*
-          engine/simulation/scenario common net process recording model/store cluster/files testing/run)
+          engine/simulation/scenario common common/net common/process recording model/store cluster/files testing/run)
 
 set(precompiled qt_widgets)
 qs_module(views/common USES engine/base engine/trace/* ui/style ui/widgets model/*)
@@ -131,15 +131,15 @@ qs_module(views/run/export USES engine/base common ui/* model/* views/playback v
 
 set(precompiled qt_core)
 qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/trace/* engine/analysis/*
-          engine/client/session engine/server/control engine/simulation/simulator engine/simulation/cli common net
-          process recording backend/simulator model/store model/znodes diagnostics client cluster/* testing/run
-          testing/campaign)
+          engine/client/session engine/server/control engine/simulation/simulator engine/simulation/cli common
+          common/net common/process recording backend/simulator model/store model/znodes diagnostics client cluster/*
+          testing/run testing/campaign)
 
 set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator
-          engine/simulation/scenario common ui/* net backend/simulator model/* cluster/files views/topology)
-qs_module(workspaces/learn USES engine/base engine/trace/* engine/simulation/scenario common ui/* backend/simulator model/*
-          views/common views/topology views/playback views/history/txn_log)
+          engine/simulation/scenario common ui/* common/net backend/simulator model/* cluster/files views/topology)
+qs_module(workspaces/learn USES engine/base engine/trace/* engine/simulation/scenario common ui/* backend/simulator
+          model/* views/common views/topology views/playback views/history/txn_log)
 qs_module(workspaces/explore USES common ui/* model/*
           views/topology views/faults views/playback views/run/pane)
 qs_module(workspaces/compare USES engine/base engine/simulation/scenario engine/simulation/compare common
@@ -151,17 +151,17 @@ qs_module(workspaces/incidents USES engine/analysis/* common ui/* recording mode
           views/history/charts)
 qs_module(workspaces/debug USES engine/base engine/zookeeper/codec engine/trace/* common ui/* model/* diagnostics
           views/common views/topology views/clients views/faults workspaces/fault_test workspaces/incidents)
-qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common ui/* net
+qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common ui/* common/net
           model/* client views/topology views/znodes/editor views/znodes/actions views/znodes/browser
           views/clients views/history/charts)
-qs_module(workspaces/clusters USES engine/server/control engine/simulation/simulator common ui/* net process model/store
-          client cluster/files cluster/daemon views/common workspaces/remote)
+qs_module(workspaces/clusters USES engine/server/control engine/simulation/simulator common common/net common/process
+          ui/* model/store client cluster/files cluster/daemon views/common workspaces/remote)
 qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/* model/store model/znodes cluster/backup
           views/znodes/editor views/znodes/browser)
 
 qs_module(shell USES engine/base engine/base/platform engine/trace/command engine/trace/recording engine/server/control
-          engine/simulation/simulator engine/simulation/scenario common ui/* net process recording backend/* model/*
-          cluster/files cluster/history cluster/daemon backend_factory views/* cli workspaces/*
+          engine/simulation/simulator engine/simulation/scenario common common/net common/process ui/* recording
+          backend/* model/* cluster/files cluster/history cluster/daemon backend_factory views/* cli workspaces/*
           LINKS PkgConfig::libdeflate)
 
 qs_module(web USES common ui/* backend/simulator model/store shell)

@@ -2,7 +2,7 @@
 
 #include "app/cli/option_values.h"
 #include "app/cli/usage.h"
-#include "app/net/port_block.h"
+#include "app/common/net/port_block.h"
 #include "engine/server/control/apache_installation.h"
 
 namespace qs::cli {

@@ -3,9 +3,9 @@
 #include <QJsonDocument>
 #include <QRegularExpression>
 
+#include "app/common/process/diagnostic.h"
+#include "app/common/process/quit_signals.h"
 #include "app/model/store/text.h"
-#include "app/process/diagnostic.h"
-#include "app/process/quit_signals.h"
 #include "engine/base/printable.h"
 
 namespace qs::cli {

@@ -8,7 +8,7 @@
 #include <QSet>
 #include <QStringList>
 
-#include "app/process/output_stream.h"
+#include "app/common/process/output_stream.h"
 #include "engine/base/result.h"
 
 namespace qs::cli {

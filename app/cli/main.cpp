@@ -7,8 +7,8 @@
 #include <cerrno>
 
 #include "app/cli/entry_point.h"
+#include "app/common/process/diagnostic.h"
 #include "app/common/save_file.h"
-#include "app/process/diagnostic.h"
 #include "engine/base/platform/installation.h"
 
 namespace {

@@ -4,7 +4,7 @@
 
 #include "app/cli/history_coverage.h"
 #include "app/common/plain_error.h"
-#include "app/process/diagnostic.h"
+#include "app/common/process/diagnostic.h"
 
 namespace qs::cli {
 

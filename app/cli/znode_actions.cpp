@@ -18,9 +18,9 @@
 #include "app/client/subtree_walk.h"
 #include "app/cluster/daemon/daemon_connection.h"
 #include "app/common/plain_error.h"
+#include "app/common/process/diagnostic.h"
+#include "app/common/process/quit_signals.h"
 #include "app/model/znodes/subtree_import.h"
-#include "app/process/diagnostic.h"
-#include "app/process/quit_signals.h"
 #include "engine/base/io/read_file.h"
 #include "engine/client/session/command_adapter.h"
 

@@ -7,10 +7,10 @@
 
 #include "app/cli/history_output.h"
 #include "app/client/remote_client.h"
-#include "app/net/client_socket.h"
-#include "app/process/diagnostic.h"
-#include "app/process/output_stream.h"
-#include "app/process/quit_signals.h"
+#include "app/common/net/client_socket.h"
+#include "app/common/process/diagnostic.h"
+#include "app/common/process/output_stream.h"
+#include "app/common/process/quit_signals.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/printable.h"
 

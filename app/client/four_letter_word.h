@@ -4,7 +4,7 @@
 #include <QByteArray>
 #include <functional>
 
-#include "app/net/server_socket.h"
+#include "app/common/net/server_socket.h"
 
 namespace qs::client {
 

@@ -7,7 +7,7 @@
 #include <map>
 
 #include "app/client/sasl.h"
-#include "app/net/client_socket.h"
+#include "app/common/net/client_socket.h"
 #include "engine/client/session/connect_string.h"
 #include "engine/trace/command/command.h"
 

@@ -9,7 +9,7 @@
 #include <set>
 
 #include "app/client/sasl.h"
-#include "app/net/client_socket.h"
+#include "app/common/net/client_socket.h"
 #include "engine/client/session/connect_string.h"
 
 namespace qs::client {

@@ -3,7 +3,7 @@
 
 #include <QString>
 
-#include "app/net/server_socket.h"
+#include "app/common/net/server_socket.h"
 
 namespace qs::client {
 

@@ -4,7 +4,7 @@
 
 #include "app/cli/entry_point.h"
 #include "app/common/language_manager.h"
-#include "app/process/diagnostic.h"
+#include "app/common/process/diagnostic.h"
 #include "app/shell/export_command_linux.h"
 #include "app/shell/live_window_linux.h"
 #include "app/shell/settings_file.h"

@@ -5,7 +5,7 @@
 #include "app/shell/main_window.h"
 
 #if QS_LOCAL_CLUSTERS
-#include "app/net/listen_address.h"
+#include "app/common/net/listen_address.h"
 #endif
 
 namespace qs::shell {

@@ -7,7 +7,7 @@
 #include <thread>
 
 #include "app/common/language_manager.h"
-#include "app/net/port_block.h"
+#include "app/common/net/port_block.h"
 #include "app/shell/host_window.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"

@@ -1,8 +1,8 @@
 // Finds consecutive free ports for a test, even while other tests or other checkouts run on the same machine.
 #pragma once
 
-#include "app/net/port_block.h"
-#include "app/net/port_reservation.h"
+#include "app/common/net/port_block.h"
+#include "app/common/net/port_reservation.h"
 
 namespace qs::test {
 

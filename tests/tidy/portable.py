@@ -18,7 +18,7 @@ import sources
 RULES = {
     r"(?<!Application::)\bexec\(|\bQEventLoop\b|\bprocessEvents\(":
         ("openDialog(), QMenu::popup() or a callback",
-         ("app/cli/", "app/process/", "app/testing/", "app/shell/export_command_linux.",
+         ("app/cli/", "app/common/process/", "app/testing/", "app/shell/export_command_linux.",
           "app/cluster/daemon/latest_run.", "app/shell/snapshot_window.")),  # These have no outer loop.
     r"\bQMessageBox::(about|critical|information|question|warning)\b|\bQ\w+Dialog::get\w+":
         ("showWarning(), openConfirmation() or openDialog()", ()),

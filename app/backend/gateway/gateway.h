@@ -15,9 +15,9 @@
 
 #include "app/backend/api/backend.h"
 #include "app/backend/gateway/external_connection.h"
-#include "app/net/peer_program.h"
-#include "app/net/port_block.h"
-#include "app/net/port_reservation.h"
+#include "app/common/net/peer_program.h"
+#include "app/common/net/port_block.h"
+#include "app/common/net/port_reservation.h"
 
 class QTcpServer;
 class QTcpSocket;

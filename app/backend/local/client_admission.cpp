@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "app/net/peer_program.h"
+#include "app/common/net/peer_program.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::backend {

@@ -6,7 +6,7 @@
 #include "app/backend/local/external_client_names.h"
 #include "app/backend/local/server_supervisor.h"
 #include "app/common/monotonic_clock.h"
-#include "app/net/peer_program.h"
+#include "app/common/net/peer_program.h"
 #include "engine/simulation/executor/fault_injector.h"
 
 namespace qs::backend {

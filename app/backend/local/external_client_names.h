@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "app/net/program_names.h"
+#include "app/common/net/program_names.h"
 #include "engine/trace/record/batch.h"
 
 namespace qs::backend {

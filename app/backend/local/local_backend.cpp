@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "app/common/monotonic_clock.h"
-#include "app/net/listen_address.h"
+#include "app/common/net/listen_address.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/installation.h"
 

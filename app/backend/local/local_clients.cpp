@@ -5,7 +5,7 @@
 #include <chrono>
 #include <utility>
 
-#include "app/net/client_socket.h"
+#include "app/common/net/client_socket.h"
 #include "engine/base/check.h"
 #include "engine/base/overload.h"
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/backend/local/local_trace_source.h"
-#include "app/net/program_names.h"
+#include "app/common/net/program_names.h"
 #include "engine/simulation/executor/fault_target.h"
 
 namespace qs::backend {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/net/peer_program.h"
+#include "app/common/net/peer_program.h"
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 

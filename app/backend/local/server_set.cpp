@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
+#include "app/common/net/listen_address.h"
+#include "app/common/net/port_block.h"
 #include "app/common/save_file.h"
-#include "app/net/listen_address.h"
-#include "app/net/port_block.h"
 #include "engine/base/io/read_file.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/base/phrases.h"

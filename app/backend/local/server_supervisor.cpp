@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "app/common/monotonic_clock.h"
-#include "app/net/listen_address.h"
+#include "app/common/net/listen_address.h"
 #include "engine/analysis/leadership.h"
 #include "engine/base/phrases.h"
 

@@ -14,8 +14,8 @@
 #include "app/backend/local/response_queue.h"
 #include "app/backend/local/server_process.h"
 #include "app/common/clients.h"
+#include "app/common/net/port_reservation.h"
 #include "app/common/server_status.h"
-#include "app/net/port_reservation.h"
 #include "engine/simulation/executor/membership_manager.h"
 
 namespace qs::backend {

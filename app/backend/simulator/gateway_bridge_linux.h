@@ -6,7 +6,7 @@
 
 #include "app/backend/gateway/gateway.h"
 #include "app/backend/simulator/simulator_backend.h"
-#include "app/net/program_names.h"
+#include "app/common/net/program_names.h"
 
 namespace qs::backend {
 

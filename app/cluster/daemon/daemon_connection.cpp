@@ -3,8 +3,8 @@
 #include <QThread>
 
 #include "app/cluster/daemon/socket_address.h"
+#include "app/common/net/listen_address.h"
 #include "app/common/plain_error.h"
-#include "app/net/listen_address.h"
 #include "engine/base/phrases.h"
 
 namespace qs::cluster {

@@ -13,9 +13,9 @@
 #include "app/cluster/files/cluster_log.h"
 #include "app/cluster/history/cluster_history.h"
 #include "app/common/monotonic_clock.h"
-#include "app/process/cleanup_process.h"
-#include "app/process/diagnostic.h"
-#include "app/process/quit_signals.h"
+#include "app/common/process/cleanup_process.h"
+#include "app/common/process/diagnostic.h"
+#include "app/common/process/quit_signals.h"
 #include "engine/base/phrases.h"
 
 namespace qs::cluster {

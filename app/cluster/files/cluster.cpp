@@ -14,9 +14,9 @@
 #include <cerrno>
 
 #include "app/cluster/files/server_files.h"
+#include "app/common/net/port_block.h"
 #include "app/common/plain_error.h"
 #include "app/common/save_file.h"
-#include "app/net/port_block.h"
 #include "engine/base/io/output_file.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/base/phrases.h"

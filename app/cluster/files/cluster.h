@@ -27,7 +27,7 @@
 
 #include "app/cluster/files/cluster_config.h"
 #include "app/cluster/files/file_lock.h"
-#include "app/net/port_reservation.h"
+#include "app/common/net/port_reservation.h"
 #include "engine/zookeeper/tree/tree.h"
 
 class QJsonObject;

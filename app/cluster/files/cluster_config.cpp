@@ -7,9 +7,9 @@
 #include <list>
 #include <set>
 
+#include "app/common/net/port_block.h"
 #include "app/common/plain_error.h"
 #include "app/common/save_file.h"
-#include "app/net/port_block.h"
 #include "engine/base/io/output_file.h"
 #include "engine/server/control/apache_installation.h"
 #include "engine/zookeeper/config/properties.h"

@@ -10,10 +10,10 @@
 
 #include "app/cluster/daemon/daemon_backend.h"
 #include "app/common/plain_error.h"
+#include "app/common/process/command_error.h"
+#include "app/common/process/diagnostic.h"
+#include "app/common/process/quit_signals.h"
 #include "app/model/store/text.h"
-#include "app/process/command_error.h"
-#include "app/process/diagnostic.h"
-#include "app/process/quit_signals.h"
 #include "engine/base/phrases.h"
 
 namespace qs::cluster {

@@ -4,13 +4,13 @@
 
 #include <QThread>
 
+#include "app/common/net/peer_program.h"
 #include "app/common/plain_error.h"
 #include "app/common/plain_text.h"
+#include "app/common/process/cleanup_process.h"
+#include "app/common/process/diagnostic.h"
+#include "app/common/process/quit_signals.h"
 #include "app/model/store/text.h"
-#include "app/net/peer_program.h"
-#include "app/process/cleanup_process.h"
-#include "app/process/diagnostic.h"
-#include "app/process/quit_signals.h"
 #include "app/testing/campaign/accepted_findings.h"
 #include "app/testing/campaign/campaign_notes.h"
 #include "app/testing/campaign/campaign_output.h"

@@ -5,7 +5,7 @@
 #include <QJsonArray>
 #include <cstdio>
 
-#include "app/process/diagnostic.h"
+#include "app/common/process/diagnostic.h"
 
 namespace qs::testing {
 

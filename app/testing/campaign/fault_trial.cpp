@@ -7,8 +7,8 @@
 
 #include "app/cluster/files/cluster_config.h"
 #include "app/common/plain_error.h"
+#include "app/common/process/diagnostic.h"
 #include "app/common/save_file.h"
-#include "app/process/diagnostic.h"
 #include "app/recording/recording_files.h"
 #include "app/testing/run/headless.h"
 #include "engine/base/format.h"

@@ -6,7 +6,7 @@
 #include <QElapsedTimer>
 #include <QTemporaryDir>
 
-#include "app/process/program_process.h"
+#include "app/common/process/program_process.h"
 #include "app/testing/campaign/fault_test_options.h"
 #include "app/testing/campaign/judgment.h"
 

@@ -4,10 +4,10 @@
 #include <QDir>
 #include <QRegularExpression>
 
+#include "app/common/net/peer_program.h"
 #include "app/common/plain_text.h"
 #include "app/common/save_file.h"
 #include "app/model/store/text.h"
-#include "app/net/peer_program.h"
 #include "app/recording/recording_files.h"
 #include "app/recording/trace_file.h"
 #include "app/testing/campaign/fault_trial.h"

@@ -9,10 +9,10 @@
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/cluster/daemon/daemon_connection.h"
+#include "app/common/net/peer_program.h"
+#include "app/common/process/cleanup_process.h"
+#include "app/common/process/diagnostic.h"
 #include "app/common/temporary_directory.h"
-#include "app/net/peer_program.h"
-#include "app/process/cleanup_process.h"
-#include "app/process/diagnostic.h"
 #include "app/testing/run/run_setup.h"
 #include "app/testing/run/test_run.h"
 #include "engine/base/format.h"

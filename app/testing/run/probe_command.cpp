@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <QThread>
 
-#include "app/process/quit_signals.h"
+#include "app/common/process/quit_signals.h"
 #include "engine/base/enum_names.h"
 #include "engine/base/format.h"
 

@@ -3,7 +3,7 @@
 
 #include <QDeadlineTimer>
 
-#include "app/process/program_process.h"
+#include "app/common/process/program_process.h"
 #include "engine/simulation/scenario/scenario.h"
 
 namespace qs::testing {

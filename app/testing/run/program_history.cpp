@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <deque>
 
-#include "app/process/program_process.h"
+#include "app/common/process/program_process.h"
 #include "app/testing/run/value_pattern.h"
 #include "engine/analysis/program_sessions.h"
 #include "engine/base/format.h"

@@ -4,7 +4,7 @@
 #include <functional>
 #include <memory>
 
-#include "app/process/program_process.h"
+#include "app/common/process/program_process.h"
 
 namespace qs::testing {
 

@@ -6,7 +6,7 @@
 #include <csignal>
 #include <utility>
 
-#include "app/process/program_process.h"
+#include "app/common/process/program_process.h"
 
 namespace qs::testing {
 

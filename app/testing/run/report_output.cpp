@@ -4,8 +4,8 @@
 #include <csignal>
 #include <utility>
 
-#include "app/process/diagnostic.h"
-#include "app/process/output_stream.h"
+#include "app/common/process/diagnostic.h"
+#include "app/common/process/output_stream.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/printable.h"
 

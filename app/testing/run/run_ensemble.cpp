@@ -2,8 +2,8 @@
 
 #include <QTimer>
 
-#include "app/net/listen_address.h"
-#include "app/process/diagnostic.h"
+#include "app/common/net/listen_address.h"
+#include "app/common/process/diagnostic.h"
 
 namespace qs::testing {
 

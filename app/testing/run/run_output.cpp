@@ -1,9 +1,9 @@
 #include "app/testing/run/run_output.h"
 
 #include "app/common/plain_text.h"
+#include "app/common/process/diagnostic.h"
+#include "app/common/process/output_stream.h"
 #include "app/common/save_file.h"
-#include "app/process/diagnostic.h"
-#include "app/process/output_stream.h"
 #include "engine/base/format.h"
 
 namespace qs::testing {

@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "app/net/peer_program.h"
+#include "app/common/net/peer_program.h"
 #include "app/testing/run/local_scenario_runner.h"
 #include "engine/base/format.h"
 

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "app/common/monotonic_clock.h"
+#include "app/common/process/diagnostic.h"
 #include "app/common/temporary_directory.h"
-#include "app/process/diagnostic.h"
 #include "app/recording/recording_files.h"
 #include "engine/base/format.h"
 

@@ -2,7 +2,7 @@
 
 #include <QThread>
 
-#include "app/process/quit_signals.h"
+#include "app/common/process/quit_signals.h"
 #include "engine/base/format.h"
 
 namespace qs::testing {

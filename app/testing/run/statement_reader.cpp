@@ -5,7 +5,7 @@
 #include <QRegularExpression>
 #include <algorithm>
 
-#include "app/process/diagnostic.h"
+#include "app/common/process/diagnostic.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/trace/command/keywords.h"
 #include "engine/trace/command/tokens.h"

@@ -9,7 +9,7 @@
 #include <set>
 
 #include "app/backend/api/command_dispatcher.h"
-#include "app/process/async_line_reader.h"
+#include "app/common/process/async_line_reader.h"
 
 namespace qs::testing {
 

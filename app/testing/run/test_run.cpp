@@ -11,8 +11,8 @@
 
 #include "app/backend/local/unsupported_commands.h"
 #include "app/common/monotonic_clock.h"
-#include "app/net/peer_program.h"
-#include "app/process/diagnostic.h"
+#include "app/common/net/peer_program.h"
+#include "app/common/process/diagnostic.h"
 #include "app/testing/run/program_history.h"
 #include "app/testing/run/run_setup.h"
 #include "engine/base/format.h"

@@ -6,7 +6,7 @@
 #include <QTimer>
 #include <memory>
 
-#include "app/process/quit_signals.h"
+#include "app/common/process/quit_signals.h"
 #include "app/testing/run/local_scenario_runner.h"
 #include "app/testing/run/run_ensemble.h"
 #include "app/testing/run/run_output.h"

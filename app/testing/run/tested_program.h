@@ -3,7 +3,7 @@
 
 #include <deque>
 
-#include "app/process/cleanup_process.h"
+#include "app/common/process/cleanup_process.h"
 #include "app/testing/run/instance_tracker.h"
 #include "app/testing/run/program_instance.h"
 #include "app/testing/run/run_options.h"

@@ -1,6 +1,6 @@
 #include "app/testing/run/verdict.h"
 
-#include "app/process/diagnostic.h"
+#include "app/common/process/diagnostic.h"
 #include "engine/base/enum_names.h"
 #include "engine/base/format.h"
 

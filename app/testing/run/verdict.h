@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "app/process/process_failure.h"
+#include "app/common/process/process_failure.h"
 #include "engine/analysis/fault_audit.h"
 
 namespace qs::testing {

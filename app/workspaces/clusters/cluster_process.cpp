@@ -8,7 +8,7 @@
 #include "app/cluster/files/cluster_config.h"
 #include "app/common/language_manager.h"
 #include "app/common/plain_text.h"
-#include "app/process/command_error.h"
+#include "app/common/process/command_error.h"
 
 namespace qs::workspaces {
 

@@ -10,7 +10,7 @@
 #include <QSpinBox>
 
 #include "app/cluster/files/cluster.h"
-#include "app/net/port_block.h"
+#include "app/common/net/port_block.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"

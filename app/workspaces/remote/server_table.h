@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "app/client/server_report.h"
-#include "app/net/server_socket.h"
+#include "app/common/net/server_socket.h"
 #include "app/ui/widgets/table_model.h"
 #include "engine/client/session/connect_string.h"
 

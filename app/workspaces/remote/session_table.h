@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "app/client/session_report.h"
-#include "app/net/server_socket.h"
+#include "app/common/net/server_socket.h"
 #include "app/ui/widgets/row_model.h"
 #include "app/views/clients/session_list.h"
 #include "engine/client/session/connect_string.h"

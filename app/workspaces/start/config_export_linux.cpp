@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "app/cluster/files/server_files.h"
+#include "app/common/net/port_block.h"
 #include "app/common/save_file.h"
-#include "app/net/port_block.h"
 #include "engine/base/io/trusted_path.h"
 
 namespace qs::workspaces {

@@ -14,8 +14,8 @@
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/backend/simulator/simulator_run.h"
+#include "app/common/net/program_names.h"
 #include "app/model/text/caption_text.h"
-#include "app/net/program_names.h"
 #include "app/shell/main_window.h"
 #include "app/shell/snapshot_window.h"
 #include "app/ui/frame/window_frame.h"

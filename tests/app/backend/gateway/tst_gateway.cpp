@@ -6,7 +6,7 @@
 
 #include "app/backend/gateway/gateway.h"
 #include "app/backend/simulator/simulator_backend.h"
-#include "app/net/listen_address.h"
+#include "app/common/net/listen_address.h"
 #include "tests/support/ports.h"
 
 namespace tst_gateway {

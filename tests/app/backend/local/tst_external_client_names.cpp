@@ -6,7 +6,7 @@
 
 #include "app/backend/local/external_client_names.h"
 
-#include "app/net/peer_program.h"
+#include "app/common/net/peer_program.h"
 
 namespace tst_external_client_names {
 

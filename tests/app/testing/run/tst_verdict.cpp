@@ -1,7 +1,7 @@
 // Tests every verdict of a run, with handwritten traces. Each test runs twice, the second time with reworded reasons.
 #include <QTest>
 
-#include "app/process/diagnostic.h"
+#include "app/common/process/diagnostic.h"
 #include "app/testing/run/run_outcome.h"
 #include "tests/support/program_trace.h"
 #include "tests/support/recordings.h"

@@ -1,4 +1,4 @@
-#include "app/net/client_socket.h"
+#include "app/common/net/client_socket.h"
 
 #include <algorithm>
 #include <chrono>

@@ -1,4 +1,4 @@
-#include "app/process/output_stream.h"
+#include "app/common/process/output_stream.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -12,7 +12,7 @@
 #include <climits>
 #include <utility>
 
-#include "app/process/quit_signals.h"
+#include "app/common/process/quit_signals.h"
 
 namespace qs::process {
 

@@ -1,4 +1,4 @@
-#include "app/net/peer_program.h"
+#include "app/common/net/peer_program.h"
 
 #include <dirent.h>
 #include <unistd.h>

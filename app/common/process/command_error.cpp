@@ -1,4 +1,4 @@
-#include "app/process/command_error.h"
+#include "app/common/process/command_error.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

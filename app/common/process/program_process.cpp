@@ -1,4 +1,4 @@
-#include "app/process/program_process.h"
+#include "app/common/process/program_process.h"
 
 #include <fcntl.h>
 #include <sys/wait.h>
@@ -12,9 +12,9 @@
 #include <cstring>
 #include <set>
 
-#include "app/process/diagnostic.h"
-#include "app/process/output_stream.h"
-#include "app/process/reaper.h"
+#include "app/common/process/diagnostic.h"
+#include "app/common/process/output_stream.h"
+#include "app/common/process/reaper.h"
 
 namespace qs::process {
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "app/net/peer_program.h"
+#include "app/common/net/peer_program.h"
 #include "engine/trace/command/client_name_status.h"
 #include "engine/trace/command/command.h"
 

@@ -1,4 +1,4 @@
-#include "app/net/program_names.h"
+#include "app/common/net/program_names.h"
 
 #include <algorithm>
 

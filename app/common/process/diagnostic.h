@@ -15,7 +15,7 @@ inline constexpr int ExitViolation = 3;
 
 /// Writes `line` and a line feed.
 void printDiagnostic(const QString& line);
-/// Writes "quorumscope: ", `message` and a line feed, or a structured error (app/process/command_error.h).
+/// Writes "quorumscope: ", `message` and a line feed, or a structured error (app/common/process/command_error.h).
 void printError(std::string_view message);
 /// Prints the error and returns `exitCode`.
 int failWith(std::string_view message, int exitCode = ExitBadInput);

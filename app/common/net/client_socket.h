@@ -10,7 +10,7 @@
 #include <functional>
 #include <utility>
 
-#include "app/net/server_socket.h"
+#include "app/common/net/server_socket.h"
 #include "engine/client/session/client.h"
 #include "engine/trace/record/record.h"
 

@@ -1,4 +1,4 @@
-#include "app/process/process_failure.h"
+#include "app/common/process/process_failure.h"
 
 #include "engine/base/format.h"
 

@@ -1,9 +1,9 @@
-#include "app/process/diagnostic.h"
+#include "app/common/process/diagnostic.h"
 
 #include <cstdio>
 
-#include "app/process/command_error.h"
-#include "app/process/output_stream.h"
+#include "app/common/process/command_error.h"
+#include "app/common/process/output_stream.h"
 #include "engine/base/printable.h"
 
 namespace qs::process {

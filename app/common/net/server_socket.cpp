@@ -1,4 +1,4 @@
-#include "app/net/server_socket.h"
+#include "app/common/net/server_socket.h"
 
 #include <QCoreApplication>
 #include <QNetworkProxyFactory>

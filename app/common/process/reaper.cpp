@@ -1,4 +1,4 @@
-#include "app/process/reaper.h"
+#include "app/common/process/reaper.h"
 
 #include <fcntl.h>
 #include <sys/wait.h>

@@ -6,8 +6,8 @@
 #include <array>
 #include <map>
 
-#include "app/net/peer_program.h"
-#include "app/process/process_failure.h"
+#include "app/common/net/peer_program.h"
+#include "app/common/process/process_failure.h"
 #include "engine/base/result.h"
 
 namespace qs::process {

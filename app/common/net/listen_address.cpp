@@ -1,4 +1,4 @@
-#include "app/net/listen_address.h"
+#include "app/common/net/listen_address.h"
 
 #include <QCoreApplication>
 #include <QNetworkInterface>

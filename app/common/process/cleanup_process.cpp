@@ -1,4 +1,4 @@
-#include "app/process/cleanup_process.h"
+#include "app/common/process/cleanup_process.h"
 
 #include <fcntl.h>
 #include <sys/wait.h>
@@ -9,8 +9,8 @@
 #include <csignal>
 #include <set>
 
-#include "app/net/peer_program.h"
-#include "app/process/program_process.h"
+#include "app/common/net/peer_program.h"
+#include "app/common/process/program_process.h"
 
 namespace qs::process {
 

@@ -1,4 +1,4 @@
-#include "app/process/async_line_reader.h"
+#include "app/common/process/async_line_reader.h"
 
 #include <unistd.h>
 

@@ -1,4 +1,4 @@
-#include "app/net/port_reservation.h"
+#include "app/common/net/port_reservation.h"
 
 #include <netinet/in.h>
 #include <sys/socket.h>

@@ -5,7 +5,7 @@
 #include <QSignalSpy>
 #include <QTest>
 
-#include "app/process/async_line_reader.h"
+#include "app/common/process/async_line_reader.h"
 
 namespace tst_line_input {
 

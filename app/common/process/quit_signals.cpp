@@ -1,4 +1,4 @@
-#include "app/process/quit_signals.h"
+#include "app/common/process/quit_signals.h"
 
 #include <fcntl.h>
 #include <unistd.h>

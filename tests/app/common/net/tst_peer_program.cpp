@@ -3,7 +3,7 @@
 #include <QTcpSocket>
 #include <QTest>
 
-#include "app/net/peer_program.h"
+#include "app/common/net/peer_program.h"
 
 namespace tst_peer_program {
 

@@ -1,9 +1,9 @@
-#include "app/net/port_block.h"
+#include "app/common/net/port_block.h"
 
 #include <QHostAddress>
 #include <QTcpServer>
 
-#include "app/net/port_reservation.h"
+#include "app/common/net/port_reservation.h"
 #include "engine/base/phrases.h"
 
 namespace qs::net {
