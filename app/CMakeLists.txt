@@ -48,7 +48,6 @@ qs_module(ui/widgets USES engine/base common ui/style)
 qs_module(ui/frame USES ui/style ui/widgets)
 
 set(precompiled qt_core)
-qs_module(recording USES engine/base/io engine/trace/* engine/invariants common)
 
 qs_module(backend/api USES engine/base engine/trace/* engine/server/control engine/simulation/simulator
           engine/simulation/scenario common)
@@ -59,7 +58,7 @@ qs_module(backend/simulator USES engine/base engine/base/io engine/trace/* engin
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*
           engine/invariants engine/analysis engine/analysis/incidents engine/client/session engine/client/recipes
           engine/server/control engine/simulation/executor common common/net backend/api)
-qs_module(backend/recording USES engine/base engine/trace/* common recording backend/api)
+qs_module(backend/recording_files USES engine/base engine/base/io engine/trace/* engine/invariants common backend/api)
 
 qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/config engine/trace/* common)
 qs_module(model/state USES engine/base engine/zookeeper/tree engine/trace/command engine/trace/record engine/analysis
@@ -89,18 +88,20 @@ qs_module(client USES engine/base engine/base/io engine/base/platform engine/zoo
 qs_module(cluster/files USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec
           engine/zookeeper/config engine/server/storage engine/server/control common common/net backend/local)
 qs_module(cluster/backup USES engine/base engine/trace/record engine/server/storage engine/server/files common)
-qs_module(cluster/history USES engine/trace/* engine/invariants recording)
+qs_module(cluster/history USES engine/trace/* engine/invariants backend/recording_files)
 qs_module(cluster/daemon USES engine/base engine/base/platform common common/net
           common/process backend/api backend/local cluster/files cluster/history)
 qs_module(cluster/lifecycle USES engine/base common common/process model/store cluster/files cluster/daemon)
 
-qs_module(backend_factory USES engine/base backend/simulator backend/local backend/recording cluster/daemon)
+qs_module(backend_factory USES engine/base backend/simulator backend/local backend/recording_files cluster/daemon)
 
 qs_module(testing/run USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
-          engine/invariants engine/analysis engine/simulation/scenario common common/net common/process recording
-          backend/api backend/simulator backend/local model/state cluster/files cluster/daemon backend_factory)
+          engine/invariants engine/analysis engine/simulation/scenario common common/net common/process backend/api
+          backend/simulator backend/local backend/recording_files model/state cluster/files cluster/daemon
+          backend_factory)
 qs_module(testing/campaign USES engine/base engine/base/io engine/zookeeper/tree engine/trace/*
-          engine/simulation/scenario common common/net common/process recording model/store cluster/files testing/run)
+          engine/simulation/scenario common common/net common/process backend/recording_files model/store cluster/files
+          testing/run)
 
 set(precompiled qt_widgets)
 qs_module(views/common USES engine/base engine/trace/* ui/style ui/widgets model/*)
@@ -132,8 +133,8 @@ qs_module(views/run/export USES engine/base common ui/* model/* views/playback v
 set(precompiled qt_core)
 qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/trace/* engine/analysis/*
           engine/client/session engine/server/control engine/simulation/simulator engine/simulation/cli common
-          common/net common/process recording backend/simulator model/store model/znodes diagnostics client cluster/*
-          testing/run testing/campaign)
+          common/net common/process backend/simulator backend/recording_files model/store model/znodes diagnostics
+          client cluster/* testing/run testing/campaign)
 
 set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator
@@ -147,7 +148,7 @@ qs_module(workspaces/compare USES engine/base engine/simulation/scenario engine/
 qs_module(workspaces/recipes USES engine/base/platform engine/trace/command common ui/* model/*)
 qs_module(workspaces/fault_test USES engine/base engine/base/io common ui/* backend/simulator model/store
           cluster/daemon testing/run testing/campaign views/history/charts)
-qs_module(workspaces/incidents USES engine/analysis/* common ui/* recording model/* diagnostics
+qs_module(workspaces/incidents USES engine/analysis/* common ui/* backend/recording_files model/* diagnostics
           views/history/charts)
 qs_module(workspaces/debug USES engine/base engine/zookeeper/codec engine/trace/* common ui/* model/* diagnostics
           views/common views/topology views/clients views/faults workspaces/fault_test workspaces/incidents)
@@ -160,8 +161,8 @@ qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/* model
           views/znodes/editor views/znodes/browser)
 
 qs_module(shell USES engine/base engine/base/platform engine/trace/command engine/trace/recording engine/server/control
-          engine/simulation/simulator engine/simulation/scenario common common/net common/process ui/* recording
-          backend/* model/* cluster/files cluster/history cluster/daemon backend_factory views/* cli workspaces/*
+          engine/simulation/simulator engine/simulation/scenario common common/net common/process ui/* backend/* model/*
+          cluster/files cluster/history cluster/daemon backend_factory views/* cli workspaces/*
           LINKS PkgConfig::libdeflate)
 
 qs_module(web USES common ui/* backend/simulator model/store shell)

@@ -5,7 +5,7 @@
 #include <memory>
 #include <variant>
 
-#include "app/backend/recording/file_backend.h"
+#include "app/backend/recording_files/file_backend.h"
 #include "app/backend/simulator/simulator_backend.h"
 
 #if QS_LOCAL_CLUSTERS

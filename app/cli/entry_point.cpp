@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <cstring>
 
+#include "app/backend/recording_files/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/cli/cluster_actions.h"
 #include "app/cli/history_actions.h"
@@ -15,7 +16,6 @@
 #include "app/common/language_manager.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/reaper.h"
-#include "app/recording/recording_files.h"
 #include "app/testing/campaign/campaign.h"
 #include "app/testing/run/headless.h"
 #include "engine/base/io/standard_streams.h"

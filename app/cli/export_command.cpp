@@ -3,12 +3,12 @@
 #include <QFileInfo>
 #include <QRegularExpression>
 
+#include "app/backend/recording_files/recording_files.h"
 #include "app/cli/history_command.h"
 #include "app/cli/option_values.h"
 #include "app/cli/scenario_argument.h"
 #include "app/cli/usage.h"
 #include "app/cluster/files/cluster.h"
-#include "app/recording/recording_files.h"
 
 namespace qs::cli {
 

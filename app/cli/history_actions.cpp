@@ -4,6 +4,7 @@
 #include <QThread>
 #include <iostream>
 
+#include "app/backend/recording_files/recording_files.h"
 #include "app/cli/history_coverage.h"
 #include "app/cli/history_explanation.h"
 #include "app/cli/history_lists.h"
@@ -13,7 +14,6 @@
 #include "app/common/process/quit_signals.h"
 #include "app/diagnostics/incident_text.h"
 #include "app/model/store/text.h"
-#include "app/recording/recording_files.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/cli/subcommand.h"

@@ -3,9 +3,9 @@
 #include <QFileInfo>
 #include <algorithm>
 
+#include "app/backend/recording_files/recording_files.h"
 #include "app/common/plain_error.h"
 #include "app/model/store/text.h"
-#include "app/recording/recording_files.h"
 
 namespace qs::cli {
 

@@ -6,7 +6,7 @@
 #include <QTimer>
 
 #include "app/backend/api/backend_handle.h"
-#include "app/backend/recording/history_pager.h"
+#include "app/backend/recording_files/history_pager.h"
 #include "app/model/run/live_status.h"
 #include "app/model/run/run.h"
 

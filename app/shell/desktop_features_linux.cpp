@@ -2,9 +2,9 @@
 
 #include <QFileInfo>
 
+#include "app/backend/recording_files/recording_files.h"
 #include "app/cluster/files/cluster.h"
 #include "app/cluster/history/cluster_history.h"
-#include "app/recording/recording_files.h"
 #include "app/shell/cluster_switcher_linux.h"
 #include "app/shell/main_window.h"
 #include "app/shell/window_panels.h"

@@ -7,7 +7,7 @@
 #include <deque>
 
 #include "app/backend/api/backend_handle.h"
-#include "app/backend/recording/history_pager.h"
+#include "app/backend/recording_files/history_pager.h"
 #include "app/model/run/live_status.h"
 #include "app/model/run/run.h"
 #include "app/shell/canvas_clock.h"

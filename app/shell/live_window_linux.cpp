@@ -4,12 +4,12 @@
 #include <QSettings>
 #include <memory>
 
+#include "app/backend/recording_files/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/cluster/daemon/daemon_connection.h"
 #include "app/common/language_manager.h"
 #include "app/common/net/port_block.h"
 #include "app/common/process/diagnostic.h"
-#include "app/recording/recording_files.h"
 #include "app/shell/main_window.h"
 #include "app/shell/open_request.h"
 #include "app/shell/preferences.h"

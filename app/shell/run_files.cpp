@@ -8,11 +8,11 @@
 #include <QSettings>
 #include <utility>
 
+#include "app/backend/recording_files/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
-#include "app/recording/recording_files.h"
 #include "app/shell/branch_dialog.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"

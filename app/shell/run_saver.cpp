@@ -6,11 +6,11 @@
 #include <QProgressDialog>
 #include <future>
 
+#include "app/backend/recording_files/recording_files.h"
 #include "app/common/plain_text.h"
 #include "app/common/web_site.h"
 #include "app/model/run/branch_comparison.h"
 #include "app/model/store/text.h"
-#include "app/recording/recording_files.h"
 #include "app/shell/main_window.h"
 #include "app/shell/run_files.h"
 #include "app/shell/run_link.h"

@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/backend/recording_files/recording_files.h"
 #include "app/model/recipes/lock_state.h"
 #include "app/model/run/run.h"
-#include "app/recording/recording_files.h"
 
 using namespace qs;
 using namespace qs::model;

@@ -4,7 +4,7 @@
 #include <QDir>
 #include <algorithm>
 
-#include "app/recording/recording_files.h"
+#include "app/backend/recording_files/recording_files.h"
 #include "engine/invariants/checker.h"
 
 namespace qs::cluster {

@@ -1,7 +1,7 @@
 // Stores the records of a run that are in memory, for all views. It lives on the GUI thread.
 //
 // In a long run, these records are a window of the history: a checkpoint, and the consecutive records after it. The
-// rest is in the run's recording (app/backend/recording/history_pager.h).
+// rest is in the run's recording (app/backend/recording_files/history_pager.h).
 #pragma once
 
 #include <deque>

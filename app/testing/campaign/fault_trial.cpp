@@ -5,11 +5,11 @@
 #include <QJsonDocument>
 #include <QRegularExpression>
 
+#include "app/backend/recording_files/recording_files.h"
 #include "app/cluster/files/cluster_config.h"
 #include "app/common/plain_error.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/save_file.h"
-#include "app/recording/recording_files.h"
 #include "app/testing/run/headless.h"
 #include "engine/base/format.h"
 #include "engine/simulation/scenario/step_evaluator.h"

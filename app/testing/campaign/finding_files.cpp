@@ -4,12 +4,12 @@
 #include <QDir>
 #include <QRegularExpression>
 
+#include "app/backend/recording_files/recording_files.h"
+#include "app/backend/recording_files/trace_file.h"
 #include "app/common/net/peer_program.h"
 #include "app/common/plain_text.h"
 #include "app/common/save_file.h"
 #include "app/model/store/text.h"
-#include "app/recording/recording_files.h"
-#include "app/recording/trace_file.h"
 #include "app/testing/campaign/fault_trial.h"
 #include "engine/base/format.h"
 

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/backend/recording_files/recording_files.h"
 #include "app/common/monotonic_clock.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/temporary_directory.h"
-#include "app/recording/recording_files.h"
 #include "engine/base/format.h"
 
 namespace qs::testing {

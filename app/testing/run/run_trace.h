@@ -7,7 +7,7 @@
 #include <memory>
 
 #include "app/backend/api/command_dispatcher.h"
-#include "app/recording/trace_file.h"
+#include "app/backend/recording_files/trace_file.h"
 #include "engine/trace/recording/recorder.h"
 
 namespace qs::testing {

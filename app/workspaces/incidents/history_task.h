@@ -4,8 +4,8 @@
 #include <QElapsedTimer>
 #include <QFutureWatcher>
 
+#include "app/backend/recording_files/history_source.h"
 #include "app/model/history/trace_index.h"
-#include "app/recording/history_source.h"
 #include "app/ui/widgets/single_shot_timer.h"
 
 namespace qs::workspaces {

@@ -1,7 +1,7 @@
 // Tests the parts of the Incidents page that need no window.
 #include <QTest>
 
-#include "app/recording/history_source.h"
+#include "app/backend/recording_files/history_source.h"
 #include "app/workspaces/incidents/report_page.h"
 #include "app/workspaces/incidents/request_search.h"
 #include "app/workspaces/incidents/waterfall_view.h"

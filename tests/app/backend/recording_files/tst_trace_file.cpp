@@ -3,8 +3,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "app/recording/recording_files.h"
-#include "app/recording/trace_file.h"
+#include "app/backend/recording_files/recording_files.h"
+#include "app/backend/recording_files/trace_file.h"
 #include "tests/support/batches.h"
 #include "tests/support/recordings.h"
 

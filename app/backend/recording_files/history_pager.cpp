@@ -1,7 +1,7 @@
-#include "app/backend/recording/history_pager.h"
+#include "app/backend/recording_files/history_pager.h"
 
+#include "app/backend/recording_files/recording_files.h"
 #include "app/common/monotonic_clock.h"
-#include "app/recording/recording_files.h"
 #include "engine/base/phrases.h"
 
 namespace qs::backend {

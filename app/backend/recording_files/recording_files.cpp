@@ -1,4 +1,4 @@
-#include "app/recording/recording_files.h"
+#include "app/backend/recording_files/recording_files.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -1,6 +1,6 @@
-#include "app/backend/recording/file_backend.h"
+#include "app/backend/recording_files/file_backend.h"
 
-#include "app/recording/recording_files.h"
+#include "app/backend/recording_files/recording_files.h"
 #include "engine/base/phrases.h"
 
 namespace qs::backend {

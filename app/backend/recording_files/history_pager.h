@@ -9,8 +9,8 @@
 #include <set>
 
 #include "app/backend/api/backend.h"
+#include "app/backend/recording_files/history_source.h"
 #include "app/common/history_extent.h"
-#include "app/recording/history_source.h"
 #include "engine/trace/recording/recorder.h"
 
 namespace qs::backend {

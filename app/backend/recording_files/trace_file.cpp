@@ -1,12 +1,12 @@
-#include "app/recording/trace_file.h"
+#include "app/backend/recording_files/trace_file.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QDir>
 #include <QRegularExpression>
 
+#include "app/backend/recording_files/recording_files.h"
 #include "app/common/save_file.h"
-#include "app/recording/recording_files.h"
 
 namespace qs::recording {
 

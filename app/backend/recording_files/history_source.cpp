@@ -1,8 +1,8 @@
-#include "app/recording/history_source.h"
+#include "app/backend/recording_files/history_source.h"
 
 #include <algorithm>
 
-#include "app/recording/recording_files.h"
+#include "app/backend/recording_files/recording_files.h"
 
 namespace qs::recording {
 
