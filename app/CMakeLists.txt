@@ -27,7 +27,7 @@ qs_precompile(qt_widgets LINKS Qt6::Widgets HEADERS ${headers} ${widget_headers}
 string(JOIN "|" separate_units backend/local views/topology "views/history/(charts|txn_log)" "views/znodes/.+"
        "workspaces/(clusters|compare|debug|incidents|learn|recipes|remote)")
 
-set(linux_only common/net common/process backend/gateway backend/local client cluster/files cluster/backup cluster/history
+set(linux_only common/net common/process backend/gateway backend/local client cluster/directory cluster/backup
                cluster/daemon cluster/lifecycle testing/run testing/campaign cli workspaces/fault_test
                workspaces/incidents workspaces/debug workspaces/remote workspaces/clusters workspaces/data_directory)
 if(NOT EMSCRIPTEN)
@@ -85,23 +85,23 @@ qs_module(diagnostics USES engine/base engine/trace/record engine/analysis/* mod
 qs_module(client USES engine/base engine/base/io engine/base/platform engine/zookeeper/tree engine/trace/command
           engine/client/session common common/net model/znodes LINKS PkgConfig::libsasl2)
 
-qs_module(cluster/files USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec
-          engine/zookeeper/config engine/server/storage engine/server/control common common/net backend/local)
+qs_module(cluster/directory USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec
+          engine/zookeeper/config engine/trace/recording engine/invariants engine/server/storage engine/server/control
+          common common/net backend/local backend/recording_files)
 qs_module(cluster/backup USES engine/base engine/trace/record engine/server/storage engine/server/files common)
-qs_module(cluster/history USES engine/trace/* engine/invariants backend/recording_files)
-qs_module(cluster/daemon USES engine/base engine/base/platform common common/net
-          common/process backend/api backend/local cluster/files cluster/history)
-qs_module(cluster/lifecycle USES engine/base common common/process model/store cluster/files cluster/daemon)
-
-qs_module(backend_factory USES engine/base backend/simulator backend/local backend/recording_files cluster/daemon)
+qs_module(cluster/daemon USES engine/base engine/base/platform common common/net common/process backend/api
+          backend/local cluster/directory)
+qs_module(cluster/lifecycle USES engine/base common common/process model/store cluster/directory cluster/daemon)
+qs_module(cluster/backend_factory USES engine/base backend/simulator backend/local backend/recording_files
+          cluster/daemon)
 
 qs_module(testing/run USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
           engine/invariants engine/analysis engine/simulation/scenario common common/net common/process backend/api
-          backend/simulator backend/local backend/recording_files model/state cluster/files cluster/daemon
-          backend_factory)
+          backend/simulator backend/local backend/recording_files model/state cluster/directory cluster/daemon
+          cluster/backend_factory)
 qs_module(testing/campaign USES engine/base engine/base/io engine/zookeeper/tree engine/trace/*
-          engine/simulation/scenario common common/net common/process backend/recording_files model/store cluster/files
-          testing/run)
+          engine/simulation/scenario common common/net common/process backend/recording_files model/store
+          cluster/directory testing/run)
 
 set(precompiled qt_widgets)
 qs_module(views/common USES engine/base engine/trace/* ui/style ui/widgets model/*)
@@ -138,7 +138,7 @@ qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/trace/
 
 set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator
-          engine/simulation/scenario common ui/* common/net backend/simulator model/* cluster/files views/topology)
+          engine/simulation/scenario common ui/* common/net backend/simulator model/* cluster/directory views/topology)
 qs_module(workspaces/learn USES engine/base engine/trace/* engine/simulation/scenario common ui/* backend/simulator
           model/* views/common views/topology views/playback views/history/txn_log)
 qs_module(workspaces/explore USES common ui/* model/*
@@ -156,14 +156,13 @@ qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engi
           model/* client views/topology views/znodes/editor views/znodes/actions views/znodes/browser
           views/clients views/history/charts)
 qs_module(workspaces/clusters USES engine/server/control engine/simulation/simulator common common/net common/process
-          ui/* model/store client cluster/files cluster/daemon views/common workspaces/remote)
+          ui/* model/store client cluster/directory cluster/daemon views/common workspaces/remote)
 qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/* model/store model/znodes cluster/backup
           views/znodes/editor views/znodes/browser)
 
 qs_module(shell USES engine/base engine/base/platform engine/trace/command engine/trace/recording engine/server/control
           engine/simulation/simulator engine/simulation/scenario common common/net common/process ui/* backend/* model/*
-          cluster/files cluster/history cluster/daemon backend_factory views/* cli workspaces/*
-          LINKS PkgConfig::libdeflate)
+          cluster/directory cluster/daemon cluster/backend_factory views/* cli workspaces/* LINKS PkgConfig::libdeflate)
 
 qs_module(web USES common ui/* backend/simulator model/store shell)
 

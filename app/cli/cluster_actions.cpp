@@ -5,7 +5,7 @@
 #include "app/cli/cluster_queries.h"
 #include "app/cluster/backup/backup.h"
 #include "app/cluster/daemon/daemon_connection.h"
-#include "app/cluster/files/cluster_config.h"
+#include "app/cluster/directory/cluster_config.h"
 #include "app/cluster/lifecycle/cluster_lifecycle.h"
 #include "app/common/net/listen_address.h"
 #include "app/common/process/diagnostic.h"

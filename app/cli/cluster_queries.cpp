@@ -9,8 +9,8 @@
 
 #include "app/cli/history_actions.h"
 #include "app/cluster/daemon/daemon_connection.h"
-#include "app/cluster/files/cluster_config.h"
-#include "app/cluster/files/cluster_log.h"
+#include "app/cluster/directory/cluster_config.h"
+#include "app/cluster/directory/cluster_log.h"
 #include "app/common/process/diagnostic.h"
 #include "app/model/store/text.h"
 #include "engine/base/io/standard_streams.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/cli/cluster_command.h"
-#include "app/cluster/files/cluster.h"
+#include "app/cluster/directory/cluster.h"
 
 namespace qs::cli {
 

@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "app/backend/simulator/simulator_backend.h"
-#include "app/cluster/files/cluster.h"
+#include "app/cluster/directory/cluster.h"
 #include "engine/base/cli/command_line.h"
 
 namespace qs::cli {

@@ -12,7 +12,7 @@
 #include "app/cli/scenario_argument.h"
 #include "app/cli/znode_actions.h"
 #include "app/cluster/daemon/daemon_main.h"
-#include "app/cluster/files/cluster_config.h"
+#include "app/cluster/directory/cluster_config.h"
 #include "app/common/language_manager.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/reaper.h"

@@ -8,7 +8,7 @@
 #include "app/cli/option_values.h"
 #include "app/cli/scenario_argument.h"
 #include "app/cli/usage.h"
-#include "app/cluster/files/cluster.h"
+#include "app/cluster/directory/cluster.h"
 
 namespace qs::cli {
 

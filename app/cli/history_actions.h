@@ -3,7 +3,7 @@
 
 #include "app/cli/history_command.h"
 #include "app/cli/history_output.h"
-#include "app/cluster/files/cluster.h"
+#include "app/cluster/directory/cluster.h"
 
 namespace qs::cli {
 

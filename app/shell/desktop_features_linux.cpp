@@ -3,8 +3,8 @@
 #include <QFileInfo>
 
 #include "app/backend/recording_files/recording_files.h"
-#include "app/cluster/files/cluster.h"
-#include "app/cluster/history/cluster_history.h"
+#include "app/cluster/directory/cluster.h"
+#include "app/cluster/directory/cluster_history.h"
 #include "app/shell/cluster_switcher_linux.h"
 #include "app/shell/main_window.h"
 #include "app/shell/window_panels.h"

@@ -8,7 +8,7 @@
 #include <optional>
 
 #include "app/backend/api/backend_handle.h"
-#include "app/backend_factory/any_backend_options.h"
+#include "app/cluster/backend_factory/any_backend_options.h"
 #include "app/model/run/live_status.h"
 #include "app/model/run/run.h"
 #include "app/model/store/command_sink.h"

@@ -4,7 +4,7 @@
 #include <variant>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/backend_factory/any_backend_options.h"
+#include "app/cluster/backend_factory/any_backend_options.h"
 #include "app/workspaces/start/ensemble_options.h"
 
 namespace qs::shell {

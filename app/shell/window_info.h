@@ -6,7 +6,7 @@
 #include <memory>
 
 #include "app/backend/recording_files/history_source.h"
-#include "app/backend_factory/any_backend_options.h"
+#include "app/cluster/backend_factory/any_backend_options.h"
 #include "app/common/lesson_state.h"
 #include "app/shell/desktop_features.h"
 #include "app/workspaces/compare/shared_comparison.h"

@@ -7,7 +7,7 @@
 #include <QThread>
 #include <atomic>
 
-#include "app/cluster/files/cluster.h"
+#include "app/cluster/directory/cluster.h"
 #include "app/model/store/replay.h"
 #include "app/shell/main_window.h"
 #include "app/shell/session_switcher.h"

@@ -5,7 +5,7 @@
 
 #include "app/cluster/daemon/daemon_connection.h"
 #include "app/cluster/daemon/socket_address.h"
-#include "app/cluster/history/cluster_history.h"
+#include "app/cluster/directory/cluster_history.h"
 #include "app/common/process/command_error.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"

@@ -10,7 +10,7 @@
 
 #include "app/backend/local/local_backend.h"
 #include "app/cluster/daemon/daemon_protocol.h"
-#include "app/cluster/files/cluster.h"
+#include "app/cluster/directory/cluster.h"
 
 namespace qs::cluster {
 

@@ -6,7 +6,7 @@
 #include <memory>
 
 #include "app/cluster/daemon/daemon_protocol.h"
-#include "app/cluster/files/cluster.h"
+#include "app/cluster/directory/cluster.h"
 
 namespace qs::cluster {
 

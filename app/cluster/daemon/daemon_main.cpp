@@ -10,8 +10,8 @@
 
 #include "app/backend/local/local_backend.h"
 #include "app/cluster/daemon/daemon_server.h"
-#include "app/cluster/files/cluster_log.h"
-#include "app/cluster/history/cluster_history.h"
+#include "app/cluster/directory/cluster_history.h"
+#include "app/cluster/directory/cluster_log.h"
 #include "app/common/monotonic_clock.h"
 #include "app/common/process/cleanup_process.h"
 #include "app/common/process/diagnostic.h"

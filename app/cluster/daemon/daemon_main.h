@@ -1,7 +1,7 @@
 // The daemon, which supervises the servers of one named cluster until it receives SIGTERM or its owner exits.
 #pragma once
 
-#include "app/cluster/files/cluster.h"
+#include "app/cluster/directory/cluster.h"
 
 namespace qs::cluster {
 

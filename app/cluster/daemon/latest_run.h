@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "app/cluster/daemon/daemon_connection.h"
-#include "app/cluster/history/cluster_history.h"
+#include "app/cluster/directory/cluster_history.h"
 
 namespace qs::cluster {
 

@@ -5,7 +5,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include "app/cluster/files/cluster.h"
+#include "app/cluster/directory/cluster.h"
 
 namespace qs::cluster {
 

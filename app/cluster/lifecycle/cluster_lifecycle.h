@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/cluster/daemon/daemon_connection.h"
-#include "app/cluster/files/cluster_log.h"
+#include "app/cluster/directory/cluster_log.h"
 
 namespace qs::cluster {
 

@@ -6,7 +6,7 @@
 #include <QRegularExpression>
 
 #include "app/backend/recording_files/recording_files.h"
-#include "app/cluster/files/cluster_config.h"
+#include "app/cluster/directory/cluster_config.h"
 #include "app/common/plain_error.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/save_file.h"

@@ -4,7 +4,7 @@
 #include <QElapsedTimer>
 
 #include "app/backend/api/command_dispatcher.h"
-#include "app/backend_factory/any_backend_options.h"
+#include "app/cluster/backend_factory/any_backend_options.h"
 
 namespace qs::testing {
 

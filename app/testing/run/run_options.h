@@ -5,7 +5,7 @@
 #include <variant>
 
 #include "app/backend/simulator/simulator_backend.h"
-#include "app/cluster/files/cluster.h"
+#include "app/cluster/directory/cluster.h"
 #include "app/testing/run/probe_command.h"
 #include "engine/simulation/scenario/selection.h"
 

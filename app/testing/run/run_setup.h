@@ -1,7 +1,7 @@
 // Checks that a scenario fits the ensemble that the options of a run select, and prepares that ensemble.
 #pragma once
 
-#include "app/backend_factory/any_backend_options.h"
+#include "app/cluster/backend_factory/any_backend_options.h"
 #include "app/testing/run/run_options.h"
 
 namespace qs::testing {

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/cluster/files/cluster_config.h"
+#include "app/cluster/directory/cluster_config.h"
 
 class QLineEdit;
 class QPushButton;

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/cluster/files/cluster_log.h"
+#include "app/cluster/directory/cluster_log.h"
 #include "app/ui/widgets/searchable.h"
 
 class QComboBox;

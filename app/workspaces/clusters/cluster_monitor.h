@@ -5,8 +5,8 @@
 #include <memory>
 
 #include "app/cluster/daemon/daemon_connection.h"
-#include "app/cluster/files/cluster_config.h"
-#include "app/cluster/files/cluster_log.h"
+#include "app/cluster/directory/cluster_config.h"
+#include "app/cluster/directory/cluster_log.h"
 #include "app/ui/widgets/single_shot_timer.h"
 
 namespace qs::workspaces {

@@ -5,7 +5,7 @@
 #include <QSettings>
 
 #include "app/cluster/daemon/daemon_backend.h"
-#include "app/cluster/files/cluster_config.h"
+#include "app/cluster/directory/cluster_config.h"
 #include "app/common/language_manager.h"
 #include "app/common/plain_text.h"
 #include "app/common/process/command_error.h"

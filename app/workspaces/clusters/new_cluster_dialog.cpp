@@ -9,7 +9,7 @@
 #include <QLineEdit>
 #include <QSpinBox>
 
-#include "app/cluster/files/cluster.h"
+#include "app/cluster/directory/cluster.h"
 #include "app/common/net/port_block.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"

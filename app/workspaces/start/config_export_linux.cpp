@@ -3,7 +3,7 @@
 #include <QDir>
 #include <algorithm>
 
-#include "app/cluster/files/server_files.h"
+#include "app/cluster/directory/server_files.h"
 #include "app/common/net/port_block.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/trusted_path.h"

@@ -7,7 +7,7 @@
 
 #include "app/cli/arguments.h"
 #include "app/cli/history_actions.h"
-#include "app/cluster/history/cluster_history.h"
+#include "app/cluster/directory/cluster_history.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "tests/support/recordings.h"
 

@@ -8,7 +8,7 @@
 
 #include "app/cluster/daemon/daemon_backend.h"
 #include "app/cluster/daemon/daemon_server.h"
-#include "app/cluster/history/cluster_history.h"
+#include "app/cluster/directory/cluster_history.h"
 #include "engine/trace/recording/trace_window.h"
 #include "tests/support/batches.h"
 #include "tests/support/results.h"

@@ -25,8 +25,8 @@
 #include <optional>
 #include <set>
 
-#include "app/cluster/files/cluster_config.h"
-#include "app/cluster/files/file_lock.h"
+#include "app/cluster/directory/cluster_config.h"
+#include "app/cluster/directory/file_lock.h"
 #include "app/common/net/port_reservation.h"
 #include "engine/zookeeper/tree/tree.h"
 

@@ -6,7 +6,7 @@
 #include <QString>
 #include <map>
 
-#include "app/cluster/files/cluster.h"
+#include "app/cluster/directory/cluster.h"
 
 namespace qs::cluster {
 

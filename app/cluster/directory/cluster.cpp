@@ -1,4 +1,4 @@
-#include "app/cluster/files/cluster.h"
+#include "app/cluster/directory/cluster.h"
 
 #include <pwd.h>
 #include <sys/stat.h>
@@ -13,7 +13,7 @@
 #include <QStandardPaths>
 #include <cerrno>
 
-#include "app/cluster/files/server_files.h"
+#include "app/cluster/directory/server_files.h"
 #include "app/common/net/port_block.h"
 #include "app/common/plain_error.h"
 #include "app/common/save_file.h"

@@ -1,4 +1,4 @@
-#include "app/cluster/files/file_lock.h"
+#include "app/cluster/directory/file_lock.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>

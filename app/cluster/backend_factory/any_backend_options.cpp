@@ -1,4 +1,4 @@
-#include "app/backend_factory/any_backend_options.h"
+#include "app/cluster/backend_factory/any_backend_options.h"
 
 #include "engine/base/overload.h"
 

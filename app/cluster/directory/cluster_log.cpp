@@ -1,4 +1,4 @@
-#include "app/cluster/files/cluster_log.h"
+#include "app/cluster/directory/cluster_log.h"
 
 #include <QDateTime>
 #include <QDir>

@@ -1,4 +1,4 @@
-#include "app/cluster/files/cluster_config.h"
+#include "app/cluster/directory/cluster_config.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -2,9 +2,9 @@
 #include <QDir>
 #include <QTest>
 
-#include "app/cluster/files/cluster_config.h"
-#include "app/cluster/files/cluster_log.h"
-#include "app/cluster/files/server_files.h"
+#include "app/cluster/directory/cluster_config.h"
+#include "app/cluster/directory/cluster_log.h"
+#include "app/cluster/directory/server_files.h"
 #include "engine/zookeeper/config/zoo_config.h"
 #include "tests/support/full_disk.h"
 #include "tests/support/temporary_settings.h"

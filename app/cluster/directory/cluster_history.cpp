@@ -1,4 +1,4 @@
-#include "app/cluster/history/cluster_history.h"
+#include "app/cluster/directory/cluster_history.h"
 
 #include <QDateTime>
 #include <QDir>

@@ -1,11 +1,11 @@
-#include "app/cluster/files/server_files.h"
+#include "app/cluster/directory/server_files.h"
 
 #include <sys/stat.h>
 
 #include <QDir>
 #include <cerrno>
 
-#include "app/cluster/files/cluster_config.h"
+#include "app/cluster/directory/cluster_config.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/output_file.h"
 #include "engine/server/control/apache_installation.h"
