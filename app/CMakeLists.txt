@@ -63,24 +63,23 @@ qs_module(backend/recording_files USES engine/base engine/base/io engine/trace/*
 qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/config engine/trace/* common)
 qs_module(model/state USES engine/base engine/zookeeper/tree engine/trace/command engine/trace/record engine/analysis
           engine/protocols/paxos model/store)
-qs_module(model/history USES engine/base engine/zookeeper/codec engine/trace/* engine/analysis common model/store
+qs_module(model/index USES engine/base engine/zookeeper/codec engine/trace/* engine/analysis common model/store
           model/state)
 qs_module(model/clients USES engine/base engine/zookeeper/tree engine/trace/* engine/analysis engine/client/recipes
-          model/store model/state model/history)
+          model/store model/state model/index)
 qs_module(model/recipes USES engine/zookeeper/tree engine/zookeeper/codec engine/trace/record engine/analysis
           engine/client/recipes common model/store model/state model/clients)
 qs_module(model/znodes USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command engine/client/session
           common model/store model/clients)
-qs_module(model/text USES engine/base engine/trace/* engine/analysis common model/store model/state model/history
+qs_module(model/text USES engine/base engine/trace/* engine/analysis common model/store model/state model/index
           model/clients)
-qs_module(model/run USES engine/base engine/trace/* common common/theme model/store model/state model/history
+qs_module(model/diagnostics USES engine/base engine/trace/record engine/analysis/* model/store)
+qs_module(model/run USES engine/base engine/trace/* common common/theme model/store model/state model/index
           model/clients model/text)
 if(QS_SANITIZE)
   target_compile_options(app_model PRIVATE -O1)
   set_target_properties(app_model PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # They were compiled with -O0.
 endif()
-
-qs_module(diagnostics USES engine/base engine/trace/record engine/analysis/* model/store)
 
 qs_module(client USES engine/base engine/base/io engine/base/platform engine/zookeeper/tree engine/trace/command
           engine/client/session common common/net model/znodes LINKS PkgConfig::libsasl2)
@@ -111,12 +110,11 @@ qs_module(views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/
           engine/client/session common ui/widgets model/* views/znodes/editor)
 qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree engine/analysis common ui/* model/*
           views/znodes/editor views/znodes/actions)
-qs_module(views/clients USES engine/base engine/analysis engine/analysis/history common ui/widgets model/* diagnostics
-          views/common)
+qs_module(views/clients USES engine/base engine/analysis engine/analysis/history common ui/widgets model/* views/common)
 qs_module(views/messages USES engine/trace/command ui/* model/*)
 qs_module(views/faults USES engine/base ui/* model/* views/common views/topology views/messages)
 qs_module(views/playback USES engine/base engine/trace/* engine/analysis common ui/* model/* views/common)
-qs_module(views/history/charts USES engine/base engine/analysis/history common common/theme ui/* model/* diagnostics
+qs_module(views/history/charts USES engine/base engine/analysis/history common common/theme ui/* model/*
           LINKS Qt6::Charts)
 qs_module(views/history/events USES engine/base engine/trace/command ui/* model/*)
 qs_module(views/history/sequence USES engine/trace/record engine/analysis common ui/* model/* views/common)
@@ -133,7 +131,7 @@ qs_module(views/run/export USES engine/base common ui/* model/* views/playback v
 set(precompiled qt_core)
 qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/trace/* engine/analysis/*
           engine/client/session engine/server/control engine/simulation/simulator engine/simulation/cli common
-          common/net common/process backend/simulator backend/recording_files model/store model/znodes diagnostics
+          common/net common/process backend/simulator backend/recording_files model/store model/znodes model/diagnostics
           client cluster/* testing/run testing/campaign)
 
 set(precompiled qt_widgets)
@@ -148,10 +146,9 @@ qs_module(workspaces/compare USES engine/base engine/simulation/scenario engine/
 qs_module(workspaces/recipes USES engine/base/platform engine/trace/command common ui/* model/*)
 qs_module(workspaces/fault_test USES engine/base engine/base/io common ui/* backend/simulator model/store
           cluster/daemon testing/run testing/campaign views/history/charts)
-qs_module(workspaces/incidents USES engine/analysis/* common ui/* backend/recording_files model/* diagnostics
-          views/history/charts)
-qs_module(workspaces/debug USES engine/base engine/zookeeper/codec engine/trace/* common ui/* model/* diagnostics
-          views/common views/topology views/clients views/faults workspaces/fault_test workspaces/incidents)
+qs_module(workspaces/incidents USES engine/analysis/* common ui/* backend/recording_files model/* views/history/charts)
+qs_module(workspaces/debug USES engine/base engine/zookeeper/codec engine/trace/* common ui/* model/* views/common
+          views/topology views/clients views/faults workspaces/fault_test workspaces/incidents)
 qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common ui/* common/net
           model/* client views/topology views/znodes/editor views/znodes/actions views/znodes/browser
           views/clients views/history/charts)

@@ -12,7 +12,7 @@
 #include "app/common/plain_error.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/quit_signals.h"
-#include "app/diagnostics/incident_text.h"
+#include "app/model/diagnostics/incident_text.h"
 #include "app/model/store/text.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/phrases.h"

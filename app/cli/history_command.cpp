@@ -4,7 +4,7 @@
 
 #include "app/cli/option_values.h"
 #include "app/cli/usage.h"
-#include "app/diagnostics/history_text.h"
+#include "app/model/diagnostics/history_text.h"
 
 namespace qs::cli {
 

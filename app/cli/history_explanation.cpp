@@ -4,8 +4,8 @@
 
 #include "app/cli/history_json.h"
 #include "app/cli/history_lists.h"
-#include "app/diagnostics/incident_text.h"
-#include "app/diagnostics/request_text.h"
+#include "app/model/diagnostics/incident_text.h"
+#include "app/model/diagnostics/request_text.h"
 #include "app/model/store/text.h"
 #include "engine/trace/text/describe.h"
 

@@ -3,7 +3,7 @@
 #include <QJsonArray>
 
 #include "app/cli/history_output.h"
-#include "app/diagnostics/incident_text.h"
+#include "app/model/diagnostics/incident_text.h"
 #include "app/model/store/text.h"
 #include "engine/trace/record/multi_operations.h"
 

@@ -5,8 +5,8 @@
 
 #include "app/cli/history_coverage.h"
 #include "app/cli/history_json.h"
-#include "app/diagnostics/incident_text.h"
-#include "app/diagnostics/request_text.h"
+#include "app/model/diagnostics/incident_text.h"
+#include "app/model/diagnostics/request_text.h"
 #include "app/model/store/text.h"
 #include "engine/trace/record/multi_operations.h"
 

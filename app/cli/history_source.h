@@ -5,7 +5,7 @@
 #include <limits>
 
 #include "app/cluster/daemon/latest_run.h"
-#include "app/diagnostics/history_text.h"
+#include "app/model/diagnostics/history_text.h"
 #include "engine/analysis/incidents/incident_log.h"
 
 namespace qs::cli {

@@ -6,7 +6,7 @@
 #include <map>
 #include <vector>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/text/write_availability_text.h"
 #include "tests/support/random_run.h"
 #include "tests/support/state_summary.h"

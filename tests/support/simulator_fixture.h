@@ -4,7 +4,7 @@
 
 #include <QStringList>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/view_state.h"
 #include "engine/simulation/simulator/simulator.h"

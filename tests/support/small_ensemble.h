@@ -3,7 +3,7 @@
 
 #include <QStringList>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/command_sink.h"
 #include "tests/support/scripted_ensemble.h"
 

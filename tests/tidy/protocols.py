@@ -21,7 +21,7 @@ SINGLE_PROTOCOL = re.compile(r".*[/_](zab|raft|paxos|slot|request_log)_\w+\.|eng
                              r"app/views/history/txn_log/log_snapshot\.")
 # These lists may only shrink. "How to add a protocol" in engine/README.md says what a new protocol needs in the files.
 ALLOWED = {
-    "app/model/history/caption.cpp",
+    "app/model/index/caption.cpp",
     "app/model/state/cluster_state.cpp",
     "app/model/state/cluster_state.h",
     "app/views/history/txn_log/log_content.cpp",
@@ -32,7 +32,7 @@ ALLOWED = {
     "engine/simulation/model_check/runner/model_checker.cpp",
 }
 ALLOWED_INDIRECT = {
-    "app/model/history/caption_causes.cpp",  # Finds the messages of a Paxos step.
+    "app/model/index/caption_causes.cpp",  # Finds the messages of a Paxos step.
     "app/model/state/cluster_state.cpp",  # Feeds the projection of each protocol.
     "app/views/history/sequence/sequence_index.cpp",  # Follows the synchronization of a ZAB learner.
     "engine/server/replica/admin_commands.cpp",  # Reports the state of ZAB as ZooKeeper does.

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "engine/analysis/request_tracker.h"
 
 namespace qs::model {

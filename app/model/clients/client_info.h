@@ -6,7 +6,7 @@
 
 #include "app/model/clients/call_list.h"
 #include "app/model/clients/lock_tracker.h"
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "engine/analysis/expiry_tracker.h"
 #include "engine/analysis/request_tracker.h"
 

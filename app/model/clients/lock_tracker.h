@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "engine/client/recipes/lock_contender.h"
 
 namespace qs::model {

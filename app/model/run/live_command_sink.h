@@ -9,7 +9,7 @@
 #include <optional>
 #include <span>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/run/live_status.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/view_state.h"

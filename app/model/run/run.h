@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/model/clients/client_info.h"
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/run/event_log_model.h"
 #include "app/model/store/view_state.h"
 

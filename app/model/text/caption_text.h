@@ -5,8 +5,8 @@
 
 #include <QString>
 
-#include "app/model/history/caption.h"
-#include "app/model/history/trace_index.h"
+#include "app/model/index/caption.h"
+#include "app/model/index/trace_index.h"
 #include "engine/analysis/request_tracker.h"
 
 namespace qs::model {

@@ -3,7 +3,7 @@
 
 #include <QString>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 
 namespace qs::model {
 

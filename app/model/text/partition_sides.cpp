@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "app/model/history/caption.h"
+#include "app/model/index/caption.h"
 #include "app/model/store/text.h"
 #include "app/model/text/write_availability_text.h"
 

@@ -1,7 +1,7 @@
 // The part of Raft's presenter that the log also uses: it finds the committed entries that were overwritten.
 #pragma once
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 
 namespace qs::model {
 

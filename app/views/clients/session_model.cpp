@@ -4,7 +4,7 @@
 #include <set>
 #include <tuple>
 
-#include "app/diagnostics/history_text.h"
+#include "app/model/diagnostics/history_text.h"
 #include "app/model/store/text.h"
 #include "engine/analysis/program_name.h"
 

@@ -3,7 +3,7 @@
 
 #include <QObject>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "engine/analysis/history/session_directory.h"
 
 namespace qs::views {

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/command_sink.h"
 
 namespace qs::views {

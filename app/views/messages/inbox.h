@@ -8,7 +8,7 @@
 #include <tuple>
 #include <vector>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/view_state.h"
 #include "engine/trace/command/command.h"

@@ -8,7 +8,7 @@
 #include "app/common/plain_text.h"
 #include "app/common/slow_motion.h"
 #include "app/model/clients/client_info.h"
-#include "app/model/history/caption_causes.h"
+#include "app/model/index/caption_causes.h"
 #include "app/model/run/branch_comparison.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/replay.h"

@@ -9,7 +9,7 @@
 #include <QObject>
 #include <QTimer>
 
-#include "app/model/history/caption_causes.h"
+#include "app/model/index/caption_causes.h"
 #include "app/model/run/view_context.h"
 #include "app/ui/widgets/single_shot_timer.h"
 

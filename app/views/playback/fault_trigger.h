@@ -6,7 +6,7 @@
 #include <QObject>
 #include <vector>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/command_sink.h"
 #include "app/views/playback/playback_controller.h"
 

@@ -11,7 +11,7 @@
 #include <QTimer>
 #include <optional>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/run/live_status.h"
 #include "app/views/playback/replay_planner.h"
 

@@ -9,7 +9,7 @@
 #include <optional>
 
 #include "app/common/stop_condition.h"
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/run/live_status.h"
 #include "app/ui/frame/playback_controls.h"
 #include "engine/trace/command/command.h"

@@ -2,7 +2,7 @@
 // Planning a subject again after more records have arrived extends the replay.
 #pragma once
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/replay.h"
 
 namespace qs::views {

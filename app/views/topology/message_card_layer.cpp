@@ -5,7 +5,7 @@
 #include <cmath>
 #include <utility>
 
-#include "app/model/history/caption_causes.h"
+#include "app/model/index/caption_causes.h"
 #include "app/model/store/replay.h"
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"

@@ -16,7 +16,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/style/theme.h"
 #include "app/views/topology/topology_scene.h"

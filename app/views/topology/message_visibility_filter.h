@@ -3,7 +3,7 @@
 
 #include <array>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/view_state.h"
 
 namespace qs::views {

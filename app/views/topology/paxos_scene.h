@@ -5,7 +5,7 @@
 #include <QString>
 #include <vector>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/ui/style/value_mark.h"
 #include "app/views/topology/geometry.h"

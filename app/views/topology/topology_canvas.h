@@ -5,7 +5,7 @@
 
 #include <functional>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/widgets/single_shot_timer.h"

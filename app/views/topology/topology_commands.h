@@ -5,7 +5,7 @@
 #include <functional>
 
 #include "app/model/clients/placed_clients.h"
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/view_state.h"
 #include "app/views/topology/geometry.h"

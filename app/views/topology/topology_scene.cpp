@@ -1,7 +1,7 @@
 #include "app/views/topology/topology_scene.h"
 
 #include "app/model/clients/client_info.h"
-#include "app/model/history/caption.h"
+#include "app/model/index/caption.h"
 #include "app/model/store/replay.h"
 #include "app/model/store/text.h"
 #include "app/model/text/fault_text.h"

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/protocol_presenter.h"

@@ -4,7 +4,7 @@
 #include <QCoreApplication>
 #include <QString>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/text/partition_sides.h"
 #include "app/views/topology/geometry.h"
 #include "engine/analysis/request_tracker.h"

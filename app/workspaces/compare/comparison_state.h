@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/views/faults/active_fault_list.h"
 #include "app/views/topology/fault_actions.h"
 #include "app/views/topology/topology_scene.h"

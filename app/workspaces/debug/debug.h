@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/model/history/caption_causes.h"
+#include "app/model/index/caption_causes.h"
 #include "app/ui/frame/workspace.h"
 #include "app/workspaces/debug/debug_page.h"
 #include "app/workspaces/debug/simulator_notice.h"

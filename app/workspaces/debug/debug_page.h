@@ -5,7 +5,7 @@
 #include <QWidget>
 
 #include "app/model/clients/gui_client.h"
-#include "app/model/history/caption_causes.h"
+#include "app/model/index/caption_causes.h"
 #include "app/model/run/view_context.h"
 #include "app/ui/widgets/searchable.h"
 #include "app/ui/widgets/single_shot_timer.h"

@@ -186,5 +186,5 @@ QVariant RequestModel::headerData(int section, Qt::Orientation orientation, int 
 
 }  // namespace qs::workspaces
 
-#include "app/diagnostics/history_text.h"
+#include "app/model/diagnostics/history_text.h"
 #include "moc_request_model.cpp"

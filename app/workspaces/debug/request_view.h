@@ -5,7 +5,7 @@
 
 #include <QWidget>
 
-#include "app/model/history/caption_causes.h"
+#include "app/model/index/caption_causes.h"
 #include "app/model/run/view_context.h"
 
 class QLabel;

@@ -1,7 +1,7 @@
 // What the user looks for in the history: the text of the search field, and the selected time range.
 #pragma once
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/workspaces/incidents/history_summary.h"
 
 namespace qs::workspaces {

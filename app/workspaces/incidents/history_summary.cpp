@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/diagnostics/incident_text.h"
+#include "app/model/diagnostics/incident_text.h"
 
 namespace qs::workspaces {
 

@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "app/diagnostics/history_text.h"
+#include "app/model/diagnostics/history_text.h"
 #include "engine/analysis/incidents/incident_log.h"
 
 namespace qs::workspaces {

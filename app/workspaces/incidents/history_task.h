@@ -5,7 +5,7 @@
 #include <QFutureWatcher>
 
 #include "app/backend/recording_files/history_source.h"
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/ui/widgets/single_shot_timer.h"
 
 namespace qs::workspaces {

@@ -4,7 +4,7 @@
 #include <QStyledItemDelegate>
 
 #include "app/common/plain_text.h"
-#include "app/diagnostics/incident_text.h"
+#include "app/model/diagnostics/incident_text.h"
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/painting.h"

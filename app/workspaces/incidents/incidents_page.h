@@ -5,7 +5,7 @@
 
 #include <QWidget>
 
-#include "app/model/history/caption_causes.h"
+#include "app/model/index/caption_causes.h"
 #include "app/workspaces/incidents/incident_feed.h"
 #include "app/workspaces/incidents/report.h"
 

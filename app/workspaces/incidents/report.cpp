@@ -1,7 +1,7 @@
 #include "app/workspaces/incidents/report.h"
 
 #include "app/common/plain_text.h"
-#include "app/diagnostics/incident_text.h"
+#include "app/model/diagnostics/incident_text.h"
 #include "app/model/store/text.h"
 #include "app/workspaces/incidents/request_search.h"
 #include "engine/analysis/history/lookup.h"

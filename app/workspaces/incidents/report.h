@@ -2,7 +2,7 @@
 // exported as a page. Reports are plain values, so any thread can build them.
 #pragma once
 
-#include "app/diagnostics/request_text.h"
+#include "app/model/diagnostics/request_text.h"
 #include "app/workspaces/incidents/sample_curves.h"
 
 namespace qs::workspaces {

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/diagnostics/request_text.h"
+#include "app/model/diagnostics/request_text.h"
 
 namespace qs::workspaces {
 

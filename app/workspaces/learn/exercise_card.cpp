@@ -7,7 +7,7 @@
 #include <functional>
 
 #include "app/common/plain_text.h"
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/text.h"
 #include "app/model/text/rule_text.h"
 #include "app/model/text/site_text.h"

@@ -7,7 +7,7 @@
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/language_manager.h"
 #include "app/common/save_file.h"
-#include "app/model/history/activity_history.h"
+#include "app/model/index/activity_history.h"
 #include "app/model/store/text.h"
 #include "app/shell/host_window.h"
 #include "app/shell/live_session.h"

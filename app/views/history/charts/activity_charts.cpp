@@ -1,6 +1,6 @@
 #include "app/views/history/charts/activity_charts.h"
 
-#include "app/model/history/activity_history.h"
+#include "app/model/index/activity_history.h"
 #include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
 

@@ -1,7 +1,7 @@
 // Turns the activity of a run into the contents of the Charts panel. Does not depend on widgets.
 #pragma once
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/views/history/charts/chart_content.h"
 
 namespace qs::views {

@@ -6,7 +6,7 @@
 #include <QToolButton>
 
 #include "app/common/save_file.h"
-#include "app/model/history/activity_history.h"
+#include "app/model/index/activity_history.h"
 #include "app/model/store/text.h"
 #include "app/ui/style/event_watcher.h"
 #include "app/ui/widgets/builders.h"

@@ -7,7 +7,7 @@
 #include <QLineSeries>
 #include <QToolTip>
 
-#include "app/diagnostics/history_text.h"
+#include "app/model/diagnostics/history_text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"

@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "app/model/history/time_series.h"
+#include "app/model/index/time_series.h"
 
 namespace qs::views {
 

@@ -6,7 +6,7 @@
 #include <QStringList>
 #include <QWidget>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/run/live_status.h"
 #include "app/model/store/command_sink.h"
 #include "app/ui/widgets/single_shot_timer.h"

@@ -4,7 +4,7 @@
 #include <QCoreApplication>
 
 #include "app/model/clients/client_info.h"
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/views/common/message_style.h"
 #include "app/views/history/sequence/sequence_index.h"
 

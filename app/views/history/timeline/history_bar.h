@@ -5,7 +5,7 @@
 
 #include <QTimer>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/widgets/time_strip.h"
 

@@ -6,7 +6,7 @@
 #include <QAbstractScrollArea>
 #include <memory>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/single_shot_timer.h"

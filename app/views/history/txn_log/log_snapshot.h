@@ -5,7 +5,7 @@
 #include <QCoreApplication>
 #include <set>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/views/history/txn_log/txn_log_index.h"
 
 namespace qs::views {

@@ -6,7 +6,7 @@
 #include <QWidget>
 #include <optional>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 
 class QComboBox;
 class QLabel;

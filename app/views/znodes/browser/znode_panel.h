@@ -7,7 +7,7 @@
 
 #include "app/model/clients/client_info.h"
 #include "app/model/clients/gui_client.h"
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/znodes/actions/input_monitor.h"

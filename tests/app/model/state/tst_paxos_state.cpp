@@ -2,7 +2,7 @@
 // and when viewing history.
 #include <QTest>
 
-#include "app/model/history/caption_causes.h"
+#include "app/model/index/caption_causes.h"
 #include "app/model/text/caption_text.h"
 #include "app/model/text/paxos_text.h"
 #include "engine/simulation/scenario/scenario_runner.h"

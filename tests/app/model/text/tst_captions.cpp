@@ -2,8 +2,8 @@
 // merged into one caption.
 #include <QTest>
 
-#include "app/model/history/caption_causes.h"
-#include "app/model/history/trace_index.h"
+#include "app/model/index/caption_causes.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/text/caption_text.h"
 #include "engine/base/phrases.h"
 #include "tests/support/batches.h"

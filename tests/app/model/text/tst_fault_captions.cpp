@@ -2,7 +2,7 @@
 #include <QRegularExpression>
 #include <QTest>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/text/caption_text.h"
 #include "app/model/text/role_text.h"
 #include "app/model/text/write_availability_text.h"

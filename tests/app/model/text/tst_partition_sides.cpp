@@ -10,7 +10,7 @@
 // - z: leading and frozen
 #include <QTest>
 
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/store/text.h"
 #include "app/model/text/partition_sides.h"
 #include "tests/support/batches.h"

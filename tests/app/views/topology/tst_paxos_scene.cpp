@@ -4,7 +4,7 @@
 #include <QMenu>
 #include <QTest>
 
-#include "app/model/history/caption_causes.h"
+#include "app/model/index/caption_causes.h"
 #include "app/model/run/manual_delivery.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"

@@ -1,4 +1,4 @@
-#include "app/model/history/caption_log.h"
+#include "app/model/index/caption_log.h"
 
 #include <algorithm>
 #include <limits>

@@ -1,9 +1,9 @@
-#include "app/model/history/trace_index.h"
+#include "app/model/index/trace_index.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "app/model/history/activity_history.h"
+#include "app/model/index/activity_history.h"
 
 namespace qs::model {
 

@@ -1,7 +1,7 @@
 // Describes an incident for the window, the shell and the exported page.
 #pragma once
 
-#include "app/diagnostics/history_text.h"
+#include "app/model/diagnostics/history_text.h"
 #include "engine/analysis/incidents/incident.h"
 
 namespace qs::diagnostics {

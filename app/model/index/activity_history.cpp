@@ -1,4 +1,4 @@
-#include "app/model/history/activity_history.h"
+#include "app/model/index/activity_history.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "app/model/history/time_series.h"
+#include "app/model/index/time_series.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,9 +1,9 @@
-#include "app/diagnostics/incident_text.h"
+#include "app/model/diagnostics/incident_text.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "app/diagnostics/request_text.h"
+#include "app/model/diagnostics/request_text.h"
 #include "app/model/store/text.h"
 
 namespace qs::diagnostics {

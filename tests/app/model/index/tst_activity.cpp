@@ -2,8 +2,8 @@
 #include <QTest>
 #include <algorithm>
 
-#include "app/model/history/activity_history.h"
-#include "app/model/history/trace_index.h"
+#include "app/model/index/activity_history.h"
+#include "app/model/index/trace_index.h"
 #include "tests/support/batches.h"
 
 namespace tst_activity {

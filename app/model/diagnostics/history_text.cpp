@@ -1,4 +1,4 @@
-#include "app/diagnostics/history_text.h"
+#include "app/model/diagnostics/history_text.h"
 
 #include <QRegularExpression>
 

@@ -1,4 +1,4 @@
-#include "app/model/history/state_seeker.h"
+#include "app/model/index/state_seeker.h"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 
 #include <deque>
 
-#include "app/model/history/caption.h"
+#include "app/model/index/caption.h"
 #include "app/model/store/view_state.h"
 #include "engine/trace/record/batch.h"
 

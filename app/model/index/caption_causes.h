@@ -4,7 +4,7 @@
 // it.
 #pragma once
 
-#include "app/model/history/caption_log.h"
+#include "app/model/index/caption_log.h"
 
 namespace qs::model {
 

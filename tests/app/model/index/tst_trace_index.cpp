@@ -4,8 +4,8 @@
 #include <QTest>
 #include <deque>
 
-#include "app/model/history/activity_history.h"
-#include "app/model/history/trace_index.h"
+#include "app/model/index/activity_history.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/run/event_log_model.h"
 #include "app/model/run/live_command_sink.h"
 #include "app/model/run/run.h"

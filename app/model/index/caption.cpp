@@ -1,4 +1,4 @@
-#include "app/model/history/caption.h"
+#include "app/model/index/caption.h"
 
 #include <limits>
 

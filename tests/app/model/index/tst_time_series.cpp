@@ -1,7 +1,7 @@
 // Tests how each kind of series turns samples into points, and what a long run keeps.
 #include <QTest>
 
-#include "app/model/history/time_series.h"
+#include "app/model/index/time_series.h"
 
 namespace tst_time_series {
 

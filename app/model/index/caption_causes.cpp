@@ -1,4 +1,4 @@
-#include "app/model/history/caption_causes.h"
+#include "app/model/index/caption_causes.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "app/diagnostics/request_text.h"
+#include "app/model/diagnostics/request_text.h"
 
 #include <algorithm>
 

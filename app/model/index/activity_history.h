@@ -4,8 +4,8 @@
 #include <map>
 #include <vector>
 
-#include "app/model/history/band_list.h"
-#include "app/model/history/time_series.h"
+#include "app/model/index/band_list.h"
+#include "app/model/index/time_series.h"
 #include "app/model/state/cluster_state.h"
 #include "app/model/state/interval_index.h"
 #include "engine/analysis/client_index.h"

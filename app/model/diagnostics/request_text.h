@@ -1,7 +1,7 @@
 // Describes a request, and lays out its critical path as the rows of a waterfall.
 #pragma once
 
-#include "app/diagnostics/history_text.h"
+#include "app/model/diagnostics/history_text.h"
 #include "engine/analysis/history/critical_path.h"
 
 namespace qs::diagnostics {

@@ -9,8 +9,8 @@
 #include <memory>
 #include <vector>
 
-#include "app/model/history/caption_log.h"
-#include "app/model/history/state_seeker.h"
+#include "app/model/index/caption_log.h"
+#include "app/model/index/state_seeker.h"
 #include "app/model/state/cluster_state.h"
 #include "app/model/state/interval_index.h"
 #include "app/model/store/record_store.h"
