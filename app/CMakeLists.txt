@@ -28,7 +28,7 @@ string(JOIN "|" separate_units backend/local views/topology "views/history/(char
        "workspaces/(clusters|compare|debug|incidents|learn|recipes|remote)")
 
 set(linux_only common/net common/process backend/gateway backend/local client cluster/directory cluster/backup
-               cluster/daemon cluster/lifecycle testing/run testing/campaign cli workspaces/fault_test
+               cluster/daemon cluster/lifecycle testing/test_run testing/fault_test cli workspaces/fault_test
                workspaces/incidents workspaces/debug workspaces/remote workspaces/clusters workspaces/data_directory)
 if(NOT EMSCRIPTEN)
   set(unused_modules web)
@@ -94,13 +94,13 @@ qs_module(cluster/lifecycle USES engine/base common common/process model/store c
 qs_module(cluster/backend_factory USES engine/base backend/simulator backend/local backend/recording_files
           cluster/daemon)
 
-qs_module(testing/run USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
+qs_module(testing/test_run USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
           engine/invariants engine/analysis engine/simulation/scenario common common/net common/process backend/api
           backend/simulator backend/local backend/recording_files model/state cluster/directory cluster/daemon
           cluster/backend_factory)
-qs_module(testing/campaign USES engine/base engine/base/io engine/zookeeper/tree engine/trace/*
+qs_module(testing/fault_test USES engine/base engine/base/io engine/zookeeper/tree engine/trace/*
           engine/simulation/scenario common common/net common/process backend/recording_files model/store
-          cluster/directory testing/run)
+          cluster/directory testing/test_run)
 
 set(precompiled qt_widgets)
 qs_module(views/common USES engine/base engine/trace/* ui/style ui/widgets model/*)
@@ -132,7 +132,7 @@ set(precompiled qt_core)
 qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/trace/* engine/analysis/*
           engine/client/session engine/server/control engine/simulation/simulator engine/simulation/cli common
           common/net common/process backend/simulator backend/recording_files model/store model/znodes model/diagnostics
-          client cluster/* testing/run testing/campaign)
+          client cluster/* testing/test_run testing/fault_test)
 
 set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator
@@ -145,7 +145,7 @@ qs_module(workspaces/compare USES engine/base engine/simulation/scenario engine/
           ui/* model/* views/topology views/faults views/history/charts views/run/export LINKS Qt6::Charts)
 qs_module(workspaces/recipes USES engine/base/platform engine/trace/command common ui/* model/*)
 qs_module(workspaces/fault_test USES engine/base engine/base/io common ui/* backend/simulator model/store
-          cluster/daemon testing/run testing/campaign views/history/charts)
+          cluster/daemon testing/test_run testing/fault_test views/history/charts)
 qs_module(workspaces/incidents USES engine/analysis/* common ui/* backend/recording_files model/* views/history/charts)
 qs_module(workspaces/debug USES engine/base engine/zookeeper/codec engine/trace/* common ui/* model/* views/common
           views/topology views/clients views/faults workspaces/fault_test workspaces/incidents)

@@ -11,7 +11,7 @@
 #include "app/common/process/diagnostic.h"
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
-#include "app/testing/run/statement_reader.h"
+#include "app/testing/test_run/statement_reader.h"
 #include "engine/base/io/read_file.h"
 #include "engine/base/phrases.h"
 

@@ -16,8 +16,8 @@
 #include "app/common/language_manager.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/reaper.h"
-#include "app/testing/campaign/campaign.h"
-#include "app/testing/run/headless.h"
+#include "app/testing/fault_test/campaign.h"
+#include "app/testing/test_run/headless.h"
 #include "engine/base/io/standard_streams.h"
 
 namespace qs::cli {

@@ -1,8 +1,8 @@
-// `quorumscope fault-test`, which app/testing/campaign implements.
+// `quorumscope fault-test`, which app/testing/fault_test implements.
 #pragma once
 
 #include "app/cli/display_options.h"
-#include "app/testing/campaign/fault_test_options.h"
+#include "app/testing/fault_test/fault_test_options.h"
 
 namespace qs::cli {
 

@@ -5,7 +5,7 @@
 #include <functional>
 #include <optional>
 
-#include "app/testing/run/probe_command.h"
+#include "app/testing/test_run/probe_command.h"
 #include "engine/base/cli/command_line.h"
 #include "engine/base/virtual_time.h"
 #include "engine/simulation/simulator/simulator_bounds.h"

@@ -1,9 +1,9 @@
-// `quorumscope run`. It plays a scenario in real time, so that clients can connect (app/testing/run), or with --fast in
+// `quorumscope run`. It plays a scenario in real time, so that clients can connect (app/testing/test_run), or with --fast in
 // the simulator alone (engine/simulation/cli/fast_run.h).
 #pragma once
 
 #include "app/cli/ensemble_arguments.h"
-#include "app/testing/run/run_options.h"
+#include "app/testing/test_run/run_options.h"
 #include "engine/simulation/cli/fast_run.h"
 
 namespace qs::cli {

@@ -10,7 +10,7 @@
 #include "app/common/language_manager.h"
 #include "app/common/plain_error.h"
 #include "app/common/plain_text.h"
-#include "app/testing/campaign/accepted_findings.h"
+#include "app/testing/fault_test/accepted_findings.h"
 #include "engine/base/enum_names.h"
 
 namespace qs::workspaces {

@@ -6,7 +6,7 @@
 #include <QProcess>
 #include <QTemporaryDir>
 
-#include "app/testing/campaign/explanation.h"
+#include "app/testing/fault_test/explanation.h"
 #include "app/workspaces/fault_test/lock_example.h"
 
 namespace qs::workspaces {

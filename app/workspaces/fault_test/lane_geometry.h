@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/testing/run/lanes.h"
+#include "app/testing/test_run/lanes.h"
 
 namespace qs::workspaces {
 

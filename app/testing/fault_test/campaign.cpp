@@ -1,0 +1,588 @@
+#include "app/testing/fault_test/campaign.h"
+
+#include <sys/resource.h>
+
+#include <QThread>
+
+#include "app/common/net/peer_program.h"
+#include "app/common/plain_error.h"
+#include "app/common/plain_text.h"
+#include "app/common/process/cleanup_process.h"
+#include "app/common/process/diagnostic.h"
+#include "app/common/process/quit_signals.h"
+#include "app/model/store/text.h"
+#include "app/testing/fault_test/accepted_findings.h"
+#include "app/testing/fault_test/campaign_notes.h"
+#include "app/testing/fault_test/campaign_output.h"
+#include "app/testing/fault_test/finding_files.h"
+#include "app/testing/fault_test/trial_pool.h"
+#include "app/testing/fault_test/trial_steps.h"
+#include "app/testing/test_run/headless.h"
+
+namespace qs::testing {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::size_t ParallelLearningRuns = 3;
+constexpr std::size_t SecondRuns = 3;
+constexpr std::size_t ControlRuns = 3;
+constexpr int AttemptsPerFinding = 3;
+
+/// Returns the CPU time of all child processes that have exited, and of their children.
+qint64 childrenCpuMs() {
+    rusage usage{};
+    ::getrusage(RUSAGE_CHILDREN, &usage);
+    return (usage.ru_utime.tv_sec + usage.ru_stime.tv_sec) * 1000 +
+           (usage.ru_utime.tv_usec + usage.ru_stime.tv_usec) / 1000;
+}
+
+/// A run spends most of its time waiting, so each core can serve several.
+int defaultJobCount() {
+    constexpr int JobsPerCore = 4;
+    constexpr int MaxDefaultJobs = 32;
+    return std::min(JobsPerCore * QThread::idealThreadCount(), MaxDefaultJobs);
+}
+
+QString lastLinesOf(const QString& output) {
+    constexpr qsizetype MaxLines = 20;
+    constexpr qsizetype MaxLength = 4000;
+    const QStringList lines = output.right(MaxLength).trimmed().split(u'\n');
+    return lines.last(std::min(MaxLines, lines.size())).join(u'\n');
+}
+
+class Campaign {
+    Q_DECLARE_TR_FUNCTIONS(Campaign)
+public:
+    Campaign(const FaultTestOptions& options, const QString& directory)
+        : m_options(options),
+          m_output(m_report, options.printsJson),
+          m_files(m_options),
+          m_pool(m_options, directory, [this] { return isInterrupted(); }) {}
+
+    int exec(JunitFile& junit);
+
+private:
+    using Runs = std::vector<FaultRun*>;
+    using Handler = std::function<Result<void>(std::size_t, const RunResult&, const FaultTrial&)>;
+
+    // The stages, in order.
+    Result<void> runStages();
+    Result<void> learn();
+    Result<void> checkParallelRuns();
+    Result<void> plan();
+    Result<void> learnRestarts(const std::vector<InjectionPoint>& points, ProgramTraits& traits);
+    Result<void> injectFaults();
+    Result<void> runControls();
+    Result<void> repeatStaleDifferences();
+    Result<void> confirmFindings();
+    Result<void> checkCoverage() const;
+    Error outOfTimeError() const;
+    Result<void> accept();
+    int exitCode() const;
+
+    /// Returns how many of the runs were made before the end of --max-time.
+    Result<std::size_t> runWithoutFaults(const QString& stage, const std::vector<TrialPool::Task>& tasks, int jobs);
+    Result<void> runToLearn(const QString& stage, std::size_t count, int jobs);
+    Result<void> addFaultFreeRun(const RunResult& result);
+
+    Result<void> runWithFaults(const QString& stage, const Runs& runs, int jobs);
+    Result<void> onAttempt(FaultRun& run, const RunResult& result, const FaultTrial& trial);
+    void reserveTimeToConfirm(const FaultRun& run);
+    std::vector<TrialPool::Task> tasksFor(const Runs& runs) const;
+    /// Returns the selected runs that have not reached their fault yet, the most valuable one first.
+    Runs openRuns();
+
+    /// Returns the indices of the tasks that the end of --max-time has stopped.
+    Result<std::vector<std::size_t>> runTasks(const QString& stage, const std::vector<TrialPool::Task>& tasks, int jobs,
+                                              const Handler& handle);
+    TrialSteps steps() const { return {m_options, m_profile}; }
+    CampaignNotes notes() const { return {m_options, m_profile}; }
+    Baseline::Options baselineOptions() const { return {m_options.ignoredZnodes, m_options.ignoredLines}; }
+    bool isInterrupted() const;
+    QString spell(const QString& option) const { return spellOption(option, m_options.usesFixture); }
+
+    FaultTestOptions m_options;
+    const qint64 m_owner = net::processKeyOf(m_options.ownerPid);
+    process::QuitSignals m_quit;
+    FaultReport m_report;
+    CampaignOutput m_output;
+    FindingFiles m_files;
+    TrialPool m_pool;
+    QStringList m_accepted;
+    std::vector<ProgramHistory> m_faultFreeRuns;
+    std::optional<Baseline> m_baseline;
+    RestartBaselines m_restarts;
+    ProgramProfile m_profile;
+    int m_jobs = 1;
+    bool m_hasViolation = false;
+    bool m_hasLongOutput = false;  ///< The output of some run was too long to be compared.
+};
+
+int Campaign::exec(JunitFile& junit) {
+    m_report.allowsErrors = m_options.allowsErrors;
+    m_report.usesFixture = m_options.usesFixture;
+    if (const auto error = runStages().failure()) m_report.error = QString::fromStdString(error->message());
+    if (m_baseline) {
+        m_report.notes << notes().aboutLimits(*m_baseline, m_restarts, m_hasLongOutput);
+        m_report.notes << CampaignNotes::aboutAcceptances(m_accepted, m_report.runs);
+    }
+
+    const auto saved = junit.save(m_report.toJunitXml(shellCommand(m_options.program)).toStdString());
+    if (!saved.ok() && m_report.error.isEmpty()) m_report.error = QString::fromStdString(saved.error().message());
+
+    const bool wasCutShort = m_output.abortCode() != 0 && !m_report.error.isEmpty();
+    if (wasCutShort) return m_output.abortCode();
+
+    const int code = exitCode();
+    m_output.printReport(code);
+    return code;
+}
+
+int Campaign::exitCode() const {
+    if (const int signal = process::QuitSignals::lastSignalNumber()) return 128 + signal;
+    if (!m_report.error.isEmpty()) return m_hasViolation ? process::ExitViolation : process::ExitBadInput;
+    return m_report.findings().empty() ? 0 : process::ExitRefused;
+}
+
+// --- Stages
+
+Result<void> Campaign::runStages() {
+    if (!m_options.acceptedFile.isEmpty()) {
+        const auto accepted = readAcceptedFindings(m_options.acceptedFile);
+        QS_TRY(accepted);
+        m_accepted = *accepted;
+    }
+
+    QS_TRY(learn());
+    if (m_options.hasLeader() && !m_profile.hasSeenLeader) return plainError(CampaignNotes::aboutMissingLeader());
+    QS_TRY(plan());
+    if (m_options.isDryRun) return {};
+
+    QS_TRY(injectFaults());
+    if (!m_report.findings().empty()) {
+        QS_TRY(runControls());
+        QS_TRY(repeatStaleDifferences());
+        QS_TRY(confirmFindings());
+    }
+    QS_TRY(checkCoverage());
+    return m_options.acceptsFindings ? accept() : Result<void>();
+}
+
+Result<void> Campaign::learn() {
+    m_jobs = m_options.jobs > 0 ? m_options.jobs : defaultJobCount();
+    // Two runs show which data varies. A service is slow to observe, and its data is not compared.
+    const std::size_t count = m_options.isService() && m_jobs > 1 ? 1 : 2;
+
+    const qint64 cpuBefore = childrenCpuMs();
+    const bool wasService = m_options.isService();
+    const Result<void> learned = runToLearn(tr("Running without faults"), count, 1);
+    if (wasService != m_options.isService()) return learn();
+    QS_TRY(learned);
+    const qint64 cpuPerRun = (childrenCpuMs() - cpuBefore) / static_cast<qint64>(count);
+    // A run may have to share its core with another one.
+    const qint64 busyMs = std::min<qint64>(m_profile.duration.ms(), 2 * cpuPerRun);
+    if (m_jobs == 1) return {};
+
+    QS_TRY(checkParallelRuns());
+    m_pool.setBusyTime(busyMs);
+    return {};
+}
+
+/// Falls back to one run at a time if parallel runs fail, or have other results than sequential ones.
+Result<void> Campaign::checkParallelRuns() {
+    const ProgramProfile profileAlone = m_profile;
+    const Baseline baselineAlone = *m_baseline;
+    const auto agreesWith = [this](const Baseline& baseline, const std::vector<ProgramHistory>& runs) {
+        const auto agrees = [&baseline](const ProgramHistory& run) { return baseline.compare(run).isEmpty(); };
+        return m_options.isService() || std::ranges::all_of(runs, agrees);
+    };
+    Result<void> parallel = runToLearn(tr("Checking that runs do not collide"), ParallelLearningRuns, m_jobs);
+    if (m_hasViolation) return parallel;
+    if (parallel.ok() && agreesWith(baselineAlone, m_faultFreeRuns)) return {};
+
+    // The difference may also be a variation that the first runs have not shown.
+    const std::vector<ProgramHistory> runsSoFar = std::exchange(m_faultFreeRuns, baselineAlone.runs());
+    m_profile = profileAlone;
+    QS_TRY(runToLearn(tr("Running without faults"), m_options.isService() ? 1 : ControlRuns, 1));
+    if (parallel.ok() && agreesWith(*m_baseline, runsSoFar)) return {};
+
+    m_jobs = 1;
+    m_report.notes << tr(
+        "Parallel runs failed or had other results, so the runs are made one at a time. If they share a file or a "
+        "port, "
+        "use QUORUMSCOPE_RUN_DIR or QUORUMSCOPE_RUN_ADDRESS.");
+    m_output.printNote(m_report.notes.last());
+    return {};
+}
+
+Result<void> Campaign::plan() {
+    const bool hasSeveralSessions = std::ranges::any_of(m_faultFreeRuns.front().events, [](const ProgramEvent& each) {
+        return each.client != command::programName(1);
+    });
+    ProgramTraits traits{.hasRivals = m_options.usesFixture ? hasSeveralSessions : m_options.instanceCount > 1,
+                         .acceptsSignals = !m_options.usesFixture && !m_profile.hasForeignSession};
+    const std::vector<InjectionPoint> points = findInjectionPoints(*m_baseline, m_options, traits);
+    QS_TRY(learnRestarts(points, traits));
+
+    const std::vector<PlannedRun> plans = planRuns(points, m_options, traits);
+    if (plans.empty()) return plainError(tr("nothing was tested: the program sends no requests"));
+    const QStringList inapplicable = notes().aboutInapplicableFaults(plans, traits);
+    m_report.notes << inapplicable;
+
+    // One of many shards can be empty.
+    const auto isInAnyShard = [](const PlannedRun& each) {
+        return each.isSelected() || each.exclusion == Exclusion::Shard;
+    };
+    if (std::ranges::none_of(plans, isInAnyShard)) {
+        const auto hasSelectedFault = [this](const PlannedRun& each) { return m_options.selects(each.inject.fault); };
+        if (std::ranges::none_of(plans, hasSelectedFault) && !inapplicable.isEmpty())
+            return plainError(tr("nothing was tested: none of the selected faults applies") + u'\n' +
+                              inapplicable.join(u'\n'));
+
+        QStringList requests;
+        for (const PlannedRun& each : plans)
+            requests << requestTitle(each.inject);
+        requests.removeDuplicates();
+        const QString problem = tr("nothing was tested: %1 and %2 leave out every run; the requests include:")
+                                    .arg(spell(u"only"_s), spell(u"faults"_s));
+        return plainError(problem + u'\n' + lastLinesOf(requests.join(u'\n')));
+    }
+
+    for (const PlannedRun& each : plans)
+        m_report.runs.push_back({.plan = each, .duration = steps().estimateFor(each.inject.fault)});
+    if (m_options.isDryRun) m_report.dryRunEstimate = m_pool.estimate(tasksFor(openRuns()), m_jobs);
+    m_output.printPlan();
+    return {};
+}
+
+/// A crash makes a program run again, so these runs show what a second run does without any crash.
+Result<void> Campaign::learnRestarts(const std::vector<InjectionPoint>& points, ProgramTraits& traits) {
+    const auto isCrash = [](const PlannedRun& each) {
+        return each.isSelected() && each.inject.fault == RequestFault::Crash;
+    };
+    if (m_options.isService() || std::ranges::none_of(planRuns(points, m_options, traits), isCrash)) return {};
+
+    std::set<std::size_t> instances;
+    for (const ProgramEvent& event : m_faultFreeRuns.front().events)
+        instances.insert(command::instanceOf(event.client));
+
+    // After a crash, the old session has expired too.
+    const bool awaitsExpiry = !clientsWithOpenSession(m_faultFreeRuns.front()).empty();
+    std::vector<TrialPool::Task> tasks;
+    std::vector<std::size_t> instanceOfTask;
+    for (const std::size_t instance : instances) {
+        tasks.insert(tasks.end(), SecondRuns,
+                     {steps().forSecondRun(instance, awaitsExpiry), steps().limitFor(RequestFault::Crash)});
+        instanceOfTask.insert(instanceOfTask.end(), SecondRuns, instance);
+    }
+
+    std::map<std::size_t, std::vector<ProgramHistory>> passed;
+    const auto keep = [&](std::size_t index, const RunResult& result, const FaultTrial&) {
+        const bool hasAllowedError =
+            m_options.allowsErrors && result.ending == RunResult::Ending::Failed && result.failedProbes.empty();
+        if (result.hasPassed() || hasAllowedError) passed[instanceOfTask[index]].push_back(result.history);
+        return Result<void>();
+    };
+    const auto stopped = runTasks(tr("Running the program twice in a row"), tasks, m_jobs, keep);
+    QS_TRY(stopped);
+    if (!stopped->empty()) return outOfTimeError();
+
+    for (const std::size_t instance : instances) {
+        if (passed[instance].size() < SecondRuns) {
+            traits.unrepeatableInstances.insert(instance);
+        } else {
+            m_restarts.try_emplace(instance, m_faultFreeRuns, passed[instance], baselineOptions());
+        }
+    }
+    return {};
+}
+
+Result<void> Campaign::injectFaults() {
+    const VirtualTime estimate = m_pool.estimate(tasksFor(openRuns()), m_jobs);
+    const QString duration =
+        model::durationText(std::min(estimate, m_options.maxTime.value_or(estimate)), SmallestUnit::Second);
+    QS_TRY(runWithFaults(tr("Injecting faults (about %1)").arg(duration), openRuns(), m_jobs));
+
+    for (FaultRun& run : m_report.runs) {
+        if (!run.plan.isSelected() || run.judgment.outcome != FaultOutcome::NotRun) continue;
+        run.plan.exclusion = Exclusion::MaxTime;
+        m_output.printRun(run);
+    }
+
+    // A race can keep a run from reaching its request, and a service may connect only when it is used.
+    for (FaultRun* run : openRuns())
+        run->plan.followsWorkload = !momentOf(run->plan.inject).empty();
+    return runWithFaults(tr("Repeating inconclusive runs"), openRuns(), m_jobs);
+}
+
+/// A failure is a finding only if it needs the fault. These runs also show what changes with time, such as a date.
+Result<void> Campaign::runControls() {
+    m_pool.setReserve({});
+    const TrialPool::Task task{steps().forControl(), steps().limitFor(std::nullopt), steps().estimateFor(std::nullopt)};
+    const auto count = runWithoutFaults(tr("Running without faults again"), std::vector(ControlRuns, task), m_jobs);
+    if (!count && !isInterrupted() && !m_hasViolation)
+        m_report.notes << tr("The program also fails without faults, so these findings may be false.");
+    QS_TRY(count);
+
+    if (*count == 0)
+        m_report.notes
+            << tr("%1 left no time to confirm that the program still passes without faults.").arg(spell(u"max-time"_s));
+    return {};
+}
+
+/// Repeats the runs with a difference that the control runs have shown too. A run that also has other differences
+/// remains a failure, even if those do not recur.
+Result<void> Campaign::repeatStaleDifferences() {
+    Runs repeated;
+    std::map<FaultRun*, FaultRun> stillFailing;  // With their earlier state.
+    QStringList cleared;
+    for (FaultRun& run : m_report.runs) {
+        if (run.plan.inject.fault == RequestFault::Crash) continue;  // Its differences are from another baseline.
+
+        const Differences& differences = run.judgment.differences;
+        const std::size_t validCount = m_baseline->countValid(differences);
+        if (validCount == differences.data.size() + differences.output.size()) continue;
+
+        if (validCount > 0) {
+            stillFailing.emplace(&run, run);
+        } else {
+            m_files.discard(run);
+            cleared << run.title();
+        }
+        run = {.plan = run.plan, .duration = run.duration};
+        m_output.printRun(run);
+        repeated.push_back(&run);
+    }
+    if (!cleared.isEmpty()) {
+        m_report.notes << tr("These runs were repeated, because they differed only in values that later changed "
+                             "without faults too: %1")
+                              .arg(joinedForNote(cleared));
+    }
+    const Result<void> result = runWithFaults(tr("Repeating inconclusive runs"), repeated, m_jobs);
+
+    for (auto& [run, before] : stillFailing) {
+        if (isFailure(run->judgment.outcome)) continue;
+        before.attemptCount += run->attemptCount;
+        *run = before;
+        m_output.printRun(*run);
+    }
+    return result;
+}
+
+/// Repeats one run of each finding. A fault can make runs overlap that never collide without it, so short runs are
+/// repeated one at a time.
+Result<void> Campaign::confirmFindings() {
+    constexpr VirtualTime MaxShortDuration = VirtualTime::ofMs(10'000);
+    m_pool.setReserve({});
+    Runs shortRuns;
+    Runs longRuns;
+    for (const FaultReport::Finding& finding : m_report.findings()) {
+        FaultRun& run = m_report.runs[m_report.indexOf(*finding.front())];
+        Runs& runs = run.duration < MaxShortDuration ? shortRuns : longRuns;
+        for (int attempt = run.attemptCount; attempt < AttemptsPerFinding; ++attempt)
+            runs.push_back(&run);
+    }
+    QS_TRY(runWithFaults(tr("Confirming findings"), shortRuns, 1));
+    QS_TRY(runWithFaults(tr("Confirming findings"), longRuns, m_jobs));
+
+    if (m_jobs > 1 && std::ranges::any_of(m_report.runs, &FaultRun::isFlaky)) {
+        const QString oneJob = m_options.usesFixture ? u"jobs=1"_s : u"--jobs 1"_s;
+        m_report.notes << tr("A flaky finding may be a race in the program. To rule out that parallel runs share a "
+                             "file or a port, use %1.")
+                              .arg(oneJob);
+    }
+    return {};
+}
+
+Result<void> Campaign::checkCoverage() const {
+    if (!m_report.findings().empty()) return {};
+
+    const int attempted = static_cast<int>(m_report.runs.size()) - m_report.countOf(FaultOutcome::NotRun);
+    if (m_report.hasReachedEnough()) {
+        // Only a shard may be empty.
+        const auto lacksTime = [](const FaultRun& run) { return run.plan.exclusion == Exclusion::MaxTime; };
+        if (attempted == 0 && std::ranges::any_of(m_report.runs, lacksTime)) return outOfTimeError();
+        return {};
+    }
+
+    if (const int count = m_report.unfinishedCount)
+        return plainError(
+            tr("too little was tested: %n run(s) did not finish; raise %1", nullptr, count).arg(spell(u"max-time"_s)));
+    const QString problem =
+        tr("too little was tested: %1 of %2 runs did not reach their fault; the program may behave "
+           "differently every time, so select its reliable requests with %3");
+    return plainError(problem.arg(m_report.countOf(FaultOutcome::NotReached)).arg(attempted).arg(spell(u"only"_s)));
+}
+
+Error Campaign::outOfTimeError() const {
+    return plainError(tr("nothing was tested: %1 left no time for a run with a fault").arg(spell(u"max-time"_s)));
+}
+
+Result<void> Campaign::accept() {
+    QStringList lines;
+    for (const FaultRun& run : m_report.runs)
+        if (m_report.counts(run)) lines << run.acceptanceLine();
+    QS_TRY(addAcceptedFindings(m_options.acceptedFile, lines));
+
+    if (!lines.isEmpty()) m_report.notes << tr("Added to %1: %2").arg(m_options.acceptedFile, joinedForNote(lines));
+    for (FaultRun& run : m_report.runs)
+        if (m_report.counts(run)) run.isAccepted = true;
+    return {};
+}
+
+// --- Runs without faults
+
+Result<std::size_t> Campaign::runWithoutFaults(const QString& stage, const std::vector<TrialPool::Task>& tasks,
+                                               int jobs) {
+    const std::size_t countBefore = m_faultFreeRuns.size();
+    QS_TRY(runTasks(stage, tasks, jobs, [this](std::size_t, const RunResult& result, const FaultTrial&) {
+        return addFaultFreeRun(result);
+    }));
+
+    if (!m_faultFreeRuns.empty()) m_baseline.emplace(m_faultFreeRuns, baselineOptions());
+    return m_faultFreeRuns.size() - countBefore;
+}
+
+Result<void> Campaign::runToLearn(const QString& stage, std::size_t count, int jobs) {
+    const TrialPool::Task task{steps().forLearning(), steps().limitFor(std::nullopt)};
+    const auto made = runWithoutFaults(stage, std::vector(count, task), jobs);
+    QS_TRY(made);
+    if (*made < count) return outOfTimeError();
+    return {};
+}
+
+Result<void> Campaign::addFaultFreeRun(const RunResult& result) {
+    const bool mayExit = m_faultFreeRuns.empty() && !m_options.probes.contains(Probe::Workload);
+    const bool hasExitedNormally = result.ending == RunResult::Ending::Failed && result.instances.failedInstance == 0;
+    if (mayExit && hasExitedNormally) m_options.hasSeenProgramExit = true;
+
+    const ProgramHistory& history = result.history;
+    if (!result.hasPassed() || history.events.empty()) {
+        const QString problem = notes().aboutFailureWithoutFaults(result, m_faultFreeRuns.empty());
+        QStringList lines{problem, lastLinesOf(result.output())};
+        // The command shows whether the user's shell has expanded its variables too early.
+        std::map<Probe, QString> probes = result.failedProbes;
+        if (result.instances.leaders.size() > 1) probes[Probe::IsLeader].clear();
+        for (const auto& [probe, output] : probes)
+            lines << optionOf(probe) + u' ' + shellCommand({m_options.probes.at(probe)}) << lastLinesOf(output);
+        return plainError(lines.join(u'\n'));
+    }
+
+    // The runs with faults keep the limits and the steps with which they have started.
+    if (m_report.runs.empty()) m_profile.add(history, result.duration, m_options);
+    if (result.instances.hasForeignSession) m_profile.hasForeignSession = true;
+    if (result.instances.lanes.hasLeader()) m_profile.hasSeenLeader = true;
+    m_faultFreeRuns.push_back(history);
+    return {};
+}
+
+// --- Runs with faults
+
+std::vector<TrialPool::Task> Campaign::tasksFor(const Runs& runs) const {
+    std::vector<TrialPool::Task> out;
+    for (const FaultRun* run : runs)
+        out.push_back({steps().forFault(run->plan), steps().limitFor(run->plan.inject.fault), run->duration});
+    return out;
+}
+
+Result<void> Campaign::runWithFaults(const QString& stage, const Runs& runs, int jobs) {
+    const auto stopped =
+        runTasks(stage, tasksFor(runs), jobs, [&](std::size_t index, const RunResult& result, const FaultTrial& trial) {
+            return onAttempt(*runs[index], result, trial);
+        });
+    QS_TRY(stopped);
+
+    QStringList unfinished;
+    for (const std::size_t index : *stopped)
+        if (runs[index]->attemptCount == 0) unfinished << runs[index]->title();
+    m_report.unfinishedCount += static_cast<int>(unfinished.size());
+    if (!unfinished.isEmpty()) {
+        m_report.notes
+            << tr("These runs have no result, because %1 stopped them. They may hang, or only need more time: %2")
+                   .arg(spell(u"max-time"_s), joinedForNote(unfinished));
+    }
+    return {};
+}
+
+Result<void> Campaign::onAttempt(FaultRun& run, const RunResult& result, const FaultTrial& trial) {
+    const Judgment judgment = judge(run.plan.inject, result, *m_baseline, m_options, m_restarts);
+    const bool isFirst = run.attemptCount == 0;
+    if (isFirst) {
+        run.judgment = judgment;
+        run.explanation = explain(judgment, run.plan.inject, result, m_options);
+        run.output = lastLinesOf(result.output());
+        run.duration = result.duration;
+        run.wasWorkloadInterrupted = result.instances.wasWorkloadInterrupted;
+        run.undecidedProbes = result.instances.undecidedProbes;
+        run.isAccepted = m_accepted.contains(run.acceptanceLine());
+    }
+
+    if (judgment.outcome != FaultOutcome::NotReached) ++run.attemptCount;
+    if (isFailure(judgment.outcome) && judgment.outcome == run.judgment.outcome) ++run.failureCount;
+
+    if (isFirst && isFailure(judgment.outcome))
+        QS_TRY(m_files.keep(run, result, trial.recordingPath(), steps().forFault(run.plan, judgment.differences)));
+    if (isFirst && m_report.counts(run)) reserveTimeToConfirm(run);
+    m_output.printRun(run);
+    return {};
+}
+
+/// A finding needs control runs and repetitions, but most of --max-time remains for the search.
+void Campaign::reserveTimeToConfirm(const FaultRun& run) {
+    constexpr std::int64_t MaxShare = 4;
+    if (!m_options.maxTime) return;
+
+    const VirtualTime needed = steps().estimateFor(std::nullopt) + run.duration + run.duration;
+    m_pool.setReserve(std::max(m_pool.reserve(), std::min(needed, VirtualTime{m_options.maxTime->us / MaxShare})));
+}
+
+Campaign::Runs Campaign::openRuns() {
+    Runs out;
+    for (const std::size_t index : m_report.selectedRuns())
+        if (m_report.runs[index].attemptCount == 0) out.push_back(&m_report.runs[index]);
+    return out;
+}
+
+// --- All runs
+
+Result<std::vector<std::size_t>> Campaign::runTasks(const QString& stage, const std::vector<TrialPool::Task>& tasks,
+                                                    int jobs, const Handler& handle) {
+    if (tasks.empty()) return std::vector<std::size_t>();
+    std::size_t done = 0;
+    m_output.printProgress(stage, done, tasks.size());
+
+    return m_pool.run(tasks, jobs, [&](std::size_t index, const FaultTrial& trial) -> Result<void> {
+        const Result<RunResult> result = trial.result();
+        if (!result && trial.hasViolation()) {
+            m_hasViolation = true;
+            const auto kept = m_files.keepRecording(trial.recordingPath(), u"violation"_s);
+            if (kept) return Error{kept->toStdString(), result.error().text};
+        }
+        QS_TRY(result);
+
+        if (!result->history.printedLines) m_hasLongOutput = true;
+        QS_TRY(handle(index, *result, trial));
+        m_output.printProgress(stage, ++done, tasks.size());
+        return {};
+    });
+}
+
+bool Campaign::isInterrupted() const {
+    const bool hasLostOwner = m_options.ownerPid != 0 && !net::isProcessRunning(m_owner);
+    return process::QuitSignals::lastSignalNumber() != 0 || m_output.abortCode() != 0 || hasLostOwner;
+}
+
+}  // namespace
+
+int runFaultTest(const FaultTestOptions& options, JunitFile& junit) {
+    const auto directory = createTemporaryDirectory(DirectoryPlacement::PreferMemory);
+    if (!directory) return process::failWith(directory.error().message());
+
+    const QString path = (*directory)->path();
+    const process::CleanupProcess cleanup(path);
+    return Campaign(options, path).exec(junit);
+}
+
+}  // namespace qs::testing

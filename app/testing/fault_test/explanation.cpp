@@ -1,0 +1,544 @@
+#include "app/testing/fault_test/explanation.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QRegularExpression>
+#include <algorithm>
+
+#include "app/common/plain_text.h"
+#include "app/model/store/text.h"
+#include "app/testing/fault_test/fault_plan.h"
+#include "app/testing/fault_test/foreign_output.h"
+#include "engine/base/printable.h"
+#include "engine/trace/command/keywords.h"
+
+namespace qs::testing {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qsizetype MaxQuoteLength = 100;
+
+QString shown(std::string_view bytes) {
+    constexpr qsizetype MaxLength = 120;
+    return abbreviated(QString::fromStdString(toPrintable(bytes)), MaxLength);
+}
+
+QString shown(const RequestPattern& request) {
+    return shown(request.operation == "closeSession" ? request.operation : request.operation + ' ' + request.path);
+}
+
+QString shownData(std::string_view bytes) {
+    return u'"' + abbreviated(shown(bytes)) + u'"';
+}
+
+QString shownAsData(const std::string& pattern) {
+    return u'"' + abbreviated(shownPattern(pattern)) + u'"';
+}
+
+class Explainer {
+    Q_DECLARE_TR_FUNCTIONS(Explainer)
+public:
+    Explainer(const Judgment& judgment, const command::Inject& inject, const RunResult& run,
+              const FaultTestOptions& options)
+        : m_judgment(judgment), m_inject(inject), m_run(run), m_history(run.history), m_options(options) {}
+
+    Explanation explain() const;
+
+private:
+    QString title() const;
+    QString describeFailedProbe(Probe probe) const;
+    QString describeFailedCondition() const;
+    QString describeFault() const;
+    QString describeInstanceFault() const;
+    QString describeRole() const;
+    QString describeMissedChange() const;
+    QStringList describeLeaders() const;
+    QString describeLostWrite() const;
+    QStringList describeEffect() const;
+    QString describeError() const;
+    QString describeWait() const;
+    QString lesson() const;
+    bool awaitsOrphan() const;
+    /// Returns "Instance 2" or "The program", for the start of a sentence.
+    QString victim() const;
+    /// Returns the ephemeral znode at the path of the watch, or null if there is none.
+    const FinalZnode* watchedEphemeral(const ProgramEvent& watch) const;
+    std::pair<QString, QString> describe(const ProgramEvent& event) const;
+    void listEvents(Explanation& out) const;
+    static QStringList rowOf(const DataDifference& difference);
+    static QStringList rowOf(const OutputDifference& difference);
+
+    const Judgment& m_judgment;
+    const command::Inject& m_inject;
+    const RunResult& m_run;
+    const ProgramHistory& m_history;
+    const FaultTestOptions& m_options;
+};
+
+Explanation Explainer::explain() const {
+    if (m_judgment.outcome == FaultOutcome::NotReached)
+        return {.description =
+                    tr("The request or its event did not occur in this run, so the fault was not injected.")};
+
+    QStringList sentences =
+        QStringList{describeFault(), describeRole(), describeMissedChange(), describeLostWrite()} + describeEffect();
+    if (m_judgment.hasReturnedTooLate) {
+        sentences << tr("The client reconnected so late that its session expired too.");
+        if (!m_options.usesFixture) sentences << tr("A longer --session-timeout prevents that.");
+    }
+    sentences.removeAll(QString());
+
+    Explanation out{
+        .title = title(), .description = joinSentences(sentences), .lanes = m_run.instances.lanes, .lesson = lesson()};
+    for (const DataDifference& difference : m_judgment.differences.data)
+        out.data << rowOf(difference);
+    if (m_judgment.differenceFromTwoRuns) {
+        out.data << rowOf(*m_judgment.differenceFromTwoRuns);
+        out.data.last()[0] = tr("%1 after two runs").arg(out.data.last()[0]);
+    }
+    for (const OutputDifference& difference : m_judgment.differences.output)
+        out.data << rowOf(difference);
+    for (const std::string& path : m_judgment.missingZnodes)
+        out.data << QStringList{shownPattern(path), tr("present", "a znode"), tr("no znode")};
+    if (m_history.fault) listEvents(out);
+    return out;
+}
+
+// --- Titles
+
+QString Explainer::title() const {
+    const auto retryTitle = [this](const QString& text) {
+        QString out = text.arg(shown(m_inject.request.path));
+        if (m_run.ending == RunResult::Ending::Failed) return out;
+        return tr("%1, and the service did not recover").arg(out);
+    };
+    switch (m_judgment.symptom) {
+        case Symptom::FailedBeforeFault:
+            return tr("The program failed without a fault");
+        case Symptom::LostConnection:
+            return tr("The program gives up when it loses its connection");
+        case Symptom::ProgramFailed:
+            if (m_run.errorLine().isEmpty()) return tr("The program failed");
+            return tr("The program failed: %1").arg(abbreviated(m_run.errorLine(), MaxQuoteLength));
+        case Symptom::WorkloadFailed:
+            return tr("The workload failed: %1").arg(describeFailedProbe(Probe::Workload));
+        case Symptom::Hang:
+            return tr("The program hangs");
+        case Symptom::DifferentData:
+            return tr("The program left different data in %1")
+                .arg(shownPattern(m_judgment.differences.data.front().expected.path));
+        case Symptom::DifferentOutput:
+            return tr("The program printed a different result");
+        case Symptom::PartialUpdate:
+            return tr("A crash left a partial update in %1")
+                .arg(shownPattern(m_judgment.differences.data.front().expected.path));
+        case Symptom::TwoLeaders:
+            return tr("Two instances led at the same time");
+        case Symptom::NoLeader:
+            return tr("No instance took over");
+        case Symptom::InvariantFailed:
+            return tr("The invariant failed: %1").arg(describeFailedProbe(Probe::Invariant));
+        case Symptom::NotRecovered:
+            return tr("The service did not recover: %1").arg(describeFailedCondition());
+        case Symptom::CheckFailed:
+            return tr("The check failed: %1").arg(describeFailedProbe(Probe::Check));
+        case Symptom::RetryGotNodeExists:
+            return retryTitle(tr("A retry got NodeExists for the program's own znode %1"));
+        case Symptom::RetryGotBadVersion:
+            return retryTitle(tr("A retry got BadVersion after the program's own write to %1"));
+        case Symptom::RetryGotNoNode:
+            return retryTitle(tr("A retry got NoNode after the program's own delete of %1"));
+        case Symptom::OrphanedEphemeral:
+            return tr("An ephemeral znode was orphaned");
+        case Symptom::MissingEphemeral:
+            return tr("The ephemeral znode %1 is missing")
+                .arg(shownPattern(m_judgment.differences.data.front().expected.path));
+        case Symptom::WriteAppliedTwice:
+            return tr("A retry applied the write twice");
+        case Symptom::None:
+            break;
+    }
+    return {};
+}
+
+/// Returns the probe's last message, or else its command.
+QString Explainer::describeFailedProbe(Probe probe) const {
+    const QString message = m_run.messageOf(probe);
+    return abbreviated(message.isEmpty() ? m_options.probes.at(probe).simplified() : message, MaxQuoteLength);
+}
+
+QString Explainer::describeFailedCondition() const {
+    if (const auto* znode = m_run.failedStep ? std::get_if<scenario::ExpectZnode>(&*m_run.failedStep) : nullptr)
+        return (znode->minCount > 1 ? tr("one of %1 is missing") : tr("%1 is missing")).arg(shown(znode->path));
+
+    const std::optional<Probe> probe = m_run.failedProbeStep();
+    if (!probe) return tr("it has not reconnected, or it has crashed");
+    if (!m_judgment.missingZnodes.empty())
+        return tr("%1 is missing").arg(shownPattern(m_judgment.missingZnodes.front()));
+    return tr("\"%1\" does not succeed").arg(abbreviated(m_options.probes.at(*probe).simplified(), MaxQuoteLength));
+}
+
+// --- Descriptions
+
+QString Explainer::describeFault() const {
+    if (!m_history.fault) return tr("The fault had not been injected yet.");
+
+    const bool hasRequest = m_history.faultedRequest.has_value();
+    const QString request = hasRequest ? shown(m_inject.request) : QString();
+    const QString committed =
+        m_history.committedFaultedRequest() ? u' ' + tr("The write had been committed.") : QString();
+    switch (m_inject.fault) {
+        case RequestFault::RequestLost:
+            return tr("The connection broke before the server processed %1.").arg(request);
+        case RequestFault::ResponseLost:
+            return tr("The response to %1 was lost.").arg(request) + committed;
+        case RequestFault::Disconnect:
+            return hasRequest ? tr("The connection broke just before the event for the watch of %1.").arg(request)
+                              : tr("The connection broke while the service was ready.");
+        case RequestFault::SessionExpired:
+            return hasRequest ? tr("The session expired before the response to %1.").arg(request) + committed
+                              : tr("The session expired while the service was ready.");
+        case RequestFault::LeaderCrash:
+            return hasRequest ? tr("The leader crashed before the response to %1.").arg(request) + committed
+                              : tr("The leader crashed while the service was ready.");
+        case RequestFault::SlowResponse:
+            return tr("The response to %1 was delayed, while the other sessions went on.").arg(request);
+        case RequestFault::StaleRead:
+            return tr("Session \"%1\" used a follower that was one second behind the other servers.")
+                .arg(shown(m_inject.client));
+        case RequestFault::Crash:
+        case RequestFault::Isolate:
+        case RequestFault::Pause:
+            return describeInstanceFault();
+        case RequestFault::Outage:
+            break;
+    }
+    return hasRequest ? tr("At %1, all servers went down for longer than the session timeout.").arg(request)
+                      : tr("While the service was ready, all servers went down for longer than the session timeout.");
+}
+
+QString Explainer::victim() const {
+    const std::size_t instance = m_history.faultedInstance();
+    return instance == 0 ? tr("The program") : tr("Instance %1").arg(instance);
+}
+
+QString Explainer::describeInstanceFault() const {
+    QString moment = tr("between requests");
+    if (m_inject.client == command::LeadingInstance) moment = tr("while it led");
+    if (m_history.faultedRequest) moment = tr("before the response to %1").arg(shown(m_inject.request));
+    if (m_inject.delay != VirtualTime()) moment = tr("while it was idle after %1").arg(shown(m_inject.request));
+
+    QStringList out;
+    if (m_inject.fault == RequestFault::Crash) {
+        out << tr("%1 was killed %2.").arg(victim(), moment);
+    } else if (m_inject.fault == RequestFault::Isolate) {
+        out << tr("%1 was cut off from all servers %2, for longer than its session timeout.").arg(victim(), moment);
+    } else {
+        out << tr("%1 was paused %2, for longer than its session timeout.").arg(victim(), moment);
+    }
+    if (m_history.committedFaultedRequest()) out << tr("The write had been committed.");
+    return joinSentences(out);
+}
+
+QString Explainer::describeRole() const {
+    const bool hitsSession =
+        m_inject.fault == RequestFault::Disconnect || m_inject.fault == RequestFault::SessionExpired;
+    if (!hitsSession || !m_history.fault) return {};
+
+    const std::size_t instance = m_history.faultedInstance();
+    if (instance == 0) return {};
+    if (m_inject.client == command::LeadingInstance)
+        return tr("The session was that of the leader, instance %1.").arg(instance);
+    return tr("The session was that of instance %1.").arg(instance);
+}
+
+/// Names the first write that a late response may have hidden.
+QString Explainer::describeMissedChange() const {
+    if (m_inject.fault != RequestFault::SlowResponse || !m_history.faultedRequest) return {};
+
+    const ProgramEvent& read = m_history.events[*m_history.faultedRequest];
+    for (const ProgramEvent& each : std::span(m_history.events).subspan(*m_history.faultedRequest + 1)) {
+        if (each.client == read.client && each.kind == ProgramEvent::Kind::Request) break;
+
+        const std::string& path = each.request.path;
+        const bool isRelated =
+            each.write && path != "/" && (path == read.request.path || tree::parentPath(path) == read.request.path);
+        if (isRelated && each.client != read.client)
+            return tr("Before the reader continued, session \"%1\" sent %2.")
+                .arg(shown(each.client), shown(each.request));
+    }
+    return {};
+}
+
+QStringList Explainer::describeLeaders() const {
+    const std::vector<std::size_t>& leaders = m_run.instances.leaders;
+    if (m_run.ending != RunResult::Ending::TwoLeaders)
+        return {tr("At the time limit, the --is-leader command still succeeded for instances %1 and %2.")
+                    .arg(leaders.at(0))
+                    .arg(leaders.at(1))};
+
+    QStringList out{tr("The --is-leader command succeeded for instance %1, then for instance %2, and then for instance "
+                       "%1 again, with no handover in between.")
+                        .arg(leaders.at(0))
+                        .arg(leaders.at(1))};
+    if (!m_history.fault) return out;
+
+    const bool isUnnoticeable = needsSignals(m_inject.fault) || m_inject.fault == RequestFault::SessionExpired;
+    if (isUnnoticeable) out << tr("The time to step down had already passed.");
+    if (m_inject.fault == RequestFault::Crash)
+        out << tr("If the --is-leader command reads a file, the program must reset that file when it starts.");
+    return out;
+}
+
+QString Explainer::describeLostWrite() const {
+    const bool wasRequestLost = lostMessageOf(m_inject.fault) == LostMessage::Request;
+    const bool hasDamage = m_judgment.outcome == FaultOutcome::Different || m_judgment.outcome == FaultOutcome::Hang;
+    if (!wasRequestLost || !hasDamage || !m_history.hasDroppedFaultedRequest()) return {};
+    return tr("The program never sent that request again.");
+}
+
+QStringList Explainer::describeEffect() const {
+    using enum RunResult::Ending;
+    if (m_judgment.symptom == Symptom::TwoLeaders) return describeLeaders();
+    if (m_judgment.symptom == Symptom::InvariantFailed) {
+        const QString message = m_run.messageOf(Probe::Invariant);
+        if (title().contains(message)) return {tr("The --invariant command then failed.")};
+        return {tr("The --invariant command then failed: %1").arg(message)};
+    }
+    if (m_judgment.symptom == Symptom::PartialUpdate)
+        return {tr(
+            "After a restart, the program exited with code 0, but its data matches neither one complete run nor two.")};
+    if (m_judgment.symptom == Symptom::Hang) {
+        const VirtualTime waited = m_history.endTime - m_history.events[*m_history.fault].time;
+        return {tr("The program was still running %1 later.").arg(model::durationText(waited, SmallestUnit::Second)),
+                describeWait()};
+    }
+
+    if (m_judgment.hasSkippedSequenceNumber)
+        return {
+            tr("The program exited with code 0. Its result differs only in sequence numbers, which may have gaps.")};
+    if (m_judgment.outcome == FaultOutcome::Passed) {
+        if (m_options.isService()) return {tr("The service recovered.")};
+        if (m_inject.fault == RequestFault::Crash)
+            return {tr("After a restart, the program exited with code 0 and left no partial update.")};
+        return {tr("The program exited with code 0 and had the same result.")};
+    }
+
+    QStringList out;
+    if (!m_judgment.differences.data.empty()) {
+        out << tr("The program exited with code 0, but its data differs.");
+    } else if (!m_judgment.differences.output.empty()) {
+        out << tr("The program exited with code 0, but its output differs.");
+    }
+    const bool hasVerdict = m_run.ending == Failed || m_run.ending == ConditionFailed || m_run.ending == TimedOut;
+    if (hasVerdict || m_options.isService()) out << tr("Result: %1.").arg(m_run.message);
+    const bool isNotReady = m_run.ending == ConditionFailed && m_run.failedProbeStep() == Probe::Ready;
+    if (isNotReady && !m_run.messageOf(Probe::Ready).isEmpty())
+        out << tr("That command printed \"%1\".").arg(m_run.messageOf(Probe::Ready));
+    const bool precedesCheck = m_run.ending == Failed || m_run.ending == NotInjected;
+    if (precedesCheck && m_run.hasCheckFailed()) out << tr("The check failed afterward.");
+    return out << describeError();
+}
+
+/// Quotes what the title has left out.
+QString Explainer::describeError() const {
+    if (m_run.ending != RunResult::Ending::Failed) {
+        // A service that keeps running also logs harmless errors, for example while it shuts down.
+        const QString line = lastExceptionOf(m_run.output());
+        if (!m_options.isService() || line.isEmpty()) return {};
+        return tr("The last exception in its output was: %1").arg(line);
+    }
+
+    QString line = m_run.errorLine();
+    if (line.isEmpty()) line = lastMessageOf(m_run.standardError);
+    if (line.isEmpty() || title().contains(line)) return {};
+    return tr("The program printed: %1").arg(line);
+}
+
+const FinalZnode* Explainer::watchedEphemeral(const ProgramEvent& watch) const {
+    const auto znode = m_history.data.find(watch.request.path);
+    if (znode == m_history.data.end() || znode->second.owner.empty()) return nullptr;
+    return &znode->second;
+}
+
+QString Explainer::describeWait() const {
+    const auto [kind, request] = waitOf(m_history);
+    if (kind == Wait::Kind::NotReconnected) return tr("It neither resumed its session nor opened a new one.");
+    if (!request) return {};
+    if (kind == Wait::Kind::StillSending)
+        return tr("It was still sending requests. The last one was %1.").arg(shown(request->request));
+    if (kind == Wait::Kind::Unknown)
+        return tr("It had no watch. Its last request was %1.").arg(shown(request->request));
+
+    QString out = tr("Session \"%1\" had set a watch with %2, and never received an event for it.")
+                      .arg(shown(request->client), shown(request->request));
+    const FinalZnode* znode = watchedEphemeral(*request);
+    if (!znode) return out;
+    if (znode->owner == request->client) return out + u' ' + tr("That znode is its own.");
+    return out + u' ' + tr("That znode belongs to session \"%1\".").arg(shown(znode->owner));
+}
+
+bool Explainer::awaitsOrphan() const {
+    const ProgramEvent* request = m_history.committedFaultedRequest();
+    if (!request || request->request.operation != "create") return false;
+    if (m_judgment.symptom == Symptom::OrphanedEphemeral) return true;
+
+    const auto [kind, watch] = waitOf(m_history);
+    if (m_judgment.symptom != Symptom::Hang || kind != Wait::Kind::ForWatch) return false;
+    return watchedEphemeral(*watch) && tree::affectsPath(request->write->body, watch->request.path);
+}
+
+/// Unless the symptom shows the cause, the lesson explains what the fault does to a client.
+QString Explainer::lesson() const {
+    if (m_judgment.symptom == Symptom::TwoLeaders) return u"lock_held_twice"_s;
+    if (!isFailure(m_judgment.outcome) || !m_history.fault) return {};
+    if (m_judgment.symptom == Symptom::WriteAppliedTwice) return u"counter_adds_two"_s;
+    if (m_judgment.symptom == Symptom::NoLeader) return u"leader_election_recipe"_s;
+    if (awaitsOrphan()) return u"orphaned_lock"_s;
+
+    using enum RequestFault;
+    const bool isUnsafe = m_judgment.outcome == FaultOutcome::Unsafe;
+    switch (m_inject.fault) {
+        case RequestLost:
+        case ResponseLost:
+        case LeaderCrash:
+            return u"connection_loss"_s;
+        case Disconnect:
+        case SlowResponse:
+            return u"watch_fires_once"_s;
+        case StaleRead:
+            return u"stale_read"_s;
+        case Crash:
+            return m_history.faultedRequest ? u"multi_all_or_nothing"_s : u"sessions_and_ephemerals"_s;
+        case SessionExpired:
+        case Outage:
+        case Isolate:
+        case Pause:
+            break;
+    }
+    return isUnsafe ? u"lock_held_twice"_s : u"sessions_and_ephemerals"_s;
+}
+
+// --- Tables
+
+QStringList Explainer::rowOf(const DataDifference& difference) {
+    const ZnodeCount& expected = difference.expected;
+    const QString path = shownPattern(expected.path);
+    if (expected.minVersion > 0) return {path, tr("updated", "a znode"), tr("not updated", "a znode")};
+    if (expected.data && expected.count > 0 && difference.hasUnexpectedData)
+        return {path, shownAsData(*expected.data), shownData(difference.example.data)};
+
+    const auto amount = [&](std::size_t count) {
+        const QString znodes = count == 0 ? tr("no znode") : tr("%n znode(s)", nullptr, static_cast<int>(count));
+        return expected.data ? tr("%1 with %2", "znodes and their data").arg(znodes, shownAsData(*expected.data))
+                             : znodes;
+    };
+    return {path, amount(expected.count), amount(difference.count)};
+}
+
+QStringList Explainer::rowOf(const OutputDifference& difference) {
+    const QString line = shownAsData(difference.expected.pattern);
+    if (!difference.replacement.empty()) return {tr("Output"), line, shownData(difference.replacement)};
+
+    const auto amount = [](std::size_t count) {
+        return count == 0 ? tr("never") : tr("%n time(s)", nullptr, static_cast<int>(count));
+    };
+    return {tr("Line %1").arg(line), amount(difference.expected.count), amount(difference.count)};
+}
+
+std::pair<QString, QString> Explainer::describe(const ProgramEvent& event) const {
+    switch (event.kind) {
+        case ProgramEvent::Kind::Fault:
+            return {faultTitle(m_inject.fault), {}};
+        case ProgramEvent::Kind::NewSession:
+            return {tr("Connected"), tr("new session")};
+        case ProgramEvent::Kind::Reconnected:
+            return {tr("Reconnected"), tr("same session")};
+        case ProgramEvent::Kind::WatchEvent:
+            return {tr("Event for %1").arg(shown(event.request.path)), {}};
+        case ProgramEvent::Kind::Request:
+            break;
+    }
+
+    QStringList results;
+    if (event.write) results << tr("committed as %1").arg(shown(toString(event.write->zxid)));
+    if (!event.response) results << tr("no response");
+    if (results.isEmpty()) results << shown(tree::toString(*event.response));
+    if (event.watch != ProgramEvent::Watch::None) results << tr("watch set");
+
+    static const QRegularExpression longId(uR"(([\da-f]{4})[\da-f-]{24,})"_s);
+    QString request = shown(event.request).replace(longId, u"\\1…"_s);
+    const auto* set = event.write ? std::get_if<tree::SetDataTxn>(&event.write->body) : nullptr;
+    if (set && set->data) request += u' ' + shownData(*set->data);
+    return {request, results.join(u", ")};
+}
+
+void Explainer::listEvents(Explanation& out) const {
+    constexpr std::size_t Before = 3;
+    constexpr std::size_t After = 6;
+    const std::size_t fault = *m_history.fault;
+    const std::size_t first = fault - std::min(fault, Before);
+    const std::size_t last = std::min(fault + After, m_history.events.size() - 1);
+    std::set<std::size_t> indices{m_history.faultedRequest.value_or(fault)};
+    for (std::size_t i = first; i <= last; ++i)
+        indices.insert(i);
+
+    for (const std::size_t i : indices) {
+        const ProgramEvent& event = m_history.events[i];
+        const QDateTime time = QDateTime::fromMSecsSinceEpoch(m_history.startUnixMs + event.time.ms());
+        const auto [what, result] = describe(event);
+        if (i == fault) out.faultRow = out.events.size();
+        out.events.append({time.toString(u"HH:mm:ss.zzz"), shown(event.client), what, result});
+    }
+}
+
+}  // namespace
+
+QString outcomeTitle(FaultOutcome outcome) {
+    return std::array{Explainer::tr("Unsafe"), Explainer::tr("Different"), Explainer::tr("Hang"),
+                      Explainer::tr("Error"),  Explainer::tr("Passed"),    Explainer::tr("Not reached"),
+                      Explainer::tr("Not run")}
+        .at(static_cast<std::size_t>(outcome));
+}
+
+QString shownPattern(const std::string& pattern) {
+    static const QRegularExpression escape(uR"(\\(.))"_s, QRegularExpression::DotMatchesEverythingOption);
+    return shown(QString::fromLatin1(pattern).replace(escape, u"\\1"_s).toLatin1().toStdString());
+}
+
+QString faultTitle(RequestFault fault) {
+    return std::array{Explainer::tr("Request lost"),
+                      Explainer::tr("Response lost"),
+                      Explainer::tr("Disconnect while waiting"),
+                      Explainer::tr("Session expired"),
+                      Explainer::tr("Leader crashes"),
+                      Explainer::tr("Long outage"),
+                      Explainer::tr("Instance crashes"),
+                      Explainer::tr("Instance isolated"),
+                      Explainer::tr("Instance paused"),
+                      Explainer::tr("Slow response"),
+                      Explainer::tr("Stale read")}
+        .at(static_cast<std::size_t>(fault));
+}
+
+QString requestTitle(const command::Inject& inject) {
+    // The moments are keywords of --only.
+    const std::string_view moment = momentOf(inject);
+    const QString request = moment.empty() ? shown(inject.request) : shown(moment);
+    QStringList details;
+    if (inject.client != command::programName(1) && command::isProgramName(inject.client))
+        details << shown(inject.client);
+    if (const std::size_t rank = command::standbyRankOf(inject.client); rank > 1) details << QString::number(rank);
+    if (inject.delay != VirtualTime()) details << Explainer::tr("idle afterward");
+    if (inject.occurrence > 1) details << Explainer::tr("occurrence %1").arg(inject.occurrence);
+    return details.isEmpty() ? request : u"%1 (%2)"_s.arg(request, details.join(u", "));
+}
+
+Explanation explain(const Judgment& judgment, const command::Inject& inject, const RunResult& run,
+                    const FaultTestOptions& options) {
+    return Explainer(judgment, inject, run, options).explain();
+}
+
+}  // namespace qs::testing

@@ -1,0 +1,44 @@
+// Makes the runs of one stage of a fault test, several at a time.
+#pragma once
+
+#include <functional>
+
+#include "app/testing/fault_test/fault_trial.h"
+
+namespace qs::testing {
+
+class TrialPool {
+    Q_DECLARE_TR_FUNCTIONS(TrialPool)
+public:
+    struct Task {
+        std::string steps;
+        VirtualTime limit;  ///< See FaultTrial::start().
+        VirtualTime estimate = {};
+    };
+    /// Receives the index of a task and its trial, which has ended.
+    using Handler = std::function<Result<void>(std::size_t, const FaultTrial&)>;
+
+    /// `options` must outlive this object. The trials get their directories in `directory`.
+    TrialPool(const FaultTestOptions& options, QString directory, std::function<bool()> isInterrupted);
+
+    /// A trial that is older than this is probably waiting, and leaves its core to the next.
+    void setBusyTime(qint64 ms) { m_busyMs = ms; }
+    /// No task starts later than its estimate, and `reserve`, before the end of --max-time.
+    void setReserve(VirtualTime reserve) { m_reserve = reserve; }
+    VirtualTime reserve() const { return m_reserve; }
+    /// Returns how long run() probably takes.
+    VirtualTime estimate(const std::vector<Task>& tasks, int jobs) const;
+    /// Runs at most `jobs` tasks at a time. Stops at the first error, and kills the trials that are in progress. Also
+    /// stops at the end of --max-time, and then returns the indices of the tasks that it has killed.
+    Result<std::vector<std::size_t>> run(const std::vector<Task>& tasks, int jobs, const Handler& handle) const;
+
+private:
+    const FaultTestOptions& m_options;
+    const QString m_directory;
+    const std::function<bool()> m_isInterrupted;
+    QDeadlineTimer m_deadline{QDeadlineTimer::Forever};
+    VirtualTime m_reserve;
+    qint64 m_busyMs = 0;
+};
+
+}  // namespace qs::testing

@@ -1,0 +1,79 @@
+// Runs the probes of the conditions that must always hold: --is-leader for each instance, and --invariant.
+#pragma once
+
+#include <QTimer>
+
+#include "app/testing/test_run/leader_answers.h"
+#include "app/testing/test_run/repeated_command.h"
+#include "app/testing/test_run/tested_program.h"
+
+namespace qs::testing {
+
+class SafetyMonitor : public QObject {
+    Q_OBJECT
+public:
+    /// With this exit code, the command of --invariant says that it could not tell, as for `git bisect run`.
+    static constexpr int UndecidedExitCode = 125;
+
+    /// The arguments must outlive this object.
+    SafetyMonitor(const RunOptions& options, const RunTrace& trace, const TestedProgram& program,
+                  InstanceTracker& instances);
+
+    /// Requires: the program has started. `audit` must outlive this object.
+    void start(const analysis::FaultAudit& audit);
+    void stop();
+    /// Call this after stop(). It runs the command of --invariant once more, and processes events meanwhile. A run that
+    /// `hasPassed` so far fails if that command has never decided.
+    void finish(bool hasPassed);
+
+    /// Call this repeatedly. It returns true once answers since the first call show one leader, which no fault has
+    /// disabled. For a takeover, that must be another one than in roles(). Otherwise, this sets roles().
+    Result<bool> pollSingleLeader(bool isTakeover);
+    /// Makes the next pollSingleLeader() a first call.
+    void stopPolling() { m_pollingSince.reset(); }
+    /// Returns the leader, followed by the standbys in the order in which they have queued. It is empty at first.
+    const std::vector<std::size_t>& roles() const { return m_roles; }
+
+    /// Returns the first violation or unusable probe, or nullopt. It is final.
+    const std::optional<Verdict>& failure() const { return m_failure; }
+    /// Returns the instances of a TwoLeaders failure. Otherwise, returns those whose latest answer is that they lead.
+    std::vector<std::size_t> leaders() const;
+    /// Returns --invariant if it could not tell at the end, and --is-leader if it has ever exceeded its time.
+    const std::set<Probe>& undecidedProbes() const { return m_undecidedProbes; }
+    /// Returns the output of a failed invariant, and that of --is-leader if it is the probe of the failed step.
+    std::map<Probe, QString> failedProbes(std::optional<Probe> ofFailedStep) const;
+
+signals:
+    void failed();
+
+private:
+    void poll();
+    void askInstance(std::size_t instance, RepeatedCommand& command);
+    /// Returns true if an attempt has ended.
+    bool pollInvariant();
+    bool canAsk(std::size_t instance) const;
+    void assignRoles(std::size_t leader);
+    /// Fails the run and returns true if the command cannot run or hangs, although there has been no fault.
+    bool rejectUnusable(Probe probe, const RepeatedCommand& command, const RepeatedCommand::Attempt& attempt);
+    void fail(VerdictKind kind, VirtualTime time, const std::string& message);
+
+    const RunOptions& m_options;
+    const RunTrace& m_trace;
+    const TestedProgram& m_program;
+    InstanceTracker& m_instances;
+    const analysis::FaultAudit* m_audit = nullptr;  ///< Set by start().
+    QTimer m_timer;
+
+    std::map<std::size_t, RepeatedCommand> m_leaderProbes;  ///< By instance.
+    LeaderAnswers m_answers;
+    std::optional<VirtualTime> m_pollingSince;
+    std::vector<std::size_t> m_roles;
+    std::vector<std::size_t> m_twoLeaders;
+
+    std::optional<RepeatedCommand> m_invariant;
+    bool m_hasInvariantEverHeld = false;
+    std::set<Probe> m_undecidedProbes;
+    std::optional<Verdict> m_failure;
+};
+
+}  // namespace qs::testing
