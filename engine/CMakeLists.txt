@@ -50,7 +50,7 @@ endif()
 qs_precompile(std_O1 HEADERS <fmt/format.h>)
 qs_precompile(trace_O1 HEADERS <fmt/format.h> "\"engine/trace/record/record.h\"")
 
-set(linux_only server/files server/net server/process server/apache)
+set(linux_only server/files server/net server/program server/apache)
 
 set(precompiled std)
 qs_module(base LINKS fmt::fmt)
@@ -97,11 +97,11 @@ qs_module(server/files USES base base/io zookeeper/config protocols/zab server/r
 qs_module(server/control USES base base/io zookeeper/tree trace/record trace/stream)
 qs_module(server/net USES base zookeeper/codec zookeeper/config protocols/zab protocols/request_log protocols/registry
           server/replica server/wire server/files server/control LINKS qs_asio)
-qs_module(server/process USES base base/cli base/io zookeeper/tree zookeeper/codec zookeeper/config trace/record trace/stream
+qs_module(server/program USES base base/cli base/io zookeeper/tree zookeeper/codec zookeeper/config trace/record trace/stream
           protocols/common protocols/zab protocols/request_log server/replica server/storage server/files server/control server/net
           LINKS qs_allocator nlohmann_json::nlohmann_json)
 qs_module(server/apache USES base base/cli base/io base/platform zookeeper/tree zookeeper/codec zookeeper/config server/replica
-          server/storage server/wire server/files server/control server/net server/process)
+          server/storage server/wire server/files server/control server/net server/program)
 
 qs_module(simulation/executor USES base trace/command trace/record client/recipes)
 qs_module(simulation/simulator USES base zookeeper/codec trace/command trace/record analysis client/session
@@ -133,8 +133,8 @@ if(QS_MUTANTS)
 endif()
 
 if(QS_LOCAL_CLUSTERS)
-  add_executable(quorumscope-replica server/process/main.cpp)
-  target_link_libraries(quorumscope-replica PRIVATE engine_server_process)
+  add_executable(quorumscope-replica server/program/main.cpp)
+  target_link_libraries(quorumscope-replica PRIVATE engine_server_program)
   add_executable(quorumscope-proxy server/apache/main.cpp)
   target_link_libraries(quorumscope-proxy PRIVATE engine_server_apache)
 endif()

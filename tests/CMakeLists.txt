@@ -124,7 +124,7 @@ set(test_app_model_uses engine_simulation_scenario)
 set(test_app_views_uses app_backend)
 
 # The unit tests that use threads. A build with ThreadSanitizer contains no others.
-string(JOIN "|" threaded_tests engine/base/ engine/server/process/ app/backend/gateway/ app/client/ app/cluster/daemon/
+string(JOIN "|" threaded_tests engine/base/ engine/server/program/ app/backend/gateway/ app/client/ app/cluster/daemon/
        "app/backend/simulator/tst_simulator_backend" app/shell/
        "app/views/(playback|znodes)/" "app/workspaces/(compare|data_directory|explore|remote)/")
 # These tests sweep over many layouts, texts or runs, and use threads only in ways that the others cover.

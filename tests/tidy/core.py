@@ -11,7 +11,7 @@ import sources
 # Exceptions by path prefix, and the reason for each. Everything else in engine/ is checked, including any new module.
 ALLOWED = {
     # These modules connect the deterministic core to the operating system.
-    "engine/base/io/": ".", "engine/server/files/": ".", "engine/server/net/": ".", "engine/server/process/": ".",
+    "engine/base/io/": ".", "engine/server/files/": ".", "engine/server/net/": ".", "engine/server/program/": ".",
     "engine/server/apache/": ".",
     "engine/simulation/cli/": ".",
     # Hash tables memoize results and are never iterated.

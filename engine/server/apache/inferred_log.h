@@ -4,7 +4,7 @@
 
 #include <deque>
 
-#include "engine/server/process/trace_recorder.h"
+#include "engine/server/program/trace_recorder.h"
 
 namespace qs::apache {
 

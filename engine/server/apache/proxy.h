@@ -4,8 +4,8 @@
 
 #include "engine/server/apache/client_relay.h"
 #include "engine/server/apache/peer_proxy.h"
-#include "engine/server/process/control_link.h"
-#include "engine/server/process/trace_sender.h"
+#include "engine/server/program/control_link.h"
+#include "engine/server/program/trace_sender.h"
 
 namespace qs::apache {
 

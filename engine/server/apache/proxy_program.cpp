@@ -15,7 +15,7 @@
 #include "engine/server/apache/server_files.h"
 #include "engine/server/files/log.h"
 #include "engine/server/files/start_state.h"
-#include "engine/server/process/environment.h"
+#include "engine/server/program/environment.h"
 
 namespace qs::apache {
 

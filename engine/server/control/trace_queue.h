@@ -3,7 +3,7 @@
 //   queue = (u64 length, then that many bytes)*
 // The processes share the file offset, which only the reader moves. The writer can therefore see how far behind the
 // reader is. The reader frees what it has read, and the writer must bound the rest
-// (engine/server/process/trace_sender.h).
+// (engine/server/program/trace_sender.h).
 #pragma once
 
 #include <cstdint>

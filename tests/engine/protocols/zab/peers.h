@@ -12,7 +12,7 @@
 #include "engine/base/rng.h"
 #include "engine/protocols/common/outbox.h"
 #include "engine/protocols/zab/peer.h"
-#include "engine/server/process/startup_election_wait.h"
+#include "engine/server/program/startup_election_wait.h"
 
 namespace qs::zab {
 

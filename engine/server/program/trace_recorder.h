@@ -11,7 +11,7 @@
 #include "engine/protocols/zab/persist_tracer.h"
 #include "engine/server/control/link_name.h"
 #include "engine/server/control/trigger_filter.h"
-#include "engine/server/process/gap_filter.h"
+#include "engine/server/program/gap_filter.h"
 #include "engine/server/replica/replica.h"
 #include "engine/server/storage/recover.h"
 #include "engine/trace/stream/stream_writer.h"

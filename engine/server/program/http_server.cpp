@@ -1,4 +1,4 @@
-#include "engine/server/process/http_server.h"
+#include "engine/server/program/http_server.h"
 
 #include <asio/read_until.hpp>
 #include <asio/write.hpp>

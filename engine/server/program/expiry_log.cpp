@@ -1,4 +1,4 @@
-#include "engine/server/process/expiry_log.h"
+#include "engine/server/program/expiry_log.h"
 
 #include "engine/base/format.h"
 #include "engine/server/files/log.h"

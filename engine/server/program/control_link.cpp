@@ -1,4 +1,4 @@
-#include "engine/server/process/control_link.h"
+#include "engine/server/program/control_link.h"
 
 #include <fcntl.h>
 #include <poll.h>

@@ -3,7 +3,7 @@
 #include <QTest>
 
 #include "engine/server/control/trace_collector.h"
-#include "engine/server/process/trace_recorder.h"
+#include "engine/server/program/trace_recorder.h"
 #include "tests/support/process_trace.h"
 
 namespace tst_recorder {

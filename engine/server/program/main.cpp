@@ -1,4 +1,4 @@
-#include "engine/server/process/replica_program.h"
+#include "engine/server/program/replica_program.h"
 
 int main(int argc, char** argv) {
     return qs::server::runReplicaProgram(argc, argv);

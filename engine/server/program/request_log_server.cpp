@@ -1,4 +1,4 @@
-#include "engine/server/process/request_log_server.h"
+#include "engine/server/program/request_log_server.h"
 
 #include "engine/base/format.h"
 #include "engine/base/overload.h"

@@ -5,9 +5,9 @@
 #include "engine/server/net/election_connection_manager.h"
 #include "engine/server/net/quorum_connection_manager.h"
 #include "engine/server/net/socket_transport.h"
-#include "engine/server/process/commit_batcher.h"
-#include "engine/server/process/server.h"
-#include "engine/server/process/startup_election_wait.h"
+#include "engine/server/program/commit_batcher.h"
+#include "engine/server/program/server.h"
+#include "engine/server/program/startup_election_wait.h"
 
 namespace qs::server {
 

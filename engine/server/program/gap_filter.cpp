@@ -1,4 +1,4 @@
-#include "engine/server/process/gap_filter.h"
+#include "engine/server/program/gap_filter.h"
 
 #include "engine/trace/record/event_type_set.h"
 #include "engine/trace/record/fields.h"

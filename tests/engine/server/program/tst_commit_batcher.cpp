@@ -1,7 +1,7 @@
 // Tests how disk completions are split into batches.
 #include <QTest>
 
-#include "engine/server/process/commit_batcher.h"
+#include "engine/server/program/commit_batcher.h"
 #include "tests/engine/server/replica/single_server.h"
 
 namespace tst_commit_batcher {

@@ -1,4 +1,4 @@
-#include "engine/server/process/zab_server.h"
+#include "engine/server/program/zab_server.h"
 
 #include <utility>
 

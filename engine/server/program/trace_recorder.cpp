@@ -1,4 +1,4 @@
-#include "engine/server/process/trace_recorder.h"
+#include "engine/server/program/trace_recorder.h"
 
 #include <chrono>
 

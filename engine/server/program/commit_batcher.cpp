@@ -1,4 +1,4 @@
-#include "engine/server/process/commit_batcher.h"
+#include "engine/server/program/commit_batcher.h"
 
 namespace qs::server {
 

@@ -1,4 +1,4 @@
-#include "engine/server/process/disk_thread.h"
+#include "engine/server/program/disk_thread.h"
 
 #include <algorithm>
 #include <cerrno>

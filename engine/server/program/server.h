@@ -15,11 +15,11 @@
 #include "engine/server/net/peer_address_book.h"
 #include "engine/server/net/replica_timers.h"
 #include "engine/server/net/time_slicer.h"
-#include "engine/server/process/disk_thread.h"
-#include "engine/server/process/expiry_log.h"
-#include "engine/server/process/log_throttle.h"
-#include "engine/server/process/monitoring.h"
-#include "engine/server/process/trace_sender.h"
+#include "engine/server/program/disk_thread.h"
+#include "engine/server/program/expiry_log.h"
+#include "engine/server/program/log_throttle.h"
+#include "engine/server/program/monitoring.h"
+#include "engine/server/program/trace_sender.h"
 
 namespace qs::server {
 

@@ -1,4 +1,4 @@
-#include "engine/server/process/tree_memory.h"
+#include "engine/server/program/tree_memory.h"
 
 #include <sys/mman.h>
 

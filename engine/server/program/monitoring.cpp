@@ -1,4 +1,4 @@
-#include "engine/server/process/monitoring.h"
+#include "engine/server/program/monitoring.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

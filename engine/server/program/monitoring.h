@@ -3,7 +3,7 @@
 // omit the fields that have no counterpart here. A summary has a count and a sum, but no quantiles.
 #pragma once
 
-#include "engine/server/process/http_server.h"
+#include "engine/server/program/http_server.h"
 #include "engine/server/replica/process_environment.h"
 #include "engine/server/replica/step_context.h"
 

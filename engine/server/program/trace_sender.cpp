@@ -1,4 +1,4 @@
-#include "engine/server/process/trace_sender.h"
+#include "engine/server/program/trace_sender.h"
 
 #include "engine/server/files/log.h"
 

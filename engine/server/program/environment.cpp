@@ -1,4 +1,4 @@
-#include "engine/server/process/environment.h"
+#include "engine/server/program/environment.h"
 
 #include <pwd.h>
 #include <sys/resource.h>

@@ -5,7 +5,7 @@
 #include <memory>
 #include <vector>
 
-#include "engine/server/process/tree_memory.h"
+#include "engine/server/program/tree_memory.h"
 
 namespace tst_tree_memory {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <unordered_map>
 
-#include "engine/server/process/log_throttle.h"
+#include "engine/server/program/log_throttle.h"
 #include "engine/server/replica/step_context.h"
 #include "engine/zookeeper/tree/tree.h"
 

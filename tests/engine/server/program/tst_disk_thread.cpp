@@ -11,7 +11,7 @@
 #include <mutex>
 #include <thread>
 
-#include "engine/server/process/disk_thread.h"
+#include "engine/server/program/disk_thread.h"
 #include "tests/support/results.h"
 
 namespace tst_disk_thread {

@@ -3,7 +3,7 @@
 
 #include "engine/protocols/common/outbox.h"
 #include "engine/server/net/mesh_connection_manager.h"
-#include "engine/server/process/server.h"
+#include "engine/server/program/server.h"
 
 namespace qs::server {
 

@@ -1,4 +1,4 @@
-#include "engine/server/process/replica_program.h"
+#include "engine/server/program/replica_program.h"
 
 #include <sched.h>
 
@@ -16,9 +16,9 @@
 #include "engine/server/files/data_directory.h"
 #include "engine/server/files/log.h"
 #include "engine/server/files/start_state.h"
-#include "engine/server/process/control_link.h"
-#include "engine/server/process/environment.h"
-#include "engine/server/process/server.h"
+#include "engine/server/program/control_link.h"
+#include "engine/server/program/environment.h"
+#include "engine/server/program/server.h"
 
 namespace qs::server {
 

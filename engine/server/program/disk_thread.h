@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "engine/server/files/data_directory.h"
-#include "engine/server/process/group_commit_policy.h"
+#include "engine/server/program/group_commit_policy.h"
 #include "engine/server/replica/statistics.h"
 #include "engine/server/storage/request_log_store.h"
 #include "engine/trace/record/disk_faults.h"

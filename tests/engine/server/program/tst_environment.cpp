@@ -5,7 +5,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "engine/server/process/environment.h"
+#include "engine/server/program/environment.h"
 
 namespace tst_environment {
 

@@ -1,4 +1,4 @@
-#include "engine/server/process/server.h"
+#include "engine/server/program/server.h"
 
 #include <algorithm>
 #include <asio/post.hpp>
@@ -12,10 +12,10 @@
 #include "engine/base/phrases.h"
 #include "engine/server/files/log.h"
 #include "engine/server/files/start_state.h"
-#include "engine/server/process/environment.h"
-#include "engine/server/process/request_log_server.h"
-#include "engine/server/process/tree_memory.h"
-#include "engine/server/process/zab_server.h"
+#include "engine/server/program/environment.h"
+#include "engine/server/program/request_log_server.h"
+#include "engine/server/program/tree_memory.h"
+#include "engine/server/program/zab_server.h"
 
 namespace qs::server {
 

@@ -10,7 +10,7 @@
 #include <future>
 
 #include "engine/server/control/trace_queue.h"
-#include "engine/server/process/trace_recorder.h"
+#include "engine/server/program/trace_recorder.h"
 
 namespace qs::server {
 
