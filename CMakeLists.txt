@@ -105,10 +105,11 @@ function(qs_use_precompiled target name)
 endfunction()
 
 # Returns the library that contains a module. Each module of the engine is a library: engine/protocols/zab becomes
-# engine_protocols_zab. The application has one library per top-level directory: app/views/topology is in app_views.
-# Two modules are kept apart from their siblings, because they need Qt GUI and the command line must not load it.
+# engine_protocols_zab. The application has one library per directory in app/ and in app/gui/: app/gui/views/topology is
+# in app_gui_views. Two modules are kept apart from their siblings, because they need Qt GUI and the command line must
+# not load it.
 function(qs_library_of module result)
-  string(REGEX MATCH "^engine/.*|^app/(common/theme|model/run|[a-z_]+)" directory ${module})
+  string(REGEX MATCH "^engine/.*|^app/(common/theme|model/run|gui/[a-z]+|[a-z]+)" directory ${module})
   string(REPLACE "/" "_" ${result} ${directory})
   return(PROPAGATE ${result})
 endfunction()

@@ -24,14 +24,14 @@ set(widget_headers "\"app/model/run/view_context.h\""
 qs_precompile(qt_widgets LINKS Qt6::Widgets HEADERS ${headers} ${widget_headers})
 
 # These modules are compiled apart from their siblings, so that an edit rebuilds quickly and no unit needs over 2 GiB.
-string(JOIN "|" separate_units backend/local views/topology "views/history/(charts|txn_log)" "views/znodes/.+"
-       "workspaces/(clusters|compare|debug|incidents|learn|recipes|remote)")
+string(JOIN "|" separate_units backend/local "gui/views/(charts|topology|txn_log|znodes/.+)" "gui/tabs/[a-z]+")
 
 set(linux_only common/net common/process backend/gateway backend/local client cluster/directory cluster/backup
-               cluster/daemon cluster/lifecycle testing/test_run testing/fault_test cli workspaces/fault_test
-               workspaces/incidents workspaces/debug workspaces/remote workspaces/clusters workspaces/data_directory)
+               cluster/daemon cluster/lifecycle testing/test_run testing/fault_test cli gui/tabs/debug/fault_test
+               gui/tabs/debug/incidents gui/tabs/debug gui/tabs/clusters/remote gui/tabs/clusters
+               gui/tabs/clusters/data_directory)
 if(NOT EMSCRIPTEN)
-  set(unused_modules web)
+  set(unused_modules gui/web)
 endif()
 
 set(precompiled qt_core)
@@ -41,13 +41,6 @@ qs_module(common/net USES engine/base engine/base/platform engine/trace/* engine
           LINKS Qt6::Network)
 qs_module(common/process USES engine/base engine/base/platform common/net)
 qs_module(common/theme LINKS Qt6::Gui fmt::fmt)
-
-set(precompiled qt_widgets)
-qs_module(ui/style USES common common/theme LINKS Qt6::Widgets)
-qs_module(ui/widgets USES engine/base common ui/style)
-qs_module(ui/frame USES ui/style ui/widgets)
-
-set(precompiled qt_core)
 
 qs_module(backend/api USES engine/base engine/trace/* engine/server/control engine/simulation/simulator
           engine/simulation/scenario common)
@@ -102,72 +95,79 @@ qs_module(testing/fault_test USES engine/base engine/base/io engine/zookeeper/tr
           engine/simulation/scenario common common/net common/process backend/recording_files model/store
           cluster/directory testing/test_run)
 
-set(precompiled qt_widgets)
-qs_module(views/common USES engine/base engine/trace/* ui/style ui/widgets model/*)
-qs_module(views/topology USES engine/base engine/trace/command engine/analysis ui/* model/* views/common)
-qs_module(views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common ui/style ui/widgets model/*)
-qs_module(views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/trace/command engine/analysis
-          engine/client/session common ui/widgets model/* views/znodes/editor)
-qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree engine/analysis common ui/* model/*
-          views/znodes/editor views/znodes/actions)
-qs_module(views/clients USES engine/base engine/analysis engine/analysis/history common ui/widgets model/* views/common)
-qs_module(views/messages USES engine/trace/command ui/* model/*)
-qs_module(views/faults USES engine/base ui/* model/* views/common views/topology views/messages)
-qs_module(views/playback USES engine/base engine/trace/* engine/analysis common ui/* model/* views/common)
-qs_module(views/history/charts USES engine/base engine/analysis/history common common/theme ui/* model/*
-          LINKS Qt6::Charts)
-qs_module(views/history/events USES engine/base engine/trace/command ui/* model/*)
-qs_module(views/history/sequence USES engine/trace/record engine/analysis common ui/* model/* views/common)
-qs_module(views/history/timeline USES engine/base engine/trace/command engine/trace/record engine/analysis ui/* model/*
-          views/common views/history/charts)
-qs_module(views/history/txn_log USES engine/base engine/trace/record common ui/* model/* views/common)
-qs_module(views/rules USES engine/base engine/trace/record common ui/* model/*)
-qs_module(views/run/pane USES common ui/* model/* views/topology views/playback views/history/sequence
-          views/history/txn_log)
-qs_module(views/run/branches USES common ui/* model/*)
-qs_module(views/run/export USES engine/base common ui/* model/* views/playback views/history/sequence
-          views/history/timeline views/run/pane LINKS Qt6::Svg)
-
-set(precompiled qt_core)
 qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/trace/* engine/analysis/*
           engine/client/session engine/server/control engine/simulation/simulator engine/simulation/cli common
           common/net common/process backend/simulator backend/recording_files model/store model/znodes model/diagnostics
           client cluster/* testing/test_run testing/fault_test)
 
 set(precompiled qt_widgets)
-qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator
-          engine/simulation/scenario common ui/* common/net backend/simulator model/* cluster/directory views/topology)
-qs_module(workspaces/learn USES engine/base engine/trace/* engine/simulation/scenario common ui/* backend/simulator
-          model/* views/common views/topology views/playback views/history/txn_log)
-qs_module(workspaces/explore USES common ui/* model/*
-          views/topology views/faults views/playback views/run/pane)
-qs_module(workspaces/compare USES engine/base engine/simulation/scenario engine/simulation/compare common
-          ui/* model/* views/topology views/faults views/history/charts views/run/export LINKS Qt6::Charts)
-qs_module(workspaces/recipes USES engine/base/platform engine/trace/command common ui/* model/*)
-qs_module(workspaces/fault_test USES engine/base engine/base/io common ui/* backend/simulator model/store
-          cluster/daemon testing/test_run testing/fault_test views/history/charts)
-qs_module(workspaces/incidents USES engine/analysis/* common ui/* backend/recording_files model/* views/history/charts)
-qs_module(workspaces/debug USES engine/base engine/zookeeper/codec engine/trace/* common ui/* model/* views/common
-          views/topology views/clients views/faults workspaces/fault_test workspaces/incidents)
-qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common ui/* common/net
-          model/* client views/topology views/znodes/editor views/znodes/actions views/znodes/browser
-          views/clients views/history/charts)
-qs_module(workspaces/clusters USES engine/server/control engine/simulation/simulator common common/net common/process
-          ui/* model/store client cluster/directory cluster/daemon views/common workspaces/remote)
-qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/* model/store model/znodes cluster/backup
-          views/znodes/editor views/znodes/browser)
+qs_module(gui/ui/style USES common common/theme LINKS Qt6::Widgets)
+qs_module(gui/ui/widgets USES engine/base common gui/ui/style)
+qs_module(gui/ui/frame USES gui/ui/style gui/ui/widgets)
 
-qs_module(shell USES engine/base engine/base/platform engine/trace/command engine/trace/recording engine/server/control
-          engine/simulation/simulator engine/simulation/scenario common common/net common/process ui/* backend/* model/*
-          cluster/directory cluster/daemon cluster/backend_factory views/* cli workspaces/* LINKS PkgConfig::libdeflate)
+qs_module(gui/views/common USES engine/base engine/trace/* gui/ui/style gui/ui/widgets model/*)
+qs_module(gui/views/topology USES engine/base engine/trace/command engine/analysis gui/ui/* model/* gui/views/common)
+qs_module(gui/views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common model/* gui/ui/style
+          gui/ui/widgets)
+qs_module(gui/views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/trace/command engine/analysis
+          engine/client/session common gui/ui/widgets model/* gui/views/znodes/editor)
+qs_module(gui/views/znodes/browser USES engine/base engine/zookeeper/tree engine/analysis common gui/ui/* model/*
+          gui/views/znodes/editor gui/views/znodes/actions)
+qs_module(gui/views/sessions USES engine/base engine/analysis engine/analysis/history common model/* gui/ui/widgets
+          gui/views/common)
+qs_module(gui/views/messages USES engine/trace/command gui/ui/* model/*)
+qs_module(gui/views/faults USES engine/base gui/ui/* model/* gui/views/common gui/views/topology gui/views/messages)
+qs_module(gui/views/playback USES engine/base engine/trace/* engine/analysis common gui/ui/* model/* gui/views/common)
+qs_module(gui/views/charts USES engine/base engine/analysis/history common common/theme gui/ui/* model/*
+          LINKS Qt6::Charts)
+qs_module(gui/views/events USES engine/base engine/trace/command gui/ui/* model/*)
+qs_module(gui/views/sequence USES engine/trace/record engine/analysis common gui/ui/* model/* gui/views/common)
+qs_module(gui/views/timeline USES engine/base engine/trace/command engine/trace/record engine/analysis gui/ui/* model/*
+          gui/views/common gui/views/charts)
+qs_module(gui/views/txn_log USES engine/base engine/trace/record common gui/ui/* model/* gui/views/common)
+qs_module(gui/views/rules USES engine/base engine/trace/record common gui/ui/* model/*)
+qs_module(gui/views/run_pane USES common gui/ui/* model/* gui/views/topology gui/views/playback gui/views/sequence
+          gui/views/txn_log)
+qs_module(gui/views/branches USES common gui/ui/* model/*)
+qs_module(gui/views/export USES engine/base common gui/ui/* model/* gui/views/playback gui/views/sequence
+          gui/views/timeline gui/views/run_pane LINKS Qt6::Svg)
 
-qs_module(web USES common ui/* backend/simulator model/store shell)
+qs_module(gui/tabs/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator
+          engine/simulation/scenario common common/net backend/simulator model/* cluster/directory gui/ui/*
+          gui/views/topology)
+qs_module(gui/tabs/learn USES engine/base engine/trace/* engine/simulation/scenario common gui/ui/* backend/simulator
+          model/* gui/views/common gui/views/topology gui/views/playback gui/views/txn_log)
+qs_module(gui/tabs/explore/recipes USES engine/base/platform engine/trace/command common gui/ui/* model/*)
+qs_module(gui/tabs/explore USES common gui/ui/* model/*
+          gui/views/topology gui/views/faults gui/views/playback gui/views/run_pane)
+qs_module(gui/tabs/compare USES engine/base engine/simulation/scenario engine/simulation/compare common
+          gui/ui/* model/* gui/views/topology gui/views/faults gui/views/charts gui/views/export LINKS Qt6::Charts)
+qs_module(gui/tabs/debug/fault_test USES engine/base engine/base/io common gui/ui/* backend/simulator model/store
+          cluster/daemon testing/test_run testing/fault_test gui/views/charts)
+qs_module(gui/tabs/debug/incidents USES engine/analysis/* common backend/recording_files model/* gui/ui/*
+          gui/views/charts)
+qs_module(gui/tabs/debug USES engine/base engine/zookeeper/codec engine/trace/* common gui/ui/* model/* gui/views/common
+          gui/views/topology gui/views/sessions gui/views/faults gui/tabs/debug/fault_test gui/tabs/debug/incidents)
+qs_module(gui/tabs/clusters/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common
+          common/net model/* client gui/ui/* gui/views/topology gui/views/znodes/editor gui/views/znodes/actions
+          gui/views/znodes/browser gui/views/sessions gui/views/charts)
+qs_module(gui/tabs/clusters USES engine/server/control engine/simulation/simulator common common/net common/process
+          gui/ui/* model/store client cluster/directory cluster/daemon gui/views/common gui/tabs/clusters/remote)
+qs_module(gui/tabs/clusters/data_directory USES engine/zookeeper/tree common model/store model/znodes cluster/backup
+          gui/ui/* gui/views/znodes/editor gui/views/znodes/browser)
+
+qs_module(gui/window USES engine/base engine/base/platform engine/trace/command engine/trace/recording
+          engine/server/control engine/simulation/simulator engine/simulation/scenario common common/net common/process
+          backend/* model/* cluster/directory cluster/daemon cluster/backend_factory cli gui/ui/* gui/views/* gui/tabs/*
+          LINKS PkgConfig::libdeflate)
+
+qs_module(gui/web USES common gui/ui/* backend/simulator model/store gui/window)
 
 if(EMSCRIPTEN)
-  include(web/program.cmake)
+  include(gui/web/program.cmake)
 else()
-  qt_add_executable(quorumscope-gui shell/main_$<IF:$<BOOL:${QS_LOCAL_CLUSTERS}>,linux,portable>.cpp)
-  target_link_libraries(quorumscope-gui PRIVATE app_shell qs_allocator)
+  qt_add_executable(quorumscope-gui gui/window/main_$<IF:$<BOOL:${QS_LOCAL_CLUSTERS}>,linux,portable>.cpp)
+  target_link_libraries(quorumscope-gui PRIVATE app_gui_window qs_allocator)
   qs_use_precompiled(quorumscope-gui qt_widgets)
 endif()
 if(QS_LOCAL_CLUSTERS)
@@ -176,30 +176,30 @@ if(QS_LOCAL_CLUSTERS)
   qs_use_precompiled(quorumscope qt_core)
 endif()
 
-qt_add_resources(app_shell resources PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
+qt_add_resources(app_gui_window resources PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
                  FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg)
 
 file(GLOB_RECURSE scenarios CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/scenarios/*.scenario
      ${CMAKE_SOURCE_DIR}/resources/scenarios/*.txt)
 qt_add_resources(app_common scenarios PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${scenarios})
 
-target_link_libraries(app_ui PRIVATE Qt6::Svg)
+target_link_libraries(app_gui_ui PRIVATE Qt6::Svg)
 file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)
-qt_add_resources(app_ui icons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${icons})
+qt_add_resources(app_gui_ui icons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${icons})
 file(GLOB fonts CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/fonts/*.otf)
-qt_add_resources(app_ui fonts PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${fonts})
+qt_add_resources(app_gui_ui fonts PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${fonts})
 
 file(GLOB guide CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/docs/guide/*/*.md)
-qt_add_resources(app_shell guide PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources/docs FILES ${guide})
+qt_add_resources(app_gui_window guide PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources/docs FILES ${guide})
 
 file(GLOB code CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/code/*)
-qt_add_resources(app_workspaces code PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${code})
+qt_add_resources(app_gui_tabs code PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${code})
 
-qt_add_resources(app_workspaces examples PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
+qt_add_resources(app_gui_tabs examples PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
                  FILES ${CMAKE_SOURCE_DIR}/resources/examples/lock_holder.py)
 
 file(GLOB comparisons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/comparisons/*)
-qt_add_resources(app_workspaces comparisons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${comparisons})
+qt_add_resources(app_gui_tabs comparisons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${comparisons})
 
 # Translations: tests/tidy/translations.py --update updates the .ts files from the sources.
 file(GLOB translations CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/translations/*.ts)

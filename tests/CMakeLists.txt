@@ -121,12 +121,12 @@ set(test_engine_protocols_uses engine_trace_text)
 set(test_engine_simulation_uses engine_server_files)
 set(test_engine_trace_uses engine_simulation_simulator)
 set(test_app_model_uses engine_simulation_scenario)
-set(test_app_views_uses app_backend)
+set(test_app_gui_views_uses app_backend)
 
 # The unit tests that use threads. A build with ThreadSanitizer contains no others.
 string(JOIN "|" threaded_tests engine/base/ engine/server/program/ app/backend/gateway/ app/client/ app/cluster/daemon/
-       "app/backend/simulator/tst_simulator_backend" app/shell/
-       "app/views/(playback|znodes)/" "app/workspaces/(compare|data_directory|explore|remote)/")
+       "app/backend/simulator/tst_simulator_backend" app/gui/window/
+       "app/gui/views/(playback|znodes)/" "app/gui/tabs/(compare|clusters/.+|explore)/tst_")
 # These tests sweep over many layouts, texts or runs, and use threads only in ways that the others cover.
 set(sweeps "tst_(captions_fit|clipped_labels|external_text|frames|long_runs|membership_views|moments|narrator|window_layout)")
 
@@ -152,14 +152,14 @@ function(qs_unit_tests program labels)
   configure_file(main.cpp.in ${program}.cpp @ONLY)
 endfunction()
 
-# This is the application's only quick test, so it is built without the other tests of the shell.
-set(main_window_test ${CMAKE_CURRENT_SOURCE_DIR}/app/shell/tst_main_window.cpp)
-qs_unit_tests(test_main_window app ${main_window_test} LIBRARIES app_shell)
+# This is the application's only quick test, so it is built without the other tests of the window.
+set(main_window_test ${CMAKE_CURRENT_SOURCE_DIR}/app/gui/window/tst_main_window.cpp)
+qs_unit_tests(test_main_window app ${main_window_test} LIBRARIES app_gui_window)
 
-# tests/MODULE/tst_*.cpp are the unit tests for MODULE. All tests under a top-level directory share an executable, such
-# as test_engine_protocols.
+# tests/MODULE/tst_*.cpp are the unit tests for MODULE. All tests under a top-level directory, or under a directory
+# of app/gui, share an executable, such as test_engine_protocols.
 get_property(modules GLOBAL PROPERTY QS_MODULES)
-list(TRANSFORM modules REPLACE "^([a-z]+/[a-z_]+).*" "\\1" OUTPUT_VARIABLE directories)
+list(TRANSFORM modules REPLACE "^([a-z]+(/gui)?/[a-z_]+).*" "\\1" OUTPUT_VARIABLE directories)
 list(REMOVE_DUPLICATES directories)
 foreach(directory ${directories})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${directory}/tst_*.cpp)
@@ -176,7 +176,7 @@ foreach(directory ${directories})
   set(labels ${side})
   if(side STREQUAL "engine")
     list(APPEND labels quick)
-  elseif(directory MATCHES "^app/(backend|cli|client|cluster|common|model|testing)$")
+  elseif(NOT directory MATCHES "^app/gui/")
     list(APPEND labels headless)
   endif()
   set(libraries ${${program}_uses})
@@ -191,13 +191,13 @@ endforeach()
 
 # Longer runs of randomized tests. MALLOC_PERTURB_ overwrites freed memory, so that a use after free fails reliably.
 set_property(TEST tst_random_events APPEND PROPERTY ENVIRONMENT MALLOC_PERTURB_=165 QS_UI_EVENTS=1500)
-qs_add_test(random_events_full "app;full" test_app_shell tst_random_events ENVIRONMENT MALLOC_PERTURB_=165)
-qs_add_test(random_events_long "app;slow" test_app_shell tst_random_events
+qs_add_test(random_events_full "app;full" test_app_gui_window tst_random_events ENVIRONMENT MALLOC_PERTURB_=165)
+qs_add_test(random_events_long "app;slow" test_app_gui_window tst_random_events
             ENVIRONMENT MALLOC_PERTURB_=165 QS_UI_SEED=2 QS_UI_EVENTS=200000)
 qs_add_test(every_placement sim test_engine_simulation tst_deployment everyPlacementMatchesArithmetic
             ENVIRONMENT QS_MAX_VOTERS=7)
 qs_add_test(saved_runs_long "app;slow" test_app_backend tst_saved_runs ENVIRONMENT QS_RUNS=2000)
-qs_add_test(unsaved_edits_long "app;slow" test_app_views tst_unsaved_edits
+qs_add_test(unsaved_edits_long "app;slow" test_app_gui_views tst_unsaved_edits
             ENVIRONMENT QS_TEXT_SEED=100 QS_TEXT_SEEDS=100 QS_TEXT_STEPS=2000)
 
 foreach(directory tidy sim scenarios interop gallery web)

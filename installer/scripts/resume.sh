@@ -6,7 +6,7 @@ passed=$root/build/passed
 record=''
 # A test with one of these labels cannot depend on the files that match the pattern. Its result is recorded under a
 # fingerprint of the other files.
-declare -A ignored_by=([engine_only]='\./(tests/)?app/.*' [headless]='\./(tests/)?app/(ui|views|workspaces|shell)/.*')
+declare -A ignored_by=([engine_only]='\./(tests/)?app/.*' [headless]='\./(tests/)?app/gui/.*')
 declare -A label_records=()
 
 # find_sources EXPRESSION...: evaluates an expression of find(1) for each source file.

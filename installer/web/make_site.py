@@ -26,14 +26,14 @@ def fill_in(template, site, **values):
 def write_application(tree, site):
     """The directory is named after its contents, so that a browser never combines the files of two builds."""
     files = {"quorumscope.wasmz": gzip.compress((tree / "bin/quorumscope.wasm").read_bytes(), mtime=0)}
-    for path in (tree / "bin/quorumscope.js", ROOT / "app/web/page.js", ROOT / "resources/quorumscope.svg"):
+    for path in (tree / "bin/quorumscope.js", ROOT / "app/gui/web/page.js", ROOT / "resources/quorumscope.svg"):
         files[path.name] = path.read_bytes()
     build = site / ("app-" + hashlib.sha256(b"".join(files.values())).hexdigest()[:12])
     build.mkdir(parents=True)
     for name, data in files.items():
         (build / name).write_bytes(data)
-    fill_in(ROOT / "app/web/index.html", site, BUILD=build.name, WASM_BYTES=len(files["quorumscope.wasmz"]))
-    shutil.copy(ROOT / "app/web/service_worker.js", site)
+    fill_in(ROOT / "app/gui/web/index.html", site, BUILD=build.name, WASM_BYTES=len(files["quorumscope.wasmz"]))
+    shutil.copy(ROOT / "app/gui/web/service_worker.js", site)
     return sum(map(len, files.values()))
 
 

@@ -4,10 +4,10 @@
 if(QS_BUILD_APP)
   add_compile_options(-O1)  # The other tests are not optimized.
   foreach(name branch canvas deployments loggrid sequence znodes window)
-    qs_test_program(bench_${name} bench_${name}.cpp LIBRARIES app_shell)
+    qs_test_program(bench_${name} bench_${name}.cpp LIBRARIES app_gui_window)
     qs_add_test(bench_${name} "bench;full" bench_${name})
   endforeach()
-  qs_test_program(bench_recording bench_recording.cpp servers/client.cpp LIBRARIES app_shell)
+  qs_test_program(bench_recording bench_recording.cpp servers/client.cpp LIBRARIES app_gui_window)
   qs_add_test(bench_recording "bench;full" bench_recording)
   foreach(name daemon proxy)
     add_executable(bench_${name} bench_${name}.cpp servers/client.cpp servers/ensemble.cpp servers/load.cpp)

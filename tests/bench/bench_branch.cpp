@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "app/shell/host_window.h"
-#include "app/shell/live_session.h"
-#include "app/shell/main_window.h"
+#include "app/gui/window/host_window.h"
+#include "app/gui/window/live_session.h"
+#include "app/gui/window/main_window.h"
 #include "tests/support/temporary_settings.h"
 
 namespace {

@@ -4,7 +4,7 @@
 #include <QTest>
 #include <algorithm>
 
-#include "app/views/topology/topology_canvas.h"
+#include "app/gui/views/topology/topology_canvas.h"
 #include "tests/support/allocations.h"
 #include "tests/support/batches.h"
 #include "tests/support/cpu_clock.h"

@@ -3,8 +3,8 @@
 #include <QElapsedTimer>
 #include <QTest>
 
-#include "app/workspaces/compare/deployment_comparison.h"
-#include "app/workspaces/compare/deployments_page.h"
+#include "app/gui/tabs/compare/deployment_comparison.h"
+#include "app/gui/tabs/compare/deployments_page.h"
 
 using namespace qs;
 using namespace qs::workspaces;

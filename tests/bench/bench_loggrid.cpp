@@ -6,7 +6,7 @@
 #include <QTest>
 #include <algorithm>
 
-#include "app/views/history/txn_log/log_grid.h"
+#include "app/gui/views/txn_log/log_grid.h"
 #include "engine/trace/record/batch.h"
 #include "tests/support/allocations.h"
 #include "tests/support/cpu_clock.h"

@@ -4,8 +4,8 @@
 #include <QTest>
 #include <algorithm>
 
+#include "app/gui/views/sequence/sequence_diagram.h"
 #include "app/model/run/run.h"
-#include "app/views/history/sequence/sequence_diagram.h"
 #include "tests/support/allocations.h"
 #include "tests/support/batches.h"
 #include "tests/support/cpu_clock.h"

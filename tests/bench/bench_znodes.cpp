@@ -14,12 +14,12 @@
 #include <QTreeView>
 #include <algorithm>
 
-#include "app/views/znodes/actions/znode_actions.h"
-#include "app/views/znodes/browser/tree_page.h"
-#include "app/views/znodes/browser/znode_panel.h"
-#include "app/views/znodes/editor/side_by_side.h"
-#include "app/views/znodes/editor/znode_editor.h"
-#include "app/workspaces/remote/remote_znodes.h"
+#include "app/gui/tabs/clusters/remote/remote_znodes.h"
+#include "app/gui/views/znodes/actions/znode_actions.h"
+#include "app/gui/views/znodes/browser/tree_page.h"
+#include "app/gui/views/znodes/browser/znode_panel.h"
+#include "app/gui/views/znodes/editor/side_by_side.h"
+#include "app/gui/views/znodes/editor/znode_editor.h"
 #include "tests/support/allocations.h"
 #include "tests/support/cpu_clock.h"
 #include "tests/support/fake_zookeeper_server.h"

@@ -4,13 +4,13 @@
 # fails the test.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Charts)
 qs_test_program(lock_words lock_words.cpp LIBRARIES app_model_run app_backend)
-qs_test_program(inspect_external inspect_external.cpp LIBRARIES app_workspaces)
-qs_test_program(print_data_directory print_data_directory.cpp LIBRARIES app_workspaces)
-qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_workspaces Qt6::Charts)
-qs_test_program(remote_with_sasl remote_with_sasl.cpp LIBRARIES app_workspaces)
+qs_test_program(inspect_external inspect_external.cpp LIBRARIES app_gui_tabs)
+qs_test_program(print_data_directory print_data_directory.cpp LIBRARIES app_gui_tabs)
+qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_gui_tabs Qt6::Charts)
+qs_test_program(remote_with_sasl remote_with_sasl.cpp LIBRARIES app_gui_tabs)
 # These GUI executables must be next to quorumscope, which they launch from their own directory.
-qs_test_program(drive_gui drive_gui.cpp LIBRARIES app_shell)
-qs_test_program(pointer_tour pointer_tour.cpp ../bench/servers/client.cpp LIBRARIES app_shell)
+qs_test_program(drive_gui drive_gui.cpp LIBRARIES app_gui_window)
+qs_test_program(pointer_tour pointer_tour.cpp ../bench/servers/client.cpp LIBRARIES app_gui_window)
 set_target_properties(drive_gui pointer_tour PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
 # The programs that scripts find relative to the one that they are given.

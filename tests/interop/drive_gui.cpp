@@ -20,11 +20,11 @@
 #include <QSocketNotifier>
 #include <QTest>
 
-#include "app/shell/live_window_linux.h"
-#include "app/shell/main_window.h"
-#include "app/ui/frame/window_frame.h"
-#include "app/views/playback/playback_controller.h"
-#include "app/workspaces/recipes/recipe_canvas.h"
+#include "app/gui/tabs/explore/recipes/recipe_canvas.h"
+#include "app/gui/ui/frame/window_frame.h"
+#include "app/gui/views/playback/playback_controller.h"
+#include "app/gui/window/live_window_linux.h"
+#include "app/gui/window/main_window.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/temporary_settings.h"
 

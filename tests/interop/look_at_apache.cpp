@@ -5,10 +5,10 @@
 #include <QPushButton>
 
 #include "app/client/tls_files.h"
-#include "app/views/history/charts/time_chart.h"
-#include "app/views/znodes/actions/acl_dialog.h"
-#include "app/workspaces/remote/server_table.h"
-#include "app/workspaces/remote/session_table.h"
+#include "app/gui/tabs/clusters/remote/server_table.h"
+#include "app/gui/tabs/clusters/remote/session_table.h"
+#include "app/gui/views/charts/time_chart.h"
+#include "app/gui/views/znodes/actions/acl_dialog.h"
 #include "tests/support/attach_driver.h"
 #include "tests/support/temporary_settings.h"
 

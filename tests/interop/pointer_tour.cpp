@@ -8,12 +8,12 @@
 #include <atomic>
 
 #include "app/cluster/directory/cluster.h"
+#include "app/gui/views/common/message_style.h"
+#include "app/gui/views/playback/quick_write_controller.h"
+#include "app/gui/views/topology/topology_canvas.h"
+#include "app/gui/window/main_window.h"
+#include "app/gui/window/session_switcher.h"
 #include "app/model/store/replay.h"
-#include "app/shell/main_window.h"
-#include "app/shell/session_switcher.h"
-#include "app/views/common/message_style.h"
-#include "app/views/playback/quick_write_controller.h"
-#include "app/views/topology/topology_canvas.h"
 #include "tests/bench/servers/client.h"
 #include "tests/support/ports.h"
 #include "tests/support/temporary_settings.h"

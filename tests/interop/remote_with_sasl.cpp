@@ -6,10 +6,10 @@
 #include <QTemporaryDir>
 
 #include "app/client/remote_client.h"
-#include "app/views/topology/topology_view.h"
-#include "app/views/znodes/actions/acl_dialog.h"
-#include "app/views/znodes/actions/subtree_actions.h"
-#include "app/workspaces/remote/server_table.h"
+#include "app/gui/tabs/clusters/remote/server_table.h"
+#include "app/gui/views/topology/topology_view.h"
+#include "app/gui/views/znodes/actions/acl_dialog.h"
+#include "app/gui/views/znodes/actions/subtree_actions.h"
 #include "tests/support/attach_driver.h"
 #include "tests/support/temporary_settings.h"
 

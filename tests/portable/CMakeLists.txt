@@ -10,5 +10,5 @@ add_test(NAME portable_mingw COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/mingw
 find_package(Qt6 REQUIRED COMPONENTS Test Widgets)
 add_executable(portable_window portable_window.cpp)
 set_target_properties(portable_window PROPERTIES AUTOMOC ON)
-target_link_libraries(portable_window PRIVATE app_shell Qt6::Test)
+target_link_libraries(portable_window PRIVATE app_gui_window Qt6::Test)
 add_test(NAME portable_window COMMAND portable_window)

@@ -1,9 +1,9 @@
 // Runs the main window of a build without local clusters.
 #include <QTest>
 
-#include "app/shell/main_window.h"
-#include "app/shell/session_switcher.h"
-#include "app/ui/frame/window_frame.h"
+#include "app/gui/ui/frame/window_frame.h"
+#include "app/gui/window/main_window.h"
+#include "app/gui/window/session_switcher.h"
 #include "tests/support/temporary_settings.h"
 
 using namespace qs;

@@ -9,9 +9,9 @@
 #include <QTest>
 #include <QTreeView>
 
-#include "app/views/znodes/browser/znode_tree_model.h"
-#include "app/views/znodes/editor/znode_editor.h"
-#include "app/workspaces/remote/remote_ensemble_page.h"
+#include "app/gui/tabs/clusters/remote/remote_ensemble_page.h"
+#include "app/gui/views/znodes/browser/znode_tree_model.h"
+#include "app/gui/views/znodes/editor/znode_editor.h"
 
 namespace qs::test {
 

@@ -11,7 +11,7 @@
 #include <QStyleOptionComboBox>
 #include <QTabBar>
 
-#include "app/ui/widgets/elided_label.h"
+#include "app/gui/ui/widgets/elided_label.h"
 
 namespace qs::test {
 

@@ -4,10 +4,10 @@
 #include <QProgressBar>
 #include <QTest>
 
-#include "app/shell/main_window.h"
-#include "app/ui/frame/window_frame.h"
-#include "app/workspaces/compare/compare_page.h"
-#include "app/workspaces/compare/compare_tab.h"
+#include "app/gui/tabs/compare/compare_page.h"
+#include "app/gui/tabs/compare/compare_tab.h"
+#include "app/gui/ui/frame/window_frame.h"
+#include "app/gui/window/main_window.h"
 
 namespace qs::test {
 

@@ -7,8 +7,8 @@
 #include <QTableView>
 #include <QTest>
 
-#include "app/shell/main_window.h"
-#include "app/ui/frame/window_frame.h"
+#include "app/gui/ui/frame/window_frame.h"
+#include "app/gui/window/main_window.h"
 #include "tests/support/sliced_work.h"
 
 namespace qs::test {

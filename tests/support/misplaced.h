@@ -4,7 +4,7 @@
 #include <QAbstractScrollArea>
 #include <QWidget>
 
-#include "app/ui/frame/resize_grip.h"
+#include "app/gui/ui/frame/resize_grip.h"
 
 namespace qs::test {
 

@@ -3,8 +3,8 @@
 
 #include <QTabWidget>
 
-#include "app/shell/snapshot_window.h"
-#include "app/ui/frame/window_frame.h"
+#include "app/gui/ui/frame/window_frame.h"
+#include "app/gui/window/snapshot_window.h"
 
 namespace qs::test {
 

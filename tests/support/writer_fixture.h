@@ -3,8 +3,8 @@
 
 #include <QWidget>
 
+#include "app/gui/views/playback/quick_write_controller.h"
 #include "app/model/clients/placed_clients.h"
-#include "app/views/playback/quick_write_controller.h"
 #include "tests/support/run_fixture.h"
 
 namespace qs {

@@ -15,7 +15,7 @@ CONFLICT_MARKER = re.compile(r"(?:<<<<<<<|>>>>>>>|\|\|\|\|\|\|\|) ")
 MACHINE_PATH = re.compile(r"(?<![\w.~<>*)}/-])/(?:home|Users|root|work|farm)/[\w.]+")
 # Qt classes that must not be used directly, and their replacements.
 UNSAFE = {re.compile(r"\b(QSaveFile|QImageWriter)\b"): "saveFile() from app/common/save_file.h",
-          re.compile(r"\bnew (QLabel)\b"): "Label from app/ui/widgets/label.h"}
+          re.compile(r"\bnew (QLabel)\b"): "Label from app/gui/ui/widgets/label.h"}
 FIXED_WAIT = re.compile(r"\b(qWait|qSleep|sleep_for|sleep_until|run_for|(?:m|u|nano)?sleep)\s*\(")
 # tests/bench is not listed, because its durations are measurements.
 TEST_FOLDERS = ("tests/app", "tests/engine", "tests/interop", "tests/portable", "tests/support")

@@ -4,7 +4,7 @@ app/CMakeLists.txt.
 - A module includes only the modules that it declares, and uses every module that it declares.
 - A module depends only on earlier modules, and the modules in a top-level directory are declared together. This rules
   out cycles between modules and between directories.
-- The engine does not include Qt. The application's models, backends and command line do not depend on Qt Widgets.
+- The engine does not include Qt. Only app/gui depends on Qt Widgets.
 - An engine source opens only the namespace that is named after its directory, or after the parent of that directory.
 - In the simulator, only process.* and storage.* include protocol-specific headers.
 
@@ -23,7 +23,6 @@ INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*(?:"([^"]+)"|<([^>]+)>)', re.M
 MOC_OUTPUT = re.compile(r"\w+\.moc|moc_\w+\.cpp")
 QT_HEADER = re.compile(r"Q[A-Za-z0-9]*(/.*)?$|q[a-z0-9_]+\.h$")
 WIDGET_LIBRARIES = {"Qt6::Widgets", "Qt6::Charts"}
-WITHOUT_WIDGETS = ("app/common", "app/backend", "app/model", "app/cli", "app/cluster", "app/testing")
 PROTOCOL = re.compile(r"engine/(protocols/(?!common)|server/replica/)")
 PROTOCOL_INDEPENDENT = re.compile(r"engine/simulation/simulator/(?!(process|storage)\.)")
 # Matches a namespace in qs, unless it only declares classes.
@@ -47,7 +46,7 @@ def check_order(modules):
                      for pattern in patterns if not fnmatch.filter(earlier, pattern)]
         if WIDGET_LIBRARIES & set(links) or any(fnmatch.filter(with_widgets, pattern) for pattern in patterns):
             with_widgets.add(module)
-            if module.startswith(WITHOUT_WIDGETS):
+            if not module.startswith("app/gui/"):
                 findings.append("%s must not depend on Qt Widgets" % module)
         earlier.append(module)
     directories = [name for name, _ in itertools.groupby("/".join(module.split("/")[:2]) for module in modules)]

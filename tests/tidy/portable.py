@@ -2,7 +2,7 @@
 
 - The GUI runs no nested event loop, which would hang the page. Only chooseFile() opens file dialogs.
 - Code that is compiled without local clusters includes nothing for processes or sockets.
-- Only app/web uses Emscripten.
+- Only app/gui/web uses Emscripten.
 - No shortcut uses keys that a page cannot intercept.
 
 usage: portable.py ROOT"""
@@ -18,14 +18,14 @@ import sources
 RULES = {
     r"(?<!Application::)\bexec\(|\bQEventLoop\b|\bprocessEvents\(":
         ("openDialog(), QMenu::popup() or a callback",
-         ("app/cli/", "app/common/process/", "app/testing/", "app/shell/export_command_linux.",
-          "app/cluster/daemon/latest_run.", "app/shell/snapshot_window.")),  # These have no outer loop.
+         ("app/cli/", "app/common/process/", "app/testing/", "app/gui/window/export_command_linux.",
+          "app/cluster/daemon/latest_run.", "app/gui/window/snapshot_window.")),  # These have no outer loop.
     r"\bQMessageBox::(about|critical|information|question|warning)\b|\bQ\w+Dialog::get\w+":
         ("showWarning(), openConfirmation() or openDialog()", ()),
-    r"\b(setPopupMode|showMenu)\(": ("openMenuOnPress()", ("app/ui/widgets/builders.cpp",)),
+    r"\b(setPopupMode|showMenu)\(": ("openMenuOnPress()", ("app/gui/ui/widgets/builders.cpp",)),
     r"\bActionsContextMenu\b": ("showActionsInContextMenu()", ()),
-    r"\bQFileDialog\b": ("chooseFile()", ("app/ui/widgets/file_dialog.cpp",)),
-    r"emscripten|EMSCRIPTEN|Q_OS_WASM": ("a function of app/web", ("app/web/",)),
+    r"\bQFileDialog\b": ("chooseFile()", ("app/gui/ui/widgets/file_dialog.cpp",)),
+    r"emscripten|EMSCRIPTEN|Q_OS_WASM": ("a function of app/gui/web", ("app/gui/web/",)),
     r"Ctrl\+(Shift\+)?[NRTW]\b|CTRL \| (Qt::SHIFT \| )?Qt::Key_[NRTW]\b|Key_F1[12]\b|QKeySequence::(New|AddTab)\b":
         ("a shortcut that browsers do not reserve", ()),
 }

@@ -15,16 +15,16 @@ import sources
 
 # The protocols, their checkers and their presenters. describe.cpp is the presenter of the records of all protocols.
 OWN = re.compile(r"engine/(protocols|invariants)/|engine/simulation/model_check/zab/|engine/trace/text/describe\.cpp|"
-                 r"app/model/text/(\w+_presenter|slot_text)\.|app/views/history/txn_log/\w+_log_content\.")
+                 r"app/model/text/(\w+_presenter|slot_text)\.|app/gui/views/txn_log/\w+_log_content\.")
 # These files serve one protocol or the request log, as most of their names say, so they may use its vocabulary.
 SINGLE_PROTOCOL = re.compile(r".*[/_](zab|raft|paxos|slot|request_log)_\w+\.|engine/server/apache/|"
-                             r"app/views/history/txn_log/log_snapshot\.")
+                             r"app/gui/views/txn_log/log_snapshot\.")
 # These lists may only shrink. "How to add a protocol" in engine/README.md says what a new protocol needs in the files.
 ALLOWED = {
     "app/model/index/caption.cpp",
     "app/model/state/cluster_state.cpp",
     "app/model/state/cluster_state.h",
-    "app/views/history/txn_log/log_content.cpp",
+    "app/gui/views/txn_log/log_content.cpp",
     "engine/base/protocol.cpp",
     "engine/simulation/cli/report.cpp",
     "engine/simulation/fuzz/fuzz_run.cpp",
@@ -34,7 +34,7 @@ ALLOWED = {
 ALLOWED_INDIRECT = {
     "app/model/index/caption_causes.cpp",  # Finds the messages of a Paxos step.
     "app/model/state/cluster_state.cpp",  # Feeds the projection of each protocol.
-    "app/views/history/sequence/sequence_index.cpp",  # Follows the synchronization of a ZAB learner.
+    "app/gui/views/sequence/sequence_index.cpp",  # Follows the synchronization of a ZAB learner.
     "engine/server/replica/admin_commands.cpp",  # Reports the state of ZAB as ZooKeeper does.
     "engine/simulation/fuzz/goal_tracker.cpp",  # Each coverage goal belongs to one protocol.
     "engine/simulation/scenario/run_observer.cpp",  # Only ZAB has the scenario event `acked`.

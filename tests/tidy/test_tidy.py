@@ -161,7 +161,7 @@ class Layers(Tree):
         self.assert_one_finding(layers.check_order(modules), "app/a are not declared together")
 
     def test_model_that_depends_on_widgets(self):
-        modules = {"app/ui/style": ([], ["Qt6::Widgets"]), "app/model/run": (["app/ui/*"], [])}
+        modules = {"app/gui/ui/style": ([], ["Qt6::Widgets"]), "app/model/run": (["app/gui/ui/*"], [])}
         self.assert_one_finding(layers.check_order(modules), "app/model/run must not depend on Qt Widgets")
 
 
@@ -209,7 +209,7 @@ class Files(Tree):
         return files.check(self.tree(**changes))
 
     def test_unsafe_qt_class(self):
-        self.assert_one_finding(self.findings(**{"app/shell/a.cpp": "QSaveFile out(file);\n"}), "app/shell/a.cpp: use saveFile()")
+        self.assert_one_finding(self.findings(**{"app/gui/window/a.cpp": "QSaveFile out(file);\n"}), "app/gui/window/a.cpp: use saveFile()")
 
     def test_fixed_wait(self):
         for call in ("QTest::qWait(1)", "QTest::qSleep(1)", "sleep_for(1ms)", "QThread::msleep(1)", "loop.run_for(1ms)"):

@@ -1,4 +1,4 @@
-// The interface through which views send commands. app/shell connects it to the backend, so views do not depend on the
+// The interface through which views send commands. app/gui/window connects it to the backend, so views do not depend on the
 // backend.
 #pragma once
 

@@ -1,5 +1,5 @@
 // Presents single-decree Paxos. Its topology has boxes and ballot tallies of its own instead of cards
-// (app/views/topology/paxos_scene.h).
+// (app/gui/views/topology/paxos_scene.h).
 #include <QCoreApplication>
 
 #include "app/model/store/text.h"

@@ -1,0 +1,62 @@
+#include "app/gui/tabs/clusters/remote/remote_scene.h"
+
+#include <QCoreApplication>
+
+namespace qs::workspaces {
+
+namespace {
+
+/// The layouts have no space for more servers. The table lists all of them.
+constexpr int MaxDrawnServers = 9;
+
+struct RemoteSceneText {
+    Q_DECLARE_TR_FUNCTIONS(RemoteTopology)
+};
+
+NodeId nodeIdOfRow(int row) {
+    return NodeId{static_cast<std::uint8_t>(row + 1)};
+}
+
+trace::Role roleOfMode(const QString& mode) {
+    if (mode == u"leader" || mode == u"standalone") return trace::Role::Leading;
+    if (mode == u"follower") return trace::Role::Following;
+    if (mode == u"observer") return trace::Role::Observing;
+    return trace::Role::Looking;
+}
+
+views::NodeItem nodeOf(const ServerTableModel& servers, int row) {
+    const auto cell = [&](ServerTableModel::Column column) { return servers.index(row, column).data().toString(); };
+    views::NodeItem out;
+    out.id = nodeIdOfRow(row);
+    out.name = QString::number(row + 1);
+    out.roleText = cell(ServerTableModel::Role);
+    out.data.path = RemoteSceneText::tr("address");
+    out.data.value = cell(ServerTableModel::Address);
+    const std::optional<client::ServerReport>& report = servers.reportAt(row);
+    if (!report) return out;
+    out.hasStarted = out.alive = true;
+    out.isVoter = report->mode != u"observer";
+    out.role = roleOfMode(report->mode);
+    out.detailText = cell(ServerTableModel::Zxid);
+    out.data.fields = {{{RemoteSceneText::tr("last zxid"), cell(ServerTableModel::Zxid)},
+                        {RemoteSceneText::tr("lag"), cell(ServerTableModel::Lag)}}};
+    return out;
+}
+
+}  // namespace
+
+views::TopologyScene remoteSceneOf(const ServerTableModel& servers) {
+    views::TopologyScene out;
+    const int count = std::min(servers.rowCount(), MaxDrawnServers);
+    const int leader = servers.leaderRow();
+    for (int row = 0; row < count; ++row) {
+        const trace::Role role = out.nodes.emplace_back(nodeOf(servers, row)).role;
+        const bool isLearner = role == trace::Role::Following || role == trace::Role::Observing;
+        if (isLearner && leader >= 0 && leader < count)
+            out.links.push_back(
+                {nodeIdOfRow(std::min(row, leader)), nodeIdOfRow(std::max(row, leader)), true, false, false, {}});
+    }
+    return out;
+}
+
+}  // namespace qs::workspaces

@@ -1,0 +1,95 @@
+#include "app/gui/tabs/clusters/remote/remote_session_page.h"
+
+#include <QHeaderView>
+#include <QLineEdit>
+#include <QSortFilterProxyModel>
+
+#include "app/client/remote_client.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/wrapped_label.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int SessionPollMs = 10'000;
+
+QSortFilterProxyModel* makeSessionFilter(QAbstractItemModel* sessions) {
+    auto* out = new QSortFilterProxyModel(sessions);
+    out->setSourceModel(sessions);
+    out->setFilterKeyColumn(-1);
+    out->setFilterCaseSensitivity(Qt::CaseInsensitive);
+    return out;
+}
+
+}  // namespace
+
+RemoteSessionPage::RemoteSessionPage(const client::RemoteClient& client,
+                                     const std::vector<client::ServerAddress>& servers,
+                                     const std::optional<net::TlsOptions>& tls, QWidget* parent)
+    : QWidget(parent),
+      m_client(client),
+      m_table(new SessionTableModel(servers, tls, this)),
+      m_proxy(makeSessionFilter(m_table)),
+      m_view(ui::named(new views::SessionList(m_proxy), u"attachSessions"_s)),
+      m_filter(ui::named(new QLineEdit(this), u"sessionFilter"_s)),
+      m_warning(ui::named(new ui::WrappedLabel(this), u"sessionSilent"_s)) {
+    ui::setUpFilterField(*m_filter, tr("Address, session or server"));
+    using enum views::SessionRow::Column;
+    for (const int column : {NameColumn, ServerColumn, IdColumn, StateColumn})
+        m_view->header()->setSectionResizeMode(column, QHeaderView::ResizeToContents);
+    m_view->hideColumn(WatchesColumn);
+    m_view->hideColumn(ProcessColumn);
+
+    m_warning->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    ui::vbox(this, {0, 8, 0, 0}, {m_filter, {m_view, 1}, m_warning});
+
+    connect(&m_timer, &QTimer::timeout, this, &RemoteSessionPage::poll);
+    connect(m_filter, &QLineEdit::textChanged, m_proxy, &QSortFilterProxyModel::setFilterFixedString);
+    connect(m_table, &SessionTableModel::pollFinished, this, &RemoteSessionPage::onTableUpdated);
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& now) {
+        if (now.isValid()) m_wanted = {};
+    });
+    connect(m_view, &views::SessionList::znodeRequested, this, &RemoteSessionPage::znodeRequested);
+}
+
+void RemoteSessionPage::selectSession(SessionId session) {
+    m_filter->clear();
+    m_view->setCurrentIndex({});
+    m_wanted = session;
+    onTableUpdated();
+}
+
+void RemoteSessionPage::poll() {
+    m_table->setOwnSession(m_client.sessionId());
+    m_table->poll();
+}
+
+void RemoteSessionPage::onTableUpdated() {
+    const QStringList restricted = m_table->serversDenyingQueries();
+    m_warning->setVisible(!restricted.isEmpty() || !m_table->sizeLimitError().isEmpty());
+    m_warning->setWrappedText(restricted.isEmpty()
+                                  ? m_table->sizeLimitError()
+                                  : tr("Cannot list the clients of %1 because the four-letter command \"cons\" is not "
+                                       "allowed. Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump")
+                                        .arg(restricted.join(u", "_s)));
+
+    if (m_wanted) m_view->setCurrentIndex(m_proxy->mapFromSource(m_table->indexOfKey(m_wanted)));
+}
+
+void RemoteSessionPage::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    poll();
+    m_timer.start(SessionPollMs);
+}
+
+void RemoteSessionPage::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    m_timer.stop();
+}
+
+}  // namespace qs::workspaces
+
+#include "moc_remote_session_page.cpp"

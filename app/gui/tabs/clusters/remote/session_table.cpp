@@ -1,0 +1,159 @@
+#include "app/gui/tabs/clusters/remote/session_table.h"
+
+#include <QLocale>
+#include <QNetworkReply>
+#include <QUrl>
+#include <algorithm>
+#include <utility>
+
+#include "app/client/four_letter_word.h"
+#include "app/client/saved_connection.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int AdminTimeoutMs = 4000;
+
+}  // namespace
+
+SessionTableModel::SessionTableModel(const std::vector<client::ServerAddress>& servers,
+                                     const std::optional<net::TlsOptions>& tls, QObject* parent)
+    : RowModel(views::SessionRow::titles(), parent), m_tls(tls) {
+    for (const client::ServerAddress& server : servers)
+        m_servers.push_back({server});
+}
+
+net::ServerEndpoint SessionTableModel::endpointOf(std::size_t server) const {
+    const client::ServerAddress& address = m_servers[server].address;
+    return {QString::fromStdString(address.host), address.port};
+}
+
+void SessionTableModel::poll() {
+    if (m_pendingServers > 0) return;
+    m_hasOwners = false;
+    m_limitError.clear();
+    m_pendingServers = static_cast<int>(m_servers.size());
+    for (std::size_t server = 0; server < m_servers.size(); ++server)
+        queryFourLetterWords(server);
+}
+
+/// Records only size limit errors, because the server table already shows all other errors.
+void SessionTableModel::recordError(std::size_t server, const QString& problem) {
+    if (problem != client::responseTooLargeMessage(client::MaxListingResponseBytes)) return;
+    m_limitError = tr("%1: %2. This list is incomplete.").arg(nameOf(m_servers[server].address), problem);
+}
+
+void SessionTableModel::queryFourLetterWords(std::size_t server) {
+    client::sendFourLetterWord(endpointOf(server), m_tls, "cons", client::MaxListingResponseBytes, this,
+                               [this, server](const QByteArray& response, const QString& problem) {
+                                   recordError(server, problem);
+                                   m_servers[server].clients = client::parseConnections(response);
+                                   m_servers[server].isRestricted = client::isWhitelistRejection(response);
+                                   if (m_servers[server].isRestricted) return queryAdminServer(server);
+                                   if (response.isEmpty() || m_hasOwners) return finishServer();
+                                   m_hasOwners = true;
+                                   client::sendFourLetterWord(
+                                       endpointOf(server), m_tls, "dump", client::MaxListingResponseBytes, this,
+                                       [this, server](const QByteArray& dump, const QString& dumpProblem) {
+                                           recordError(server, dumpProblem);
+                                           if (dump.isEmpty() || client::isWhitelistRejection(dump)) {
+                                               m_hasOwners = false;
+                                           } else {
+                                               m_owners = client::parseEphemerals(dump);
+                                           }
+                                           finishServer();
+                                       });
+                               });
+}
+
+/// Queries a server's AdminServer on the default port. Skips servers that share a host, because the port could belong
+/// to any of them.
+void SessionTableModel::queryAdminServer(std::size_t server) {
+    const std::string& host = m_servers[server].address.host;
+    const auto sharesHost = [&host](const ServerEntry& other) { return other.address.host == host; };
+    if (std::ranges::count_if(m_servers, sharesHost) > 1) return finishServer();
+    queryAdminServer(server, u"connections"_s, [this, server](const QByteArray& response) {
+        const auto clients = client::parseAdminConnections(response);
+        if (!clients) return finishServer();
+        m_servers[server].isRestricted = false;
+        m_servers[server].clients = *clients;
+        if (std::exchange(m_hasOwners, true)) return finishServer();
+        queryAdminServer(server, u"dump"_s, [this](const QByteArray& dump) {
+            const auto owners = client::parseAdminEphemerals(dump);
+            m_hasOwners = owners.has_value();
+            if (owners) m_owners = *owners;
+            finishServer();
+        });
+    });
+}
+
+void SessionTableModel::queryAdminServer(std::size_t server, const QString& command,
+                                         const std::function<void(const QByteArray&)>& then) {
+    QUrl url;
+    url.setScheme(u"http"_s);
+    url.setHost(endpointOf(server).host);
+    url.setPort(AdminPort);
+    url.setPath(u"/commands/"_s + command);
+    QNetworkRequest request(url);
+    request.setTransferTimeout(AdminTimeoutMs);
+    request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
+    request.setRawHeader("Accept-Encoding", "identity");  // Turns off automatic decompression.
+    QNetworkReply* reply = m_network.get(request);
+    reply->setReadBufferSize(client::MaxListingResponseBytes + 1);
+    connect(reply, &QNetworkReply::readyRead, this, [this, server, reply] {
+        if (reply->bytesAvailable() <= client::MaxListingResponseBytes) return;
+        recordError(server, client::responseTooLargeMessage(client::MaxListingResponseBytes));
+        reply->abort();
+    });
+    connect(reply, &QNetworkReply::finished, this, [reply, then] {
+        reply->deleteLater();
+        then(reply->isOpen() ? reply->readAll() : QByteArray());
+    });
+}
+
+/// Marks one server's queries as finished. Rebuilds the rows once all servers have finished.
+void SessionTableModel::finishServer() {
+    if (--m_pendingServers > 0) return;
+    if (!m_hasOwners) m_owners.clear();
+
+    std::vector<views::SessionRow> fresh;
+    client::EphemeralsBySession others = m_owners;
+    for (const ServerEntry& server : m_servers) {
+        for (const client::ConnectedClient& client : server.clients) {
+            fresh.push_back(rowOf(client, server));
+            others.erase(client.session);
+        }
+    }
+    for (const auto& [session, paths] : others)
+        fresh.push_back({.id = session, .name = tr("unknown"), .ephemerals = paths});
+
+    std::ranges::sort(fresh, {}, &views::SessionRow::id);
+    setRows(std::move(fresh));
+    emit pollFinished();
+}
+
+QStringList SessionTableModel::serversDenyingQueries() const {
+    QStringList out;
+    for (const ServerEntry& server : m_servers)
+        if (server.isRestricted) out << nameOf(server.address);
+    return out;
+}
+
+views::SessionRow SessionTableModel::rowOf(const client::ConnectedClient& client, const ServerEntry& server) const {
+    const QLocale locale;
+    views::SessionRow out{.id = client.session, .name = client.address, .server = nameOf(server.address)};
+    if (client.session == m_ownSession) out.name = tr("%1 (this window)").arg(client.address);
+
+    out.state = tr("Requests: %1, last: %2, mean latency: %3 ms")
+                    .arg(locale.toString(client.requestCount), client.lastOperation,
+                         locale.toString(client.meanLatencyMs, 'f', 0));
+    if (const auto owned = m_owners.find(client.session); owned != m_owners.end()) out.ephemerals = owned->second;
+    return out;
+}
+
+}  // namespace qs::workspaces
+
+#include "moc_session_table.cpp"

@@ -1,0 +1,20 @@
+#include "app/gui/tabs/compare/compare.h"
+
+#include <utility>
+
+#include "app/gui/tabs/compare/compare_page.h"
+#include "app/gui/tabs/compare/compare_tab.h"
+
+namespace qs::workspaces {
+
+ui::Workspace compareWorkspace(model::LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
+                               std::function<void(const scenario::Scenario&)> explore) {
+    const auto createTab = [&live, comparison = std::move(comparison), explore = std::move(explore)] {
+        auto* tab = new CompareTab(*comparison, live);
+        QObject::connect(tab, &CompareTab::exploreRequested, tab, explore);
+        return tab;
+    };
+    return {QStringLiteral("compare"), ComparePage::tr("Compare"), 4, createTab, {}, false, false};
+}
+
+}  // namespace qs::workspaces

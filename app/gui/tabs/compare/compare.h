@@ -1,0 +1,16 @@
+// The Compare tab. One page runs two systems with the same clients and faults, and shows what each gives up during a
+// partition. The other page measures two placements of servers in data centers.
+#pragma once
+
+#include "app/gui/tabs/compare/shared_comparison.h"
+#include "app/gui/ui/frame/workspace.h"
+#include "app/model/run/live_status.h"
+
+namespace qs::workspaces {
+
+/// Creates the Compare tab's workspace. `live` provides the appearance settings, receives notifications, and must
+/// outlive the workspace. `explore` is called to open one of the compared runs on the Explore tab.
+ui::Workspace compareWorkspace(model::LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
+                               std::function<void(const scenario::Scenario&)> explore);
+
+}  // namespace qs::workspaces

@@ -1,0 +1,72 @@
+#include "app/gui/tabs/compare/compare_button_row.h"
+
+#include <QMenu>
+
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/large_button.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns why no fault can be injected now, or an empty string.
+QString faultsDisabledReason(const ComparisonState* state) {
+    if (!state) return CompareButtonRow::tr("The systems are starting.");
+    if (state->isViewingHistory()) return CompareButtonRow::tr("You are viewing history. Click \"Go to live\" first.");
+    if (state->isFinished)
+        return CompareButtonRow::tr("The comparison has finished. Click \"Start over\" to run a new one.");
+    return {};
+}
+
+}  // namespace
+
+CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* parent)
+    : ui::ButtonRow(parent),
+      m_workloadText(
+          tr("%1 requests per second per node, %2% reads").arg(load.requestsPerSecond).arg(load.readPercent)),
+      m_start(addLargeButton(ui::Icon::Resume, u"compareStart"_s, tr("Start over"))),
+      m_partition(addLargeButton(ui::Icon::Partition, u"compareCut"_s, tr("Partition 3 | 2"))),
+      m_heal(addLargeButton(ui::Icon::Heal, u"compareHeal"_s, tr("Heal"))) {
+    m_heal->setShortcut(QKeySequence(u"Ctrl+Shift+H"_s));  // same shortcut as the Heal action of the main ensemble
+
+    auto* menu = ui::named(new QMenu(this), u"compareFaults"_s);
+    for (const auto& [preset, text] : presetMenuItems()) {
+        if (preset == FaultPreset::FlappingLink) menu->addSeparator();
+        menu->addAction(text, this, [this, chosen = preset] { emit presetRequested(chosen); });
+    }
+    m_partition->setMenu(menu);
+    connect(m_start, &ui::LargeButton::clicked, this, &CompareButtonRow::startRequested);
+    connect(m_partition, &ui::LargeButton::clicked, this,
+            [this] { emit presetRequested(FaultPreset::LeaderInMajority); });
+    connect(m_heal, &ui::LargeButton::clicked, this, &CompareButtonRow::healRequested);
+    refresh(nullptr);
+}
+
+bool CompareButtonRow::canInjectFaults() const {
+    return m_partition->isEnabled();
+}
+
+/// Highlights the button for the suggested next step.
+void CompareButtonRow::refresh(const ComparisonState* state) {
+    const bool isFinished = state && state->isFinished;
+    const bool hasFaults = state && (!state->faults.isEmpty() || !state->nextCommandTime().isNever());
+    const QString disabledReason = faultsDisabledReason(state);
+    setStatusText(state && state->activePartition() ? tr("Partitions are inevitable. You choose the trade-off.")
+                                                    : m_workloadText);
+    setButtonState(*m_start, state ? QString() : disabledReason,
+                   tr("Start both systems from scratch with the same workload"));
+    setButtonState(*m_partition, disabledReason,
+                   tr("Partition both systems in the same way. Click the arrow for other faults."));
+    setButtonState(*m_heal, !disabledReason.isEmpty() || hasFaults ? disabledReason : tr("There are no active faults."),
+                   tr("Clear all faults in both systems"));
+
+    m_start->setPrimary(isFinished);
+    m_partition->setPrimary(!isFinished && !hasFaults);
+    m_heal->setPrimary(!isFinished && hasFaults);
+}
+
+}  // namespace qs::workspaces
+
+#include "moc_compare_button_row.cpp"

@@ -1,0 +1,403 @@
+#include "app/gui/tabs/compare/compare_page.h"
+
+#include <QAction>
+#include <QActionGroup>
+#include <QMenu>
+#include <QPainter>
+#include <QShortcut>
+#include <algorithm>
+#include <set>
+#include <span>
+
+#include "app/gui/tabs/compare/cap_text.h"
+#include "app/gui/tabs/compare/compare_pane.h"
+#include "app/gui/tabs/compare/compare_text.h"
+#include "app/gui/tabs/compare/compare_timeline.h"
+#include "app/gui/ui/frame/control_bar.h"
+#include "app/gui/ui/frame/playback_controls.h"
+#include "app/gui/ui/style/event_watcher.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/theme.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/elided_label.h"
+#include "app/model/store/command_sink.h"
+#include "app/model/store/text.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int ComparePollMs = 50;
+constexpr std::size_t MaxListedLostWrites = 4;
+constexpr int ConclusionHeight = 28;
+constexpr int CompareTimelineHeight = 66;
+constexpr int MinHeightForDetails = 680;  ///< Minimum window height at which metric details are shown.
+constexpr int MinHeightForTimeBar = 640;  ///< Minimum window height at which presenter mode shows the time bar.
+constexpr int TimeMargin = 16;
+constexpr int CompactHeightThreshold = 800;  ///< Shorter windows use compact panes.
+
+/// Returns the systems that a pane can show. Each system inherits the voters, seed, link delay and fsync time of
+/// `base`.
+std::vector<compare::SystemPlan> availableSystems(const compare::SystemPlan& base) {
+    compare::SystemPlan zab;
+    zab.config.voterCount = base.config.voterCount;
+    zab.config.seed = base.config.seed;
+    zab.config.latency = base.config.latency;
+    zab.config.fsyncTime = base.config.fsyncTime;
+    compare::SystemPlan synced = zab;
+    synced.syncsBeforeReads = true;
+    compare::SystemPlan readOnly = zab;
+    readOnly.config.isReadOnlyModeEnabled = true;
+    compare::SystemPlan store = zab;
+    store.config.protocol = Protocol::Eventual;
+    compare::SystemPlan leaderless = store;
+    leaderless.config.eventualSettings.rules = {2, 2};
+    compare::SystemPlan siblings = store;
+    siblings.config.eventualSettings.rules.keepsSiblings = true;
+    std::vector out{zab, synced, readOnly};
+    for (const Protocol protocol : protocolsWith(&ProtocolTraits::hasRequestLog))
+        for (const compare::SystemPlan& model : {zab, synced})
+            out.emplace_back(model).config.protocol = protocol;
+    out.insert(out.end(), {store, siblings, leaderless});
+    return out;
+}
+
+std::vector<ComparePane*> createPanes(const compare::ComparisonPlan& plan, QWidget* page) {
+    std::vector<ComparePane*> out;
+    out.reserve(plan.systems.size());
+    for (const compare::SystemPlan& system : plan.systems)
+        out.push_back(new ComparePane(system, page));
+    return out;
+}
+
+}  // namespace
+
+ComparePage::ComparePage(ComparisonSession& run, model::LiveStatus& live, QWidget* parent)
+    : QWidget(parent),
+      m_live(live),
+      m_run(run),
+      m_pause(new ui::PauseAction(this)),
+      m_why(ui::named(new QAction(ui::lineIcon(ui::Icon::Cause), tr("Why?"), this), u"compareWhy"_s)),
+      m_goLive(ui::named(new QAction(ui::lineIcon(ui::Icon::Forward), tr("Go to live"), this), u"comparePresent"_s)),
+      // Created before the buttons so that the panes come first in the tab order.
+      m_panes(createPanes(run.thread.plan(), this)),
+      m_conclusion(ui::named(new ui::ElidedLabel(this), u"compareConclusion"_s)),
+      m_caption(new ui::CaptionBar({nullptr, nullptr, m_why, m_goLive}, this)),
+      m_row(new CompareButtonRow(run.thread.plan().workload, this)),
+      m_playback(new ui::PlaybackControls(u"compare"_s, m_pause, this)),
+      m_timeline(new CompareTimeline(this)),
+      m_timeBar(createTimeBar()) {
+    setObjectName(u"comparePage"_s);
+    m_conclusion->setContentsMargins(TimeMargin, 0, TimeMargin, 0);
+    m_conclusion->setAutoFillBackground(true);
+    auto* panes = new QHBoxLayout;
+    panes->setSpacing(1);  // leaves space for the separator line
+    for (ComparePane* pane : m_panes)
+        panes->addWidget(pane, 1);
+    ui::vbox(this, ui::NoMargins,
+             {{panes, 1}, m_conclusion, m_caption, new ui::ControlBar(m_playback, m_row), m_timeBar})
+        ->setSpacing(0);
+    connect(m_row, &CompareButtonRow::startRequested, this, &ComparePage::startOver);
+    connect(m_row, &CompareButtonRow::presetRequested, this, qOverload<FaultPreset>(&ComparePage::injectFault));
+    connect(m_row, &CompareButtonRow::healRequested, this, &ComparePage::heal);
+    connect(m_timeline, &CompareTimeline::seekRequested, this, [this](VirtualTime moment) { showHistory({moment}); });
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
+        connectPane(i);
+    setUpActions();
+    m_pollTimer.setInterval(ComparePollMs);
+    connect(&m_pollTimer, &QTimer::timeout, this, &ComparePage::pollState);
+    setFocusProxy(m_panes.front()->topologyView());
+    refresh();
+    ui::onFontChange(this, [this] { updateHeights(); });
+    ui::onEvent(this, QEvent::Resize, [this] { updateHeights(); });
+}
+
+void ComparePage::connectPane(std::size_t system) {
+    const ComparePane* pane = m_panes[system];
+    connect(&pane->systemMenu(), &QMenu::aboutToShow, this, [this, system] { populateSystemMenu(system); });
+    connect(pane, &ComparePane::faultRequested, this, [this](const QString& fault) { execute({fault}); });
+    connect(pane, &ComparePane::exploreRequested, this, [this, system] {
+        if (warnIfBusy()) return;
+        emit exploreRequested(m_run.thread.exportScenario(
+            system,
+            m_displayedState && m_displayedState->isViewingHistory() ? m_displayedState->now : VirtualTime::never()));
+    });
+}
+
+void ComparePage::populateSystemMenu(std::size_t pane) {
+    const std::vector<compare::SystemPlan>& shown = m_run.thread.plan().systems;
+    QMenu& menu = m_panes[pane]->systemMenu();
+    menu.clear();
+    delete menu.findChild<QActionGroup*>();
+    auto* group = new QActionGroup(&menu);
+    for (const compare::SystemPlan& each : availableSystems(shown[pane])) {
+        const auto isSame = [&each](const compare::SystemPlan& s) {
+            return compare::format(s) == compare::format(each);
+        };
+        QAction* action = menu.addAction(systemName(each), this, [this, pane, each] { selectSystem(pane, each); });
+        action->setCheckable(true);
+        action->setActionGroup(group);
+        action->setChecked(isSame(shown[pane]));
+        action->setEnabled(action->isChecked() || std::ranges::none_of(shown, isSame));
+        action->setToolTip(action->isEnabled() ? systemDescription(each) : tr("Already shown in the other pane."));
+    }
+    menu.addSeparator();
+    menu.addAction(ComparePane::tr("Open in Explore"), m_panes[pane], &ComparePane::exploreRequested);
+}
+
+void ComparePage::selectSystem(std::size_t pane, const compare::SystemPlan& system) {
+    compare::ComparisonPlan plan = m_run.thread.plan();
+    if (compare::format(plan.systems[pane]) == compare::format(system)) return;
+    plan.systems[pane] = system;
+    goLive();
+    m_run.thread.startPlan(std::move(plan), m_run.thread.latestState());
+    updateRunning();
+}
+
+void ComparePage::setUpActions() {
+    m_why->setToolTip(tr("Show the reads and writes behind the metrics, including anomalies and lost writes"));
+    m_goLive->setToolTip(tr("Return to the live state"));
+    connect(m_pause, &QAction::triggered, this, [this] { setPaused(!m_run.isPaused); });
+    connect(m_why, &QAction::triggered, this, &ComparePage::showWhyMenu);
+    connect(m_goLive, &QAction::triggered, this, &ComparePage::goLive);
+    new QShortcut(Qt::Key_PageDown, this, [this] { goToMoment(true); });
+    new QShortcut(Qt::Key_PageUp, this, [this] { goToMoment(false); });
+}
+
+void ComparePage::execute(const QStringList& commands) {
+    std::vector<compare::TimedCommand> timedCommands;
+    for (const QString& each : commands)
+        timedCommands.push_back({{}, each.toStdString()});
+    goLive();
+    m_run.thread.execute(timedCommands);
+}
+
+QWidget* ComparePage::createTimeBar() {
+    auto* out = new QWidget(this);
+    out->setBackgroundRole(QPalette::Base);
+    out->setAutoFillBackground(true);
+    addAction(m_pause);
+    m_playback->clockLabel().setToolTip(tr("Virtual time, shared by both systems"));
+    ui::hbox(out, {TimeMargin, 0, 0, 0}, {{m_timeline, 1}});
+    return out;
+}
+
+void ComparePage::updateHeights() {
+    const bool isCompact = window()->height() < ui::scaled(CompactHeightThreshold);
+    for (ComparePane* pane : m_panes)
+        pane->setLayoutMode(isCompact, m_isPresenting || window()->height() < ui::scaled(MinHeightForDetails));
+    m_conclusion->setFont(ui::uiFont(ui::FontSize::Body));
+    m_conclusion->setFixedHeight(ui::scaled(ConclusionHeight));
+    m_timeBar->setVisible(!m_isPresenting || window()->height() >= ui::scaled(MinHeightForTimeBar));
+    m_playback->setHidden(m_timeBar->isHidden());
+    m_caption->setFixedHeight(ui::scaled(ui::CaptionBar::Height));
+    m_timeBar->setFixedHeight(ui::scaled(CompareTimelineHeight));
+}
+
+void ComparePage::setPresenterMode(bool on) {
+    m_isPresenting = on;
+    updateHeights();
+    refresh();
+}
+
+std::vector<ComparePage::PresenterShortcut> ComparePage::presenterShortcuts() {
+    return {
+        {Qt::Key_S, tr("start over"), [](ComparePage& page) { page.startOver(); }},
+        {Qt::Key_Period, tr("pause or resume (also Space)"), [](ComparePage& page) { page.m_pause->trigger(); }},
+        {Qt::Key_C, tr("partition 3 | 2"), [](ComparePage& page) { page.injectFault(FaultPreset::LeaderInMajority); }},
+        {Qt::Key_M, tr("partition 2 | 2 | 1 (no majority)"),
+         [](ComparePage& page) { page.injectFault(FaultPreset::NoMajority); }},
+        {Qt::Key_K, tr("crash the leader node in both systems"),
+         [](ComparePage& page) { page.injectFault(u"kill"_s, true); }},
+        {Qt::Key_F, tr("freeze the leader node in both systems"),
+         [](ComparePage& page) { page.injectFault(u"freeze"_s, true); }},
+        {Qt::Key_T, tr("thaw all nodes"), [](ComparePage& page) { page.injectFault(u"thaw"_s, false); }},
+        {Qt::Key_R, tr("restart all crashed nodes"), [](ComparePage& page) { page.injectFault(u"restart"_s, false); }},
+        {Qt::Key_H, tr("heal all faults"), [](ComparePage& page) { page.heal(); }}};
+}
+
+void ComparePage::heal() {
+    if (!m_row->canInjectFaults()) return;
+    QStringList recoveryCommands;
+    // Cancels faults that are scheduled but not yet active.
+    if (m_displayedState->faults.isEmpty()) recoveryCommands << u"heal all"_s;
+    recoveryCommands << model::toStringList(views::recoveryCommandsFor(m_displayedState->faults), model::commandText);
+    execute(recoveryCommands);
+}
+
+void ComparePage::injectFault(FaultPreset preset) {
+    if (m_row->canInjectFaults()) m_run.thread.execute(faultPresetCommands(preset, *m_displayedState));
+}
+
+void ComparePage::injectFault(const QString& verb, bool leaderOnly) {
+    if (m_row->canInjectFaults())
+        execute({verb + u' ' + (leaderOnly ? QString::number(leaderFaultTarget(*m_displayedState).value) : u"all"_s)});
+}
+
+void ComparePage::startOver() {
+    m_run.thread.restart();
+    setPaused(false);
+}
+
+void ComparePage::setPaused(bool paused) {
+    m_run.isPaused = paused;
+    m_run.isPausedForHistory = false;
+    m_eventAt = VirtualTime::never();
+    updateRunning();
+}
+
+void ComparePage::showHistory(const HistoryCursor& moment, const QString& event) {
+    if (!m_displayedState || moment.time >= m_displayedState->liveTime) return;
+    const bool wasRunning = !m_run.isPaused || m_run.isPausedForHistory;
+    setPaused(true);
+    m_run.isPausedForHistory = wasRunning;
+    m_eventAt = moment.time;
+    m_event = event;
+    m_run.thread.requestState(moment);
+}
+
+void ComparePage::goToMoment(bool isForward) {
+    if (!m_latest) return;
+    std::set<VirtualTime> moments{m_latest->plan.workload.startTime};
+    for (const FaultPeriod& fault : m_latest->faultHistory)
+        moments.insert({fault.startTime, fault.endTime});
+    // A phase that begins with a fault is measured a little later, but is the same moment.
+    constexpr VirtualTime MinGap = VirtualTime::ofMs(500);
+    for (const SystemState& system : m_latest->systems)
+        for (const AvailabilitySpan& phase : system.availabilityHistory)
+            if (moments.lower_bound(phase.startTime - MinGap) == moments.upper_bound(phase.startTime + MinGap))
+                moments.insert(phase.startTime);
+    moments.erase(moments.lower_bound(m_latest->liveTime), moments.end());
+    if (isForward) {
+        const auto next = moments.upper_bound(m_eventAt);
+        if (next == moments.end()) {
+            goLive();
+        } else {
+            showHistory({*next});
+        }
+    } else if (const auto current = moments.lower_bound(m_eventAt); current != moments.begin()) {
+        showHistory({*std::prev(current)});
+    }
+}
+
+void ComparePage::goLive() {
+    m_eventAt = VirtualTime::never();
+    m_run.thread.requestState({});
+    if (m_run.isPausedForHistory) setPaused(false);
+}
+
+void ComparePage::showWhyMenu() {
+    auto* menu = ui::named(new QMenu(this), u"compareReasons"_s);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    const auto add = [&](const QString& text, const HistoryCursor& moment) {
+        menu->addAction(text, this, [this, moment, text] { showHistory(moment, text); });
+    };
+    for (const SystemState& system : m_latest->systems) {
+        if (!system.counterexample.empty()) views::addMenuTitle(*menu, anomalyText(system));
+        for (const compare::Operation& op : system.counterexample) {
+            const VirtualTime seen = op.outcome == compare::OperationOutcome::Ok ? op.completedAt : op.invokedAt;
+            add(operationText(op), {seen, op.key});
+        }
+        if (!system.lostWrites.empty())
+            views::addMenuTitle(*menu, tr("%1: most recent lost writes").arg(systemName(system.plan)));
+        const std::span last =
+            std::span(system.lostWrites).last(std::min(system.lostWrites.size(), MaxListedLostWrites));
+        const compare::LostWrite* example = exampleLostWrite(system, *m_latest);
+        const auto addLost = [&add](const compare::LostWrite& lost) {
+            add(lostWriteText(lost), {std::max(lost.lostAt, lost.write.completedAt), lost.write.key});
+        };
+        // Always list the lost write that the caption cites.
+        if (example && example < last.data()) addLost(*example);
+        for (const compare::LostWrite& lost : last)
+            addLost(lost);
+    }
+    const QSize size = menu->sizeHint();
+    menu->popup(m_caption->mapToGlobal(m_caption->rect().topRight()) - QPoint(size.width(), size.height()));
+}
+
+/// Shows a notice and returns true while the worker thread is replaying the run on a newly selected system. Reading the
+/// run during the replay would block the UI.
+bool ComparePage::warnIfBusy() {
+    if (m_run.thread.latestState()) return false;
+    emit m_live.noticePosted(tr("The comparison is still being computed. Try again in a moment."));
+    return true;
+}
+
+void ComparePage::updateRunning() {
+    m_run.thread.setRunning(isVisible() && !m_run.isPaused);
+    refresh();
+}
+
+void ComparePage::pollState() {
+    const ComparisonStatePtr newest = m_run.thread.latestState();
+    if (!newest || newest == m_displayedState) return;
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
+        if (isReplayPending(i, newest.get()) != isReplayPending(i, m_displayedState.get()))
+            m_panes[i]->setSystem(newest->systems[i].plan);
+    m_displayedState = newest;
+    if (!m_displayedState->isViewingHistory()) m_latest = m_displayedState;
+    const bool animate = !m_live.appearance().reducedMotion;
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
+        m_panes[i]->showComparison(*m_displayedState, i, animate);
+    m_timeline->showComparison(m_displayedState);
+    refresh();
+}
+
+/// Returns true if the state still contains the pane's previous system instead of the newly selected one.
+bool ComparePage::isReplayPending(std::size_t pane, const ComparisonState* moment) const {
+    const compare::SystemPlan& chosen = m_run.thread.plan().systems[pane];
+    return moment && compare::format(moment->systems[pane].plan) != compare::format(chosen);
+}
+
+/// Updates everything that depends on the displayed state or on whether the simulation is running.
+void ComparePage::refresh() {
+    const bool isPaused = m_run.isPaused;
+    m_row->refresh(m_displayedState.get());
+    if (m_timeBar->isHidden() && isPaused) m_row->setStatusText(tr("Paused. Press Space to resume."));
+    m_pause->setState(isPaused ? ui::PauseAction::State::Paused : ui::PauseAction::State::Running);
+    m_pause->setEnabled(isVisible() && m_displayedState && !m_displayedState->isFinished);
+    m_why->setEnabled(m_latest && std::ranges::any_of(m_latest->systems, [](const SystemState& system) {
+                          return !system.counterexample.empty() || !system.lostWrites.empty();
+                      }));
+    m_goLive->setEnabled(m_displayedState && m_displayedState->isViewingHistory());
+    if (!m_displayedState) return;
+    m_conclusion->setText(latestCapConclusion(*m_displayedState));
+    m_conclusion->setToolTip(m_conclusion->text() + u"\n\n"_s + capTheoremExplanation());
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
+        if (isReplayPending(i, m_displayedState.get()))
+            return m_caption->setCaption(
+                {tr("Please wait."),
+                 model::asSentence(tr("%1 is replaying the same run", "a system name")
+                                       .arg(systemNameInSentence(m_run.thread.plan().systems[i]))),
+                 {}});
+    m_caption->setCaption(
+        comparisonCaption(*m_displayedState, m_displayedState->now == m_eventAt ? m_event : QString()));
+    m_playback->showTime(m_displayedState->now.us);
+}
+
+void ComparePage::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    m_pollTimer.start();
+    goLive();  // also rebuilds the state, in case the UI language has changed
+    updateRunning();
+}
+
+void ComparePage::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    m_pollTimer.stop();
+    updateRunning();
+}
+
+void ComparePage::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    const Theme theme = ui::themeOf(palette());
+    p.fillRect(rect(), theme.surface);
+    for (std::size_t i = 1; i < m_panes.size(); ++i)
+        p.fillRect(m_panes[i]->x() - 1, 0, 1, m_conclusion->y(), theme.border);
+}
+
+}  // namespace qs::workspaces
+
+#include "moc_compare_page.cpp"

@@ -1,0 +1,111 @@
+// The "During a partition" page of the Compare tab. It has one pane per system and shows the CAP conclusion. The
+// caption, button row and timeline are in the same positions as in the other tabs. The comparison is independent of the
+// main ensemble, and runs only while the page is visible.
+#pragma once
+
+#include <QTimer>
+#include <QWidget>
+
+#include "app/gui/tabs/compare/compare_button_row.h"
+#include "app/gui/tabs/compare/shared_comparison.h"
+#include "app/model/run/live_status.h"
+
+class QAction;
+class QLabel;
+
+namespace qs::ui {
+class PauseAction;
+class PlaybackControls;
+class CaptionBar;
+}  // namespace qs::ui
+
+namespace qs::workspaces {
+
+class CompareTimeline;
+class ComparePane;
+
+class ComparePage : public QWidget {
+    Q_OBJECT
+public:
+    /// `run` and `live` must outlive the page.
+    ComparePage(ComparisonSession& run, model::LiveStatus& live, QWidget* parent = nullptr);
+
+    /// A single-key shortcut for presenter mode.
+    struct PresenterShortcut {
+        int key;  ///< a Qt::Key
+        QString description;
+        void (*handler)(ComparePage&);
+    };
+    static std::vector<PresenterShortcut> presenterShortcuts();
+    /// In presenter mode, details and secondary controls are hidden to enlarge the topology views.
+    void setPresenterMode(bool on);
+
+    /// Returns the displayed state, or null if the systems have not started yet.
+    const ComparisonStatePtr& displayedState() const { return m_displayedState; }
+    ComparisonThread& comparisonThread() { return m_run.thread; }
+
+signals:
+    /// Emitted when the user wants to continue one system's run in the Explore tab.
+    void exploreRequested(const qs::scenario::Scenario& run);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    void connectPane(std::size_t system);
+    /// Fills a pane's menu with the systems that the pane can show.
+    void populateSystemMenu(std::size_t pane);
+    /// Replaces the system in a pane and replays the current run on the new system.
+    void selectSystem(std::size_t pane, const compare::SystemPlan& system);
+    QWidget* createTimeBar();
+    void setUpActions();
+    void updateHeights();
+    void startOver();
+    void heal();
+    /// Injects the preset fault into all systems. Does nothing while fault injection is disabled, for example when
+    /// viewing history.
+    void injectFault(FaultPreset preset);
+    /// Applies the fault command `verb` to the leader, or to all nodes if `leaderOnly` is false.
+    void injectFault(const QString& verb, bool leaderOnly);
+    void setPaused(bool paused);
+    /// Starts or pauses the simulation. The simulation runs only if the page is visible and the user has not paused.
+    void updateRunning();
+    /// Pauses and shows an earlier point in the run. `event` optionally describes what happened at that point.
+    void showHistory(const HistoryCursor& moment, const QString& event = {});
+    /// Leaves the history view and shows the live state. Resumes the simulation if it was paused only to view history.
+    void goLive();
+    /// Goes to the next or previous change of the faults or of the availability. The live state follows the last one.
+    void goToMoment(bool isForward);
+    /// Shows the "Why?" menu, which lists the operations that demonstrate each system's consistency anomalies and lost
+    /// writes.
+    void showWhyMenu();
+    /// Executes the commands on all systems immediately.
+    void execute(const QStringList& commands);
+    bool warnIfBusy();
+    bool isReplayPending(std::size_t pane, const ComparisonState* moment) const;
+    void pollState();
+    void refresh();
+
+    model::LiveStatus& m_live;
+    ComparisonSession& m_run;
+    ComparisonStatePtr m_displayedState;
+    ComparisonStatePtr m_latest;                   ///< The most recently displayed live state.
+    VirtualTime m_eventAt = VirtualTime::never();  ///< The time that the user jumped to, or never() while live.
+    QString m_event;  ///< Description of the event that the user jumped to, which occurred at m_eventAt.
+    bool m_isPresenting = false;
+    ui::PauseAction* m_pause;
+    QAction* m_why;
+    QAction* m_goLive;
+    std::vector<ComparePane*> m_panes;
+    QLabel* m_conclusion;
+    ui::CaptionBar* m_caption;
+    CompareButtonRow* m_row;
+    ui::PlaybackControls* m_playback;
+    CompareTimeline* m_timeline;
+    QWidget* m_timeBar;
+    QTimer m_pollTimer;
+};
+
+}  // namespace qs::workspaces

@@ -1,0 +1,44 @@
+// The pane for one system: its name, a short description, its topology view, and its metrics.
+#pragma once
+
+#include <QWidget>
+
+#include "app/gui/tabs/compare/comparison_state.h"
+
+class QLabel;
+class QMenu;
+class QToolButton;
+
+namespace qs::workspaces {
+
+class CompareTopologyView;
+class MetricTable;
+
+class ComparePane : public QWidget {
+    Q_OBJECT
+public:
+    explicit ComparePane(const compare::SystemPlan& system, QWidget* parent = nullptr);
+
+    QWidget* topologyView() const;
+    /// Returns the drop-down menu for selecting a different system.
+    QMenu& systemMenu() const;
+    void setSystem(const compare::SystemPlan& system);
+    /// Shows the system at index `system` in `state`.
+    void showComparison(const ComparisonState& state, std::size_t system, bool animate);
+    /// Sets the pane's density. `isCompact` reduces the height of the metric rows for small windows. `isBrief` hides
+    /// details to enlarge the topology view.
+    void setLayoutMode(bool isCompact, bool isBrief);
+
+signals:
+    void faultRequested(const QString& command);
+    /// Emitted when the user wants to open this system in the Explore tab.
+    void exploreRequested();
+
+private:
+    QToolButton* m_name;
+    QLabel* m_description;
+    CompareTopologyView* m_topologyView;
+    MetricTable* m_metrics;
+};
+
+}  // namespace qs::workspaces

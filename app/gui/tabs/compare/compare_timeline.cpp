@@ -1,0 +1,137 @@
+#include "app/gui/tabs/compare/compare_timeline.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "app/gui/tabs/compare/compare_text.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/painting.h"
+#include "app/gui/ui/widgets/tooltip_refresh.h"
+#include "app/model/store/text.h"
+
+namespace qs::workspaces {
+
+namespace {
+
+constexpr int MinNameColumnWidth = 76;
+constexpr int NamesGap = 8;
+constexpr int RightMargin = 20;
+constexpr int LineGap = 4;
+constexpr VirtualTime MinSpan = VirtualTime::ofMs(30'000);  ///< Initial length of the time axis.
+
+}  // namespace
+
+CompareTimeline::CompareTimeline(QWidget* parent) : ui::TimeStrip(parent) {
+    setObjectName(QStringLiteral("compareBand"));
+    setAccessibleName(tr("Comparison timeline"));
+}
+
+void CompareTimeline::showComparison(const ComparisonStatePtr& state) {
+    m_state = state;
+    update();
+    ui::refreshToolTip(*this);
+}
+
+int CompareTimeline::rowHeight() const {
+    return height() / static_cast<int>(m_state->systems.size() + 1);
+}
+
+int CompareTimeline::nameColumnWidth() const {
+    const QFontMetrics metrics(ui::uiFont(ui::FontSize::Small, true));
+    int out = ui::scaled(MinNameColumnWidth);
+    for (const SystemState& system : m_state->systems)
+        out = std::max(out, metrics.horizontalAdvance(systemName(system.plan)) + ui::scaled(NamesGap));
+    return out;
+}
+
+double CompareTimeline::timeToX(VirtualTime time) const {
+    const double axisWidth = width() - nameColumnWidth() - ui::scaled(RightMargin);
+    const VirtualTime span = std::max(m_state->liveTime, MinSpan);
+    return nameColumnWidth() + axisWidth * static_cast<double>(time.us) / static_cast<double>(span.us);
+}
+
+std::vector<CompareTimeline::Bar> CompareTimeline::barsForRow(int row, const Theme& theme) const {
+    std::vector<Bar> out;
+    if (row == 0) {
+        for (const FaultPeriod& fault : m_state->faultHistory) {
+            const VirtualTime until = std::min(fault.endTime, m_state->liveTime);
+            const QString text =
+                tr("%1, %2", "fault, duration")
+                    .arg(fault.text, model::durationText(until - fault.startTime, SmallestUnit::Second));
+            out.push_back({fault.startTime, until, text, fault.text, {theme.statusError, theme.errorTint, true}});
+        }
+        return out;
+    }
+    const SystemState& system = m_state->systems[static_cast<std::size_t>(row) - 1];
+    const auto servers = static_cast<int>(system.scene.nodes.size());
+    for (const AvailabilitySpan& span : system.availabilityHistory) {
+        const bool isBad = !span.unavailableServers.empty() || span.stoppedServers.size() == servers;
+        const bool isGood = !isBad && span.readOnlyServers.empty();
+
+        QColor color = theme.statusWarning;
+        QColor fill = theme.warningTint;
+        if (isGood) {
+            color = theme.statusOk;
+            fill = theme.okTint;
+        } else if (isBad) {
+            color = theme.statusError;
+            fill = theme.errorTint;
+        }
+
+        out.push_back({span.startTime,
+                       span.endTime,
+                       availabilityText(span, servers),
+                       shortAvailabilityText(span, servers),
+                       {color, fill, !isGood}});
+    }
+    if (!out.empty() && out.back().endTime < m_state->now)
+        out.push_back(
+            {out.back().endTime, m_state->now, tr("responses pending"), {}, {theme.border, theme.surface, true}});
+    return out;
+}
+
+void CompareTimeline::paintEvent(QPaintEvent*) {
+    if (!m_state) return;
+    QPainter p(this);
+    p.setRenderHint(QPainter::Antialiasing);
+    const Theme theme = ui::themeOf(palette());
+    const auto rowCount = static_cast<int>(m_state->systems.size()) + 1;
+    for (int row = 0; row < rowCount; ++row) {
+        const std::size_t system = static_cast<std::size_t>(std::max(row, 1)) - 1;
+        const int top = row * rowHeight();
+        ui::drawText(p, ui::uiFont(ui::FontSize::Small, row > 0), row == 0 ? theme.mutedText : theme.text,
+                     QRect(0, top, nameColumnWidth() - ui::scaled(NamesGap), rowHeight()), Qt::AlignVCenter,
+                     row == 0 ? tr("Faults") : systemName(m_state->systems[system].plan));
+        p.setFont(ui::uiFont(ui::FontSize::Small));
+        for (const Bar& bar : barsForRow(row, theme)) {
+            const double left = timeToX(bar.startTime);
+            const QRectF box = ui::paintBar(
+                p, {left, top + LineGap / 2.0, timeToX(bar.endTime) - left, qreal(rowHeight() - LineGap)}, bar.style);
+            ui::paintBarLabel(p, {bar.text, bar.shortText}, {box.adjusted(ui::scaled(7), 0, -3, 0)});
+        }
+    }
+    const double now = timeToX(m_state->now);
+    p.setPen(QPen(theme.accent, 2));
+    p.drawLine(QPointF(now, 0), QPointF(now, height()));
+}
+
+void CompareTimeline::seek(double x) {
+    if (!m_state) return;
+    const double left = timeToX({});
+    const double second = timeToX(VirtualTime::ofMs(1000)) - left;
+    emit seekRequested(VirtualTime{std::max<std::int64_t>(0, std::llround((x - left) / second * 1e6))});
+}
+
+QString CompareTimeline::toolTipAt(QPointF point) const {
+    if (!m_state) return {};
+    const int row = std::min(point.toPoint().y() / rowHeight(), static_cast<int>(m_state->systems.size()));
+    QString tip;
+    for (const Bar& bar : barsForRow(row, ui::themeOf(palette())))
+        if (timeToX(bar.startTime) <= point.x() && point.x() <= timeToX(bar.endTime))
+            tip = tr("%1, from %2 to %3").arg(bar.text, model::toQString(bar.startTime), model::toQString(bar.endTime));
+    return tip;
+}
+
+}  // namespace qs::workspaces
+
+#include "moc_compare_timeline.cpp"

@@ -1,0 +1,200 @@
+#include "app/gui/tabs/compare/compare_topology_view.h"
+
+#include <QContextMenuEvent>
+#include <QFocusEvent>
+#include <QHelpEvent>
+#include <QMenu>
+#include <QToolTip>
+#include <algorithm>
+
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/painting.h"
+#include "app/gui/ui/style/value_mark.h"
+#include "app/gui/ui/widgets/tooltip_refresh.h"
+#include "app/model/store/command_sink.h"
+#include "app/model/store/text.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int ValueHeight = 30;
+constexpr int MinValueWidth = 132;  ///< Keeps the label's width stable as the register value changes.
+constexpr int ValueMargin = 12;     ///< Space around the text of a value label, and below the label.
+constexpr VirtualTime AddedLinkDelay = VirtualTime::ofMs(100);  ///< The delay offered in a link's context menu.
+
+}  // namespace
+
+CompareTopologyView::CompareTopologyView(const Membership& membership, QWidget* parent)
+    : views::TopologyView(membership, {}, parent), m_membership(membership) {
+    setObjectName(QStringLiteral("comparedPicture"));
+    setFocusPolicy(Qt::TabFocus);
+    setAccessibleName(tr("Nodes"));
+    setCompact(false);
+}
+
+void CompareTopologyView::showSystem(const SystemState& system, bool animate) {
+    m_faultActions = system.faultActions;
+    if (system.scene == m_scene && system.statusText == m_status && system.lastReadValues == m_values &&
+        system.registerKey == m_key)
+        return;
+    m_status = system.statusText;
+    m_values = system.lastReadValues;
+    m_key = system.registerKey;
+    setScene(system.scene, m_membership, animate);
+    setAccessibleDescription(accessibleText());
+    ui::refreshToolTip(*this);
+}
+
+QString CompareTopologyView::accessibleText() const {
+    const QStringList out = model::toStringList(m_scene.sides, &views::PartitionSideItem::title);
+    return out.isEmpty() ? m_status : out.join(u'\n');
+}
+
+/// Reserves a strip at the bottom for the values and the status.
+void CompareTopologyView::relayout() {
+    setContentsMargins(0, 0, 0, ui::scaled(ValueHeight + ValueMargin));
+    views::TopologyView::relayout();
+}
+
+/// Without a partition, the label is at the right end, and the status takes the rest of the strip. If the sides form
+/// several rows, their labels share the strip equally.
+QRectF CompareTopologyView::valueArea(std::size_t side) const {
+    const std::vector<views::PartitionSideRegion>& sides = nodeLayout().sides;
+    const QRectF strip(0, contentsRect().bottom(), width(), ui::scaled(ValueHeight));
+    const QRectF box = camera().transform().mapRect(sides[side].box);
+    if (box.isNull()) return strip.adjusted(strip.width() - ui::scaled(MinValueWidth + 2 * ValueMargin), 0, 0, 0);
+    if (sides.front().box.top() == sides.back().box.top())
+        return {box.left(), strip.top(), box.width(), strip.height()};
+    const qreal share = strip.width() / static_cast<qreal>(sides.size());
+    return {share * static_cast<qreal>(side), strip.top(), share, strip.height()};
+}
+
+bool CompareTopologyView::event(QEvent* event) {
+    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+    const auto* help = static_cast<QHelpEvent*>(event);
+    QString tip;
+    for (std::size_t side = 0; side < m_values.size(); ++side)
+        if (m_values[side] && valueArea(side).contains(help->pos()))
+            tip = valueText(side) + u"\n\n"_s +
+                  tr("The value of this key as last read by a client on this side. Writes are numbered, so a higher "
+                     "number means a later write.");
+    if (const QPointF point = camera().toScene(help->pos());
+        views::nodeAt(m_layout, point) || views::linkAt(m_layout, point))
+        tip = tr("Right-click to inject a fault into both systems.");
+    QToolTip::showText(help->globalPos(), tip, this);
+    return true;
+}
+
+QString CompareTopologyView::valueText(std::size_t side) const {
+    const std::optional<QStringList>& values = m_values[side];
+    if (values && !values->isEmpty()) return tr("key %1 = %2").arg(m_key).arg(values->join(u" | "_s));
+    const bool isRefused = !m_scene.sides.empty() && m_scene.sides[side].status == model::SideStatus::NoQuorum;
+    return isRefused ? tr("refused") : tr("no response");
+}
+
+/// Paints the register value read on one partition side. Equal values get the same marker, which shows at a glance
+/// whether the sides agree.
+void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme& theme) const {
+    if (!m_values[side]) return;
+    const qreal high = ui::scaled(ValueHeight);
+    const QPointF middle = valueArea(side).center();
+    const QFont font = ui::uiFont(ui::FontSize::Body, true);
+    ui::PaxosValueLabel line(theme);
+    if (m_values[side]->isEmpty()) {
+        line.add(valueText(side), font, theme.statusError).paintCentered(p, middle);
+        return;
+    }
+    const auto same = std::ranges::find(m_values, m_values[side]);
+    const auto number = static_cast<int>(same - m_values.begin());
+    line.add(ui::IndexedPaxosValue{{}, number}, font).add(valueText(side), font, ui::valueColor(number, theme));
+    const qreal minWidth = std::min<qreal>(ui::scaled(MinValueWidth), valueArea(side).width() - 2 * ValueMargin);
+    const qreal wide = std::max(line.width() + ui::scaled(ValueMargin), minWidth);
+    ui::drawRoundedRect(p, QPen(ui::valueColor(number, theme), 1.5), theme.surface,
+                        QRectF(middle - QPointF(wide, high) / 2, QSizeF(wide, high)), 6);
+    line.paintCentered(p, middle);
+}
+
+void CompareTopologyView::paintEvent(QPaintEvent* event) {
+    views::TopologyView::paintEvent(event);
+    QPainter p(this);
+    p.setRenderHint(QPainter::Antialiasing);
+    const Theme theme = views::TopologyView::theme();
+    for (std::size_t side = 0; side < m_values.size(); ++side)
+        paintValue(p, side, theme);
+    if (hasFocus() && m_showsFocusRing) {
+        ui::drawRoundedRect(p, QPen(theme.accent, 2), Qt::NoBrush, QRectF(rect()).adjusted(1, 1, -1, -1), 6);
+    }
+    if (!m_scene.sides.empty() || m_scene.connectivity) return;
+    const QRectF status(ValueMargin, contentsRect().bottom(), valueArea(0).left() - ValueMargin,
+                        ui::scaled(ValueHeight));
+    ui::drawText(p, ui::uiFont(ui::FontSize::Body), theme.mutedText, status,
+                 Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip, m_status);
+}
+
+void CompareTopologyView::addFaultAction(QMenu& menu, const views::FaultMenuItem& act) {
+    const QString command = model::commandText(act.command);
+    QAction* action =
+        menu.addAction(ui::lineIcon(act.icon), act.text, this, [this, command] { emit faultRequested(command); });
+    action->setToolTip(command);
+    action->setEnabled(act.isEnabled);
+}
+
+void CompareTopologyView::fillMenu(QMenu& menu, NodeId node) {
+    for (const views::FaultMenuItem& act : m_faultActions.at(node))
+        addFaultAction(menu, act);
+}
+
+void CompareTopologyView::fillMenu(QMenu& menu, views::DirectedLink link) {
+    const command::NodeSelection one = command::selectNode(link.first);
+    const command::NodeSelection other = command::selectNode(link.second);
+    const views::DirectedLink ends = std::minmax(link.first, link.second);
+    const auto item = std::ranges::find_if(m_scene.links, [&ends](const views::LinkItem& each) {
+        return views::DirectedLink(each.from, each.to) == ends;
+    });
+    const bool isCut = item != m_scene.links.end() && item->isCut();
+    const bool isDelayed = item != m_scene.links.end() && item->hasNonCutFault();
+    addFaultAction(
+        menu, isCut ? views::FaultMenuItem{ui::Icon::Heal, tr("Heal"), command::clear(FaultKind::Cut, one, other, true)}
+                    : views::FaultMenuItem{ui::Icon::Partition, tr("Cut"),
+                                           command::inject(FaultKind::Cut, one, other, true)});
+    addFaultAction(menu,
+                   {ui::Icon::Slow, isDelayed ? tr("Remove delay") : tr("Delay by 100 ms each way"),
+                    command::inject(FaultKind::Delay, one, other, true).withAmount(isDelayed ? 0 : AddedLinkDelay.us)});
+}
+
+/// Opens the context menu for the node or link under the mouse pointer. A menu opened from the keyboard has one submenu
+/// per node instead.
+void CompareTopologyView::contextMenuEvent(QContextMenuEvent* event) {
+    const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
+    const auto node = views::nodeAt(m_layout, camera().toScene(event->pos()));
+    const auto link = views::linkAt(m_layout, camera().toScene(event->pos()));
+    if (m_faultActions.empty() || (!byKey && !node && !link)) return event->ignore();
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setToolTipsVisible(true);
+    if (byKey) {
+        for (const views::NodeItem& each : m_scene.nodes)
+            fillMenu(*menu->addMenu(tr("Node &%1").arg(each.name)), each.id);
+    } else if (node) {
+        views::addMenuTitle(*menu, tr("Node %1 (both systems)").arg(model::toQString(*node)));
+        fillMenu(*menu, *node);
+    } else {
+        views::addMenuTitle(
+            *menu,
+            tr("Link %1 ↔ %2 (both systems)").arg(model::toQString(link->first), model::toQString(link->second)));
+        fillMenu(*menu, *link);
+    }
+    menu->popup(byKey ? mapToGlobal(rect().center()) : event->globalPos());
+}
+
+void CompareTopologyView::focusInEvent(QFocusEvent* event) {
+    m_showsFocusRing = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
+    QWidget::focusInEvent(event);
+}
+
+}  // namespace qs::workspaces
+
+#include "moc_compare_topology_view.cpp"

@@ -1,0 +1,298 @@
+#include "app/gui/tabs/compare/comparison_state.h"
+
+#include <algorithm>
+
+#include "app/gui/tabs/compare/compare_text.h"
+#include "app/model/store/text.h"
+#include "app/model/text/write_availability_text.h"
+
+namespace qs::workspaces {
+
+namespace {
+
+constexpr VirtualTime RecentWindow = VirtualTime::ofMs(2000);
+/// A server's availability is known only after one read and one write.
+constexpr std::size_t MinRequestsPerServer = 2;
+constexpr VirtualTime MinSpanLength = VirtualTime::ofMs(500);
+
+bool succeededInTime(const compare::Operation& op, VirtualTime deadline) {
+    return op.outcome == compare::OperationOutcome::Ok && op.completedAt - op.invokedAt <= deadline;
+}
+
+/// Returns true if the request failed because its server was crashed or frozen. This matches the rule in
+/// availabilityOf().
+bool isExcluded(const compare::Operation& op, VirtualTime deadline) {
+    return !succeededInTime(op, deadline) && op.serverStoppedAt - op.invokedAt < deadline;
+}
+
+bool hasRunningNode(const views::TopologyScene& scene, const NodeSet& side) {
+    return std::ranges::any_of(scene.nodes, [&side](const views::NodeItem& node) {
+        return side.contains(node.id) && node.alive && !node.frozen;
+    });
+}
+
+/// Returns true if it is not yet known at `now` whether the operation will meet its deadline.
+bool isPending(const compare::Operation& op, VirtualTime deadline, VirtualTime now) {
+    return op.completedAt > now && now - op.invokedAt < deadline;
+}
+
+/// Returns the time at which a partition last began or healed.
+VirtualTime lastPartitionChange(const std::vector<compare::PartitionPeriod>& cuts, VirtualTime now) {
+    VirtualTime out;
+    for (const compare::PartitionPeriod& cut : cuts) {
+        if (cut.startTime <= now) out = cut.startTime;
+        if (cut.endTime <= now) out = cut.endTime;
+    }
+    return out;
+}
+
+/// Returns the result of the last read of `key` on any of `servers`, ignoring reads sent before `since`.
+std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t key,
+                                          const compare::OperationHistory& history, VirtualTime deadline,
+                                          VirtualTime since, VirtualTime now) {
+    for (auto op = history.rbegin(); op != history.rend() && op->invokedAt >= since; ++op) {
+        if (op->isWrite || op->key != key || !servers.contains(op->node) || op->invokedAt > now) continue;
+        if (op->outcome == compare::OperationOutcome::Ok && op->completedAt <= now) {
+            QStringList out{model::toQString(op->value)};
+            for (const std::string& value : op->siblings)
+                out << model::toQString(value);
+            return out;
+        }
+        if (!isPending(*op, deadline, now) && !isExcluded(*op, deadline)) return QStringList();
+    }
+    return std::nullopt;
+}
+
+/// Returns the topology scene without messages, proposals and clients, which change too quickly for the user to follow.
+views::TopologyScene staticSceneOf(const model::TraceIndex& index) {
+    const model::ViewState noSelection;
+    views::TopologyScene out = views::buildScene(index, noSelection, {});
+    views::makeCompact(out, {}, {});
+    out.connectivity = model::connectivitySummaryOf(index.shownState());
+    for (views::PartitionSideItem& side : out.sides) {
+        if (hasRunningNode(out, side.nodes)) continue;
+        side.title = CompareText::tr("No node is running");
+        side.twoLineTitle = CompareText::tr("No node\nis running");
+    }
+    return out;
+}
+
+/// Finds the servers whose write latency is far above the overall median, as it is for distant servers.
+void findSlowServers(SystemMetrics& out, const compare::OperationHistory& history, VirtualTime since) {
+    std::map<NodeId, compare::OperationHistory> writes;
+    for (const compare::Operation& op : history)
+        if (op.isWrite && op.invokedAt >= since) writes[op.node].push_back(op);
+    for (const auto& [node, own] : writes) {
+        const VirtualTime median = compare::latencyOf(own, true).median;
+        if (median <= out.writeLatency.median + out.writeLatency.median) continue;
+        out.slowServers.insert(node);
+        out.maxMedianWriteLatency = std::max(out.maxMedianWriteLatency, median);
+    }
+}
+
+/// Returns the siblings replaced by the most recent write that merged several values, or an empty list if there was
+/// none.
+std::vector<std::string> lastSiblings(const compare::OperationHistory& history, const compare::WriteLineage& lineage) {
+    std::vector<std::string> out;
+    for (auto op = history.rbegin(); op != history.rend() && out.empty(); ++op) {
+        const auto* write = op->isWrite ? lineage.find(compare::registerPath(op->key), op->value) : nullptr;
+        if (!write || write->parents.size() < 2) continue;
+        for (const compare::WriteLineage::WriteId below : write->parents)
+            out.push_back(lineage.writes()[below].value);
+    }
+    return out;
+}
+
+/// Computes the impact of one partition, leaving the counts of lost and at-risk writes at 0. `ages` must be the result
+/// of readStaleness() for `history`.
+PartitionImpact costOf(const compare::PartitionPeriod& cut, const compare::OperationHistory& history,
+                       const std::vector<VirtualTime>& ages, VirtualTime deadline, VirtualTime now) {
+    const VirtualTime end = std::min(cut.endTime, now);
+    const compare::Availability requested = compare::availabilityOf(history, deadline, cut.startTime, end);
+    PartitionImpact out;
+    out.successRate = requested.overall;
+    out.stoppedServers = requested.stoppedServers;
+    out.isConclusive =
+        requested.overall.eligibleRequestCount > 0 && std::ranges::all_of(requested.byServer, [](const auto& server) {
+            return server.second.eligibleRequestCount >= MinRequestsPerServer;
+        });
+    for (const auto& [node, writes] : requested.writesByServer)
+        if (writes.successCount == 0) out.unwritableServers.insert(node);
+    std::map<std::uint32_t, NodeSet> writers;  // for each register, the servers that acknowledged a write
+    for (std::size_t i = 0; i < history.size() && history[i].invokedAt < end; ++i) {
+        const compare::Operation& op = history[i];
+        if (op.invokedAt < cut.startTime || op.completedAt > end || op.outcome != compare::OperationOutcome::Ok)
+            continue;
+        if (ages[i] > VirtualTime{}) ++out.staleReadCount;
+        if (op.isWrite) writers[op.key].insert(op.node);
+    }
+    for (const auto& [key, nodes] : writers)
+        for (const NodeSet& side : cut.sides)
+            if (!nodes.intersect(side).empty() && !nodes.without(side).empty()) out.hasDiverged = true;
+    return out;
+}
+
+/// Returns the impact of each partition on the system. A lost write is attributed to the first partition that ended at
+/// or after the time the write was acknowledged.
+std::vector<PartitionImpact> costsOf(const compare::ComparedSystem& system, VirtualTime deadline) {
+    const std::vector<compare::PartitionPeriod>& cuts = system.partitions();
+    if (cuts.empty()) return {};
+    const std::vector<VirtualTime> ages = compare::readStaleness(system.history());
+    std::vector<PartitionImpact> out;
+    out.reserve(cuts.size());
+    for (const compare::PartitionPeriod& cut : cuts)
+        out.push_back(costOf(cut, system.history(), ages, deadline, system.simulator().now()));
+    for (const compare::LostWrite& lost : compare::lostWrites(system.history(), system.lineage(), cuts)) {
+        const auto cut = std::ranges::find_if(cuts, [&lost](const compare::PartitionPeriod& each) {
+            return each.startTime < each.endTime && each.endTime >= lost.write.completedAt;
+        });
+        if (lost.lostAcrossPartition && cut != cuts.end())
+            ++out[static_cast<std::size_t>(cut - cuts.begin())].lostWriteCount;
+    }
+    return out;
+}
+
+}  // namespace
+
+SystemMetrics metricsOf(const compare::ComparedSystem& system, VirtualTime deadline) {
+    const compare::OperationHistory& history = system.history();
+    const compare::WriteLineage& lineage = system.lineage();
+    const std::vector<compare::PartitionPeriod>& cuts = system.partitions();
+    const VirtualTime now = system.simulator().now();
+    SystemMetrics out;
+    // Exclude the window's start time so that the window always contains the same number of periodic requests.
+    const VirtualTime from = now - deadline - RecentWindow + VirtualTime{1};
+    const VirtualTime changed = system.lastFaultChangeTime();
+    out.isRecentWindowTruncated = changed > from;
+    out.recentAvailability = compare::availabilityOf(history, deadline, std::max(from, changed), now);
+    for (const NodeId node : system.simulator().membership().allMembers().nodes())
+        if (system.simulator().isAlive(node) && !system.simulator().isFrozen(node) &&
+            out.recentAvailability.byServer[node].eligibleRequestCount < MinRequestsPerServer) {
+            out.recentAvailability = {};
+            break;
+        }
+    out.overallAvailability = compare::availabilityOf(history, deadline, {}, now);
+    out.consistency = compare::classifyConsistency(history, lineage);
+    out.staleReads = compare::countStaleReads(history);
+    out.partitionImpacts = costsOf(system, deadline);
+    if (!cuts.empty() && cuts.back().endTime.isNever())
+        out.atRiskWriteCount = out.partitionImpacts.back().atRiskWriteCount =
+            compare::writesAtRisk(history, lineage, cuts.back().sides).size();
+    out.lostWriteCounts = compare::countLostWrites(history, lineage, cuts);
+    out.siblingMergeCount = lineage.mergeCount();
+    out.lastMergedSiblings = out.siblingMergeCount > 0 ? lastSiblings(history, lineage) : std::vector<std::string>();
+    out.writeLatency = compare::latencyOf(history, true, changed);
+    out.readLatency = compare::latencyOf(history, false, changed);
+    findSlowServers(out, history, changed);
+    return out;
+}
+
+std::vector<AvailabilitySpan> availabilitySpans(const compare::OperationHistory& history,
+                                                const std::vector<compare::PartitionPeriod>& cuts, VirtualTime deadline,
+                                                VirtualTime now) {
+    const auto waitedForHealing = [&cuts](const compare::Operation& op) {
+        return std::ranges::any_of(cuts, [&op](const compare::PartitionPeriod& cut) {
+            return op.invokedAt < cut.endTime && cut.endTime <= op.completedAt;
+        });
+    };
+    std::vector<AvailabilitySpan> out;
+    for (auto op = history.begin(); op != history.end();) {
+        AvailabilitySpan span;
+        span.startTime = VirtualTime{op->invokedAt.us / MinSpanLength.us * MinSpanLength.us};
+        span.endTime = span.startTime + MinSpanLength;
+        if (span.endTime > now) return out;
+        // At a low request rate, some servers receive no request in a time slice. Those servers keep their previous
+        // state.
+        const AvailabilitySpan previous = out.empty() ? AvailabilitySpan() : out.back();
+        NodeSet excluded;
+        NodeSet due;
+        NodeSet receivedWrite;
+        NodeSet wrote;
+        NodeSet responded;
+        for (; op != history.end() && op->invokedAt < span.endTime; ++op) {
+            if (isPending(*op, deadline, now)) return out;
+            if (isExcluded(*op, deadline)) {
+                excluded.insert(op->node);
+                continue;
+            }
+            due.insert(op->node);
+            if (op->isWrite) receivedWrite.insert(op->node);
+            if (!succeededInTime(*op, deadline) || waitedForHealing(*op)) continue;
+            responded.insert(op->node);
+            if (op->isWrite) wrote.insert(op->node);
+        }
+        // If a partition begins or ends during a time slice, the slice mixes results from before and after the change.
+        // Such a slice extends the previous span instead of starting a new one.
+        const auto isInside = [&span](VirtualTime at) { return span.startTime <= at && at < span.endTime; };
+        const bool isMixed = std::ranges::any_of(cuts, [&](const compare::PartitionPeriod& cut) {
+            return isInside(cut.startTime) || isInside(cut.endTime);
+        });
+        if (isMixed && !out.empty() && out.back().endTime == span.startTime) {
+            out.back().endTime = span.endTime;
+            continue;
+        }
+        span.stoppedServers = previous.stoppedServers.unite(excluded).without(due);
+        span.unavailableServers =
+            previous.unavailableServers.unite(due).without(responded).without(span.stoppedServers);
+        span.readOnlyServers = receivedWrite.intersect(responded).without(wrote);
+        const bool extendsPrevious = !out.empty() && out.back().endTime == span.startTime &&
+                                     out.back().unavailableServers == span.unavailableServers &&
+                                     out.back().readOnlyServers == span.readOnlyServers &&
+                                     out.back().stoppedServers == span.stoppedServers;
+        if (extendsPrevious) {
+            out.back().endTime = span.endTime;
+        } else {
+            out.push_back(span);
+        }
+    }
+    return out;
+}
+
+const compare::PartitionPeriod* ComparisonState::lastPartition() const {
+    const auto next = std::ranges::upper_bound(partitions, now, {}, &compare::PartitionPeriod::startTime);
+    return next == partitions.begin() ? nullptr : &*(next - 1);
+}
+
+const compare::PartitionPeriod* ComparisonState::activePartition() const {
+    const compare::PartitionPeriod* last = lastPartition();
+    return last && now < last->endTime ? last : nullptr;
+}
+
+VirtualTime ComparisonState::nextCommandTime() const {
+    const auto next = std::ranges::upper_bound(plan.script, now, {}, &compare::TimedCommand::scheduledTime);
+    return next == plan.script.end() ? VirtualTime::never() : next->scheduledTime;
+}
+
+SystemState systemStateOf(const compare::ComparedSystem& system, const model::TraceIndex& index, VirtualTime deadline,
+                          std::uint32_t key) {
+    const VirtualTime now = index.now();
+    SystemState out;
+    out.plan = system.plan();
+    out.registerKey = key;
+    out.scene = staticSceneOf(index);
+    out.statusText = model::writeAvailabilityText(index.shownState());
+    std::vector<NodeSet> sides;
+    sides.reserve(out.scene.sides.size());
+    for (const views::PartitionSideItem& side : out.scene.sides)
+        sides.push_back(side.nodes);
+    if (sides.empty()) sides.push_back(index.membership().allMembers());
+    for (const NodeSet& side : sides)
+        out.lastReadValues.push_back(
+            lastReadResult(side, key, system.history(), deadline, lastPartitionChange(system.partitions(), now), now));
+    // Show "no response" as soon as a partition side loses its quorum. The displayed register is read too rarely for a
+    // failed read to reveal this promptly.
+    for (std::size_t i = 0; i < out.scene.sides.size(); ++i)
+        if (out.scene.sides[i].status == model::SideStatus::NoQuorum) out.lastReadValues[i] = QStringList();
+    for (std::size_t i = 0; i < sides.size(); ++i)
+        if (!hasRunningNode(out.scene, sides[i])) out.lastReadValues[i].reset();
+    for (const auto& [id, node] : index.nodes())
+        out.faultActions[id] = views::faultMenuItems(node, index.shownState());
+    out.availabilityHistory =
+        availabilitySpans(system.history(), system.partitions(), deadline, system.simulator().now());
+    out.lostWrites = compare::lostWrites(system.history(), system.lineage(), system.partitions());
+    std::erase_if(out.lostWrites,
+                  [now](const compare::LostWrite& lost) { return lost.isConcurrentOverwrite() || lost.lostAt > now; });
+    return out;
+}
+
+}  // namespace qs::workspaces

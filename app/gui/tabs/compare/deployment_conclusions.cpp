@@ -1,0 +1,41 @@
+#include "app/gui/tabs/compare/deployment_conclusions.h"
+
+#include "app/common/plain_text.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/model/store/text.h"
+#include "engine/simulation/compare/deployment_text.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+DeploymentConclusions::DeploymentConclusions(QWidget* parent)
+    : QWidget(parent),
+      m_headline(ui::named(ui::wrappingLabel(this), u"deploymentsHeadline"_s)),
+      m_details(ui::named(ui::muted(ui::wrappingLabel(this)), u"deploymentsDetails"_s)) {
+    ui::vbox(this, ui::NoMargins, {m_headline, m_details})->setSpacing(2);
+
+    const auto updateFonts = [this] {
+        m_headline->setFont(ui::uiFont(ui::FontSize::Caption, true));
+        m_details->setFont(ui::uiFont(ui::FontSize::Body));
+    };
+    ui::onFontChange(this, updateFonts);
+    updateFonts();
+}
+
+void DeploymentConclusions::showResults(std::span<const compare::DeploymentResult> results) {
+    QStringList sentences;
+    for (const Text& sentence : compare::conclusions(results))
+        sentences << model::translated(sentence);
+
+    m_headline->setText(joinSentences(sentences.first(std::ssize(results))));
+    m_details->setText(joinSentences(sentences.mid(std::ssize(results))));
+}
+
+void DeploymentConclusions::showStatus(const QString& text) {
+    m_headline->setText(text);
+    m_details->clear();
+}
+
+}  // namespace qs::workspaces

@@ -1,0 +1,317 @@
+#include "app/gui/tabs/debug/call_text.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+#include "app/common/plain_text.h"
+#include "app/model/store/text.h"
+#include "app/model/store/znode_text.h"
+#include "engine/base/overload.h"
+#include "engine/base/phrases.h"
+#include "engine/trace/command/keywords.h"
+#include "engine/trace/record/multi_operations.h"
+#include "engine/zookeeper/codec/client_protocol.h"
+
+namespace qs::workspaces {
+
+namespace {
+
+struct CallStrings {
+    Q_DECLARE_TR_FUNCTIONS(CallStrings)
+};
+
+QString verbOfCall(std::int32_t opcode) {
+    const auto verb = analysis::verbForOpcode(opcode);
+    for (const auto& [word, known] : command::ClientVerbKeywords)
+        if (verb == known) return model::toQString(word);
+    return model::toQString(trace::opcodeName(opcode));
+}
+
+QString watchEventText(tree::WatchEventType type) {
+    switch (type) {
+        case tree::WatchEventType::NodeCreated:
+            return CallStrings::tr("created");
+        case tree::WatchEventType::NodeDeleted:
+            return CallStrings::tr("deleted");
+        case tree::WatchEventType::NodeDataChanged:
+            return CallStrings::tr("data changed");
+        case tree::WatchEventType::NodeChildrenChanged:
+            return CallStrings::tr("children changed");
+        default:
+            return model::toQString(type);
+    }
+}
+
+QString callErrorText(tree::ErrorCode error) {
+    switch (error) {
+        case tree::ErrorCode::NoNode:
+            return CallStrings::tr("no such znode");
+        case tree::ErrorCode::NodeExists:
+            return CallStrings::tr("already exists");
+        case tree::ErrorCode::BadVersion:
+            return CallStrings::tr("version mismatch");
+        case tree::ErrorCode::SessionExpired:
+            return CallStrings::tr("session expired");
+        default:
+            return model::errorReasonText(error);
+    }
+}
+
+/// Returns the index and the error of the operation that made the multi fail.
+std::pair<int, tree::ErrorCode> failureOf(const tree::MultiTxn& multi) {
+    for (int i = 0; const tree::TxnPart& part : multi.parts) {
+        const auto* refused = std::get_if<tree::ErrorTxn>(&part);
+        if (refused && refused->code != tree::ErrorCode::Ok) return {i, refused->code};
+        ++i;
+    }
+    return {-1, tree::ErrorCode::RuntimeInconsistency};
+}
+
+/// Returns the transaction with the given zxid, or null if it is not found. Searches only a limited number of
+/// transactions, backward from `last`.
+const tree::Txn* txnOf(Zxid zxid, trace::TxnRef last, const trace::Tables& tables) {
+    constexpr int MaxSteps = 4096;
+    int steps = 0;
+    for (trace::TxnRef at = last; at && ++steps < MaxSteps && tables.zxid(at) >= zxid; at = tables.previous(at))
+        if (tables.zxid(at) == zxid) return tables.txn(at).get();
+    return nullptr;
+}
+
+/// Returns whether a newer leader had already taken over from the node that wrote the record.
+bool isFromDeposedLeader(const trace::Record& record, const model::TraceIndex& index) {
+    const analysis::RoleHistory& roles = index.intervals().roles();
+    const NodeId leader = roles.actingLeaderAt(index.membership().voters, record.seq);
+    return leader && roles.spanAt(leader, record.seq).term > roles.spanAt(record.node, record.seq).term;
+}
+
+/// Returns whether this proposal has ended the session by the cursor. Several leaders may propose the same expiry.
+bool isCommittedExpiry(const trace::Record& proposal, SessionId session, const model::TraceIndex& index) {
+    const VirtualTime expiredAt = index.clientIndex().expiredAt(session);
+    if (expiredAt < proposal.at || expiredAt > index.now() || isFromDeposedLeader(proposal, index)) return false;
+
+    const model::RecordStore& records = index.records();
+    for (std::uint64_t seq = proposal.seq + 1; records.contains(seq) && records.at(seq).at <= expiredAt; ++seq) {
+        const auto* later = trace::as<trace::SessionExpired>(records.at(seq));
+        if (later && later->session == session && !isFromDeposedLeader(records.at(seq), index)) return false;
+    }
+    return true;
+}
+
+}  // namespace
+
+QString CallText::operationList() const {
+    constexpr qsizetype MaxLines = 20;
+    constexpr qsizetype MaxLineLength = 160;
+    const qsizetype first =
+        std::max<qsizetype>(0, std::min(failedOperation - MaxLines / 2, operations.size() - MaxLines));
+    QStringList lines{CallStrings::tr("%n operation(s)", nullptr, static_cast<int>(operations.size()))};
+    for (qsizetype i = first; i < std::min(first + MaxLines, operations.size()); ++i) {
+        const QString pattern = i == failedOperation ? CallStrings::tr("%1. %2 (failed)") : QStringLiteral("%1. %2");
+        lines << pattern.arg(QString::number(i + 1), abbreviated(operations[i], MaxLineLength));
+    }
+    return lines.join(u'\n');
+}
+
+const tree::Tree& CallFormatter::treeAfter(trace::TxnRef txn) {
+    if (!m_tree || txn != m_txn) m_tree = m_run->index.treeAfter(txn);
+    m_txn = txn;
+    return *m_tree;
+}
+
+std::string CallFormatter::clientNameOf(const model::ClientCallEntry& call) const {
+    const auto* fault = trace::asFault(m_run->index.records().at(call.beginSeq), FaultKind::ClientLink);
+    const analysis::RequestTracker& requests = m_run->clients.requests;
+    return fault ? requests.currentName(m_run->index.tables().text(fault->text), call.beginSeq)
+                 : requests.clientNameOf(sessionOf(call));
+}
+
+SessionId CallFormatter::sessionOf(const model::ClientCallEntry& call) const {
+    return std::visit(
+        [](const auto& event) {
+            if constexpr (requires { event.session; }) return SessionId{event.session};
+            return SessionId{};
+        },
+        m_run->index.records().at(call.beginSeq).event);
+}
+
+QString CallFormatter::writeResultText(const tree::Txn& txn, const std::string& path) const {
+    return std::visit(overload{
+                          [&path](const tree::CreateTxn& create) {
+                              return create.path == path ? CallStrings::tr("created")
+                                                         : model::toQString(tree::baseName(create.path));
+                          },
+                          [](const tree::SetDataTxn& set) { return CallStrings::tr("version %1").arg(set.version); },
+                          [](const tree::DeleteTxn&) { return CallStrings::tr("deleted"); },
+                          [](const tree::MultiTxn& multi) {
+                              return CallStrings::tr("%n operation(s)", nullptr, static_cast<int>(multi.parts.size()));
+                          },
+                          [](const auto&) { return CallStrings::tr("done"); },
+                      },
+                      txn.body);
+}
+
+QString CallFormatter::successText(const model::ClientCallEntry& call, const trace::ClientCall& clientCall,
+                                   const trace::ClientReturn& response) {
+    using enum command::ClientVerb;
+    const std::string& path = m_run->index.tables().text(clientCall.path);
+    const auto verb = analysis::verbForOpcode(clientCall.opcode);
+    if (verb == Create || verb == Set || verb == Delete || verb == Multi) {
+        const tree::Txn* txn = txnOf(response.zxid, call.lastApplied, m_run->index.tables());
+        return txn ? writeResultText(*txn, path) : CallStrings::tr("done");
+    }
+    if (verb != Get && verb != Exists && verb != List) return CallStrings::tr("done");
+    const tree::Znode* znode = treeAfter(call.lastApplied).find(path);
+    if (!znode) return CallStrings::tr("done");
+    return verb == List ? CallStrings::tr("%n child(ren)", nullptr, znode->childCount)
+                        : CallStrings::tr("version %1").arg(znode->version);
+}
+
+void CallFormatter::formatRequest(const model::ClientCallEntry& call, const trace::ClientCall& clientCall,
+                                  CallText& out) {
+    const model::RecordStore& records = m_run->index.records();
+    const VirtualTime now = m_run->index.now();
+    const VirtualTime sent = out.time - VirtualTime::ofMs(call.requestDelayMs);
+    out.verb = verbOfCall(clientCall.opcode);
+    const std::string& path = m_run->index.tables().text(clientCall.path);
+    const bool hasOperations = trace::hasOperations(clientCall.opcode);
+    out.target = model::toQString(hasOperations ? trace::summarizeOperations(path) : path);
+    if (hasOperations) out.operations = model::toQString(path).split(u'\n', Qt::SkipEmptyParts);
+    const bool isFinished = call.endSeq != 0 && call.endSeq <= m_run->index.shownState().seq();
+    const VirtualTime receivedAt =
+        isFinished ? records.at(call.endSeq).at + VirtualTime::ofMs(call.responseDelayMs) : VirtualTime::never();
+    out.latency = std::min(receivedAt, now) - sent;
+    out.latencyText = model::durationText(out.latency);
+    if (receivedAt > now) {
+        out.result = isFinished ? CallStrings::tr("in flight, delayed") : CallStrings::tr("pending");
+        return;
+    }
+
+    const auto* response = trace::as<trace::ClientReturn>(records.at(call.endSeq));
+    if (!response) {
+        out.status = views::CardResponseStatus::Unknown;
+        out.result = CallStrings::tr("connection lost; outcome unknown");
+        return;
+    }
+
+    if (codec::isWriteOpcode(clientCall.opcode)) out.zxid = response->zxid;
+    tree::ErrorCode error = response->error;
+    if (error == tree::ErrorCode::Ok && analysis::verbForOpcode(clientCall.opcode) == command::ClientVerb::Multi) {
+        const tree::Txn* txn = txnOf(response->zxid, call.lastApplied, m_run->index.tables());
+        const auto* multi = txn ? std::get_if<tree::MultiTxn>(&txn->body) : nullptr;
+        if (!txn) {  // The response to a failed multi has no error in its header.
+            out.status = views::CardResponseStatus::Outdated;
+            out.result = CallStrings::tr("result not recorded");
+            return;
+        }
+        if (multi && multi->hasFailed()) std::tie(out.failedOperation, error) = failureOf(*multi);
+    }
+    const bool succeeded = error == tree::ErrorCode::Ok;
+    out.status = succeeded ? views::CardResponseStatus::Success : views::CardResponseStatus::Failure;
+    out.result = succeeded ? successText(call, clientCall, *response) : callErrorText(error);
+    if (out.failedOperation < 0 || out.failedOperation >= out.operations.size()) return;
+    out.result = CallStrings::tr("%1: %2 (operation %3 of %4)")
+                     .arg(out.operations[out.failedOperation], out.result, QString::number(out.failedOperation + 1),
+                          QString::number(out.operations.size()));
+}
+
+/// Formats a session expiry. The trace does not record pings, so the text gives only a lower bound on the time since
+/// the last heartbeat.
+void CallFormatter::formatExpiry(const model::ClientCallEntry& call, const trace::SessionExpired& expired,
+                                 CallText& out) {
+    const model::RecordStore& records = m_run->index.records();
+    const std::uint64_t cause = records.at(call.beginSeq).cause;
+    const bool isByCommand = records.contains(cause) && trace::as<trace::CommandIssued>(records.at(cause));
+    const tree::SessionInfo* session = treeAfter(call.lastApplied).sessions().find(expired.session);
+    const bool isCommitted = isCommittedExpiry(records.at(call.beginSeq), expired.session, m_run->index);
+    out.target =
+        isCommitted ? CallStrings::tr("leader expires the session") : CallStrings::tr("leader proposes an expiry");
+    out.status = isCommitted ? views::CardResponseStatus::Failure : views::CardResponseStatus::Unknown;
+
+    if (isByCommand) {
+        out.result = CallStrings::tr("forced by a command");
+    } else if (session) {
+        out.result =
+            CallStrings::tr("last ping over %1 ago").arg(model::durationText(VirtualTime::ofMs(session->timeoutMs)));
+    } else {
+        out.result = CallStrings::tr("heartbeat timeout");
+    }
+}
+
+/// Formats a disconnect. A connection that never established a session is shown as a connection attempt.
+void CallFormatter::formatDisconnect(const model::ClientCallEntry& call, const trace::ClientDisconnected& disconnected,
+                                     CallText& out) const {
+    const Text& why = m_run->index.tables().translatableText(disconnected.reason);
+    const analysis::ConnectionSpan* span = m_run->clients.sessions.connection(disconnected.connection);
+    const bool isAttempt = !disconnected.session || (span && !span->session);
+    out.verb = isAttempt ? QStringLiteral("connect") : QStringLiteral("disconnect");
+    const bool isRefused = !disconnected.session || why.phrase == Phrase::SessionExpired;
+    out.status = isRefused ? views::CardResponseStatus::Failure : views::CardResponseStatus::Outdated;
+    if (!sessionOf(call)) out.clientName = CallStrings::tr("a program");
+    if (const auto* broken =
+            call.endSeq != 0 ? trace::as<trace::CommandIssued>(m_run->index.records().at(call.endSeq)) : nullptr) {
+        out.result = broken->source == trace::CommandSource::User ? CallStrings::tr("dropped by you")
+                                                                  : CallStrings::tr("dropped by the scenario");
+    } else if (isRefused) {
+        out.result = why.phrase == Phrase::SessionExpired
+                         ? CallStrings::tr("refused: session expired")
+                         : CallStrings::tr("refused (restart the client): %1").arg(model::translated(why));
+    } else if (isAttempt && (why.phrase == Phrase::SessionReconnected || why.phrase == Phrase::ClientClosed)) {
+        out.result = CallStrings::tr("earlier attempt, abandoned");
+    } else if (why.phrase == Phrase::ClientClosed) {
+        out.result = CallStrings::tr("closed; session still alive");
+    } else {
+        out.result = model::translated(why);
+    }
+}
+
+void CallFormatter::formatFault(const ClientFault& fault, CallText& out) const {
+    const NodeSet cut = fault.unreachableNodes;
+    const bool isFinished = cut.empty() && fault.delay.us == 0;
+    out.target = isFinished ? CallStrings::tr("network restored") : CallStrings::tr("network fault");
+    out.status = isFinished ? views::CardResponseStatus::Success : views::CardResponseStatus::Failure;
+    const bool isIsolated = m_run->index.membership().allMembers().without(cut).empty();
+
+    if (isFinished) {
+        out.result = CallStrings::tr("can reach all servers");
+    } else if (isIsolated) {
+        out.result = CallStrings::tr("isolated from all servers");
+    } else if (cut.empty()) {
+        out.result = CallStrings::tr("delayed by %1").arg(model::durationText(fault.delay));
+    } else {
+        out.result = CallStrings::tr("cannot reach %1").arg(model::nodeListText(cut));
+    }
+}
+
+CallText CallFormatter::format(const model::ClientCallEntry& call) {
+    const trace::Record& record = m_run->index.records().at(call.beginSeq);
+    const trace::Tables& tables = m_run->index.tables();
+    CallText out;
+    out.time = record.at;
+    out.session = sessionOf(call);
+    out.clientName = model::clientListName(out.session, m_run->clients.requests);
+    out.status = views::CardResponseStatus::Success;
+    const QString node = record.node ? CallStrings::tr("node %1").arg(record.node.value) : QString();
+    if (const auto* clientCall = trace::as<trace::ClientCall>(record)) {
+        out.status = views::CardResponseStatus::Pending;
+        formatRequest(call, *clientCall, out);
+    } else if (const auto* fired = trace::as<trace::WatchFired>(record)) {
+        out.verb = QStringLiteral("event");
+        out.target = model::toQString(tables.text(fired->path));
+        out.result = watchEventText(fired->type);
+    } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
+        out.verb = QStringLiteral("connect");
+        out.target = node;
+        out.result = opened->resumed ? CallStrings::tr("session resumed") : CallStrings::tr("new session");
+    } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
+        formatExpiry(call, *expired, out);
+    } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(record)) {
+        out.target = node;
+        formatDisconnect(call, *disconnected, out);
+    } else if (const auto* fault = trace::asFault(record, FaultKind::ClientLink)) {
+        out.clientName = model::clientListName(clientNameOf(call));
+        formatFault(fault->clientFault(), out);
+    }
+    return out;
+}
+
+}  // namespace qs::workspaces

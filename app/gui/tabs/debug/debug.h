@@ -1,0 +1,99 @@
+// The Debug tab. It explains what went wrong in the ensemble, shows the user's programs, and injects faults into them.
+#pragma once
+
+#include <QWidget>
+
+#include "app/gui/tabs/debug/debug_page.h"
+#include "app/gui/tabs/debug/incidents/history_query.h"
+#include "app/gui/tabs/debug/incidents/history_task.h"
+#include "app/gui/tabs/debug/simulator_notice.h"
+#include "app/gui/ui/frame/workspace.h"
+#include "app/model/index/caption_causes.h"
+
+class QComboBox;
+class QLineEdit;
+
+namespace qs::ui {
+class SegmentedControl;
+}
+
+namespace qs::workspaces {
+
+class ConnectStringBar;
+class FaultTestSession;
+class IncidentFeed;
+class IncidentsPage;
+class VerdictBar;
+struct DebugTabState;
+
+/// Services that the main window provides to the tab.
+struct DebugTabHooks {
+    DebugHooks programs;
+    ClusterHooks clusters;
+    QString host;  ///< The ensemble's listen address for external clients.
+    /// Returns the name of the shown cluster if its history has earlier runs, or else an empty string.
+    std::function<QString()> clusterWithEarlierRuns;
+    recording::HistorySource history;
+    std::shared_ptr<FaultTestSession> faultTest;
+    std::function<void(const QString&)> openFile;
+    std::function<void(VirtualTime)> replayFrom;
+    std::function<void()> startZab;
+    /// See WindowFrame::setEnsembleShown().
+    std::function<void(bool shown, bool hasTimeBar)> setEnsembleShown;
+    std::shared_ptr<DebugTabState> state;
+};
+
+class DebugTab : public QWidget, public ui::Searchable {
+    Q_OBJECT
+public:
+    enum class Page { Incidents, Programs, FaultTest };
+
+    DebugTab(const model::ViewContext& context, DebugTabHooks hooks);
+
+    static ui::Workspace workspace(const model::ViewContext& context, const DebugTabHooks& hooks);
+
+    void showPage(Page page);
+    /// Explains the subject of a caption on the Incidents page.
+    void explain(const model::CaptionSubject& subject);
+    void focusSearchField() override;
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
+
+private:
+    QWidget* createToolbar();
+    void fitSearchHint();
+    QWidget* createPage(Page page);
+    QWidget* createUnavailablePage();
+    /// Adapts the toolbar, the notices and the window to the current page.
+    void updateBars();
+    HistoryFilter filter() const;
+    void applyFilter();
+    void followVerdict();
+    void exportFailure();
+
+    const model::ViewContext m_context;
+    const DebugTabHooks m_hooks;
+    const bool m_hasSessions;  ///< If not, only the fault test is available.
+    IncidentFeed* m_feed;
+    ui::SegmentedControl* m_switch;
+    QLineEdit* m_search;
+    QComboBox* m_range;
+    ConnectStringBar* m_address;
+    SimulatorNotice* m_notice;
+    VerdictBar* m_verdict;
+    std::map<Page, QWidget*> m_pages;  ///< Each is created on first use.
+    Page m_page = Page::Incidents;
+    Page m_framedPage = Page::Incidents;  ///< The page for which the window has arranged its bars.
+    bool m_hasSeenVerdict = false;
+    HistoryTask m_exportTask;
+    ui::SingleShotTimer m_searchTimer{this, &DebugTab::applyFilter};
+};
+
+/// What the tab keeps when the main window is replaced.
+struct DebugTabState {
+    DebugTab::Page page = DebugTab::Page::Incidents;
+};
+
+}  // namespace qs::workspaces

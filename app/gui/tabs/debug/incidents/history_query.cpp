@@ -1,0 +1,116 @@
+#include "app/gui/tabs/debug/incidents/history_query.h"
+
+#include <QRegularExpression>
+
+#include "app/model/store/text.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A program logs a problem when it notices it, which can take as long as a session timeout.
+constexpr VirtualTime IncidentTimeTolerance = VirtualTime::ofMs(30'000);
+constexpr VirtualTime RequestTimeTolerance = VirtualTime::ofMs(500);
+constexpr VirtualTime OneSecond = VirtualTime::ofMs(1000);
+
+/// Parses the time of a simulation, such as "12.5 s".
+std::optional<Period> parseVirtualTime(const QString& text) {
+    const std::optional<VirtualTime> time = parseDuration(text.toStdString());
+    if (!time) return std::nullopt;
+
+    const bool isExact = text.contains(u'.');
+    return Period{*time, isExact ? *time : *time + OneSecond};
+}
+
+std::optional<Period> parsePeriod(const QString& text, const diagnostics::RunContext& run) {
+    if (!run.clock.isReal()) return parseVirtualTime(text);
+
+    // The summary trails the present.
+    const QDateTime end = QDateTime::fromMSecsSinceEpoch(run.clock.toUnixMs(run.now + IncidentTimeTolerance));
+    const auto span = diagnostics::parseClockTime(text, end);
+    if (!span) return std::nullopt;
+    return Period{run.clock.fromUnixMs(span->firstUnixMs), run.clock.fromUnixMs(span->lastUnixMs + 1)};
+}
+
+/// Parses "2:17" and "0x200000011", and for a protocol with a request log "17", "slot 17" or "entry 17".
+std::optional<Zxid> parseTransaction(const QString& text, Protocol protocol) {
+    static const QRegularExpression pattern(uR"(^(?:(?:zxid|slot|entry|index) )?(\S+)$)"_s);
+    const QString id = pattern.match(text).captured(1);
+
+    bool isNumber = false;
+    const Zxid position{id.toULongLong(&isNumber)};
+    if (isNumber && traitsOf(protocol).hasRequestLog) return position;
+    return parseZxid(id.toStdString());
+}
+
+HistorySummary emptySummaryOf(const model::TraceIndex& index) {
+    HistorySummary out;
+    out.run = {index.settings(), analysis::WallClock(index.extent().startUnixMs), index.extent().endTime};
+    return out;
+}
+
+}  // namespace
+
+HistoryQuery::HistoryQuery(const QString& searchText, const model::TraceIndex& index)
+    : HistoryQuery(HistoryFilter{searchText}, emptySummaryOf(index)) {}
+
+HistoryQuery::HistoryQuery(const HistoryFilter& filter, const HistorySummary& history)
+    : text(filter.text),
+      time(parsePeriod(text, history.run)),
+      session(parseSessionId(text.toLower().toStdString())),
+      zxid(parseTransaction(text.toLower(), history.run.settings.protocol)) {
+    if (time && !hasId()) since = time->from - RequestTimeTolerance;
+    if (!isExact() && !filter.range.isNever()) since = history.run.now - filter.range;
+    since = std::max(since, history.startTime);
+}
+
+bool HistoryQuery::isIn(const std::string& haystack) const {
+    return model::toQString(haystack).contains(text, Qt::CaseInsensitive);
+}
+
+bool HistoryQuery::matches(const analysis::TracedRequest& request) const {
+    if (isExact()) {
+        const bool isAtTime =
+            time && time->overlaps(request.receivedAt - RequestTimeTolerance, request.endTime() + RequestTimeTolerance);
+        return isAtTime || request.session == session || (request.zxid != Zxid{} && request.zxid == zxid);
+    }
+
+    if (request.endTime() < since) return false;
+    return text.isEmpty() || isIn(request.path) || isIn(request.client.program) || isIn(request.client.name) ||
+           isIn(std::to_string(request.client.processId)) || isIn(trace::opcodeName(request.opcode));
+}
+
+bool HistoryQuery::matches(const ListedIncident& listed) const {
+    const analysis::Incident& incident = listed.incident;
+    if (time) {
+        const Period tolerated{time->from - IncidentTimeTolerance, time->to + OneSecond};
+        if (tolerated.overlaps(incident.start, incident.end)) return true;
+    }
+
+    if (!isExact()) {
+        if (incident.end < since) return false;
+        if (listed.title.contains(text, Qt::CaseInsensitive) || listed.summary.contains(text, Qt::CaseInsensitive))
+            return true;
+    }
+
+    return std::ranges::any_of(incident.effects, [this](const analysis::Effect& effect) {
+        if (effect.id == text.toStdString()) return true;
+        if (const auto* slow = effect.symptom.as<analysis::SlowRequests>()) return matches(slow->slowest);
+        if (const auto* herd = effect.symptom.as<analysis::Herd>()) return !isExact() && isIn(herd->path);
+
+        const auto* expiry = effect.symptom.as<analysis::Expiry>();
+        if (!expiry) return false;
+        return isExact() ? expiry->session == session : isIn(expiry->firstEphemeral) || isIn(expiry->client.key());
+    });
+}
+
+QString HistoryQuery::timeProblem(const HistorySummary& history) const {
+    if (!time || time->overlaps(history.startTime, history.run.now)) return {};
+
+    return tr("%1 is outside the history of this run, which covers %2 to %3.")
+        .arg(text, history.timeText(history.startTime), history.timeText(history.run.now));
+}
+
+}  // namespace qs::workspaces

@@ -1,0 +1,59 @@
+#include "app/gui/tabs/debug/incidents/history_summary.h"
+
+#include <algorithm>
+
+#include "app/model/diagnostics/incident_text.h"
+
+namespace qs::workspaces {
+
+namespace {
+
+template <class Predicate>
+const ListedIncident* latestIncident(const std::vector<ListedIncident>& incidents, const Predicate& matches) {
+    for (auto each = incidents.rbegin(); each != incidents.rend(); ++each)
+        if (matches(each->incident)) return &*each;
+    return nullptr;
+}
+
+}  // namespace
+
+const ListedIncident* HistorySummary::find(const std::string& id) const {
+    const auto hasId = [&id](const analysis::Incident& incident) {
+        return incident.id == id || std::ranges::count(incident.effects, id, &analysis::Effect::id) > 0;
+    };
+    return latestIncident(incidents, hasId);
+}
+
+const ListedIncident* HistorySummary::findExpiry(SessionId session) const {
+    return latestIncident(incidents, [session](const analysis::Incident& each) { return each.expiryOf(session); });
+}
+
+const ListedIncident* HistorySummary::findAt(VirtualTime time) const {
+    const auto startsBy = [time](VirtualTime latestStart) {
+        return [=](const analysis::Incident& each) {
+            // The other kinds are about clients, and do not explain what a server did.
+            const bool isAboutServers = each.kind() <= analysis::IncidentKind::ServerBehind;
+            return (isAboutServers || each.kind() == analysis::IncidentKind::Gap) && each.start <= latestStart &&
+                   time <= each.end;
+        };
+    };
+    const ListedIncident* current = latestIncident(incidents, startsBy(time));
+    return current ? current : latestIncident(incidents, startsBy(time + run.settings.timeLimits.syncTimeout()));
+}
+
+HistorySummaryPtr summarize(const analysis::IncidentLog& log, const trace::EnsembleSettings& settings,
+                            std::optional<Error> problem) {
+    auto out = std::make_shared<HistorySummary>();
+    out->run = {settings, log.wallClock(), log.endTime()};
+    out->startTime = log.startTime();
+    out->samples = log.samples();
+    out->problem = std::move(problem);
+
+    for (const analysis::Incident& incident : log.incidents()) {
+        const diagnostics::IncidentText text(incident, out->run);
+        out->incidents.push_back({incident, text.title(), text.summary()});
+    }
+    return out;
+}
+
+}  // namespace qs::workspaces

@@ -1,0 +1,273 @@
+#include "app/gui/tabs/debug/incidents/incidents_page.h"
+
+#include <QSplitter>
+
+#include "app/common/plain_text.h"
+#include "app/gui/tabs/debug/incidents/incident_list.h"
+#include "app/gui/tabs/debug/incidents/report_view.h"
+#include "app/gui/tabs/debug/incidents/request_search.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/wrapped_label.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int IncidentListWidth = 370;
+constexpr int MinIncidentListWidth = 280;
+/// Every row has its own height, so the list must measure all of them.
+constexpr std::size_t MaxListedIncidents = 200;
+
+}  // namespace
+
+IncidentsPage::IncidentsPage(const model::ViewContext& context, IncidentFeed& feed, QString earlierRunsNote)
+    : m_feed(feed),
+      m_earlierRunsNote(std::move(earlierRunsNote)),
+      m_list(new IncidentList),
+      m_limitations(ui::muted(ui::named(new ui::WrappedLabel, u"historyLimitations"_s))),
+      m_details(ui::named(new ReportView(context), u"incidentDetails"_s)),
+      m_columns(new QSplitter),
+      m_task(feed.source(), [this](const Error& error) {
+          if (m_list->selectedId().empty()) return m_details->showMessage(IncidentFeed::errorText(error));
+          m_limitations->setWrappedText(IncidentFeed::errorText(error));
+          m_limitations->show();
+      }) {
+    setObjectName(u"incidentsPage"_s);
+    setFocusProxy(m_list);
+
+    auto* left = new QWidget;
+    left->setBackgroundRole(QPalette::Base);
+    left->setAutoFillBackground(true);
+    m_limitations->setContentsMargins(16, 8, 16, 8);
+    ui::vbox(left, ui::NoMargins, {{m_list, 1}, m_limitations})->setSpacing(0);
+    m_columns->setHandleWidth(4);
+    ui::addPanes(*m_columns, {left, {m_details, 1}});
+    ui::vbox(this, ui::NoMargins, {m_columns});
+
+    const auto fitList = [this, left] {
+        left->setMinimumWidth(ui::scaled(MinIncidentListWidth));
+        m_columns->setSizes({IncidentListWidth, 2 * IncidentListWidth});
+    };
+    fitList();
+    ui::onFontChange(this, fitList);
+
+    connect(&feed, &IncidentFeed::changed, this, &IncidentsPage::refresh);
+    connect(&feed, &IncidentFeed::restarted, this, &IncidentsPage::forgetQuestion);
+    connect(m_details, &ReportView::replayRequested, this, &IncidentsPage::replayRequested);
+    connect(m_list, &IncidentList::selected, this, [this] {
+        forgetQuestion();
+        m_list->setFirstRowTitle(firstRowTitle());
+        refreshDetails();
+    });
+}
+
+void IncidentsPage::setFilter(const HistoryFilter& filter) {
+    if (filter == m_filter) return;
+
+    m_selectsFirstMatch = filter.text != m_filter.text && !filter.text.isEmpty();
+    m_filter = filter;
+    forgetQuestion();
+    refresh();
+}
+
+void IncidentsPage::explain(const model::CaptionSubject& subject) {
+    forgetQuestion();
+    m_selectsFirstMatch = false;
+
+    if (subject.callSeq == 0) {
+        m_askedTime = subject.time;
+    } else {
+        m_askedRequest = subject;
+        m_list->select({});
+        m_details->showMessage(tr("Searching..."));
+    }
+    refresh();
+}
+
+void IncidentsPage::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    refresh();
+}
+
+void IncidentsPage::forgetQuestion() {
+    m_askedTime.reset();
+    m_askedRequest.reset();
+    m_isRequestExplained = false;
+    forgetDetails();
+}
+
+void IncidentsPage::forgetDetails() {
+    m_task.cancel();
+    m_slowest = {};
+    m_timeline.reset();
+    m_incidentCountAtLookup.reset();
+}
+
+void IncidentsPage::refresh() {
+    if (!isVisible()) return;
+
+    m_list->setFirstRowTitle(firstRowTitle());
+    QStringList limitations = m_feed.limitations();
+    if (const HistorySummaryPtr& history = m_feed.summary()) {
+        if (!m_earlierRunsNote.isEmpty()) limitations << m_earlierRunsNote;
+        refreshList({m_filter, *history});
+    } else {
+        m_list->setIncidents({}, nullptr, m_feed.status());
+    }
+
+    m_limitations->setWrappedText(joinSentences(limitations));
+    m_limitations->setVisible(!limitations.isEmpty());
+    refreshDetails();
+}
+
+void IncidentsPage::refreshList(const HistoryQuery& query) {
+    const HistorySummary& history = *m_feed.summary();
+    const ListedIncident* asked = m_askedTime ? history.findAt(*m_askedTime) : nullptr;
+    const std::string selected = asked ? asked->incident.id : m_list->selectedId();
+
+    // The selected incident stays in the list when it leaves the range.
+    std::vector<const ListedIncident*> rows;
+    std::size_t matchCount = 0;
+    for (auto each = history.incidents.rbegin(); each != history.incidents.rend(); ++each) {
+        const bool matches = query.matches(*each);
+        if (matches) ++matchCount;
+        const bool isKept = each->incident.id == selected && query.text.isEmpty();
+        if (isKept || (matches && matchCount <= MaxListedIncidents)) rows.push_back(&*each);
+    }
+    m_list->setIncidents(rows, &history, overviewText(query, matchCount));
+
+    if (asked) {
+        m_list->select(selected);
+        m_askedTime.reset();
+    } else if (m_askedTime) {
+        m_list->select({});
+    } else if (std::exchange(m_selectsFirstMatch, false)) {
+        const bool showsId = query.hasId() && !query.time;
+        m_list->select(rows.empty() || showsId ? std::string() : rows.front()->incident.id);
+    }
+}
+
+QString IncidentsPage::firstRowTitle() const {
+    if (m_askedRequest) return tr("Selected request");
+    return m_filter.text.isEmpty() ? tr("Overview") : tr("Search result");
+}
+
+QString IncidentsPage::overviewText(const HistoryQuery& query, std::size_t matchCount) const {
+    const HistorySummary& history = *m_feed.summary();
+    if (const QString problem = query.timeProblem(history); !problem.isEmpty() && !query.hasId()) return problem;
+
+    const int count = static_cast<int>(matchCount);
+    const QString since = history.timeText(query.since);
+    QStringList out;
+    if (!query.text.isEmpty()) {
+        out << (count == 0 ? tr("No incident matches the search.") : tr("%n incident(s) found.", nullptr, count));
+    } else if (count == 0) {
+        out << tr("No incidents since %1.").arg(since);
+    } else {
+        out << tr("%n incident(s) since %1.", nullptr, count).arg(since);
+    }
+
+    if (matchCount > MaxListedIncidents) out << tr("The newest %1 are listed.").arg(MaxListedIncidents);
+    const auto earlier = std::ranges::count_if(
+        history.incidents, [&query](const ListedIncident& each) { return each.incident.end < query.since; });
+    if (earlier > 0 && !query.isExact())
+        out << tr("The history has %n earlier incident(s).", nullptr, static_cast<int>(earlier));
+    return joinSentences(out);
+}
+
+void IncidentsPage::refreshDetails() {
+    const HistorySummaryPtr& history = m_feed.summary();
+    if (!history) return m_details->showMessage(m_feed.status());
+    if (m_askedRequest) return showRequest();
+    if (const ListedIncident* listed = history->find(m_list->selectedId())) return showIncident(*listed);
+
+    if (m_askedTime) {
+        const QString text = tr("The servers' records show no incident at %1.").arg(history->timeText(*m_askedTime));
+        return m_details->showMessage(*m_askedTime > history->run.now ? tr("Searching...") : text);
+    }
+
+    const HistoryQuery query(m_filter, *history);
+    const QString timeProblem = query.timeProblem(*history);
+    const bool isTimeInHistory = query.time && timeProblem.isEmpty();
+    if (query.hasId() && !isTimeInHistory) return showId(query);
+
+    forgetDetails();
+    if (!timeProblem.isEmpty()) return m_details->showMessage(timeProblem);
+    const VirtualTime since = HistoryQuery({{}, m_filter.range}, *history).since;
+    m_details->setReport(Reports::overview(*history, since), history);
+}
+
+void IncidentsPage::showIncident(const ListedIncident& listed) {
+    const HistorySummaryPtr& history = m_feed.summary();
+    const analysis::TracedRequest* slowest = Reports::slowestRequestOf(listed, *history);
+
+    if (!slowest) {
+        forgetDetails();
+    } else if (const std::pair key(slowest->callSeq, slowest->latency); key != m_slowest) {
+        if (key.first != m_slowest.first) m_timeline.reset();
+        m_slowest = key;
+        m_task.start(slowest->receivedAt,
+                     [this, request = *slowest](trace::Recording& recording, int) -> Result<Presenter> {
+                         // The log keeps an incident after the recording has dropped its records.
+                         if (request.callSeq < recording.summary(recording.firstSegment()).firstSeq)
+                             return Presenter([] {});
+
+                         const auto timeline = analysis::timelineOf(request, recording);
+                         QS_TRY(timeline);
+                         return Presenter([this, timeline = *timeline] {
+                             m_timeline = timeline;
+                             refreshDetails();
+                         });
+                     });
+    }
+
+    Report report = Reports::incident(listed, *history);
+    if (m_timeline) Reports::addSlowestRequest(report, *m_timeline, *history);
+    m_details->setReport(report, history);
+}
+
+/// A lookup may read the whole history, so it is repeated only if a new incident could be the session's expiry.
+void IncidentsPage::showId(const HistoryQuery& query) {
+    const HistorySummaryPtr& history = m_feed.summary();
+    if (m_incidentCountAtLookup == history->incidents.size()) return;
+    if (!m_incidentCountAtLookup) m_details->showMessage(tr("Searching..."));
+
+    forgetDetails();
+    m_incidentCountAtLookup = history->incidents.size();
+    m_task.start({}, [this, query, history](trace::Recording& recording, int) -> Result<Presenter> {
+        const Result<Report> report = Reports::ofId(query, recording, *history);
+        QS_TRY(report);
+        return Presenter([this, report = *report, history] { m_details->setReport(report, history); });
+    });
+}
+
+void IncidentsPage::showRequest() {
+    if (m_isRequestExplained || m_task.isRunning()) return;
+
+    m_isRequestExplained = true;
+    const auto work = [this, history = m_feed.summary(), callSeq = m_askedRequest->callSeq](trace::Recording& recording,
+                                                                                            int) -> Result<Presenter> {
+        const auto found = findRequest(recording, callSeq);
+        QS_TRY(found);
+        if (!*found) return Presenter([this] { m_details->showMessage(tr("This request is no longer stored.")); });
+
+        const analysis::TracedRequest& request = **found;
+        const Result<Report> report = Reports::request(request, recording, *history);
+        QS_TRY(report);
+
+        // The response, or the incident that delayed it, may not be known yet.
+        const bool isFinal = request.end != analysis::RequestEnd::Pending && request.endTime() <= history->run.now;
+        return Presenter([this, history, isFinal, report = *report] {
+            m_isRequestExplained = isFinal;
+            m_details->setReport(report, history);
+        });
+    };
+    m_task.start(m_askedRequest->time, work);
+}
+
+}  // namespace qs::workspaces
+
+#include "moc_incidents_page.cpp"

@@ -1,0 +1,73 @@
+// The Incidents page of the Debug tab: the list of incidents, and the explanation of the selected one. While the search
+// field has a session ID or a zxid, the list's first row explains that instead of showing the charts. The same
+// place shows the waterfall of a request that the user has asked about.
+#pragma once
+
+#include <QWidget>
+
+#include "app/gui/tabs/debug/incidents/incident_feed.h"
+#include "app/gui/tabs/debug/incidents/report.h"
+#include "app/model/index/caption_causes.h"
+
+class QSplitter;
+
+namespace qs::ui {
+class WrappedLabel;
+}
+
+namespace qs::workspaces {
+
+class IncidentList;
+class ReportView;
+
+class IncidentsPage : public QWidget {
+    Q_OBJECT
+public:
+    /// `earlierRunsNote` says where to find the earlier runs of the cluster. It is empty if there are none.
+    IncidentsPage(const model::ViewContext& context, IncidentFeed& feed, QString earlierRunsNote);
+
+    void setFilter(const HistoryFilter& filter);
+    /// Shows the steps of the subject's request. Without a request, selects the incident that explains the subject's
+    /// time, or says that there is none.
+    void explain(const model::CaptionSubject& subject);
+
+signals:
+    void replayRequested(qs::VirtualTime time);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    void refresh();
+    void refreshList(const HistoryQuery& query);
+    QString firstRowTitle() const;
+    QString overviewText(const HistoryQuery& query, std::size_t matchCount) const;
+    void refreshDetails();
+    void showIncident(const ListedIncident& listed);
+    void showId(const HistoryQuery& query);
+    void showRequest();
+    void forgetQuestion();
+    void forgetDetails();
+
+    IncidentFeed& m_feed;
+    const QString m_earlierRunsNote;
+    IncidentList* m_list;
+    ui::WrappedLabel* m_limitations;
+    ReportView* m_details;
+    QSplitter* m_columns;
+    HistoryFilter m_filter;
+    bool m_selectsFirstMatch = false;                     ///< Set until the list shows the result of a new search.
+    std::optional<VirtualTime> m_askedTime;               ///< The time to explain, until its incident is known.
+    std::optional<model::CaptionSubject> m_askedRequest;  ///< The request to explain, until the user moves on.
+    bool m_isRequestExplained = false;                    ///< False while the request's steps must be read again.
+
+    HistoryTask m_task;
+    /// The slowest request of the selected incident, as ClientCall record and latency, and its steps once they are
+    /// read.
+    std::pair<std::uint64_t, VirtualTime> m_slowest;
+    std::optional<analysis::RequestTimeline> m_timeline;
+    /// The number of incidents when the ID in the search field was last looked up. Unset before the first lookup.
+    std::optional<std::size_t> m_incidentCountAtLookup;
+};
+
+}  // namespace qs::workspaces

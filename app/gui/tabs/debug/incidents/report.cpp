@@ -1,0 +1,222 @@
+#include "app/gui/tabs/debug/incidents/report.h"
+
+#include "app/common/plain_text.h"
+#include "app/gui/tabs/debug/incidents/request_search.h"
+#include "app/model/diagnostics/incident_text.h"
+#include "app/model/store/text.h"
+#include "engine/analysis/history/lookup.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+using diagnostics::HistoryText;
+using diagnostics::IncidentText;
+using diagnostics::RequestText;
+
+namespace {
+
+/// The charts of an incident show at least this much before and after it.
+constexpr VirtualTime ChartContext = VirtualTime::ofMs(20'000);
+/// A replay starts this long before its incident.
+constexpr VirtualTime ReplayLead = VirtualTime::ofMs(100);
+
+/// Returns the charts that show the incident's cause and its effect.
+QList<Metric> metricsOf(const analysis::Incident& incident) {
+    const analysis::Effect& effect = incident.mainEffect();
+    if (std::ranges::count(effect.causes, analysis::CauseKind::SlowDisk, &analysis::Cause::kind) > 0)
+        return {Metric::Fsync, Metric::Latency};
+    if (effect.symptom.as<analysis::Herd>()) return {Metric::Watches};
+    if (effect.symptom.as<analysis::Expiry>() || effect.symptom.as<analysis::Refusals>()) return {Metric::Sessions};
+
+    const auto* growth = effect.symptom.as<analysis::Growth>();
+    if (growth && growth->resource == analysis::Resource::Sessions) return {Metric::Sessions};
+    if (growth && growth->resource == analysis::Resource::Watches) return {Metric::Watches};
+    return {Metric::Latency};
+}
+
+QList<views::ChartContent> chartsOf(const analysis::Incident& incident, const HistorySummary& history) {
+    const VirtualTime end = std::min(incident.end, history.run.now);
+    const VirtualTime context = std::max(ChartContext, VirtualTime{(end - incident.start).us / 2});
+    const Period period{std::max(incident.start - context, history.startTime),
+                        std::min(end + context, history.run.now)};
+
+    QList<views::ChartContent> out;
+    for (const Metric metric : metricsOf(incident)) {
+        const views::ChartContent chart = SampleCurves::chartOf(metric, history, period, Period{incident.start, end});
+        if (!chart.curves.isEmpty()) out << chart;
+    }
+    return out;
+}
+
+VirtualTime replayTimeOf(VirtualTime start, const HistorySummary& history) {
+    return std::max(start - ReplayLead, history.startTime);
+}
+
+/// Returns a table of the last requests that arrived up to `time`.
+Result<QList<QStringList>> requestsBefore(VirtualTime time, trace::Recording& recording,
+                                          const HistorySummary& history) {
+    constexpr std::size_t MaxRows = 30;
+    const auto requests = findLastRequests(recording, time, MaxRows);
+    QS_TRY(requests);
+
+    QList<QStringList> out;
+    for (const analysis::TracedRequest& request : *requests)
+        out << QStringList{
+            HistoryText::time(request.receivedAt, history.run.clock, HistoryText::Precision::Milliseconds),
+            HistoryText::process(request.client), RequestText::operation(request), RequestText::result(request),
+            model::durationText(request.latency)};
+
+    if (!out.isEmpty())
+        out.prepend({Reports::tr("Time"), Reports::tr("Program"), Reports::tr("Last requests"), Reports::tr("Result"),
+                     Reports::tr("Latency")});
+    return out;
+}
+
+}  // namespace
+
+Report Reports::overview(const HistorySummary& history, VirtualTime since) {
+    Report out{.title = tr("Activity from %1 to %2").arg(history.timeText(since), history.timeText(history.run.now)),
+               .fileName = u"activity"_s};
+    for (const Metric metric : {Metric::Latency, Metric::Fsync, Metric::Sessions, Metric::Watches})
+        out.charts << SampleCurves::chartOf(metric, history, {since, history.run.now});
+    return out;
+}
+
+Report Reports::incident(const ListedIncident& listed, const HistorySummary& history) {
+    const analysis::Incident& incident = listed.incident;
+    const IncidentText text(incident, history.run);
+    Report out{.title = listed.title,
+               .paragraphs = text.paragraphs(),
+               .charts = chartsOf(incident, history),
+               .replayTime = replayTimeOf(incident.start, history),
+               .fileName = u"incident-"_s + model::toQString(incident.id)};
+
+    if (incident.kind() == analysis::IncidentKind::SlowRequests) out.replayCallSeq = text.slowestRequest()->callSeq;
+    return out;
+}
+
+const analysis::TracedRequest* Reports::slowestRequestOf(const ListedIncident& listed, const HistorySummary& history) {
+    return IncidentText(listed.incident, history.run).slowestRequest();
+}
+
+void Reports::addSlowestRequest(Report& report, const analysis::RequestTimeline& timeline,
+                                const HistorySummary& history) {
+    const analysis::TracedRequest& request = timeline.request;
+    QStringList parts{RequestText::operation(request), HistoryText::process(request.client)};
+    if (request.zxid != Zxid{}) parts << RequestText::txnId(request.zxid, history.run);
+    parts << model::durationText(request.latency);
+
+    report.waterfallTitle = tr("The slowest request: %1").arg(parts.join(tr(", ")));
+    report.waterfall = RequestText::waterfall(timeline, history.run);
+}
+
+Result<Report> Reports::incidentWithWaterfall(const ListedIncident& listed, trace::Recording& recording,
+                                              const HistorySummary& history) {
+    Report out = incident(listed, history);
+    if (const analysis::TracedRequest* slowest = slowestRequestOf(listed, history)) {
+        const auto timeline = analysis::timelineOf(*slowest, recording);
+        QS_TRY(timeline);
+        addSlowestRequest(out, *timeline, history);
+    }
+    return out;
+}
+
+Result<Report> Reports::request(const analysis::TracedRequest& request, trace::Recording& recording,
+                                const HistorySummary& history) {
+    const auto timeline = analysis::timelineOf(request, recording);
+    QS_TRY(timeline);
+
+    const QString pattern = request.end == analysis::RequestEnd::Answered ? tr("%1 took %2") : tr("%1 waited %2");
+    Report out{.title = pattern.arg(RequestText::operation(request), model::durationText(request.latency)),
+               .paragraphs = {joinSentences(RequestText::summary(*timeline, history.run)
+                                            << tr("Its session is %1.").arg(model::toQString(request.session)))},
+               .waterfall = RequestText::waterfall(*timeline, history.run),
+               .replayCallSeq = request.callSeq,
+               .fileName = u"request-%1"_s.arg(request.callSeq)};
+
+    const ListedIncident* cause = history.findAt(request.endTime());
+    if (cause && request.latency >= analysis::SlowRequestTime && cause->incident.start <= request.endTime()) {
+        out.paragraphs << tr("It coincided with an incident: %1. %2").arg(cause->title, cause->summary);
+        out.charts = chartsOf(cause->incident, history);
+    }
+    return out;
+}
+
+Report Reports::session(const analysis::TracedSession& session, const HistorySummary& history) {
+    const QString id = model::toQString(session.id);
+    Report out{.title = tr("Session %1").arg(id),
+               .paragraphs = {joinSentences(HistoryText::session(session, history.run))},
+               .fileName = u"session-"_s + id};
+
+    const ListedIncident* listed = history.findExpiry(session.id);
+    if (!listed) return out;
+
+    const analysis::Effect& expiry = *listed->incident.expiryOf(session.id);
+    out.title = tr("Session %1 expired").arg(id);
+    out.paragraphs = IncidentText(listed->incident, history.run).paragraphs(expiry) + out.paragraphs;
+    out.charts = chartsOf(listed->incident, history);
+    out.replayTime = replayTimeOf(expiry.symptom.start, history);
+    return out;
+}
+
+Result<Report> Reports::ofId(const HistoryQuery& query, trace::Recording& recording, const HistorySummary& history) {
+    if (query.zxid) {
+        const auto found = analysis::findTxn(recording, *query.zxid);
+        QS_TRY(found);
+        const std::optional<analysis::TracedTxn>& txn = *found;
+        if (txn && txn->request) return request(*txn->request, recording, history);
+        if (txn) {
+            const QString text =
+                tr("This transaction was applied at %1, and belongs to session %2 of %3. The history "
+                   "has no request for it. Search for the session to learn more.");
+            return Report{.title = RequestText::txnId(*query.zxid, history.run),
+                          .paragraphs = {text.arg(history.timeText(txn->appliedAt), model::toQString(txn->txn->session),
+                                                  HistoryText::process(txn->client))},
+                          .replayTime = replayTimeOf(txn->appliedAt, history)};
+        }
+    }
+
+    if (query.session) {
+        const auto found = analysis::findSession(recording, *query.session);
+        QS_TRY(found);
+        if (*found) return session(**found, history);
+    }
+
+    if (const QString problem = query.timeProblem(history); !problem.isEmpty())
+        return Report{tr("Not found"), {problem}};
+    return Report{tr("Not found"),
+                  {tr("The history from %1 to %2 has no session or transaction %3.")
+                       .arg(history.timeText(history.startTime), history.timeText(history.run.now), query.text)}};
+}
+
+Result<QList<Report>> Reports::failedTest(trace::Recording& recording, const HistorySummary& history) {
+    constexpr std::size_t MaxIncidents = 20;
+    const trace::Verdict verdict = *recording.verdict();
+    const auto timeOf = [&history](VirtualTime time) {
+        return HistoryText::time(time, history.run.clock, HistoryText::Precision::Milliseconds);
+    };
+
+    Report failure{.title = tr("The test failed at %1").arg(timeOf(verdict.time)),
+                   .paragraphs = {model::toQString(verdict.message)}};
+    for (const trace::Verdict::InjectedFault& fault : verdict.faults)
+        failure.paragraphs << tr("Fault at %1: %2").arg(timeOf(fault.time), model::toQString(fault.command));
+    if (verdict.faults.empty()) failure.paragraphs << tr("No fault was injected.");
+
+    const std::size_t count = std::min(history.incidents.size(), MaxIncidents);
+    if (count < history.incidents.size())
+        failure.paragraphs << tr("This page has the last %1 of %2 incidents.").arg(count).arg(history.incidents.size());
+
+    const auto requests = requestsBefore(verdict.time, recording, history);
+    QS_TRY(requests);
+    failure.table = *requests;
+
+    QList<Report> out{failure};
+    for (const ListedIncident& listed : std::span(history.incidents).last(count)) {
+        const Result<Report> report = incidentWithWaterfall(listed, recording, history);
+        QS_TRY(report);
+        out << *report;
+    }
+    return out << overview(history, history.startTime);
+}
+
+}  // namespace qs::workspaces

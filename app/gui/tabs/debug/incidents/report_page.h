@@ -1,0 +1,30 @@
+// Exports reports as one self-contained web page, which can be attached to a bug report. The page has no scripts.
+#pragma once
+
+#include "app/gui/tabs/debug/incidents/report.h"
+
+class QWidget;
+
+namespace qs::workspaces {
+
+struct ReportPage {
+    Q_DECLARE_TR_FUNCTIONS(ReportPage)
+public:
+    /// Reads the whole recording. The page is about the incident, or about the failed test if `incidentId` is empty.
+    static Result<ReportPage> read(trace::Recording& recording, const std::string& incidentId);
+
+    /// The following functions draw the charts, and therefore need the GUI thread.
+    QString toHtml() const;
+    Result<void> save(const QString& path) const;
+    /// Asks for the file, and reports an error in a dialog.
+    void saveWithDialog(QWidget* parent, const QString& fileName, const std::function<void(QString)>& notify) const;
+
+    QList<Report> reports;  ///< Never empty. The first one names the page.
+    HistorySummaryPtr history;
+
+private:
+    QString sectionOf(const Report& report, bool isFirst) const;
+    QList<QStringList> environment() const;
+};
+
+}  // namespace qs::workspaces

@@ -1,0 +1,91 @@
+#include "app/gui/tabs/debug/lock_status_bar.h"
+
+#include <QPainter>
+#include <QToolButton>
+#include <algorithm>
+#include <utility>
+
+#include "app/common/plain_text.h"
+#include "app/gui/ui/style/theme.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/wrapped_label.h"
+#include "app/model/recipes/lock_state.h"
+#include "app/model/recipes/watched_reads.h"
+#include "app/model/store/text.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+LockStatusBar::LockStatusBar(const model::ViewContext& context, const std::function<void(const std::string&)>& show,
+                             QWidget* parent)
+    : QWidget(parent), m_context(context), m_label(ui::named(new ui::WrappedLabel(this), u"lockWords"_s)) {
+    m_label->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    QToolButton* button = ui::makeToolButton(u"showLock"_s, tr("Show lock"), {}, this);
+    connect(button, &QToolButton::clicked, this, [this, show] { show(m_path); });
+    ui::hbox(this, {16, 4, 8, 4}, {{m_label, 1}, button});
+    hide();
+}
+
+QString LockStatusBar::holdersText(const model::LockState& lock) {
+    constexpr qsizetype MaxListedHolders = 4;
+    const QString path = abbreviated(model::toQString(lock.path));
+    QStringList holders;
+    QString dataText;
+    for (const model::LockEntry& entry : lock.queue) {
+        if (!entry.isHolder) continue;
+        holders << abbreviated(entry.clientLabel);
+        dataText = entry.data;
+    }
+    if (const QString deadlock = model::describeDeadlock(lock); holders.isEmpty())
+        return deadlock.isEmpty() ? tr("Lock %1 is not held.").arg(path)
+                                  : tr("Lock %1 is not held (%2).").arg(path, deadlock);
+    if (holders.size() > MaxListedHolders)
+        return tr("%n client(s) share lock %1.", nullptr, static_cast<int>(holders.size())).arg(path);
+    if (holders.size() > 1) return tr("%1 share lock %2.").arg(QLocale().createSeparatedList(holders), path);
+    if (dataText.isEmpty()) return tr("%1 holds lock %2.").arg(holders.first(), path);
+    return tr("%1 holds lock %2. The lock's znode contains %3.", "client, lock path, description of the data")
+        .arg(holders.first(), path, dataText);
+}
+
+/// The status bar stays visible after a lock is released so that the session list above it does not jump.
+void LockStatusBar::refresh() {
+    model::Run& run = m_context.run;
+    const VirtualTime now = run.index.now();
+    const std::vector<model::LockHold>& holds = run.clients.locks.lockHolds();
+    const std::vector<model::LostLock> losses = model::lostLocks({}, run.index, run.clients);
+    const auto lost = std::ranges::find_if(losses, &model::LostLock::hasLockRecipeName);
+    const bool isLost = lost != losses.end();
+    const auto newest = std::find_if(holds.rbegin(), holds.rend(), [&](const model::LockHold& each) {
+        return each.hasLockRecipeName && each.acquiredAt <= now && (!isLost || each.path == lost->path);
+    });
+    bool isDeadlocked = false;
+    if (newest != holds.rend()) {
+        const model::LockState lock = model::lockStateOf(newest->path, run.index, run.clients);
+        m_path = lock.path;
+        isDeadlocked = std::ranges::any_of(lock.queue, &model::LockEntry::isDeadlocked);
+        QString message = model::newestReplica(run.index)
+                              ? holdersText(lock)
+                              : tr("No server is running, so the holder of lock %1 is unknown.")
+                                    .arg(abbreviated(model::toQString(m_path)));
+        if (isLost)
+            message += u'\n' + tr("%1 lost the lock earlier. %2", "client name, explanation")
+                                   .arg(lost->clientLabel, model::describeLostLock(*lost));
+        m_label->setWrappedText(message);
+    }
+    setVisible(newest != holds.rend());
+    run.viewState.selectLock(isLost ? m_path : std::string());
+    const bool warns = isDeadlocked || (isLost && lost->activeUntil.isNever());
+    if (std::exchange(m_showsWarning, warns) != warns) update();
+}
+
+void LockStatusBar::paintEvent(QPaintEvent*) {
+    const Theme theme = ui::themeOf(palette());
+    QPainter p(this);
+    p.fillRect(rect(), theme.background);
+    if (m_showsWarning) p.fillRect(0, 0, 4, height(), theme.statusWarning);
+}
+
+}  // namespace qs::workspaces
+
+#include "moc_lock_status_bar.cpp"

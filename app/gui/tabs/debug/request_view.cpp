@@ -1,0 +1,260 @@
+#include "app/gui/tabs/debug/request_view.h"
+
+#include <QHeaderView>
+#include <QPainter>
+#include <QScrollBar>
+#include <QStyledItemDelegate>
+#include <QTableView>
+#include <QToolButton>
+
+#include "app/gui/tabs/debug/read_tracing_bar.h"
+#include "app/gui/tabs/debug/request_model.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/icons.h"
+#include "app/gui/ui/style/painting.h"
+#include "app/gui/ui/style/theme.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/elided_label.h"
+#include "app/model/store/text.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int RequestHeaderHeight = 44;
+constexpr int RowHeight = 27;
+constexpr int IconSize = 14;
+constexpr int MinWidthForTime = 520;
+constexpr int MinWidthForLatency = 440;
+
+/// Returns the color and icon for a result.
+std::pair<QColor, std::optional<ui::Icon>> styleOf(views::CardResponseStatus sign, const Theme& theme) {
+    switch (sign) {
+        case views::CardResponseStatus::Success:
+            return {theme.statusOk, ui::Icon::Checkmark};
+        case views::CardResponseStatus::Failure:
+            return {theme.statusError, ui::Icon::Close};
+        case views::CardResponseStatus::Unknown:
+            return {theme.statusError, ui::Icon::Question};
+        case views::CardResponseStatus::StaleRead:
+        case views::CardResponseStatus::Pending:
+            return {theme.statusWarning, ui::Icon::Clock};
+        case views::CardResponseStatus::EarlierRead:
+        case views::CardResponseStatus::Outdated:
+            break;
+    }
+    return {theme.mutedText, std::nullopt};
+}
+
+/// Draws the operation in bold before its path, and an icon before the result. The selected client's name is bold.
+class RequestDelegate : public QStyledItemDelegate {
+public:
+    RequestDelegate(const model::ViewState& state, QObject* parent) : QStyledItemDelegate(parent), m_state(state) {}
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        QStyleOptionViewItem whole = option;
+        initStyleOption(&whole, index);
+        const QString text = std::exchange(whole.text, {});
+        option.widget->style()->drawControl(QStyle::CE_ItemViewItem, &whole, painter, option.widget);
+        const Theme theme = ui::themeOf(option.palette);
+        const bool isSelected = (option.state & QStyle::State_Selected) != 0;
+        const QColor foreground = isSelected ? option.palette.color(QPalette::HighlightedText) : theme.text;
+        QRect textRect = option.rect.adjusted(Gap, 0, -Gap, 0);
+        QFont font = option.font;
+        painter->save();
+        const auto draw = [&](const QString& label, const QColor& color, Qt::TextElideMode elide = Qt::ElideMiddle) {
+            const QString shown = ui::elideCell(label, font, textRect.width(), elide);
+            ui::drawText(*painter, font, color, textRect, static_cast<int>(whole.displayAlignment), shown);
+            return QFontMetrics(font).horizontalAdvance(label);
+        };
+        if (index.column() == RequestModel::Request) {
+            const QString verb = index.data(RequestModel::VerbRole).toString();
+            font.setBold(true);
+            const int used = draw(verb, foreground);
+            font.setBold(false);
+            textRect.setLeft(textRect.left() + used);
+            // Eliding the middle of a multi or of a sentence would join two unrelated parts.
+            const bool isOnePath = text.contains(u'/') && !verb.startsWith(u"multi");
+            draw(text.mid(verb.size()), foreground, isOnePath ? Qt::ElideMiddle : Qt::ElideRight);
+        } else if (index.column() == RequestModel::Result) {
+            const auto sign = static_cast<views::CardResponseStatus>(index.data(RequestModel::StatusRole).toInt());
+            const auto [color, icon] = styleOf(sign, theme);
+            const QColor shown = isSelected ? foreground : color;
+            const int side = ui::scaled(IconSize);
+            if (icon)
+                ui::paintIcon(*painter, *icon, QRect(textRect.left(), textRect.center().y() - side / 2, side, side),
+                              shown);
+            textRect.setLeft(textRect.left() + side + Gap);
+            draw(text, shown, Qt::ElideRight);
+        } else {
+            const bool isClient = index.column() == RequestModel::Client;
+            const std::string& client = m_state.selectedClient();
+            font.setBold(isClient && !client.empty() &&
+                         index.data(RequestModel::ClientNameRole).toString().toStdString() == client);
+            draw(text, isClient || isSelected ? foreground : theme.mutedText);
+        }
+        painter->restore();
+    }
+
+private:
+    static constexpr int Gap = 6;
+    const model::ViewState& m_state;
+};
+
+}  // namespace
+
+RequestView::RequestView(const model::ViewContext& context, QWidget* parent)
+    : QWidget(parent),
+      m_context(context),
+      m_model(new RequestModel(context.run, this)),
+      m_table(ui::named(new QTableView(this), u"requestTable"_s)),
+      m_placeholder(ui::muted(ui::named(ui::wrappingLabel(m_table), u"noRequests"_s))),
+      m_title(new ui::ElidedLabel),
+      m_explain(ui::makeToolButton(u"explainRequest"_s, tr("Explain"),
+                                   tr("Show the steps of the selected request, or the cause of the expiry"), this)) {
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    setUpTable();
+    ui::vbox(this, ui::NoMargins, {createHeader(), {m_table, 1}, new ReadTracingBar(context.live, this)})
+        ->setSpacing(0);
+    connectTable();
+    applyStyle();
+    updatePlaceholder();
+    ui::onFontChange(this, [this] { applyStyle(); });
+}
+
+void RequestView::applyStyle() {
+    m_title->setFont(ui::uiFont(ui::FontSize::Body, true));
+    m_title->parentWidget()->setFixedHeight(ui::scaled(RequestHeaderHeight));
+    m_table->verticalHeader()->setDefaultSectionSize(ui::scaled(RowHeight));
+    const int letter = fontMetrics().averageCharWidth();
+    const int timeLetters = m_context.live.capabilities().hasTimeControl ? 13 : 15;  // A wall-clock time is longer.
+    for (const auto& [column, letters] : {std::pair(RequestModel::Time, timeLetters), {RequestModel::Latency, 10}})
+        m_table->horizontalHeader()->resizeSection(column, letters * letter);
+    const QFontMetrics bold(ui::uiFont(ui::FontSize::Table, true));
+    m_table->setColumnWidth(RequestModel::Client, bold.horizontalAdvance(u"quorumscope-2"_s) + ui::scaled(12));
+}
+
+QWidget* RequestView::createHeader() {
+    auto* head = new QWidget(this);
+    ui::hbox(head, {16, 0, 8, 0}, {{m_title, 1}, m_explain});
+    m_explain->setEnabled(false);
+    connect(m_explain, &QToolButton::clicked, this, [this] {
+        if (const auto subject = currentSubject()) emit explanationRequested(*subject);
+    });
+    connect(m_model, &RequestModel::modelReset, this, [this] { m_explain->setEnabled(false); });
+    return head;
+}
+
+std::optional<model::CaptionSubject> RequestView::currentSubject() const {
+    const quint64 seq = m_table->currentIndex().data(RequestModel::SeqRole).toULongLong();
+    const trace::Record& record = m_context.run.index.records().at(seq);
+    if (trace::as<trace::ClientCall>(record)) return model::CaptionSubject{.time = record.at, .callSeq = seq};
+    if (const auto* expired = trace::as<trace::SessionExpired>(record))
+        return model::CaptionSubject{.time = record.at, .session = expired->session};
+    return std::nullopt;
+}
+
+void RequestView::setUpTable() {
+    m_table->setAccessibleName(tr("Activity"));
+    m_table->setModel(m_model);
+    m_table->setItemDelegate(new RequestDelegate(m_context.run.viewState, m_table));
+    m_table->setFrameShape(QFrame::NoFrame);
+    ui::setUpPlainTable(*m_table, QAbstractItemView::SingleSelection);
+    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);  // keeps the column widths stable
+    m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+    QHeaderView& header = *m_table->horizontalHeader();
+    header.setMinimumSectionSize(ui::scaled(40));
+    for (const int column : {RequestModel::Request, RequestModel::Result})
+        header.setSectionResizeMode(column, QHeaderView::Stretch);
+    m_placeholder->setAlignment(Qt::AlignCenter);
+    ui::vbox(m_table->viewport(), {m_placeholder});
+}
+
+void RequestView::connectTable() {
+    QScrollBar& bar = *m_table->verticalScrollBar();
+    connect(&bar, &QScrollBar::valueChanged, this, [this, &bar](int value) { m_autoScroll = value >= bar.maximum(); });
+    connect(&bar, &QScrollBar::rangeChanged, this, [this, &bar](int, int maximum) {
+        if (m_autoScroll) bar.setValue(maximum);
+    });
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
+        m_explain->setEnabled(currentSubject().has_value());
+        if (!now.isValid() || m_refreshing) return;
+        m_autoScroll = false;  // stop scrolling so that the second click of a double-click hits the same row
+        const QString client = now.data(RequestModel::ClientNameRole).toString();
+        if (!client.isEmpty()) m_context.run.viewState.selectClient(client.toStdString());
+    });
+    connect(m_table, &QTableView::activated, this, [this](const QModelIndex& row) {
+        const Cursor outcome = m_model->outcomeOf(row.row());
+        m_context.run.viewState.selectRecord(row.data(RequestModel::SeqRole).toULongLong());
+        m_context.run.viewState.setCursor(outcome);
+    });
+    connect(&m_context.run.viewState, &model::ViewState::selectionChanged, m_table->viewport(),
+            qOverload<>(&QWidget::update));
+    connect(&m_context.run.viewState, &model::ViewState::cursorChanged, this, [this] {
+        if (m_context.run.viewState.cursor()) return;
+        m_table->setCurrentIndex({});
+        m_autoScroll = true;
+        m_table->scrollToBottom();
+    });
+    connect(m_model, &RequestModel::refreshed, this, &RequestView::updatePlaceholder);
+}
+
+/// Hides the time and latency columns when the list is narrow, to leave space for the results.
+void RequestView::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    m_table->setColumnHidden(RequestModel::Time, width() < ui::scaled(MinWidthForTime));
+    m_table->setColumnHidden(RequestModel::Latency, width() < ui::scaled(MinWidthForLatency));
+}
+
+void RequestView::refresh() {
+    const int rows = m_model->rowCount();
+    m_refreshing = true;
+    m_model->refresh();
+    // After seeking backward, the selected row may no longer exist.
+    if (m_model->rowCount() < rows) m_table->setCurrentIndex({});
+    m_refreshing = false;
+}
+
+void RequestView::setFilter(const QString& text) {
+    if (std::exchange(m_filter, text) == text) return;
+
+    m_model->setFilter(text);
+    updatePlaceholder();
+    m_autoScroll = true;
+    m_table->scrollToBottom();  // the last row is always the newest request at the displayed time
+}
+
+void RequestView::updatePlaceholder() {
+    m_placeholder->setVisible(m_model->rowCount() == 0);
+    const model::TraceIndex& index = m_context.run.index;
+    const bool isSearch = !m_filter.isEmpty();
+    const bool isPartial = index.records().firstSeq() > 1 && index.records().contains(index.records().firstSeq());
+    const QString start =
+        isPartial ? model::timeText(index.records().at(index.records().firstSeq()).at, index.extent().startUnixMs)
+                  : QString();
+    m_title->setText(isPartial ? tr("Activity since %1").arg(start) : tr("Activity"));
+    if (!isSearch) {
+        m_placeholder->setText(tr("Requests and their results appear here when a program sends them."));
+    } else if (m_model->isFiltering()) {
+        m_placeholder->setText(tr("Searching..."));
+    } else if (!isPartial) {
+        m_placeholder->setText(index.isLive() ? tr("No matching requests.")
+                                              : tr("No matching requests up to this point."));
+    } else if (index.hasEarlierHistory()) {
+        m_placeholder->setText(tr("No matching requests from %1 to this point. Earlier history was not searched. To "
+                                  "search it, use the command quorumscope history requests.")
+                                   .arg(start));
+    } else {
+        m_placeholder->setText(
+            tr("No matching requests from %1 to this point. Earlier history is no longer stored.").arg(start));
+    }
+}
+
+}  // namespace qs::workspaces
+
+#include "moc_request_view.cpp"

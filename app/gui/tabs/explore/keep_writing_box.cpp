@@ -1,0 +1,62 @@
+#include "app/gui/tabs/explore/keep_writing_box.h"
+
+#include <QTimer>
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int KeepWritingIntervalMs = 500;
+
+}  // namespace
+
+KeepWritingBox::KeepWritingBox(const model::ViewContext& context, views::QuickWriteController& writer, QWidget* parent)
+    : QCheckBox(tr("Keep writing"), parent), m_context(context), m_writer(writer) {
+    setObjectName(u"keepWriting"_s);
+    setToolTip(tr("Write to %1 repeatedly, one write at a time and at most twice per second")
+                   .arg(QLatin1String(views::QuickWriteController::DefaultPath)));
+    setFocusPolicy(Qt::TabFocus);  // After a click, Space still pauses the run.
+    setEnabled(!context.live.capabilities().isReadOnly);
+
+    context.run.viewState.setKeepsWriting(false);  // The run outlives a window that is rebuilt.
+
+    auto* timer = new QTimer(this);
+    timer->setObjectName(u"keepWritingTimer"_s);
+    const auto writeIfDue = [this] {
+        if (isWriteDue()) m_context.sink.forwardFollowUps([this] { m_writer.writeNextValueToNode({}); });
+    };
+    connect(timer, &QTimer::timeout, this, writeIfDue);
+    connect(this, &QCheckBox::toggled, this, [this, timer, writeIfDue](bool isOn) {
+        m_context.run.viewState.setKeepsWriting(isOn);
+        if (!isOn) return timer->stop();
+        timer->start(KeepWritingIntervalMs);
+        writeIfDue();
+    });
+    connect(&context.live, &model::LiveStatus::keepWritingRequested, this, [this] { setChecked(isEnabled()); });
+    connect(&context.live, &model::LiveStatus::ensembleFailed, this, [this] { setChecked(false); });
+}
+
+bool KeepWritingBox::isWriteDue() const {
+    const model::TraceIndex& index = m_context.run.index;
+    const bool isViewingHistory = !index.isLive() && !m_context.sink.isReplayingLiveCluster();
+    if (isViewingHistory || m_context.live.branches().mode() == model::BranchState::Mode::Replaying) return false;
+
+    const bool isSimulated = m_context.live.capabilities().hasTimeControl;
+    if (isSimulated && m_context.live.speedSetting().paused) return false;
+    if (!m_writer.disabledReason().isEmpty()) return false;
+
+    const analysis::RequestTracker& requests = m_context.run.clients.requests;
+    const auto last = requests.history().lastRequest(model::guiClientName(requests), index.liveState().seq());
+    if (!last) return true;
+    if (last->respondedAt.isNever()) return false;
+
+    // In slow motion, the last messages of the previous write are still on their way.
+    constexpr VirtualTime MinGap = VirtualTime::ofMs(100);
+    return !isSimulated || index.now() - last->respondedAt >= MinGap;
+}
+
+}  // namespace qs::workspaces
+
+#include "moc_keep_writing_box.cpp"

@@ -1,0 +1,77 @@
+#include "app/gui/tabs/explore/zab_button_row.h"
+
+#include <QAction>
+#include <QMenu>
+
+#include "app/gui/tabs/explore/keep_writing_box.h"
+#include "app/gui/ui/widgets/large_button.h"
+#include "app/model/text/protocol_presenter.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Crashes the leader, or the highest-numbered running node if there is no leader.
+const command::Command CrashLeader = command::Kill{{command::NodeSelector::leader()}};
+
+}  // namespace
+
+ZabButtonRow::ZabButtonRow(const model::ViewContext& context, views::QuickWriteController& writer, QWidget* parent)
+    : EnsembleButtonRow(context, parent),
+      m_writer(writer),
+      m_write(addLargeButton(ui::Icon::Write, u"largeWrite"_s, tr("Write"))),
+      m_crash(addLargeButton(ui::Icon::Fault, u"largeCrash"_s,
+                             context.run.index.liveState().isLeaderless() ? tr("Crash a node") : tr("Crash leader"))) {
+    addOption(new KeepWritingBox(context, writer, this));
+    m_write->setPrimary(true);
+    m_write->setMenu(makeWriteMenu());
+    addDivergingWriteTo(addPartitionButton());
+    connect(m_write, &ui::LargeButton::clicked, &m_writer, &views::QuickWriteController::writeNextValue);
+    connect(m_crash, &ui::LargeButton::clicked, this, [this] { m_context.sink.submit(CrashLeader); });
+    connect(&context.run.viewState, &model::ViewState::selectionChanged, this, &ZabButtonRow::refresh);
+    finishSetup();
+}
+
+QMenu* ZabButtonRow::makeWriteMenu() {
+    auto* menu = new QMenu(this);
+    for (const auto& [id, node] : m_context.run.index.nodes())
+        menu->addAction(tr("Via node &%1").arg(id.value), this,
+                        [this, node = id] { m_writer.writeNextValueToNode(node); });
+    menu->addSeparator();
+    menu->addAction(tr("&Choose path and value..."), this, [this] { m_writer.showWriteDialog(); });
+    return menu;
+}
+
+void ZabButtonRow::addDivergingWriteTo(QMenu& menu) {
+    if (!m_context.live.capabilities().hasTimeControl || m_context.run.index.liveState().isLeaderless()) return;
+
+    menu.addSeparator();
+    QAction* action = menu.addAction(tr("Isolate the leader during a &write"), &m_context.live,
+                                     &model::LiveStatus::divergingWriteRequested);
+    action->setObjectName(u"divergingWrite"_s);
+    action->setToolTip(
+        model::leaderPresenterOf(m_context.run.index.settings().protocol).vocabulary().divergingWriteToolTip);
+}
+
+QString ZabButtonRow::writeTip() const {
+    const QString path = QLatin1String(views::QuickWriteController::DefaultPath);
+    const NodeId node = m_writer.defaultWriteNode();
+    return (node
+                ? tr("Write the next value to %1 via node %2. Click the arrow to select a different node.")
+                      .arg(path, QString::number(node.value))
+                : tr("Write the next value to %1 via any available node. Click the arrow to select a node.").arg(path));
+}
+
+void ZabButtonRow::refreshButtons(const QString& historyReason) {
+    const model::TraceIndex& index = m_context.run.index;
+    const bool isLeaderless = index.liveState().isLeaderless();
+    const QString noLeaderReason = targetState().leader() || isLeaderless ? QString() : tr("There is no leader.");
+    setButtonState(*m_write, m_writer.disabledReason(), writeTip());
+    setButtonState(*m_crash, historyReason.isEmpty() ? noLeaderReason : historyReason, model::commandText(CrashLeader));
+}
+
+}  // namespace qs::workspaces
+
+#include "moc_zab_button_row.cpp"

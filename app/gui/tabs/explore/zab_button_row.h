@@ -1,0 +1,27 @@
+// The main buttons of the Explore tab for ZAB: Write, Crash leader, Partition and Heal.
+#pragma once
+
+#include "app/gui/tabs/explore/ensemble_button_row.h"
+#include "app/gui/views/playback/quick_write_controller.h"
+
+class QMenu;
+
+namespace qs::workspaces {
+
+class ZabButtonRow : public EnsembleButtonRow {
+    Q_OBJECT
+public:
+    ZabButtonRow(const model::ViewContext& context, views::QuickWriteController& writer, QWidget* parent = nullptr);
+
+private:
+    void refreshButtons(const QString& historyReason) override;
+    QMenu* makeWriteMenu();
+    void addDivergingWriteTo(QMenu& menu);
+    QString writeTip() const;
+
+    views::QuickWriteController& m_writer;
+    ui::LargeButton* m_write;
+    ui::LargeButton* m_crash;
+};
+
+}  // namespace qs::workspaces

@@ -1,0 +1,33 @@
+// The Learn tab. It shows the lesson list or, during a lesson, the topology view with the questions beside it.
+// An exercise takes place on the Explore tab, which has all the tools, below a header from this module.
+#pragma once
+
+#include <functional>
+
+#include "app/common/lesson_state.h"
+#include "app/gui/tabs/learn/lesson_list.h"
+#include "app/gui/ui/frame/workspace.h"
+#include "app/model/run/view_context.h"
+
+namespace qs::workspaces {
+
+/// Services that the main window provides to the Learn tab.
+struct LearnHooks {
+    std::function<QList<LessonEntry>()> listLessons;                ///< Includes demos, workshops and the guide.
+    std::function<void(const QString& file, int page)> openLesson;  ///< Plays a lesson from the start of a page.
+    std::function<QWidget*()> createMainView;  ///< Creates the main view of the run, which contains a TopologyCanvas.
+    /// The view of a distributed lock. Used by lessons in which clients compete for a lock.
+    ui::ViewFactory lockView;
+    std::function<void(const QString& link, const QString& search)> openGuide;
+    std::function<void()> toggleRules = [] {};  ///< Opens or closes the Rules panel.
+    std::function<void()> showExercise = {};    ///< Opens the Explore tab.
+    std::function<void()> showLearnTab = {};
+    std::function<void(qsizetype workshop)> startWorkshop = [](qsizetype) {};
+};
+
+/// `lesson` is the lesson being played, or null if there is none. It must outlive the workspace.
+ui::Workspace learnWorkspace(const model::ViewContext& context, LessonState* lesson, const LearnHooks& hooks);
+/// Creates the header of the Explore tab for a lesson that has a goal. `lesson` must outlive the header.
+QWidget* createExerciseHeader(const model::ViewContext& context, LessonState& lesson, const LearnHooks& hooks);
+
+}  // namespace qs::workspaces

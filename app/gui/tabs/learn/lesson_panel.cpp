@@ -1,0 +1,451 @@
+#include "app/gui/tabs/learn/lesson_panel.h"
+
+#include <QApplication>
+#include <QKeyEvent>
+#include <QPainter>
+#include <QRegularExpression>
+#include <QShortcut>
+#include <QToolButton>
+#include <algorithm>
+
+#include "app/common/plain_text.h"
+#include "app/gui/tabs/learn/choice_button.h"
+#include "app/gui/tabs/learn/exercise_card.h"
+#include "app/gui/tabs/learn/lesson_progress.h"
+#include "app/gui/tabs/learn/quorum_diagram.h"
+#include "app/gui/tabs/learn/step_bar.h"
+#include "app/gui/tabs/learn/task_card.h"
+#include "app/gui/ui/style/event_watcher.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/icons.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/label.h"
+#include "app/gui/ui/widgets/page_button.h"
+#include "app/gui/ui/widgets/stable_scroll_area.h"
+#include "app/gui/ui/widgets/wrapped_label.h"
+#include "app/model/store/text.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+using Stage = LessonPosition::Stage;
+
+namespace {
+
+constexpr int ColumnMargin = 24;
+constexpr qsizetype MaxHeadingLength = 64;  ///< Longer questions are split into an introduction and a heading.
+
+/// Returns the offset of the last sentence of `text`, which contains the actual question. Returns 0 if the text is too
+/// short to need splitting.
+qsizetype lastSentenceStart(const QString& text) {
+    // A CJK character is about as wide as two Latin letters.
+    const auto wide = std::ranges::count_if(text, [](QChar c) { return c.unicode() >= 0x2e80; });
+    if (text.size() + wide <= MaxHeadingLength) return 0;
+    const qsizetype chinese = text.lastIndexOf(u'。');
+    return chinese >= 0 ? chinese + 1 : text.lastIndexOf(u". "_s) + 1;  // 0 if there is only one sentence
+}
+
+/// Inserts word joiners so that a path such as /hello does not wrap after its slash.
+QString withNonBreakingPaths(QString text) {
+    static const QRegularExpression begin(u"(?<![A-Za-z0-9])/(?=[A-Za-z0-9])"_s);
+    return text.replace(begin, u"/\u2060"_s);
+}
+
+TaskCard::State taskStateAt(LessonPosition::Stage stage) {
+    if (stage == LessonPosition::Stage::Question) return TaskCard::State::Upcoming;
+    if (stage == LessonPosition::Stage::Task) return TaskCard::State::Active;
+    return TaskCard::State::Done;
+}
+
+}  // namespace
+
+LessonPanel::LessonPanel(LessonState& lesson, const model::TraceIndex& index, QWidget* parent)
+    : QWidget(parent), m_lesson(lesson), m_index(index) {
+    setObjectName(u"lessonColumn"_s);
+    setFixedWidth(ui::scaled(PanelWidth));
+    auto* column = ui::vbox(this, {ColumnMargin, 8, 0, 10}, {});
+    column->setSpacing(0);
+    createHeader(*column);
+    createBody(*column);
+    createFooter(*column);
+    qApp->installEventFilter(this);
+    connect(&m_lesson, &LessonState::changed, this, &LessonPanel::refresh);
+    // The lesson's position can arrive before the last records of the step.
+    connect(&index, &model::TraceIndex::updated, this, &LessonPanel::refreshQuorums);
+    refresh();
+}
+
+void LessonPanel::createHeader(QVBoxLayout& column) {
+    m_name = ui::makeToolButton(u"lessonName"_s, toButtonText(model::translated(m_lesson.lesson().name)),
+                                tr("All lessons"), this);
+    m_name->setAutoRaise(true);
+    m_name->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_name->setIcon(ui::lineIcon(ui::Icon::Back));
+    m_name->setFont(ui::uiFont(ui::FontSize::Table));
+    m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    connect(m_name, &QToolButton::clicked, this, &LessonPanel::lessonListRequested);
+    QToolButton* rules = ui::makeToolButton(u"lessonRules"_s, {}, tr("Show the rules (Ctrl+Shift+U)"), this);
+    rules->setAutoRaise(true);
+    rules->setIcon(ui::lineIcon(ui::Icon::Invariants));
+    rules->setAccessibleName(rules->toolTip());
+    rules->setFocusPolicy(Qt::TabFocus);
+    connect(rules, &QToolButton::clicked, this, &LessonPanel::rulesRequested);
+    m_step = ui::muted(new ui::Label(this));
+    m_step->setFont(ui::uiFont(ui::FontSize::Table));
+    m_bar = new StepBar(static_cast<int>(m_lesson.lesson().pages.size()), this);
+    auto* row = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_name, ui::Spacer{1}, rules, m_step});
+    auto* bar = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_bar});
+    column.addLayout(row);
+    column.addSpacing(6);
+    column.addLayout(bar);
+    column.addSpacing(ui::scaled(10));
+}
+
+/// Creates the panel's body, which scrolls in a small window. The scroll bar occupies the panel's right margin.
+void LessonPanel::createBody(QVBoxLayout& column) {
+    m_area = new ui::StableScrollArea(this);
+    auto* inside = new QWidget;
+    const auto makeLabel = [inside](const QString& name, const QFont& font) {
+        auto* label = ui::named(new ui::WrappedLabel(inside), name);
+        label->setFont(font);
+        return label;
+    };
+    m_question = makeLabel(u"lessonQuestion"_s, ui::uiFont(ui::FontSize::Heading, true));
+    m_answers = new QVBoxLayout;
+    m_answers->setSpacing(6);
+    m_task = ui::named(new TaskCard(inside), u"lessonTask"_s);
+    m_attempt = new ExerciseCard(m_lesson, m_index, ExerciseCard::Placement::LessonPanel, inside);
+    m_verdict = makeLabel(u"lessonVerdict"_s, ui::uiFont(ui::FontSize::Body, true));
+    m_explanation = makeLabel(u"lessonWords"_s, ui::uiFont(ui::FontSize::Body));
+    m_situation = makeLabel(u"lessonSituation"_s, ui::uiFont(ui::FontSize::Body));
+    m_quorums = ui::named(new QuorumDiagram(inside), u"lessonQuorums"_s);
+    m_recap = createRecap();
+
+    const int rightMargin = ColumnMargin - m_area->verticalScrollBar()->sizeHint().width();
+    auto* body =
+        ui::vbox(inside, {0, 0, rightMargin, 0},
+                 {m_situation, m_question, m_answers, m_task, m_attempt, m_verdict, m_explanation, m_quorums, m_recap});
+    body->setSpacing(ui::scaled(8));
+    body->addStretch(1);
+    m_area->setWidget(inside);
+    for (const QEvent::Type type : {QEvent::Resize, QEvent::Show})
+        ui::onEvent(m_area->viewport(), type, [this] { collapseToFit(); });
+    column.addWidget(m_area, 1);
+}
+
+QWidget* LessonPanel::createRecap() {
+    const LessonRecap& recap = m_lesson.lesson().recap;
+    auto* out = ui::named(new QWidget, u"lessonRecap"_s);
+    QVBoxLayout* column = ui::vbox(out, ui::NoMargins, {});
+    column->setSpacing(0);
+    const auto add = [&](const QString& heading, const QString& text) {
+        if (column->count() > 0) column->addSpacing(ui::scaled(6));
+        for (const bool isHeading : {true, false}) {
+            auto* label = new ui::WrappedLabel(out);
+            label->setFont(ui::uiFont(ui::FontSize::Table, isHeading));
+            label->setForegroundRole(isHeading ? QPalette::Link : QPalette::WindowText);
+            label->setWrappedText(isHeading ? heading : text);
+            column->addWidget(label);
+        }
+    };
+    for (const LessonTerm& term : recap.terms)
+        add(model::translated(term.name), model::translated(term.definition));
+    if (!recap.source.text.empty()) add(tr("Further reading"), model::translated(recap.source));
+    return out;
+}
+
+void LessonPanel::createFooter(QVBoxLayout& column) {
+    m_back = ui::named(new ui::PageButton(tr("Back"), this), u"lessonBack"_s);
+    m_doIt = ui::named(new ui::PageButton(tr("Do it for me"), this), u"lessonDoIt"_s);
+    m_next = ui::named(new ui::PageButton(tr("Next"), this), u"lessonNext"_s);
+    m_next->setPrimary(true);
+    // The navigation buttons do not take focus on click, because a clicked button may be hidden immediately.
+    for (ui::PageButton* each : {m_back, m_doIt, m_next}) {
+        each->setFocusPolicy(Qt::TabFocus);
+        each->setCompact(true);
+    }
+    // Reserve space for this button while it is hidden, so that the other buttons do not move.
+    ui::keepSpaceWhenHidden(*m_doIt);
+    auto* row = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_back, ui::Spacer{1}, m_doIt, ui::Spacer{1}, m_next});
+    row->setSpacing(12);
+    column.addSpacing(8);
+    column.addLayout(row);
+    connect(m_back, &QPushButton::clicked, this, [this] { emit backRequested(backPage()); });
+    connect(m_doIt, &QPushButton::clicked, &m_lesson, &LessonState::taskRequested);
+    connect(m_next, &QPushButton::clicked, this, &LessonPanel::advance);
+}
+
+/// Takes Page Down, which a clicker sends, wherever the focus is. The window keeps the key while the lesson waits for
+/// playback to move on, in history or at a pause.
+bool LessonPanel::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() != QEvent::KeyPress && event->type() != QEvent::ShortcutOverride) return false;
+    const auto* key = static_cast<QKeyEvent*>(event);
+    const auto* target = qobject_cast<QWidget*>(watched);
+    if (!key->matches(QKeySequence::MoveToNextPage) || !isVisible() || !target || target->window() != window())
+        return false;
+    const Stage stage = m_lesson.position().stage;
+    if (m_playbackState == PlaybackState::ViewingHistory ||
+        (m_playbackState == PlaybackState::Paused && stage == Stage::Playing))
+        return false;
+    event->accept();
+    if (event->type() == QEvent::KeyPress && !key->isAutoRepeat()) advance();
+    return true;
+}
+
+void LessonPanel::advance() {
+    if (m_lesson.position().stage == Stage::Task && !m_lesson.canContinue()) {
+        if (!m_lesson.hasAttempt()) return m_doIt->click();
+        if (m_lesson.position().attempt != LessonPosition::Attempt::Playing) m_lesson.showSolution();
+        return;
+    }
+    if (m_lesson.position().stage == Stage::Failed) return m_back->click();
+    if (m_lesson.position().stage != Stage::Finished) return m_lesson.advance();
+
+    if (m_nextLesson.isEmpty()) {
+        emit lessonListRequested();
+    } else {
+        emit nextLessonRequested();
+    }
+}
+
+void LessonPanel::setNextLesson(const QString& question) {
+    m_nextLesson = question;
+    refreshButtons();
+}
+
+void LessonPanel::refreshQuorums() {
+    const bool isShown = m_lesson.position().stage == Stage::Explanation && m_lesson.page()->showsQuorums;
+    if (isShown) m_quorums->showLatestQuorums(m_index);
+    m_quorums->setVisible(isShown && !m_quorums->rows().isEmpty());
+}
+
+int LessonPanel::backPage() const {
+    const bool untouched = m_lesson.position().stage == Stage::Question && m_lesson.selectedChoiceIndex() < 0;
+    return static_cast<int>(m_lesson.position().pageNumber) - (untouched ? 1 : 0);
+}
+
+void LessonPanel::refresh() {
+    const LessonPosition& position = m_lesson.position();
+    const bool hadFocus = isAncestorOf(QApplication::focusWidget());
+    // Move focus to the panel before disabling the choices. Otherwise, Qt would move focus to the Back button.
+    if (hadFocus && position.stage == Stage::Playing) setFocus(Qt::OtherFocusReason);
+    if (position.pageNumber != m_loadedPage) loadPage();
+    if (position.stage == Stage::Explanation && !m_lesson.isAtExercise()) saveProgress();
+    refreshChoices();
+    refreshText();
+    refreshButtons();
+    refreshQuorums();
+    collapseToFit();
+    if (hadFocus) restoreFocus();
+}
+
+void LessonPanel::saveProgress() {
+    const auto page = static_cast<int>(m_lesson.position().pageNumber);
+    const int guess = m_lesson.selectedChoiceIndex();
+    saveCompletedPageCount(m_lesson.lesson().file, page);
+    saveAnswerResult(m_lesson.lesson().file, page,
+                     guess >= 0 && m_lesson.page()->choices.at(static_cast<std::size_t>(guess)).isCorrect());
+}
+
+void LessonPanel::setPlaybackState(PlaybackState playbackState) {
+    if (std::exchange(m_playbackState, playbackState) == playbackState) return;
+    refreshText();
+    collapseToFit();
+}
+
+/// Moves focus to the control for the next step if the focused button was disabled or hidden. If there is no such
+/// control, the panel itself takes focus, so that pressing Enter again does not trigger the Back button.
+void LessonPanel::restoreFocus() {
+    const QWidget* focused = QApplication::focusWidget();
+    const bool isUsable = focused != this && isAncestorOf(focused) && focused->isEnabled();
+    if (isUsable && m_next->isEnabled() == m_next->hasFocus()) return;
+    const bool mayChoose = !m_choices.isEmpty() && m_choices.first()->isEnabled() && m_lesson.selectedChoiceIndex() < 0;
+    const bool hasFailed = m_lesson.position().stage == Stage::Failed;
+
+    QWidget* next = this;
+    if (m_next->isEnabled()) {
+        next = m_next;
+    } else if (mayChoose) {
+        next = m_choices.first();
+    } else if (m_doIt->isVisible()) {
+        next = m_doIt;
+    } else if (hasFailed) {
+        next = m_back;
+    }
+    next->setFocus(Qt::OtherFocusReason);
+}
+
+/// Loads the question, choices and task of the current page.
+void LessonPanel::loadPage() {
+    m_loadedPage = m_lesson.position().pageNumber;
+    const LessonPage& page = *m_lesson.page();
+    const QString question = withNonBreakingPaths(model::translated(page.question));
+    const qsizetype last = lastSentenceStart(question);
+    m_situation->setWrappedText(question.left(last).trimmed());
+    m_situation->setVisible(last > 0);
+    m_question->setWrappedText(question.mid(last).trimmed());
+    qDeleteAll(m_choices);
+    m_choices.clear();
+    QWidget* before = m_name;  // previous widget in the tab order
+    for (const LessonChoice& each : page.choices) {
+        auto* button = new ChoiceButton(model::translated(each.label));
+        const auto index = static_cast<int>(m_choices.size());
+        button->setObjectName(u"lessonChoice%1"_s.arg(index + 1));
+        new QShortcut(Qt::Key_1 + index, button, [button] { button->click(); });
+        connect(button, &ChoiceButton::clicked, this, [this, index] { m_lesson.selectChoice(index); });
+        m_answers->addWidget(button);
+        m_choices.append(button);
+        setTabOrder(before, button);
+        before = button;
+    }
+    m_task->setTask(model::translated(page.task));
+    const auto count = static_cast<int>(m_lesson.lesson().pages.size());
+    m_step->setText(tr("step %1 of %2").arg(m_loadedPage).arg(count));
+    m_bar->setFilled(static_cast<int>(m_loadedPage));
+    m_area->verticalScrollBar()->setValue(0);
+}
+
+void LessonPanel::refreshChoices() {
+    const Stage stage = m_lesson.position().stage;
+    const bool open = stage == Stage::Question || stage == Stage::Task;
+    const bool isGraded = stage == Stage::Explanation;
+    for (int i = 0; i < m_choices.size(); ++i) {
+        ChoiceButton& button = *m_choices.at(i);
+        const bool right = m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isCorrect();
+        const bool chosen = m_lesson.selectedChoiceIndex() == i;
+        using Verdict = ChoiceButton::Verdict;
+        Verdict verdict = Verdict::Ungraded;
+        if (isGraded && right) {
+            verdict = Verdict::Correct;
+        } else if (isGraded && chosen) {
+            verdict = Verdict::Incorrect;
+        }
+
+        button.setVerdict(verdict);
+        button.setChecked(chosen);
+        button.setEnabled(open);
+        button.setVisible(stage != Stage::Finished);
+    }
+}
+
+void LessonPanel::refreshText() {
+    const LessonPage* page = m_lesson.page();
+    const Stage stage = m_lesson.position().stage;
+    const bool hasTask = page && !page->task.text.empty() && stage != Stage::Finished && stage != Stage::Failed;
+    m_task->setVisible(hasTask && !m_lesson.hasAttempt());
+    m_task->setState(taskStateAt(stage));
+    QString verdict;
+    QString text;
+    if (m_playbackState == PlaybackState::ViewingHistory && (stage == Stage::Task || stage == Stage::Playing)) {
+        verdict = tr("You are viewing history. Press Page Down or Ctrl+End to continue.");
+    } else if (m_playbackState == PlaybackState::Paused && stage == Stage::Playing) {
+        verdict = tr("The simulation is paused. Press Page Down or Space to see the answer.");
+    } else if (stage == Stage::Question) {
+        text = m_lesson.canContinue() ? tr("Click Next to see what happens.") : QString();
+    } else if (stage == Stage::Playing) {
+        text = tr("Watch the simulation to see the answer.");
+    } else if (stage == Stage::Explanation && m_lesson.selectedChoiceIndex() < 0) {
+        text = model::translated(page->explanation);
+    } else if (stage == Stage::Explanation) {
+        const auto guess = static_cast<std::size_t>(m_lesson.selectedChoiceIndex());
+        const LessonChoice& chosen = page->choices.at(guess);
+        verdict = chosen.isCorrect() ? tr("Correct.") : tr("Not quite.");
+        if (!chosen.isCorrect()) text = model::translated(chosen.feedback) + u"\n\n"_s;
+        text += model::translated(page->explanation);
+    } else if (stage == Stage::Failed) {
+        verdict = tr("This step cannot continue. An extra action has probably changed the cluster.");
+        text = tr("Click Back to replay the step.");
+    } else if (stage == Stage::Finished) {
+        m_question->setWrappedText(tr("Recap"));
+        m_situation->hide();
+        const auto questions = std::ranges::count(m_lesson.lesson().pages, false, &LessonPage::isExercise);
+        if (const int correct = correctAnswerCount(m_lesson.lesson().file); correct > 0)
+            verdict = tr("You answered %1 of %2 correctly.").arg(correct).arg(questions);
+        text = model::translated(m_lesson.lesson().recap.summary);
+        if (text.isEmpty()) text = tr("You have finished this lesson.");
+    }
+    m_recap->setVisible(stage == Stage::Finished);
+    m_verdict->setWrappedText(verdict);
+    m_verdict->setVisible(!verdict.isEmpty());
+    m_explanation->setWrappedText(withNonBreakingPaths(text));
+    m_explanation->setVisible(!text.isEmpty());
+}
+
+void LessonPanel::refreshButtons() {
+    const Stage stage = m_lesson.position().stage;
+    const bool last = m_lesson.position().pageNumber == m_lesson.lesson().pages.size();
+
+    QString text = tr("Next");
+    QString toolTip;
+    if (stage == Stage::Question && m_lesson.selectedChoiceIndex() < 0) {
+        toolTip = tr("Select an answer first.");
+    } else if (stage == Stage::Task && !m_lesson.canContinue()) {
+        toolTip = tr("Complete the task first.");
+    } else if (stage == Stage::Explanation && last) {
+        text = tr("Finish");
+    } else if (stage == Stage::Finished) {
+        text = m_nextLesson.isEmpty() ? tr("All lessons") : tr("Next lesson");
+        toolTip = m_nextLesson;
+    }
+    m_next->setText(text);
+    m_next->setEnabled(stage == Stage::Finished || m_lesson.canContinue());
+    m_next->setToolTip(toolTip);
+
+    m_back->setEnabled(backPage() > 0);
+    m_back->setToolTip(backPage() > 0 ? tr("Replay the lesson up to step %1").arg(backPage()) : QString());
+    m_doIt->setVisible(stage == Stage::Task && !m_lesson.hasAttempt());
+    m_doIt->setToolTip(model::toStringList(m_lesson.position().taskCommands).join(u'\n'));
+}
+
+/// Hides the parts that the current stage needs least, until the rest fits without scrolling.
+void LessonPanel::collapseToFit() {
+    const Stage stage = m_lesson.position().stage;
+    const LessonPage* page = m_lesson.page();
+    m_question->show();
+    if (!page || stage == Stage::Failed) return;
+    if (stage == Stage::Finished) return m_area->verticalScrollBar()->setValue(0);
+    QList<QWidget*> otherChoices;
+    QList<QWidget*> gradedChoices;
+    for (int i = 0; i < m_choices.size(); ++i) {
+        const bool isGraded =
+            i == m_lesson.selectedChoiceIndex() || m_choices.at(i)->verdict() != ChoiceButton::Verdict::Ungraded;
+        (isGraded ? gradedChoices : otherChoices) << m_choices.at(i);
+    }
+    QList<QWidget*> task;
+    if (m_lesson.hasAttempt()) {
+        task << m_attempt;
+    } else if (!page->task.text.empty()) {
+        task << m_task;
+    }
+    const QList<QWidget*> situation = m_situation->text().isEmpty() ? QList<QWidget*>() : QList<QWidget*>{m_situation};
+    for (QWidget* part : otherChoices + gradedChoices + task + situation)
+        part->show();
+
+    using Groups = QList<QList<QWidget*>>;
+    Groups expendable{otherChoices, situation};
+    if (stage == Stage::Question) expendable = Groups{task};
+    if (stage == Stage::Explanation) expendable = Groups{task, otherChoices, situation, {m_question}, gradedChoices};
+    if (stage != Stage::Explanation && m_lesson.hasAttempt()) expendable << gradedChoices;
+
+    // The card has the only button that replays the moves with the rule on.
+    const bool offersReplay = m_lesson.hasAttempt() && !m_index.settings().variant.disabledRules().empty();
+    if (offersReplay) expendable.removeAll(task);
+
+    const QWidget& inside = *m_area->widget();
+    for (const QList<QWidget*>& group : expendable) {
+        // The parts know their heights only after the layout has given them their widths.
+        inside.layout()->activate();
+        m_answers->invalidate();
+        if (inside.layout()->heightForWidth(m_area->viewport()->width()) <= m_area->viewport()->height()) break;
+        for (QWidget* part : group)
+            part->hide();
+    }
+}
+
+void LessonPanel::paintEvent(QPaintEvent*) {
+    QPainter(this).fillRect(0, 0, 1, height(), palette().color(QPalette::Mid));
+}
+
+}  // namespace qs::workspaces
+
+#include "moc_lesson_panel.cpp"

@@ -1,0 +1,73 @@
+#include "app/gui/tabs/start/ap_store_fields.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QSpinBox>
+#include <algorithm>
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+namespace bounds = simulator::bounds;
+
+ApStoreFields::ApStoreFields(FormPage& page)
+    : m_reads(page.addNumberField(
+          Left,
+          {tr("&Read quorum"), u"newReads"_s,
+           tr("The number of nodes that a read queries. The read returns the newest value found. Scenario option: r="),
+           &ProtocolTraits::isLeaderless},
+          bounds::VoterCountRange)),
+      m_writes(page.addNumberField(
+          Left,
+          {tr("Wr&ite quorum"), u"newWrites"_s,
+           tr("A write is acknowledged once this many nodes have it on disk. If both quorums are 1, "
+              "each node responds independently. Scenario option: w="),
+           &ProtocolTraits::isLeaderless},
+          bounds::VoterCountRange)),
+      m_handoff(
+          page.addCheckBox(Left, {tr("&Hinted handoff"), u"newHandoff"_s,
+                                  tr("Stores writes for unreachable nodes and replays them when those nodes return. "
+                                     "Scenario option: handoff="),
+                                  &ProtocolTraits::isLeaderless})),
+      m_conflicts(
+          page.addComboBox(Right,
+                           {tr("C&oncurrent writes"), u"newConflicts"_s,
+                            tr("How conflicts between concurrent writes are resolved. Scenario option: conflicts="),
+                            &ProtocolTraits::isLeaderless},
+                           {{tr("last writer wins"), 0}, {tr("keep siblings"), 1}})),
+      m_antiEntropy(page.addDurationField(
+          Right,
+          {tr("&Anti-entropy interval"), u"newEntropy"_s,
+           tr("How often nodes compare their data to repair missed writes. Scenario option: antiEntropy="),
+           &ProtocolTraits::isLeaderless},
+          bounds::IntervalRange)),
+      m_grace(page.addDurationField(
+          Right,
+          {tr("Tombstone &grace period"), u"newGrace"_s,
+           tr("How long tombstones are kept. A node that is unreachable for longer than this can resurrect deleted "
+              "data. If set to 0ms, a tombstone is kept until every node has it. Scenario option: grace="),
+           &ProtocolTraits::isLeaderless},
+          bounds::TombstoneGracePeriodRange)) {}
+
+void ApStoreFields::setOptions(const EnsembleOptions& value) {
+    const simulator::SimulatorConfig& simulator = value.simulatorConfig;
+    m_reads->setValue(simulator.eventualSettings.rules.readQuorum);
+    m_writes->setValue(simulator.eventualSettings.rules.writeQuorum);
+    m_handoff->setChecked(simulator.eventualSettings.hintedHandoff);
+    m_conflicts->setCurrentIndex(simulator.eventualSettings.rules.keepsSiblings ? 1 : 0);
+    m_antiEntropy->setValue(simulator.eventualSettings.antiEntropyInterval);
+    m_grace->setValue(simulator.eventualSettings.tombstoneGracePeriod);
+}
+
+void ApStoreFields::readOptionsInto(EnsembleFormResult& out) const {
+    simulator::SimulatorConfig& simulator = out.options.simulatorConfig;
+    simulator.eventualSettings.rules = {m_reads->value(), m_writes->value(), m_conflicts->currentIndex() == 1};
+    simulator.eventualSettings.hintedHandoff = m_handoff->isChecked();
+    out.readDuration(*m_antiEntropy, simulator.eventualSettings.antiEntropyInterval);
+    out.readDuration(*m_grace, simulator.eventualSettings.tombstoneGracePeriod);
+    if (std::max(m_reads->value(), m_writes->value()) > simulator.voterCount)
+        out.setError(tr("The read and write quorums cannot exceed the number of nodes."));
+}
+
+}  // namespace qs::workspaces

@@ -1,0 +1,44 @@
+// The values read from a new ensemble form, with helpers that validate its fields. The first invalid field determines
+// the error.
+#pragma once
+
+#include <QCoreApplication>
+#include <QLineEdit>
+
+#include "app/gui/tabs/start/duration_spin_box.h"
+#include "app/gui/tabs/start/ensemble_options.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
+
+namespace qs::workspaces {
+
+struct EnsembleFormResult {
+    Q_DECLARE_TR_FUNCTIONS(EnsembleFormResult)
+public:
+    EnsembleOptions options;
+    QString error;  ///< Describes the first invalid field, or is empty if all fields are valid.
+
+    void setError(const QString& message) {
+        if (error.isEmpty()) error = message;
+    }
+    template <class T>
+    void readNumber(const QLineEdit& field, const simulator::Bounds<T>& range, T& to) {
+        bool good = false;
+        const quint64 number = field.text().trimmed().toULongLong(&good);
+        if (good && number >= range.min && number <= range.max) {
+            to = static_cast<T>(number);
+            return;
+        }
+        setError(
+            tr("%1: enter a whole number from %2 to %3.").arg(field.accessibleName()).arg(range.min).arg(range.max));
+    }
+    void readDuration(const DurationSpinBox& field, VirtualTime& to) {
+        const auto time = field.value();
+        to = time.value_or(to);
+        if (time) return;
+        const auto format = [](VirtualTime t) { return QString::fromStdString(formatDuration(t)); };
+        setError(tr("%1: enter a duration from %2 to %3, such as 10ms or 2s.")
+                     .arg(field.accessibleName(), format(field.bounds().min), format(field.bounds().max)));
+    }
+};
+
+}  // namespace qs::workspaces

@@ -1,0 +1,52 @@
+#include "app/gui/tabs/start/ensemble_options.h"
+
+#include <QSettings>
+
+#include "engine/simulation/scenario/ensemble_line.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+QString scenarioEnsembleLine(const EnsembleOptions& options) {
+    return QString::fromStdString(scenario::formatEnsembleLine(options.simulatorConfig));
+}
+
+std::optional<QString> commandLineOf(const EnsembleOptions& options) {
+    simulator::SimulatorConfig expressible;
+    const Protocol protocol = options.simulatorConfig.protocol;
+    if (traitsOf(protocol).hasLeader) expressible.protocol = protocol;
+    expressible.voterCount = options.simulatorConfig.voterCount;
+    expressible.observerCount = options.simulatorConfig.observerCount;
+    expressible.seed = options.simulatorConfig.seed;
+    if (scenario::formatEnsembleLine(expressible) != scenario::formatEnsembleLine(options.simulatorConfig) ||
+        options.clientPort == 0)
+        return {};
+    const QString line =
+        u"quorumscope --servers %1 --observers %2 --seed %3 --port %4"_s.arg(expressible.voterCount)
+            .arg(expressible.observerCount)
+            .arg(expressible.seed)
+            .arg(options.clientPort) +
+        (protocol != DefaultProtocol ? u" --protocol "_s + QString::fromUtf8(toString(protocol)) : QString());
+    return options.startsPaused ? line + u" --paused"_s : line;
+}
+
+EnsembleOptions loadEnsembleOptions(const QSettings& settings) {
+    EnsembleOptions out;
+    const auto last = scenario::parseEnsembleLine(settings.value(u"newEnsemble/line"_s).toString().toStdString());
+    if (last) out.simulatorConfig = *last;
+    if (!settings.value(u"newEnsemble/externalClients"_s, true).toBool()) out.clientPort = 0;
+    out.startsPaused = settings.value(u"newEnsemble/paused"_s).toBool();
+    return out;
+}
+
+void saveEnsembleOptions(QSettings& settings, const EnsembleOptions& options) {
+    settings.setValue(u"newEnsemble/line"_s, scenarioEnsembleLine(options));
+    // Paxos does not support external clients, so saving Paxos options must not overwrite the stored preference for
+    // external clients.
+    if (traitsOf(options.simulatorConfig.protocol).hasZnodes)
+        settings.setValue(u"newEnsemble/externalClients"_s, options.clientPort != 0);
+    settings.setValue(u"newEnsemble/paused"_s, options.startsPaused);
+}
+
+}  // namespace qs::workspaces

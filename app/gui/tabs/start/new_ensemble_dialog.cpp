@@ -1,0 +1,82 @@
+#include "app/gui/tabs/start/new_ensemble_dialog.h"
+
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QPlainTextEdit>
+#include <QPushButton>
+
+#include "app/gui/tabs/start/ensemble_form.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/code_snippet_box.h"
+#include "app/gui/ui/widgets/window_placement.h"
+
+namespace qs::workspaces {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int FormWidth = 690;
+constexpr int UnfoldedHeight = 590;
+
+}  // namespace
+
+NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* parent)
+    : QDialog(parent), m_problem(ui::named(ui::wrappingLabel(this), u"newProblem"_s)) {
+    setWindowTitle(tr("New ensemble"));
+
+    QDialogButtonBox* buttons = ui::makeDialogButtons(this);
+    const QPushButton* restore = buttons->addButton(QDialogButtonBox::RestoreDefaults);
+    m_start = ui::named(buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole), u"newStart"_s);
+    m_start->setDefault(true);
+    auto* texts = new QFormLayout;
+    m_form = new EnsembleForm(texts, this);
+    m_scenario = addText(*texts, tr("Scenario line"), u"newScenarioLine"_s);
+    m_command = addText(*texts, tr("Command"), u"newCommandLine"_s);
+    m_command->setPlaceholderText(tr("use a scenario file that starts with the line above"));
+    ui::vbox(this, {{m_form, 1}, m_problem, buttons})->addStrut(ui::scaled(FormWidth));
+    const int unfoldedHeight = std::min(ui::scaled(UnfoldedHeight), ui::maxSizeOnScreen(*this).height());
+    connect(m_form, &EnsembleForm::unfolded, this, [this, unfoldedHeight](bool isUnfolded) {
+        m_form->layout()->activate();
+        layout()->activate();
+        resize(width(), isUnfolded ? unfoldedHeight : sizeHint().height());
+    });
+    connect(m_form, &EnsembleForm::changed, this, &NewEnsembleDialog::refresh);
+    connect(restore, &QPushButton::clicked, this, [this] {
+        EnsembleOptions defaults;
+        defaults.simulatorConfig.protocol = options().simulatorConfig.protocol;
+        m_form->setOptions(defaults);
+    });
+    m_form->setOptions(initial);
+    m_form->setFocus();
+    // Center the unfolded size, so that the dialog need not move to stay on the screen.
+    if (parent) move(parent->mapToGlobal(parent->rect().center()) - QPoint(sizeHint().width(), unfoldedHeight) / 2);
+    refresh();
+}
+
+QPlainTextEdit* NewEnsembleDialog::addText(QFormLayout& form, const QString& label, const QString& name) {
+    auto* text = ui::named(new ui::CodeSnippetBox(this), name);
+    text->setAccessibleName(label);
+    auto* row = ui::hbox({{text, 1}, {text->makeCopyButton(tr("Copy: %1").arg(label)), 0, Qt::AlignTop}});
+    form.addRow(label, row);
+    return text;
+}
+
+EnsembleOptions NewEnsembleDialog::options() const {
+    return m_form->readOptions().options;
+}
+
+void NewEnsembleDialog::refresh() {
+    const auto [value, problem] = m_form->readOptions();
+    const bool good = problem.isEmpty();
+    m_start->setEnabled(good);
+    m_problem->setText(problem);
+
+    m_scenario->setPlainText(good ? scenarioEnsembleLine(value) : QString());
+    m_command->setPlainText(good ? commandLineOf(value).value_or(QString()) : QString());
+}
+
+}  // namespace qs::workspaces
+
+#include "moc_new_ensemble_dialog.cpp"

@@ -1,0 +1,133 @@
+#include "app/gui/ui/frame/notice_bar.h"
+
+#include <QAccessible>
+#include <QEvent>
+#include <QHelpEvent>
+#include <QToolButton>
+#include <QToolTip>
+#include <algorithm>
+
+#include "app/gui/ui/style/event_watcher.h"
+#include "app/gui/ui/style/flat_style.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/icons.h"
+#include "app/gui/ui/style/painting.h"
+#include "app/gui/ui/style/theme.h"
+#include "app/gui/ui/widgets/builders.h"
+
+namespace qs::ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int OneLineHeight = 32;
+constexpr int TwoLineHeight = 36;
+constexpr int NoticeMargin = 12;
+constexpr int CloseButtonSize = 24;
+constexpr int MaxLineWidth = 400;  ///< A longer notice wraps to two lines.
+constexpr int WrapSlack = 60;      ///< Space that word wrapping may leave unused on the first line.
+
+QFont noticeFont() {
+    return uiFont(FontSize::Small);
+}
+
+/// Elides the text so that it fits in two lines of the given width.
+QString elideToTwoLines(const QString& text, int width) {
+    const QFontMetrics metrics(noticeFont());
+    const auto heightOf = [&](const QString& candidate, int available) {
+        return metrics.boundingRect(QRect(0, 0, available, 10'000), Qt::TextWordWrap, candidate).height();
+    };
+    // Measure the height of one line, because Chinese text is taller than the font metrics report.
+    const int line = heightOf(text, 100'000);
+    const auto fits = [&](const QString& candidate) { return heightOf(candidate, width) <= 2 * line; };
+    QString out = text;
+    for (int available = 2 * width; !fits(out) && available > 0; available -= width / 16 + 1)
+        out = elideWords(text, noticeFont(), available);
+    return out;
+}
+
+}  // namespace
+
+NoticeBar::NoticeBar(QWidget* parent)
+    : QWidget(parent), m_close(makeToolButton(u"noticeClose"_s, {}, tr("Dismiss notice (Esc)"), this)) {
+    setObjectName(u"notice"_s);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_close->setIcon(lineIcon(Icon::Close));
+    m_close->setAutoRaise(true);
+    m_close->setAccessibleName(tr("Dismiss notice"));
+    m_close->hide();
+    connect(m_close, &QToolButton::clicked, this, &NoticeBar::closeRequested);
+    onFontChange(this, [this] {
+        updateGeometry();
+        updateLayout();
+    });
+    onEvent(this, QEvent::Resize, [this] { updateLayout(); });
+}
+
+void NoticeBar::setNotice(const QString& message) {
+    if (message == m_message) return;
+    m_message = message;
+    setAccessibleName(message);
+    m_close->setVisible(!message.isEmpty());
+    updateLayout();
+    if (message.isEmpty()) return;
+    QAccessibleEvent alert(this, QAccessible::Alert);
+    QAccessible::updateAccessibility(&alert);
+}
+
+bool NoticeBar::hasTwoLines() const {
+    return height() >= scaled(TwoLineHeight);
+}
+
+int NoticeBar::textWidth() const {
+    const int whole = QFontMetrics(noticeFont()).horizontalAdvance(m_message) + 1;
+    return !hasTwoLines() || whole <= scaled(MaxLineWidth) ? whole : whole / 2 + scaled(WrapSlack);
+}
+
+int NoticeBar::preferredWidth() const {
+    return m_message.isEmpty() ? 0 : textWidth() + scaled(2 * NoticeMargin + CloseButtonSize);
+}
+
+QRect NoticeBar::noticeRect() const {
+    const int wide = std::min(width(), preferredWidth());
+    const bool isLong =
+        wide < preferredWidth() || QFontMetrics(noticeFont()).horizontalAdvance(m_message) >= textWidth();
+    const int high = std::min(height(), scaled(isLong ? TwoLineHeight : OneLineHeight));
+    return {width() - wide, (height() - high) / 2, wide, high};
+}
+
+QSize NoticeBar::minimumSizeHint() const {
+    return {0, scaled(TwoLineHeight)};
+}
+
+void NoticeBar::updateLayout() {
+    const QRect around = noticeRect();
+    const int side = scaled(CloseButtonSize);
+    m_close->setIconSize({scaled(14), scaled(14)});
+    m_close->setGeometry(around.right() + 1 - side - scaled(6), around.center().y() - side / 2 + 1, side, side);
+    update();
+}
+
+void NoticeBar::paintEvent(QPaintEvent*) {
+    if (m_message.isEmpty()) return;
+    QPainter p(this);
+    const Theme theme = themeOf(palette());
+    const QRect around = noticeRect();
+    paintRoundedBox(p, around, theme.surface, theme.mutedText);
+    const QRect textRect = around.adjusted(scaled(NoticeMargin), 0, -scaled(NoticeMargin + CloseButtonSize), 0);
+    drawText(p, noticeFont(), theme.text, textRect, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip,
+             hasTwoLines() ? elideToTwoLines(m_message, textRect.width())
+                           : elideWords(m_message, noticeFont(), textRect.width()));
+}
+
+bool NoticeBar::event(QEvent* event) {
+    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+    const auto* help = static_cast<QHelpEvent*>(event);
+    if (noticeRect().contains(help->pos())) QToolTip::showText(help->globalPos(), m_message, this);
+    return true;
+}
+
+}  // namespace qs::ui
+
+#include "moc_notice_bar.cpp"

@@ -1,0 +1,104 @@
+// Lays out the main window. The tabs, the main view, the sidebar and the panels are at the top. The caption, the
+// control bar and the time bar have fixed positions below them. The frame only arranges widgets and does not depend on
+// the ensemble or the trace.
+#pragma once
+
+#include <QList>
+#include <QTimer>
+#include <QWidget>
+
+#include "app/gui/ui/frame/caption_bar.h"
+#include "app/gui/ui/frame/frame_body.h"
+#include "app/gui/ui/frame/workspace.h"
+
+class QMenuBar;
+
+namespace qs::ui {
+
+class TabStrip;
+
+class WindowFrame : public QWidget {
+    Q_OBJECT
+public:
+    static constexpr int TimeBarHeight = 52;  ///< Height of the time bar in unscaled pixels.
+
+    /// Takes ownership of the three widgets. The focus proxy of `timeBar` is the timeline, which gets TimeBarHeight.
+    WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWidget* timeBar, QWidget* parent = nullptr);
+
+    void setPanels(const QList<Panel>& panels) { m_body->setPanels(panels); }
+    void addWorkspace(const Workspace& workspace);
+    void setCornerWidget(QWidget* corner);
+    /// Adds a bar that can appear at any time. Above the controls, it never moves a button away from the pointer.
+    void addBarAboveControls(QWidget* bar);
+    /// Adds a bar below all others. It is visible on every tab and in presenter mode, unless it hides itself.
+    void setFooter(QWidget* footer);
+    /// See TabStrip::showNoticesIn().
+    void showNoticesIn(QMenuBar& menuBar);
+
+    const QList<Workspace>& workspaces() const { return m_workspaces; }
+    /// Opens the workspace, creating its view on first use.
+    void open(int workspace);
+    /// Opens the named workspace, which must exist.
+    void open(const QString& name) { open(indexOf(name)); }
+    /// Reports whether the current workspace now shows the ensemble, and whether it needs the caption and the time bar.
+    void setEnsembleShown(bool shown, bool hasTimeBar);
+    /// Changes Workspace::allowsOverlays of the named workspace.
+    void setOverlaysAllowed(const QString& name, bool allowed);
+    int currentIndex() const { return m_current; }
+    const Workspace& currentWorkspace() const { return m_workspaces.at(m_current); }
+    /// Returns the main view of the current workspace.
+    QWidget* currentView() const { return m_views.at(m_current); }
+    /// Returns the main view of the named workspace, creating it if necessary. The name must be valid.
+    QWidget* view(const QString& name);
+    PanelColumn& panelColumn() { return m_body->panelColumn(); }
+    FrameBody& body() { return *m_body; }
+    NavigationRail& rail() { return m_body->rail(); }
+
+    /// Turns presenter mode on or off. Presenter mode hides everything but the main view and the caption.
+    void setPresenterMode(bool on);
+    /// In presenter mode, shows the tabs at the top, or the controls and the time bar at the bottom, for a few seconds.
+    void revealBars(Qt::Edges edges = Qt::TopEdge | Qt::BottomEdge);
+    /// Reveals the bars of the edge that the pointer reaches, and keeps them visible while it moves over them.
+    void trackPointer(QPoint position);
+    /// Shows a notice that is unrelated to the events of the run. An empty string clears it.
+    void setNotice(const QString& message);
+
+signals:
+    void workspaceOpened(const qs::ui::Workspace& workspace);
+    void exitPresenterModeRequested();
+    void noticeCloseRequested();
+
+protected:
+    /// Moves through the tabs, the main view, the large buttons, the caption, the playback controls, the time bar, the
+    /// sidebar, the open panels and the footer.
+    bool focusNextPrevChild(bool next) override;
+    bool event(QEvent* event) override;
+
+private:
+    int indexOf(const QString& name) const;
+    void ensureView(int workspace);
+    void setBarHeights();
+    void updateBarVisibility();
+    void placeOverlays();
+
+    TabStrip* m_tabs;
+    FrameBody* m_body;
+    CaptionBar* m_captionBar;
+    QWidget* m_buttonArea;  ///< Holds the button rows. Only one row is visible at a time.
+    QWidget* m_playbackControls;
+    QWidget* m_timeBar;
+    QWidget* m_upperBar = nullptr;
+    QWidget* m_footer = nullptr;
+    QWidget* m_lowerBars;  ///< The control bar and the time bar.
+    QTimer m_revealTimer;  ///< Hides the revealed bars.
+    Qt::Edges m_revealedEdges;
+    QList<Workspace> m_workspaces;
+    QList<QWidget*> m_views;
+    /// The button row of each workspace. An entry is null if the workspace has no row or its row has not been created
+    /// yet.
+    QList<QWidget*> m_rows;
+    int m_current = -1;
+    bool m_presenterMode = false;
+};
+
+}  // namespace qs::ui

@@ -1,0 +1,120 @@
+#include "app/gui/ui/widgets/large_button.h"
+
+#include <QKeyEvent>
+#include <QMenu>
+#include <QMouseEvent>
+#include <algorithm>
+
+#include "app/gui/ui/style/flat_style.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/painting.h"
+#include "app/gui/ui/style/theme.h"
+
+namespace qs::ui {
+
+namespace {
+
+constexpr int Margin = 11;
+constexpr int IconSize = 16;
+constexpr int IconGap = 6;
+constexpr int MenuWidth = 28;
+constexpr int MenuArrowSize = 14;
+
+}  // namespace
+
+LargeButton::LargeButton(Icon icon, const QString& text, QWidget* parent) : QAbstractButton(parent), m_icon(icon) {
+    setText(text);
+    setFocusPolicy(Qt::TabFocus);
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    setAttribute(Qt::WA_Hover);
+}
+
+void LargeButton::setPrimary(bool primary) {
+    m_primary = primary;
+    update();
+}
+
+void LargeButton::setMenu(QMenu* menu) {
+    m_menu = menu;
+    menu->setParent(this, menu->windowFlags());
+    updateGeometry();
+}
+
+void LargeButton::reserveWidthFor(const QString& text) {
+    m_alternativeText = text;
+    updateGeometry();
+}
+
+int LargeButton::menuWidth() const {
+    return m_menu ? scaled(MenuWidth) : 0;
+}
+
+/// Reserves space for bold text, so that the width is the same in every state.
+QSize LargeButton::sizeHint() const {
+    const QFontMetrics metrics(uiFont(FontSize::Body, true));
+    const int textWidth = std::max(metrics.size(Qt::TextShowMnemonic, text()).width(),
+                                   metrics.size(Qt::TextShowMnemonic, m_alternativeText).width());
+    return {2 * scaled(Margin) + scaled(IconSize + IconGap) + textWidth + menuWidth(), scaled(Height)};
+}
+
+void LargeButton::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    const Theme theme = themeOf(palette());
+    const bool filled = m_primary && isEnabled();
+    const QColor plainInk = isEnabled() ? theme.text : palette().color(QPalette::Disabled, QPalette::ButtonText);
+    const QColor ink = filled ? theme.textOnAccent : plainInk;
+    QColor fill = filled ? theme.accent : theme.surface;
+    if (isEnabled() && isDown()) fill = filled ? theme.accent.darker(115) : theme.selectionBackground;
+    if (isEnabled() && !isDown() && underMouse()) fill = filled ? theme.accent.darker(106) : theme.raisedSurface;
+    if (!isEnabled()) fill = theme.background;
+    const QColor border = isEnabled() ? theme.controlBorder : theme.border;
+    const QColor line = filled ? fill : border;
+    paintRoundedBox(p, rect(), fill, line);
+    if (hasFocus()) {
+        const int inset = filled ? 3 : 0;
+        paintRoundedBox(p, rect().adjusted(inset, inset, -inset, -inset), Qt::transparent, filled ? ink : theme.accent,
+                        2);
+    }
+    const int side = scaled(IconSize);
+    const QFont font = uiFont(FontSize::Body, filled);
+    const int textWidth = QFontMetrics(font).size(Qt::TextShowMnemonic, text()).width();
+    const int available = width() - menuWidth();
+    const int left = (available - side - scaled(IconGap) - textWidth) / 2;
+    paintIcon(p, m_icon, QRectF(left, (height() - side) / 2.0, side, side), ink);
+    drawText(p, font, ink, QRect(left + side + scaled(IconGap), 0, textWidth + 1, height()),
+             Qt::AlignVCenter | Qt::AlignLeft | Qt::TextShowMnemonic, text());
+    if (!m_menu) return;
+    QColor divider = filled ? theme.textOnAccent : theme.border;
+    p.fillRect(QRect(available, height() / 4, 1, height() / 2), divider);
+    const int open = scaled(MenuArrowSize);
+    paintIcon(p, Icon::DropDown, QRectF(available + (menuWidth() - open) / 2.0, (height() - open) / 2.0, open, open),
+              ink);
+}
+
+void LargeButton::openMenu() {
+    if (m_menu && isEnabled()) m_menu->popup(mapToGlobal(QPoint(0, -m_menu->sizeHint().height())));
+}
+
+void LargeButton::mousePressEvent(QMouseEvent* event) {
+    const bool onMenu = m_menu && event->position().x() >= width() - menuWidth();
+    if (event->button() == Qt::LeftButton && onMenu) return openMenu();
+    QAbstractButton::mousePressEvent(event);
+}
+
+void LargeButton::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Down && m_menu) return openMenu();
+    QAbstractButton::keyPressEvent(event);
+}
+
+void LargeButton::contextMenuEvent(QContextMenuEvent*) {
+    openMenu();
+}
+
+void LargeButton::changeEvent(QEvent* event) {
+    QAbstractButton::changeEvent(event);
+    if (event->type() == QEvent::FontChange || event->type() == QEvent::ApplicationFontChange) updateGeometry();
+}
+
+}  // namespace qs::ui
+
+#include "moc_large_button.cpp"

@@ -1,0 +1,39 @@
+#include "app/gui/views/common/connect_string_field.h"
+
+#include <QPushButton>
+
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/theme.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/code_snippet_box.h"
+
+namespace qs::views {
+
+ConnectStringField::ConnectStringField(const model::LiveStatus& live, QString host, const QString& name)
+    : m_live(live),
+      m_host(std::move(host)),
+      m_address(ui::named(new ui::CodeSnippetBox(this), name)),
+      m_copy(m_address->makeCopyButton(tr("Copy the connect string"))) {
+    m_address->setAccessibleName(tr("Connect string"));
+    m_address->setPlaceholderText(tr("not listening"));
+    m_address->setLineWrapMode(QPlainTextEdit::NoWrap);
+    ui::hbox(this, ui::NoMargins, {{m_address, 1}, m_copy})->setSpacing(6);
+
+    connect(&live, &model::LiveStatus::connectionsChanged, this, &ConnectStringField::refresh);
+    ui::onFontChange(this, [this] { refresh(); });
+    refresh();
+}
+
+void ConnectStringField::refresh() {
+    m_endpoints = withLastKnownPorts(m_live.endpoints(), m_endpoints);
+    const QString address = text();
+    if (m_address->toPlainText() != address) m_address->setPlainText(address);
+
+    m_address->setFont(ui::monospaceFont(ui::uiFont(ui::FontSize::Small)));
+    constexpr int Padding = 24;  // The margins of the box, and the gap before the button.
+    const int textWidth =
+        m_address->fontMetrics().horizontalAdvance(address.isEmpty() ? m_address->placeholderText() : address);
+    setMaximumWidth(std::max(minimumSizeHint().width(), textWidth + ui::scaled(Padding + m_copy->minimumWidth())));
+}
+
+}  // namespace qs::views

@@ -1,0 +1,129 @@
+#include "app/gui/views/common/message_style.h"
+
+#include <QCoreApplication>
+#include <cmath>
+
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/paint_cache.h"
+#include "app/gui/ui/style/painting.h"
+#include "app/model/store/text.h"
+
+namespace qs::views {
+
+namespace {
+
+QString slotMessageLabel(const MessageType& type, const QString& name, const trace::SentSlot& content) {
+    if (type.subject == MessageSubject::Ballot) return name + u' ' + model::toQString(content.ballot);
+
+    if (type.subject == MessageSubject::Entries && content.count == 0)
+        return QCoreApplication::translate("MessageLabel", "%1 (empty)").arg(name);
+    if (type.subject == MessageSubject::Entries && content.count > 1)
+        return QStringLiteral("%1 #%2-%3").arg(name).arg(content.slot + 1 - content.count).arg(content.slot);
+
+    // Of the heartbeats that carry a term instead of a ballot, only the replies name an entry.
+    const bool namesEntryOfTerm = !content.ballot.proposer() && content.slot != 0;
+    if (type.purpose == MessagePurpose::Heartbeat && namesEntryOfTerm)
+        return QCoreApplication::translate("MessageLabel", "%1 reply").arg(name);
+
+    if (type.subject == MessageSubject::None || content.slot == 0) return name;
+    return QStringLiteral("%1 #%2").arg(name).arg(content.slot);
+}
+
+}  // namespace
+
+QColor colorOf(MessagePurpose purpose, const Theme& t) {
+    switch (purpose) {
+        case MessagePurpose::Vote:
+            return t.vote;
+        case MessagePurpose::Sync:
+            return t.sync;
+        case MessagePurpose::Proposal:
+            return t.proposal;
+        case MessagePurpose::Ack:
+            return t.ack;
+        case MessagePurpose::Commit:
+            return t.commit;
+        case MessagePurpose::Request:
+            return t.request;
+        case MessagePurpose::Heartbeat:
+            return t.heartbeat;
+    }
+    return t.mutedText;
+}
+
+QColor colorOf(trace::Role role, const Theme& t) {
+    switch (role) {
+        case trace::Role::Down:
+            return t.downNode;
+        case trace::Role::Looking:
+            return t.lookingNode;
+        case trace::Role::Following:
+            return t.followerNode;
+        case trace::Role::Leading:
+            return t.leaderNode;
+        case trace::Role::Observing:
+            return t.observerNode;
+    }
+    return t.mutedText;
+}
+
+QColor candidateColor(NodeId candidate, const Theme& t) {
+    const std::array hues{t.request, t.followerNode, t.vote, t.accent, t.sync};
+    return hues[candidate.value % hues.size()];
+}
+
+NodeId candidateOf(const trace::MessageSent& message) {
+    if (message.slot() && typeOf(message.kind).phase == SequencePhase::Prepare)
+        return message.slot()->ballot.proposer();
+    const trace::SentVote* vote = message.vote();
+    return vote && vote->senderRole == trace::Role::Looking ? vote->voteFor : NodeId();
+}
+
+QString messageName(const trace::MessageSent& message) {
+    return message.vote() && message.vote()->senderRole != trace::Role::Looking ? QStringLiteral("REPLY")
+                                                                                : messageName(message.kind);
+}
+
+QString messageName(MessageKind kind) {
+    return typeOf(kind).payload == MessagePayload::Vote ? QStringLiteral("VOTE") : model::toQString(kind);
+}
+
+QString messageLabel(const trace::MessageSent& message) {
+    const MessageType& type = typeOf(message.kind);
+    QString name = messageName(message.kind);
+    if (const trace::SentBallot* ballot = message.ballot())
+        return ballot->ballot ? name + u' ' + model::toQString(ballot->ballot) : name;
+    if (const trace::SentSlot* content = message.slot()) return slotMessageLabel(type, name, *content);
+
+    if (const trace::SentVote* vote = message.vote()) {
+        if (!vote->voteFor) return name;
+        const QString pattern = candidateOf(message) ? QCoreApplication::translate("MessageLabel", "VOTE for %1")
+                                                     : QCoreApplication::translate("MessageLabel", "REPLY: %1 leads");
+        return pattern.arg(vote->voteFor.value);
+    }
+
+    const bool namesZxid = type.subject == MessageSubject::Position || type.subject == MessageSubject::LastZxid;
+    return namesZxid && message.zxid() != Zxid{} ? name + u' ' + model::toQString(message.zxid()) : name;
+}
+
+QString moreMessagesSuffix(int count) {
+    return u' ' + QCoreApplication::translate("MessageLabel", "+%n message(s)", nullptr, count);
+}
+
+void paintArrowhead(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& color) {
+    const QPointF ahead = QPointF(std::cos(angle), std::sin(angle)) * length / 2;
+    const QPointF aside = QPointF(-ahead.y(), ahead.x()) * 1.2;
+    ui::drawPolygon(p, Qt::NoPen, color, QPolygonF{middle + ahead, middle - ahead + aside, middle - ahead - aside});
+}
+
+void paintNodeBadge(QPainter& p, const QRectF& box, const QString& name, const QColor& color, const Theme& theme) {
+    QFont font = ui::uiFont(ui::FontSize::Small, true);
+    font.setPixelSize(std::max(font.pixelSize(), qRound(box.height() * 0.42)));
+    ui::paintCached(p, box, qHashMulti(0, name, font, color.rgba(), theme.surface.rgba()),
+                    [&](QPainter& cache, const QRectF& at) {
+                        ui::drawEllipse(cache, Qt::NoPen, color, at);
+                        ui::drawText(cache, font, theme.surface, at, Qt::AlignCenter | Qt::TextDontClip, name);
+                    });
+}
+
+}  // namespace qs::views

@@ -1,0 +1,504 @@
+#include "app/gui/views/playback/caption_controller.h"
+
+#include <QAction>
+#include <QCoreApplication>
+#include <QKeyEvent>
+#include <algorithm>
+
+#include "app/common/plain_text.h"
+#include "app/common/slow_motion.h"
+#include "app/gui/ui/style/icons.h"
+#include "app/gui/views/common/message_style.h"
+#include "app/model/clients/client_info.h"
+#include "app/model/index/caption_causes.h"
+#include "app/model/run/branch_comparison.h"
+#include "app/model/store/command_sink.h"
+#include "app/model/store/replay.h"
+#include "app/model/store/text.h"
+#include "app/model/text/caption_text.h"
+#include "app/model/text/protocol_presenter.h"
+#include "engine/base/overload.h"
+#include "engine/trace/command/command.h"
+
+namespace qs::views {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Minimum interval between caption updates while the ensemble runs. In slow motion, events are further apart than
+/// this.
+constexpr int CaptionRefreshMs = 100;
+/// Base display time of a status message. An additional time per character is added.
+constexpr int MinNoticeMs = 4000;
+constexpr int NoticeMsPerChar = 100;
+constexpr int SameActionMs = 500;  ///< Responses to commands that were submitted together arrive within this time.
+
+/// Returns the recipe whose client the caption is about, or nullopt if there is none.
+std::optional<command::Recipe> recipeOf(const model::Caption& caption, const model::TraceIndex& index) {
+    const model::RecipeTracker& recipes = index.shownState().recipes();
+    const model::RecipeClient* client =
+        caption.sessions.empty() ? nullptr : recipes.clientOf(*caption.sessions.begin());
+    const auto nameIn = []<class E>(const E& event) {
+        if constexpr (requires { event.client.index; }) return event.client;
+        if constexpr (std::is_same_v<E, trace::FaultChanged>) return event.text;
+        return trace::TextRef();
+    };
+    const auto named = recipes.clients().find(index.tables().text(std::visit(nameIn, caption.record.event)));
+    if (named != recipes.clients().end()) client = &named->second;
+    return client && client->session ? std::optional(client->recipe) : std::nullopt;
+}
+
+}  // namespace
+
+CaptionController::CaptionController(const model::ViewContext& context, QObject* parent, Scope scope)
+    : QObject(parent),
+      m_index(context.run.index),
+      m_requests(context.run.clients.requests),
+      m_state(context.run.viewState),
+      m_live(context.live),
+      m_scope(scope),
+      m_backAction(makeAction(tr("&Back to previous caption"), tr("Back"), QKeySequence(u"Alt+Left"_s),
+                              &CaptionController::goBack)),
+      m_forwardAction(makeAction(tr("&Forward to next caption"), tr("Forward"), QKeySequence(u"Alt+Right"_s),
+                                 &CaptionController::goForward)),
+      m_whyAction(
+          makeAction(tr("&Why? Go to cause"), tr("Why?"), QKeySequence(u"Ctrl+Left"_s), &CaptionController::goToCause)),
+      m_goToLiveAction(
+          makeAction(tr("&Go to live"), tr("Go to live"), QKeySequence(u"Ctrl+End"_s), &CaptionController::goToLive)),
+      m_wasPaused(context.live.speedSetting().paused) {
+    // Presentation remotes send these keys.
+    m_backAction->setShortcuts({m_backAction->shortcut(), Qt::Key_PageUp});
+    m_forwardAction->setShortcuts({m_forwardAction->shortcut(), Qt::Key_PageDown});
+    m_backAction->setIcon(ui::lineIcon(ui::Icon::Back));
+    m_forwardAction->setIcon(ui::lineIcon(ui::Icon::Forward));
+    m_whyAction->setIcon(ui::lineIcon(ui::Icon::Cause));
+    m_backAction->setToolTip(tr("Go to the previous caption (Alt+Left)"));
+    m_goToLiveAction->setToolTip(tr("Return to the live view and follow new events (Ctrl+End)"));
+    m_sameActionTimer.setObjectName(u"sameActionTimer"_s);
+    m_sameActionTimer.setSingleShot(true);
+    m_timer.setObjectName(u"captionTimer"_s);
+    m_timer.setSingleShot(true);
+    connect(&m_timer, &QTimer::timeout, this, [this] {
+        if (m_isStale) refreshThrottled();
+    });
+    connect(&m_index, &model::TraceIndex::updated, this, &CaptionController::refreshThrottled);
+    connect(&m_state, &model::ViewState::selectionChanged, this, &CaptionController::refreshNow);
+    connect(&m_index, &model::TraceIndex::cursorChanged, this, &CaptionController::refreshNow);
+    connect(&context.live, &model::LiveStatus::noticePosted, this, &CaptionController::showNotice);
+    connect(&context.live, &model::LiveStatus::commandFinished, this, &CaptionController::dismissStaleNotice);
+    connect(&context.live, &model::LiveStatus::playbackChanged, this, &CaptionController::dismissOnPauseChange);
+    connect(&context.live, &model::LiveStatus::playbackChanged, this, &CaptionController::refreshForward);
+    connect(&context.live, &model::LiveStatus::ensembleFailed, this, &CaptionController::refreshNow);
+    connect(&context.live, &model::LiveStatus::refreshRequested, this, &CaptionController::refreshNow);
+    connect(&m_live.branches(), &model::BranchState::comparisonChanged, this, &CaptionController::followComparison);
+    followComparison();
+}
+
+void CaptionController::followComparison() {
+    if (const model::BranchComparison* comparison = m_live.branches().comparison())
+        connect(comparison, &model::BranchComparison::changed, this, [this] {
+            stopAtCaptionOfOtherRun();
+            if (m_index.isLive()) {
+                refreshThrottled();
+            } else {
+                refreshNow();
+            }
+        });
+    refreshNow();
+}
+
+/// The other run trails the live one, so its caption is already history when it appears.
+void CaptionController::stopAtCaptionOfOtherRun() {
+    const std::optional<VirtualTime> from = std::exchange(m_runningFrom, std::nullopt);
+    if (!from || !m_index.isLive()) return;
+    const model::TraceIndex& other = m_live.branches().comparison()->context().run.index;
+    const auto next = other.captions().nextCaptionCursor(other.records().lastSeqAt(*from));
+    if (next && next->time < m_index.now()) return goTo({next->time});
+    if (!m_live.speedSetting().paused || other.liveState().now() < m_index.now()) m_runningFrom = from;
+}
+
+QAction* CaptionController::makeAction(const QString& text, const QString& shortText, const QKeySequence& keys,
+                                       void (CaptionController::*handler)()) {
+    auto* action = new QAction(text, this);
+    action->setIconText(shortText);
+    action->setShortcut(keys);
+    connect(action, &QAction::triggered, this, handler);
+    return action;
+}
+
+/// The caption must describe the state that is drawn, so it never waits for the user to finish reading.
+void CaptionController::refreshThrottled() {
+    m_isStale = m_index.isLive();
+    if (!m_isStale || (m_timer.isActive() && !m_live.speedSetting().paused)) return;
+    refreshNow();
+    m_timer.start(CaptionRefreshMs);
+}
+
+void CaptionController::refreshNow() {
+    m_isStale = false;
+    const model::CaptionLog& log = m_index.captions();
+    const quint64 seq = m_index.shownState().seq();
+    const model::Caption* caption = log.captionAt(seq);
+    const bool isNewCaption = caption && caption->record.seq != m_noticeCaptionSeq;
+    if (isNewCaption && !m_noticeTimer.isActive()) dismissNotice();
+    m_backAction->setEnabled(log.previousCaptionCursor(seq).has_value());
+    refreshForward();
+    if (m_live.capabilities().isReadOnly) {
+        m_goToLiveAction->setText(tr("&Go to end"));
+        m_goToLiveAction->setIconText(tr("Go to end"));
+        m_goToLiveAction->setToolTip(tr("Go to the end of the recording (Ctrl+End)"));
+    }
+    m_goToLiveAction->setEnabled(!m_index.isLive());
+    const bool isExplained = subjectToExplain().has_value();
+    m_whyAction->setEnabled(isExplained || displayedCause() != 0);
+    if (isExplained) {
+        m_whyAction->setToolTip(tr("Show the explanation on the Debug tab (Ctrl+Left)"));
+    } else if (m_whyAction->isEnabled()) {
+        m_whyAction->setToolTip(tr("Go to the event that caused this one (Ctrl+Left)"));
+    } else {
+        m_whyAction->setToolTip(tr("No earlier event caused this one."));
+    }
+    const CaptionParts newText = currentText();
+    if (newText == m_captionText) return;
+    m_captionText = newText;
+    emit changed();
+}
+
+/// Updates the Forward action. In the live view, this action runs the ensemble until the next caption.
+void CaptionController::refreshForward() {
+    const bool live = m_index.isLive();
+    m_forwardAction->setEnabled(!live || (m_live.capabilities().hasTimeControl && m_live.failureReason().isEmpty()));
+    m_forwardAction->setToolTip(live ? tr("Run until the next caption, then pause (Alt+Right)")
+                                     : tr("Go to the next caption, or go live after the last caption (Alt+Right)"));
+}
+
+const model::Caption* CaptionController::shownCaption(quint64 seq) const {
+    constexpr int MaxSkipped = 200;
+    if (m_state.isReplayingAction()) seq = m_state.replay()->stopAt(m_state.replayPosition()).captionSeq;
+    const model::Caption* caption = m_index.captions().unmergedCaptionAt(seq);
+    for (int i = 0; caption && m_state.shownRecipe() && i < MaxSkipped; ++i) {
+        const std::optional<command::Recipe> recipe = recipeOf(*caption, m_index);
+        if (!recipe || recipe == m_state.shownRecipe()) break;
+        caption = m_index.captions().captionAt(caption->record.seq - 1);
+    }
+    return caption;
+}
+
+CaptionController::CaptionParts CaptionController::currentText() const {
+    const quint64 seq = m_index.shownState().seq();
+    if (m_index.isLive() && !m_live.failureReason().isEmpty())
+        return {tr("The ensemble has stopped."), model::asSentence(m_live.failureReason()), {}};
+    if (m_state.isReplayingAction()) return replayText(*m_state.replay());
+    if (m_scope == Scope::Pane) return eventText(seq);
+    const model::BranchComparison* comparison = m_live.branches().comparison();
+    CaptionParts event = comparison ? CaptionParts{{}, comparison->outcome(), comparison->summary()} : eventText(seq);
+    const QString brief = joinSentences({event.title, event.description}).trimmed();
+    if (const trace::Narration* narration = m_index.captions().narrationAt(seq))
+        return {{}, tr("\u201c%1\u201d").arg(model::translated(narration->message)), brief};
+    return event;
+}
+
+CaptionController::CaptionParts CaptionController::eventText(quint64 seq) const {
+    if (const auto* command = displayedCommand()) return describeCommand(*command);
+    const model::Caption* caption = shownCaption(seq);
+    if (!caption)
+        return {{},
+                m_index.records().firstSeq() > 1 ? model::presenterOf(m_index).statusText(m_index)
+                                                 : tr("Nothing has happened yet."),
+                {}};
+    const model::CaptionText text = model::captionText(*caption, m_index, m_requests);
+    const QString violationText = latestViolationText(seq);
+    const QString title = tr("%1.", "a title before its sentence").arg(text.title);
+    if (CaptionParts step = stepText(*caption); !step.title.isEmpty()) {
+        // An old caption may describe an earlier term or epoch, and would read as the cause of this step.
+        constexpr VirtualTime MaxCaptionAge = VirtualTime::ofMs(2000);
+        const bool isRecent = m_index.now() - caption->record.at <= MaxCaptionAge;
+        step.explanation = isRecent ? tr("Before that: %1 %2").arg(title, text.summary) : QString();
+        if (!violationText.isEmpty()) step.explanation = violationText;
+        return step;
+    }
+    // Omit the explanation if the Paxos view already shows the same text as its headline.
+    const bool isHeadline = traitsOf(m_index.settings().protocol).hasRoles &&
+                            text.explanation == model::presenterOf(m_index).statusText(m_index);
+    const QString why = isHeadline || m_state.isAwaitingPrediction() ? QString() : text.explanation;
+    return {title, text.summary, violationText.isEmpty() ? why : violationText};
+}
+
+CaptionController::CaptionParts CaptionController::stepText(const model::Caption& latest) const {
+    const model::RecordStore& records = m_index.records();
+    const quint64 last = m_index.shownState().seq();
+    bool isStopped =
+        m_index.isLive() ? m_live.speedSetting().paused : m_state.cursor().value_or(Cursor()).recordSeq != 0;
+    if (const model::Replay* replay = m_state.replay())
+        isStopped = replay->stopAt(m_state.replayPosition()).position == m_state.replayPosition();
+    if (!isStopped || records.at(last).at != m_index.now() || m_state.shownRecipe() ||
+        traitsOf(m_index.settings().protocol).hasRoles)
+        return {};
+    const trace::Record& input = records.at(records.startOfStep(last));
+    if (input.seq <= latest.lastSeq || slow_motion::isHeartbeatOrTimerRecord(input)) return {};
+    return describeStep();
+}
+
+CaptionController::CaptionParts CaptionController::describeStep() const {
+    const model::RecordStore& records = m_index.records();
+    const quint64 last = m_index.shownState().seq();
+    quint64 first = records.startOfStep(last);
+    // Under load, the inputs of a real server can share a timestamp, and then look like one step.
+    if (const model::Replay* replay = m_state.replay(); replay && first < replay->callSeq && replay->callSeq <= last)
+        first = replay->callSeq;
+    const trace::Record& input = records.at(first);
+
+    CaptionParts out;
+    const QString node = model::toQString(input.node);
+    if (const auto* received = trace::as<trace::MessageReceived>(input)) {
+        const auto* sent = trace::as<trace::MessageSent>(records.at(received->sent));
+        out.title =
+            tr("Node %1 receives %2 from node %3.")
+                .arg(node, sent ? messageLabel(*sent) : messageName(received->kind), model::toQString(received->from));
+    } else if (isOneOf<trace::Persisted, trace::SlotAccepted, trace::VoteSaved, trace::VersionStored>(input.event)) {
+        out.title = tr("Node %1 finishes a disk write.").arg(node);
+    } else if (trace::as<trace::ClientCall>(input)) {
+        out.title = tr("Node %1 receives a client's request.").arg(node);
+    } else if (trace::as<trace::ResponseReceived>(input)) {
+        out.title = tr("The client receives the response.");
+    }
+    for (quint64 seq = input.seq + 1; seq <= last; ++seq) {
+        const trace::Record& effect = records.at(seq);
+        if (const auto* sent = trace::as<trace::MessageSent>(effect))
+            out.description = tr("It sends %1.").arg(messageLabel(*sent));
+        if (trace::as<trace::TxnLogged>(effect)) out.description = tr("It appends the transaction to its log.");
+        if (trace::as<trace::Applied>(effect)) out.description = tr("It applies the transaction.");
+        if (trace::as<trace::ClientReturn>(effect)) out.description = tr("It responds to the client.");
+    }
+    return out;
+}
+
+CaptionController::CaptionParts CaptionController::replayText(const model::Replay& replay) const {
+    const quint64 seq = m_index.shownState().seq();
+    CaptionParts out;
+    if (shownCaption(seq)) {
+        out = eventText(seq);
+    } else if (seq >= replay.callSeq) {
+        out = describeStep();
+    }
+
+    const trace::Record& request = m_index.records().at(replay.callSeq);
+    if (const auto* call = trace::as<trace::ClientCall>(request); call && out.title.isEmpty()) {
+        out.title = tr("A request is sent to node %1.").arg(model::toQString(request.node));
+        out.description =
+            model::elidedCommandText(model::toQString(trace::opcodeName(call->opcode) + ' ' + replay.path));
+    }
+
+    out.explanation = latestViolationText(seq);
+    if (out.explanation.isEmpty()) out.explanation = replayNote(replay);
+    return out;
+}
+
+QString CaptionController::replayNote(const model::Replay& replay) const {
+    const QString duration = model::durationText(replay.realDuration);
+    QString what = tr("This is a slow replay of events that took %1.").arg(duration);
+    if (replay.realDuration.isNever()) {
+        what = tr("This is a slow replay of a request. No response arrives during the replay.");
+    } else if (replay.kind == model::Replay::Kind::Request) {
+        what = tr("This is a slow replay of a request that took %1.").arg(duration);
+    }
+
+    if (replay.otherRequestCount > 0)
+        return joinSentences({what, tr("It leaves out %n other request(s).", nullptr, replay.otherRequestCount)});
+    const bool hasServers = m_live.capabilities().runsInBackground && !m_live.hasClusterStopped();
+    return hasServers ? joinSentences({what, tr("The servers are still running at full speed.")}) : what;
+}
+
+/// Describes the latest violation up to record `seq`. Returns an empty string if all invariants hold.
+QString CaptionController::latestViolationText(quint64 seq) const {
+    const std::vector<trace::Violation>& all = m_index.violations();
+    const auto newest =
+        std::find_if(all.rbegin(), all.rend(), [seq](const trace::Violation& each) { return each.recordSeq <= seq; });
+    if (newest == all.rend()) return {};
+    // Paxos lessons refer to the invariants as safety rules.
+    const bool hasRoles = traitsOf(m_index.settings().protocol).hasRoles;
+    return model::asSentence(
+        (hasRoles ? tr("Safety violated: %1") : tr("Invariant violated: %1")).arg(model::translated(newest->text)));
+}
+
+/// Describes a command. Commands are the root cause of most events.
+CaptionController::CaptionParts CaptionController::describeCommand(const trace::CommandIssued& command) const {
+    const auto title = [&] {
+        switch (command.source) {
+            case trace::CommandSource::User:
+                return tr("Your command.");
+            case trace::CommandSource::Scenario:
+                return tr("Scenario command.");
+            case trace::CommandSource::ExternalClient:
+                return tr("External client request.");
+            case trace::CommandSource::Campaign:
+                break;
+        }
+        return tr("Fuzzer command.");
+    };
+    const std::string& text = m_index.tables().text(command.text);
+    const QString effect = effectOf(text);
+    const QString brief = model::elidedCommandText(model::toQString(text));
+    if (text.starts_with("inject ") && command.source == trace::CommandSource::ExternalClient)
+        return {tr("Fault injected."), brief, {}};
+    if (effect.isEmpty()) return {title(), brief, tr("No event in the ensemble caused this command.")};
+    return {title(), effect, tr("Command: %1").arg(brief)};
+}
+
+/// Describes the effect of the command `text`: a client request, or the first event that the command caused. Returns an
+/// empty string if the command caused no event with a caption.
+QString CaptionController::effectOf(const std::string& text) const {
+    const Result<command::Command> parsed = command::parse(text);
+    const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
+    if (request) return tr("%1 sent this request.").arg(model::capitalizedClientName(request->client));
+    constexpr int MaxLookahead = 8;  // a command takes effect within a few captions
+    const model::CaptionLog& log = m_index.captions();
+    const quint64 seq = m_index.shownState().seq();
+    auto each = std::ranges::upper_bound(log.captions(), seq, {}, [](const model::Caption& c) { return c.record.seq; });
+    for (int i = 0; i < MaxLookahead && each != log.captions().end(); ++i, ++each)
+        if (model::causeSeqOf(*each, log, m_index.records()) == seq)
+            return model::asSentence(model::captionText(*each, m_index, m_requests).title);
+    return {};
+}
+
+void CaptionController::showNotice(const QString& notice) {
+    const model::Caption* caption = m_index.captions().captionAt(m_index.shownState().seq());
+    m_notice = model::asSentence(notice);
+    m_noticeCaptionSeq = caption ? caption->record.seq : 0;
+    m_noticeTimer.start(MinNoticeMs + NoticeMsPerChar * static_cast<int>(m_notice.size()));
+    m_sameActionTimer.start(SameActionMs);
+    QCoreApplication::instance()->installEventFilter(this);
+    emit noticeChanged();
+}
+
+void CaptionController::dismissNotice() {
+    if (m_notice.isEmpty()) return;
+    m_notice.clear();
+    QCoreApplication::instance()->removeEventFilter(this);
+    emit noticeChanged();
+}
+
+void CaptionController::dismissStaleNotice() {
+    if (!m_sameActionTimer.isActive()) dismissNotice();
+}
+
+/// Dismisses the status message when the user pauses or resumes the run.
+void CaptionController::dismissOnPauseChange() {
+    const bool paused = m_live.speedSetting().paused;
+    if (std::exchange(m_wasPaused, paused) != paused) dismissNotice();
+}
+
+/// Dismisses the notice on Esc. The key event is still delivered to the focused view.
+bool CaptionController::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Escape) dismissNotice();
+    return QObject::eventFilter(watched, event);
+}
+
+const trace::CommandIssued* CaptionController::displayedCommand() const {
+    const quint64 seq = m_index.shownState().seq();
+    if (m_index.isLive() || !m_index.records().contains(seq)) return nullptr;
+    return trace::as<trace::CommandIssued>(m_index.records().at(seq));
+}
+
+quint64 CaptionController::displayedCause() const {
+    const model::Caption* shown = displayedCommand() ? nullptr : shownCaption(m_index.shownState().seq());
+    const model::RecordStore& records = m_index.records();
+    while (shown) {
+        // A caption in the same step has no position of its own, so continue with its cause.
+        const quint64 cause = model::causeSeqOf(*shown, m_index.captions(), records);
+        const model::Caption* earlier = m_index.captions().unmergedCaptionAt(cause);
+        if (!earlier || earlier == shown || earlier->record.seq != cause ||
+            records.endOfStep(cause) < shown->record.seq)
+            return cause;
+        shown = earlier;
+    }
+    return 0;
+}
+
+void CaptionController::setExplainer(Explainer explainer) {
+    m_explainer = std::move(explainer);
+    refreshNow();
+}
+
+std::optional<model::CaptionSubject> CaptionController::subjectToExplain() const {
+    if (!m_explainer || displayedCommand()) return std::nullopt;
+
+    // A request that the user has opened may have no caption of its own.
+    const trace::Record& selected = m_index.records().at(m_state.selectedRecord());
+    if (!m_index.isLive() && trace::as<trace::ClientCall>(selected))
+        return model::CaptionSubject{.time = selected.at, .callSeq = selected.seq};
+
+    const model::Caption* shown = shownCaption(m_index.shownState().seq());
+    if (!shown) return std::nullopt;
+
+    // The captions guess the cause of an expiry from the injected faults. Real processes also have other faults.
+    const bool isRealExpiry = shown->isSessionExpired && m_index.extent().startUnixMs != 0;
+    if (!isRealExpiry && displayedCause() != 0) return std::nullopt;
+    return model::subjectOf(*shown, m_index.records());
+}
+
+/// Moves to `cursor` and selects the event that the caption there describes, rather than the messages sent after the
+/// event.
+void CaptionController::goTo(const Cursor& cursor) {
+    dismissNotice();
+    const model::Caption* caption = m_index.captions().captionAt(cursor.recordSeq);
+    const bool isAtCaption = caption && m_index.captions().cursorFor(*caption) == cursor;
+    const std::uint64_t seq = isAtCaption ? caption->record.seq : cursor.recordSeq;
+    m_state.selectRecord(m_state.isPresenting() ? 0 : seq);
+    m_state.setCursor(cursor);
+}
+
+void CaptionController::goBack() {
+    std::optional<Cursor> cursor = m_index.captions().previousCaptionCursor(m_index.shownState().seq());
+    if (model::BranchComparison* comparison = m_live.branches().comparison(); comparison && cursor) {
+        // Two runs share only the time, so go to the latest caption of either one before the playhead.
+        for (const model::TraceIndex* index : {&m_index, &std::as_const(comparison->context().run.index)}) {
+            const auto stop = index->captions().lastStop(index->records().lastSeqAt(m_index.now() - VirtualTime{1}));
+            if (stop && stop->time > cursor->time && stop->time < m_index.now())
+                cursor = index == &m_index ? *stop : Cursor{stop->time};
+        }
+    }
+    if (cursor) goTo(*cursor);
+}
+
+void CaptionController::goForward() {
+    if (m_index.isLive()) {
+        dismissNotice();
+        if (m_live.branches().comparison() && !m_runningFrom) m_runningFrom = m_index.now();
+        return emit m_live.nextCaptionRequested();
+    }
+    std::optional<Cursor> cursor = m_index.captions().nextCaptionCursor(m_index.shownState().seq());
+    if (model::BranchComparison* comparison = m_live.branches().comparison()) {
+        const model::TraceIndex& other = comparison->context().run.index;
+        const auto next = other.captions().nextCaptionCursor(other.records().lastSeqAt(m_index.now()));
+        if (next && next->time < (cursor ? cursor->time : m_index.liveState().now())) cursor = Cursor{next->time};
+        // The live state is only slightly ahead of the other run's last caption, so do not stop there.
+        if (!next && !cursor) goToLive();
+        if (m_index.isLive()) return goForward();
+    }
+    if (cursor) {
+        goTo(*cursor);
+    } else {
+        goToLive();
+    }
+}
+
+void CaptionController::goToCause() {
+    if (const auto subject = subjectToExplain()) return m_explainer(*subject);
+
+    const quint64 cause = displayedCause();
+    if (cause == 0) return;
+    const model::Caption* caption = m_index.captions().captionAt(cause);
+    const bool hasCaption = caption && caption->record.seq == cause;
+    goTo(hasCaption ? m_index.captions().cursorFor(*caption) : Cursor{m_index.records().at(cause).at, cause});
+}
+
+void CaptionController::goToLive() {
+    dismissNotice();
+    m_state.setCursor({});
+}
+
+}  // namespace qs::views
+
+#include "moc_caption_controller.cpp"

@@ -1,0 +1,142 @@
+// Controls virtual time: pause, step, speed, run until and record. It owns the actions for menus and buttons, and emits
+// the user's requests as signals. When viewing history, Resume replays the recorded run. It can also pause the run at
+// each new caption. The speed is stored in LiveStatus so that it outlives the window.
+//
+// Real processes cannot be paused. For them, the same actions control only replays and the playback of history.
+#pragma once
+
+#include <QObject>
+#include <optional>
+
+#include "app/common/stop_condition.h"
+#include "app/gui/ui/frame/playback_controls.h"
+#include "app/model/index/trace_index.h"
+#include "app/model/run/live_status.h"
+#include "engine/trace/command/command.h"
+
+class QMenu;
+
+namespace qs::views {
+
+class AutoReplay;
+class HistoryPlayer;
+
+class PlaybackController : public QObject {
+    Q_OBJECT
+public:
+    /// `window` becomes the parent of this object, its menus and its dialogs.
+    PlaybackController(const model::TraceIndex& index, model::ViewState& state, model::LiveStatus& live,
+                       QWidget& window);
+
+    const SpeedSettings& speedSetting() const { return m_live.speedSetting(); }
+    bool canControlTime() const { return m_live.capabilities().hasTimeControl; }
+    QAction* pauseAction() const { return m_pause; }
+    /// Returns the action that pauses the run, or advances to the next message if the run is already paused.
+    QAction* stepAction() const { return m_stepMessage; }
+    /// Returns the actions for the Ensemble menu: those that have a shortcut. The others are in speedMenu().
+    QList<QAction*> actions() const;
+    QMenu* speedMenu() const { return m_speedMenu; }
+    /// Returns the action that sets the playback speed to real time.
+    QAction* realTimeAction() const { return m_realTime; }
+    /// Returns the checkable action that makes the run pause at each new caption.
+    QAction* pauseAtCaptionsAction() const { return m_pauseAtCaptions; }
+    /// Returns the checkable action that turns the replays of real processes on and off.
+    QAction* replayActionsAction() const { return m_replayActions; }
+    /// See AutoReplay::setAnimationVisible().
+    void setAnimationVisible(bool isVisible);
+    /// Replays the request whose ClientCall record is `callSeq`.
+    void replayRequest(quint64 callSeq);
+    /// Plays the history from `time` on.
+    void replayFrom(VirtualTime time);
+
+public slots:
+    /// Pauses or resumes the run. Resuming also turns off manual delivery and returns from history to the live state.
+    void setPaused(bool paused);
+    /// Turns manual delivery on or off. Turning it on pauses the run and holds every message. Turning it off resumes
+    /// the run at the previous speed.
+    void setManualDelivery(bool on);
+    /// Pauses the run, or advances to the next message if the run is already paused. During manual delivery, virtual
+    /// time does not advance, and a Paxos run performs the step returned by nextStep(). If the user is viewing history,
+    /// moves the cursor by one step instead.
+    void step();
+    /// Runs until the next caption, then pauses. A second call in the meantime skips the slow motion.
+    void runToNextCaption();
+    void requestSpeed(const qs::SpeedSettings& setting);
+    /// Marks the run as paused at its goal, and emits goalReached().
+    void handleGoalReached();
+    /// Emits runUntilRequested() so that the run continues until it reaches `goal`. Does nothing on a real-time
+    /// backend.
+    void runUntil(const qs::StopCondition& goal);
+    /// Runs to `goal` at full speed, then continues at the current speed. Does nothing on a real-time backend.
+    void fastForwardTo(const qs::StopCondition& goal);
+    /// Cancels the pending run-until condition. The run continues at its current speed.
+    void cancelGoal();
+    /// Goes to the live state without resuming a paused run. Returns false if the view was already live.
+    bool leaveHistory();
+    /// Selects the next speed in the 1-2-5 series: slower if `direction` is negative, faster if it is positive.
+    void stepSpeed(int direction);
+
+signals:
+    void speedRequested(const qs::SpeedSettings& setting);
+    void stepEventRequested();
+    void stepMessageRequested();
+    /// Emitted when the user takes a single manual step, such as delivering one message.
+    void manualStepRequested(const qs::command::Command& step);
+    void runUntilRequested(const qs::StopCondition& goal);
+    /// Emitted by handleGoalReached() when the run has paused at its goal.
+    void goalReached();
+
+private:
+    void makeUntilMenu();
+    void makeSpeedMenu();
+    QAction* addSpeedAction(QMenu& menu, const QString& title, const SpeedSettings& setting);
+    QAction* addToggleAction(const QString& title, bool SpeedSettings::*field, void (PlaybackController::*set)(bool));
+    void setPauseAtCaptions(bool on);
+    void setReplaysActions(bool on);
+    /// Returns the first record of the latest caption, or 0 if there is no caption yet.
+    quint64 latestCaptionSeq() const;
+    void pauseIfNewCaption();
+    void onCursorChanged();
+    /// Pauses or resumes. When viewing history, replays the recorded run from the cursor.
+    /// Moves the cursor, and calls `start` as soon as the records there are in memory.
+    void replayWhenLoaded(const Cursor& cursor, const std::function<void()>& start);
+    bool isLoaded(const Cursor& cursor) const;
+    void togglePause();
+    void followBranches();
+    void showRunUntilDialog();
+    void stepManually();
+    void refreshPause();
+    void refresh();
+
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
+    model::LiveStatus& m_live;
+    QWidget& m_window;
+    HistoryPlayer* m_historyPlayer;
+    AutoReplay* m_autoReplay;
+    ui::PauseAction* m_pause;
+    QAction* m_stepEvent;
+    QAction* m_stepMessage;
+    QMenu* m_untilMenu;
+    QMenu* m_speedMenu;
+    QAction* m_realTime = nullptr;
+    QAction* m_pauseAtCaptions = nullptr;
+    QAction* m_manualDelivery = nullptr;
+    QAction* m_replayActions = nullptr;
+    quint64 m_latestCaptionSeq = 0;  ///< The last result of latestCaptionSeq().
+    /// The speed to restore when the run-until condition is met, or nullopt to stay paused.
+    std::optional<SpeedSettings> m_speedAfterGoal;
+    /// True while running until a condition is met. New captions do not pause the run during this time.
+    bool m_isRunningToGoal = false;
+    bool m_pauseOnce = false;        ///< Pause only at the next caption, not at every caption.
+    bool m_skipsSlowMotion = false;  ///< Slow motion is off until the run pauses.
+    bool m_wasRunningBeforeReplay = false;
+    bool m_isPausedForHistory = false;  ///< The run is paused only because the user is viewing history.
+};
+
+/// Formats a speed factor, such as "1x", "1/20x" or "2x". A paused run is "0x".
+QString speedText(double speed);
+/// Returns a short label for the speed setting, such as "slow motion" or "10x".
+QString speedLabel(const SpeedSettings& setting);
+
+}  // namespace qs::views

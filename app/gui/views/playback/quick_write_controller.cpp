@@ -1,0 +1,304 @@
+#include "app/gui/views/playback/quick_write_controller.h"
+
+#include <QComboBox>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
+#include <algorithm>
+#include <array>
+
+#include "app/gui/ui/style/icons.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/views/common/client_actions.h"
+#include "app/model/store/text.h"
+
+namespace qs::views {
+
+using namespace Qt::StringLiterals;
+
+std::string nextAlphabeticValue(const std::string& value) {
+    const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
+    constexpr std::size_t MaxLength = 4;
+    if (value.empty() || value.size() > MaxLength || !std::all_of(value.begin(), value.end(), isLetter)) return "a";
+    std::string out = value;
+    for (auto c = out.rbegin(); c != out.rend(); ++c) {
+        if (*c != 'z') {
+            ++*c;
+            return out;
+        }
+        *c = 'a';
+    }
+    return "a" + out;
+}
+
+std::string pinnedClientName(NodeId node, int count) {
+    static constexpr std::array Names{"amy",  "ben", "cleo", "dan", "emma", "finn", "gina", "hugo", "iris",
+                                      "jack", "kim", "leo",  "mia", "nick", "olga", "paul", "rosa", "sam"};
+    const std::size_t index = node.value - 1U;
+    std::string out = index < Names.size() ? Names[index] : "at" + toString(node);
+    if (count > 1) out += "-" + std::to_string(count);
+    return out;
+}
+
+QuickWriteController::QuickWriteController(const model::ViewContext& context, QWidget& window)
+    : QObject(&window), m_context(context), m_window(window), m_client(context.sink, context.run.clients.requests) {
+    connect(&context.run.clients, &model::ClientInfo::responseReceived, this, &QuickWriteController::handleResponse);
+    const auto forgetWrites = [this] {
+        m_lastValue.clear();
+        m_created = {};
+    };
+    // A refused write does not use up its value.
+    connect(&context.live, &model::LiveStatus::commandFinished, this, [forgetWrites](const QString&, bool ok) {
+        if (!ok) forgetWrites();
+    });
+    connect(&context.live.branches(), &model::BranchState::runReplaced, this, forgetWrites);
+}
+
+QString QuickWriteController::disabledReason() const {
+    return m_context.sink.disabledReason(command::ClientRequest{});
+}
+
+/// Clears the record of a pending create request if the request failed, so that the next write tries to create the
+/// znode again.
+void QuickWriteController::handleResponse(const analysis::RequestOutcome& response) {
+    const bool failed = !response.isOutcomeKnown || response.error != tree::ErrorCode::Ok;
+    if (failed && m_created == std::pair(response.client, response.request.path)) m_created = {};
+}
+
+const tree::Znode* QuickWriteController::find(const std::string& path) const {
+    const model::ClusterState& state = m_context.run.index.shownState();
+    const auto rank = [](const model::NodeState& node) { return std::pair(node.isAlive, node.lastAppliedZxid); };
+    const model::NodeState* newest = nullptr;
+    for (const auto& [id, node] : state.nodes())
+        if (!newest || rank(*newest) < rank(node)) newest = &node;
+    return newest->tree.find(path);
+}
+
+std::string QuickWriteController::nextValue() const {
+    const tree::Znode* znode = find(DefaultPath);
+    const std::string known = znode && znode->data ? std::string(*znode->data) : std::string();
+    // Continue from the highest value, including one that is not committed yet, so that two quick clicks write
+    // different values. A value outside the sequence "a", "b", ... ranks lowest.
+    const auto rank = [](const std::string& value) {
+        return nextAlphabeticValue(value) == "a" ? std::pair(std::size_t{0}, std::string())
+                                                 : std::pair(value.size(), value);
+    };
+    return nextAlphabeticValue(
+        std::max(known, m_lastValue, [&](const auto& a, const auto& b) { return rank(a) < rank(b); }));
+}
+
+void QuickWriteController::writeNextValue() {
+    writeNextValueToNode(selectedRunningNode());
+}
+
+/// A node stays selected after the user has crashed it, but is then no longer meant as the target of a write.
+NodeId QuickWriteController::selectedRunningNode() const {
+    const model::TraceIndex& index = m_context.run.index;
+    const NodeId node = m_context.run.viewState.selectedNode();
+    return index.nodes().contains(node) && index.node(node).isAlive ? node : NodeId();
+}
+
+NodeId QuickWriteController::defaultWriteNode() const {
+    if (const NodeId selected = selectedRunningNode()) return selected;
+
+    const analysis::RequestTracker& requests = m_context.run.clients.requests;
+    return model::servingNodeOf(model::guiClientName(requests), m_context.run.index.shownState(), requests);
+}
+
+void QuickWriteController::writeNextValueToNode(NodeId node) {
+    submitNextValue(WriteRequest{DefaultPath, {}, node});
+}
+
+void QuickWriteController::submitNextValue(WriteRequest params) {
+    m_context.sink.whenLive([this, params = std::move(params)]() mutable {
+        params.data = nextValue();
+        write(params);
+        m_lastValue = params.data;
+    });
+}
+
+void QuickWriteController::readFromNode(NodeId node) {
+    command::ClientRequest request;
+    request.path = DefaultPath;
+    submitAt(node, std::move(request));
+}
+
+void QuickWriteController::watchAtNode(NodeId node) {
+    command::ClientRequest request;
+    request.verb = find(DefaultPath) ? command::ClientVerb::Get : command::ClientVerb::Exists;
+    request.path = DefaultPath;
+    request.watch = true;
+    submitAt(node, std::move(request));
+}
+
+void QuickWriteController::addPinnedClient(NodeId node) {
+    m_context.sink.whenLive([this, node] { m_context.sink.submit(startCommand(node, newClientAt(node))); });
+}
+
+void QuickWriteController::write(const WriteRequest& params) {
+    std::string client = params.client;
+    if (client.empty())
+        client = params.node ? clientAt(params.node) : model::guiClientName(m_context.run.clients.requests);
+
+    const std::pair created(client, params.path);
+    const bool exists = find(params.path) || m_created == created;
+    command::ClientRequest request =
+        exists ? model::setRequest(params.path, params.data, -1)
+               : model::createRequest(params.path, params.data, model::CreateMode::Persistent);
+    m_created = created;
+    if (!params.client.empty()) {
+        request.client = params.client;
+        m_context.sink.submit(request);
+    } else if (params.node) {
+        submitAt(params.node, std::move(request));
+    } else {
+        m_client.send(std::move(request));
+    }
+}
+
+// --- Pinned clients ------------------------------------------------------------------------------------------------
+
+void QuickWriteController::submitAt(NodeId node, command::ClientRequest request) {
+    m_context.sink.whenLive([this, node, request = std::move(request)]() mutable {
+        request.client = clientAt(node);
+        if (!m_context.run.clients.requests.hasClientStarted(request.client))
+            m_context.sink.submit(startCommand(node, request.client));
+        m_context.sink.submit(request);
+    });
+}
+
+std::string QuickWriteController::clientAt(NodeId node) const {
+    const analysis::RequestTracker& requests = m_context.run.clients.requests;
+    const std::string existing = model::pinnedClientOf(node, requests);
+    if (existing.empty()) return newClientAt(node);
+
+    // A redirected client may still be waiting at the leader, where its next request would go too.
+    const NodeId current = model::servingNodeOf(existing, m_context.run.index.shownState(), requests);
+    return current && current != node ? newClientAt(node) : existing;
+}
+
+std::string QuickWriteController::newClientAt(NodeId node) const {
+    int count = 1;
+    while (m_context.run.clients.requests.hasClientStarted(pinnedClientName(node, count)))
+        ++count;
+    return pinnedClientName(node, count);
+}
+
+/// Returns the command that starts a client that connects only to `node`. The client cancels a request if the node has
+/// not accepted it within two ticks. This timeout is long enough for an election to finish.
+command::StartClient QuickWriteController::startCommand(NodeId node, const std::string& client) const {
+    command::StartClient out{client, command::selectNode(node)};
+    out.allowReadOnly = true;
+    out.sendTimeout = VirtualTime{2 * m_context.run.index.settings().timeLimits.tick.us};
+    return out;
+}
+
+void QuickWriteController::fillNodeMenu(QMenu& menu, NodeId node) {
+    const QString reason = disabledReason();
+    const auto add = [&](ui::Icon icon, const QString& text, const auto& handler) {
+        QAction* action = menu.addAction(ui::lineIcon(icon), text, this, handler);
+        action->setEnabled(reason.isEmpty());
+        action->setToolTip(reason);
+        return action;
+    };
+    const QString path = QString::fromLatin1(DefaultPath);
+    QAction* next = add(ui::Icon::Write, tr("Write here"), [this, node] { writeNextValueToNode(node); });
+    QAction* read = add(ui::Icon::Search, tr("Read here"), [this, node] { readFromNode(node); });
+    QAction* watch = add(ui::Icon::Watch, tr("Watch here"), [this, node] { watchAtNode(node); });
+    const bool isBasic = m_context.run.index.settings().variant.isBasic();
+    watch->setVisible(!m_context.run.index.liveState().isLeaderless() && !isBasic);
+    QAction* put = add(ui::Icon::Client, tr("Add a client here"), [this, node] { addPinnedClient(node); });
+    add(ui::Icon::Write, tr("Write custom data here..."), [this, node] { showWriteDialog(node); });
+    if (!reason.isEmpty()) return;
+    next->setToolTip(tr("Write the next value to %1").arg(path));
+    read->setToolTip(
+        (isBasic ? tr("Read %1 through the leader's log") : tr("Read %1 from this node's local copy")).arg(path));
+    watch->setToolTip(tr("Set a one-time watch on %1").arg(path));
+    put->setToolTip(model::commandText(startCommand(node, newClientAt(node))));
+}
+
+/// Returns why a built-in client cannot accept requests right now, or an empty string if it can.
+QString QuickWriteController::requestDisabledReason(const std::string& client) const {
+    const auto& clients = m_context.run.index.shownState().recipes().clients();
+    const auto known = clients.find(client);
+    if (known == clients.end()) return {};
+    if (known->second.session)
+        return tr(
+            "This client is running a recipe and does not accept requests. Use the Recipes view to control the "
+            "client.");
+    return known->second.state == trace::ClientProcessState::Frozen ? tr("This client is frozen.") : QString();
+}
+
+void QuickWriteController::fillClientMenu(QMenu& menu, const model::SelectedClient& client) {
+    const QString noRequest = client.externalConnection ? QString() : requestDisabledReason(client.name);
+    const auto add = [&](ui::Icon icon, const QString& text, const QString& tip, const command::Command& needed,
+                         const auto& handler) {
+        QString reason = m_context.sink.disabledReason(needed);
+        if (reason.isEmpty() && std::holds_alternative<command::ClientRequest>(needed)) reason = noRequest;
+        QAction* action = menu.addAction(ui::lineIcon(icon), text, this, handler);
+        action->setEnabled(reason.isEmpty());
+        action->setToolTip(reason.isEmpty() ? tip : reason);
+    };
+    const auto addCommand = [&](ui::Icon icon, const QString& text, const command::Command& command) {
+        add(icon, text, model::commandText(command), command, [this, command] { m_context.sink.submit(command); });
+    };
+    if (!client.externalConnection) {
+        command::ClientRequest read;
+        read.client = client.name;
+        read.path = DefaultPath;
+        add(ui::Icon::Write, tr("Write"), tr("Write the next value to %1").arg(QString::fromLatin1(DefaultPath)), read,
+            [this, name = client.name] {
+                submitNextValue(WriteRequest{DefaultPath, {}, {}, name});
+            });
+        addCommand(ui::Icon::Search, tr("Read"), read);
+        menu.addSeparator();
+    }
+    for (const ClientMenuItem& item :
+         clientMenuItems(client.name, client.externalConnection, m_context.run.index.shownState()))
+        addCommand(item.icon, item.text, item.command);
+    if (client.externalConnection) return;
+    const auto& clients = m_context.run.index.shownState().recipes().clients();
+    const auto known = clients.find(client.name);
+    const bool isFrozen = known != clients.end() && known->second.state == trace::ClientProcessState::Frozen;
+    using enum command::ClientAction::Kind;
+    addCommand(ui::Icon::Freeze, isFrozen ? tr("Thaw") : tr("Freeze"),
+               command::ClientAction{isFrozen ? Thaw : Freeze, client.name});
+    addCommand(ui::Icon::Close, tr("Close session"), model::closeRequest(client.name));
+}
+
+void QuickWriteController::showWriteDialog(NodeId at) {
+    auto* dialog = ui::named(new QDialog(&m_window), u"write"_s);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("Write"));
+    auto* path = new QLineEdit(QString::fromLatin1(DefaultPath), dialog);
+    auto* data = new QLineEdit(QString::fromStdString(nextValue()), dialog);
+    auto* node = new QComboBox(dialog);
+    node->addItem(tr("any node"), 0);
+    for (const auto& [id, view] : m_context.run.index.nodes())
+        node->addItem(tr("node %1").arg(id.value), int{id.toByte()});
+    node->setCurrentIndex(node->findData(int{(at ? at : defaultWriteNode()).toByte()}));
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, dialog);
+    buttons->button(QDialogButtonBox::Ok)->setText(tr("Write"));
+    auto* form = new QFormLayout(dialog);
+    form->addRow(tr("&Path"), path);
+    form->addRow(tr("&Data"), data);
+    form->addRow(tr("&Node"), node);
+    form->addRow(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    connect(dialog, &QDialog::accepted, this, [this, path, data, node] {
+        const WriteRequest request{path->text().trimmed().toStdString(), data->text().toStdString(),
+                                   NodeId::fromByte(static_cast<std::uint8_t>(node->currentData().toUInt()))};
+        m_context.sink.whenLive([this, request] { write(request); });
+    });
+    dialog->open();
+    data->setFocus();
+    data->selectAll();
+}
+
+}  // namespace qs::views
+
+#include "moc_quick_write_controller.cpp"

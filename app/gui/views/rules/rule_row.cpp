@@ -1,0 +1,104 @@
+#include "app/gui/views/rules/rule_row.h"
+
+#include <QCheckBox>
+#include <QPainter>
+#include <utility>
+
+#include "app/gui/ui/style/event_watcher.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/theme.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/wrapped_label.h"
+#include "app/model/store/text.h"
+#include "app/model/text/rule_text.h"
+
+namespace qs::views {
+
+using namespace Qt::StringLiterals;
+
+RuleRow::RuleRow(Rule rule, const ProtocolVariant& variant, QWidget* parent)
+    : QWidget(parent),
+      m_rule(rule),
+      m_isOff(variant.isOff(rule)),
+      m_number(new ui::Label(QString::number(numberOf(rule, variant)), this)),
+      m_text(ui::named(new ui::WrappedLabel(this), u"ruleText"_s)),
+      m_textWhenOff(ui::named(new ui::WrappedLabel(this), u"ruleTextWhenOff"_s)) {
+    const RuleType& type = typeOf(rule);
+    setObjectName(u"rule-"_s + model::toQString(rule));
+    m_text->setWrappedText(model::translatedRuleText(type.text));
+    if (m_isOff) m_textWhenOff->setWrappedText(model::translatedRuleText(type.textWhenOff));
+    m_textWhenOff->setVisible(m_isOff);
+    setToolTip(sourceText());
+    setAccessibleName(tr("Rule %1: %2").arg(m_number->text(), m_text->text()));
+    setAccessibleDescription(m_isOff ? model::ruleOffText(rule, variant) : QString());
+
+    auto* texts = ui::vbox(nullptr, {m_text, m_textWhenOff});
+    texts->setSpacing(2);
+    auto* row = ui::hbox(this, {16, 3, 4, 3}, {{m_number, 0, Qt::AlignTop}, {texts, 1}});
+    row->setSpacing(6);
+
+    if (type.kind == RuleKind::Safety || type.kind == RuleKind::Availability) {
+        m_switch = ui::named(new QCheckBox(this), u"ruleSwitch"_s);
+        m_switch->setChecked(!m_isOff);
+        m_switch->setAccessibleName(accessibleName());
+        m_switch->setFocusPolicy(Qt::TabFocus);  // After a click, Space must still pause the run.
+        row->addWidget(m_switch, 0, Qt::AlignTop);
+        connect(m_switch, &QCheckBox::clicked, this, [this](bool isOn) {
+            m_switch->setChecked(!m_isOff);
+            emit switchRequested(m_rule, isOn);
+        });
+    }
+
+    updateAppearance();
+    ui::onFontChange(this, [this] { updateAppearance(); });
+    ui::onEvent(this, QEvent::PaletteChange, [this] { updateAppearance(); });
+}
+
+void RuleRow::setHighlight(Highlight highlight) {
+    if (std::exchange(m_highlight, highlight) != highlight) update();
+}
+
+void RuleRow::setDisabledReason(const QString& reason) {
+    if (!m_switch) return;
+
+    const QString action = m_isOff ? tr("Turn this rule on again") : tr("Turn this rule off, and see what goes wrong");
+    m_switch->setEnabled(reason.isEmpty());
+    m_switch->setToolTip(reason.isEmpty() ? action : reason);
+}
+
+void RuleRow::setInvariant(const QString& name, const QString& description) {
+    setToolTip(sourceText() + u'\n' + tr("Protects: %1").arg(name) + u'\n' + description);
+}
+
+QString RuleRow::sourceText() const {
+    return tr("Source: %1").arg(model::toQString(typeOf(m_rule).source));
+}
+
+void RuleRow::updateAppearance() {
+    m_number->setFont(ui::uiFont(ui::FontSize::Table, true));
+    m_number->setFixedWidth(m_number->fontMetrics().horizontalAdvance(u"00"_s) + 2);
+
+    QFont font = ui::uiFont(ui::FontSize::Table);
+    m_textWhenOff->setFont(font);
+    font.setStrikeOut(m_isOff);
+    m_text->setFont(font);
+
+    QPalette colored = palette();
+    colored.setColor(QPalette::WindowText, ui::themeOf(palette()).statusError);
+    m_textWhenOff->setPalette(colored);
+}
+
+void RuleRow::paintEvent(QPaintEvent*) {
+    constexpr int BarWidth = 4;
+    if (m_highlight == Highlight::None) return;
+
+    const Theme theme = ui::themeOf(palette());
+    const bool isLatest = m_highlight == Highlight::LatestStep;
+    QPainter painter(this);
+    if (isLatest) painter.fillRect(rect(), theme.selectionBackground);
+    painter.fillRect(0, 0, BarWidth, height(), isLatest ? theme.accent : theme.mutedText);
+}
+
+}  // namespace qs::views
+
+#include "moc_rule_row.cpp"

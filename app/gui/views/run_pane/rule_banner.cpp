@@ -1,0 +1,59 @@
+#include "app/gui/views/run_pane/rule_banner.h"
+
+#include <QPainter>
+#include <utility>
+
+#include "app/common/plain_text.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/theme.h"
+#include "app/model/run/branch_comparison.h"
+#include "app/model/store/text.h"
+#include "app/model/text/rule_text.h"
+
+namespace qs::views {
+
+RuleBanner::RuleBanner(const model::ViewContext& context, QWidget* parent)
+    : ui::WrappedLabel(parent), m_context(context) {
+    setObjectName(QStringLiteral("ruleBanner"));
+    setContentsMargins(16, 2, 16, 2);
+    connect(&context.live.branches(), &model::BranchState::comparisonChanged, this, &RuleBanner::refresh);
+    ui::onFontChange(parent, [this] { refresh(); });
+    refresh();
+}
+
+void RuleBanner::setDetail(Detail detail) {
+    if (std::exchange(m_detail, detail) != detail) refresh();
+}
+
+QString RuleBanner::descriptionOf(const ProtocolVariant& variant) const {
+    const auto describe = [&](Rule rule) {
+        if (m_detail == Detail::Full) return model::ruleOffText(rule, variant);
+        return tr("Rule %1 is off.").arg(numberOf(rule, variant));
+    };
+    return joinSentences(model::toStringList(variant.disabledRules(), describe));
+}
+
+void RuleBanner::refresh() {
+    const ProtocolVariant own = m_context.run.index.settings().variant;
+    const model::BranchComparison* comparison = m_context.live.branches().comparison();
+    const auto rival = comparison ? comparison->rival() : std::nullopt;
+
+    QStringList sentences;
+    if (own.isUnsafe()) sentences << (rival ? tr("(Left) %1").arg(descriptionOf(own)) : descriptionOf(own));
+    if (rival && rival->variant.isUnsafe()) sentences << tr("(Right) %1").arg(descriptionOf(rival->variant));
+
+    setFont(ui::uiFont(ui::FontSize::Small, true));
+    setWrappedText(joinSentences(sentences));
+    setVisible(!sentences.isEmpty() && m_detail != Detail::Hidden);
+}
+
+void RuleBanner::paintEvent(QPaintEvent* event) {
+    const Theme theme = ui::themeOf(palette());
+    QPainter(this).fillRect(rect(), theme.errorTint);
+    QPainter(this).fillRect(0, 0, contentsMargins().left() / 2, height(), theme.statusError);
+    ui::WrappedLabel::paintEvent(event);
+}
+
+}  // namespace qs::views
+
+#include "moc_rule_banner.cpp"

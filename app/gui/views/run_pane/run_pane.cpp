@@ -1,0 +1,120 @@
+#include "app/gui/views/run_pane/run_pane.h"
+
+#include "app/gui/ui/style/event_watcher.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/views/sequence/sequence_diagram.h"
+#include "app/gui/views/topology/topology_canvas.h"
+#include "app/gui/views/txn_log/log_pane.h"
+
+namespace qs::views {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qreal MaxLogHeightRatio = 0.44;
+constexpr int MinLogHeight = 110;  ///< The title, the epoch headings and four rows.
+constexpr int PreferredTopologyHeight = 380;
+
+std::map<NodeId, QString> usageLabels(const QList<ReplicaUsage>& usage) {
+    constexpr double Mebi = 1 << 20;
+    std::map<NodeId, QString> notes;
+    for (const auto& [node, used] : usage) {
+        notes[node] = RunPane::tr("%1% CPU · %2 MiB")
+                          .arg(used.cpuCores * 100, 0, 'f', 1)
+                          .arg(static_cast<double>(used.residentBytes) / Mebi, 0, 'f', 1);
+    }
+    return notes;
+}
+
+std::map<NodeId, QString> processLabels(const QList<ReplicaEndpoint>& endpoints) {
+    std::map<NodeId, QString> labels;
+    for (const ReplicaEndpoint& each : endpoints)
+        if (each.pid != 0) labels[each.node] = RunPane::tr("PID %1 · port %2").arg(each.pid).arg(each.port);
+    return labels;
+}
+
+/// Creates the topology view, which displays the trace. The theme, pause state, server resource usage and live time
+/// come from LiveStatus.
+TopologyCanvas* createTopologyView(const model::ViewContext& context) {
+    model::TraceIndex& index = context.run.index;
+    model::LiveStatus& live = context.live;
+    auto* canvas = ui::named(new TopologyCanvas(index, context.run.viewState, context.sink), u"picture"_s);
+    canvas->setRequestTracker(context.run.clients.requests);
+    const auto connectTo = [&](auto signal, auto refresh) {
+        QObject::connect(&live, signal, canvas, refresh);
+        refresh();
+    };
+    connectTo(&model::LiveStatus::appearanceChanged, [canvas, &live] {
+        canvas->setTheme(live.appearance().theme);
+        canvas->setReducedMotion(live.appearance().reducedMotion);
+    });
+    connectTo(&model::LiveStatus::playbackChanged,
+              [canvas, &live] { canvas->setPaused(live.speed().currentSpeed == 0, live.speedSetting().paused); });
+    connectTo(&model::LiveStatus::playbackChanged,
+              [canvas, &live] { canvas->setManualDelivery(live.speedSetting().manualDelivery); });
+    connectTo(&model::LiveStatus::connectionsChanged,
+              [canvas, &live] { canvas->setProcessLabels(processLabels(live.endpoints())); });
+    connectTo(&model::LiveStatus::replicaUsageChanged,
+              [canvas, &live] { canvas->setNodeToolTipNotes(usageLabels(live.replicaUsage())); });
+    connectTo(&model::LiveStatus::displayTimeChanged, [canvas, &live, &index] {
+        if (index.isLive()) canvas->setTime(live.displayTime());
+    });
+    const auto showHistory = [canvas, &index] {
+        if (!index.isLive()) canvas->setTime(index.now());
+    };
+    QObject::connect(&index, &model::TraceIndex::cursorChanged, canvas, showHistory);
+    showHistory();
+    return canvas;
+}
+
+/// The log merges its rows rather than take the space that the topology needs.
+void limitLogHeight(LogPane& log, int paneHeight) {
+    const int limit =
+        std::min(paneHeight - ui::scaled(PreferredTopologyHeight), static_cast<int>(paneHeight * MaxLogHeightRatio));
+    log.setMaximumHeight(std::max({ui::scaled(MinLogHeight), log.minimumSizeHint().height(), limit}));
+}
+
+}  // namespace
+
+RunPane::RunPane(const model::ViewContext& context, QWidget* parent)
+    : QWidget(parent),
+      m_state(context.run.viewState),
+      m_topology(createTopologyView(context)),
+      m_sequence(new SequenceDiagram(context.run.index, context.run.clients, context.run.viewState)) {
+    QVBoxLayout* column = ui::vbox(this, ui::NoMargins, {{m_topology, 1}, {m_sequence, 1}});
+    column->setSpacing(0);
+    // The log gets its preferred height first.
+    m_topology->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    if (traitsOf(context.run.index.settings().protocol).hasZnodes) {
+        m_log = new LogPane(context.run.index, context.run.viewState, this);
+        column->addWidget(m_log);
+        for (const auto type : {QEvent::Resize, QEvent::LayoutRequest})
+            ui::onEvent(this, type, [this] { limitLogHeight(*m_log, height()); });
+    }
+    connect(&m_state, &model::ViewState::mainViewChanged, this, &RunPane::showMode);
+    showMode();
+}
+
+bool RunPane::isCatchingUp() const {
+    const auto* grid = findChild<LogGrid*>();
+    return m_sequence->isCatchingUp() || (grid && grid->isCatchingUp());
+}
+
+void RunPane::showMode() {
+    const bool isSequence = m_state.isSequenceDiagramShown();
+    QWidget* shown = isSequence ? static_cast<QWidget*>(m_sequence) : m_topology;
+    QWidget* hidden = isSequence ? static_cast<QWidget*>(m_topology) : m_sequence;
+    const bool hadFocus = hidden->hasFocus();
+    if (m_log) m_log->setVisible(!isSequence);
+    m_topology->setEnlarged(m_state.isPresenting());
+    hidden->hide();
+    shown->show();
+    setFocusProxy(shown);
+    if (hadFocus) shown->setFocus();
+}
+
+}  // namespace qs::views
+
+#include "moc_run_pane.cpp"

@@ -1,0 +1,205 @@
+#include "app/gui/views/sequence/sequence_index.h"
+
+#include <algorithm>
+
+#include "app/model/store/time_slice.h"
+
+namespace qs::views {
+
+namespace {
+
+/// Rows that are at most this far apart belong to one burst.
+constexpr VirtualTime BurstGap = VirtualTime::ofMs(50);
+
+/// The events that always get a note, and that change neither a role nor the phase.
+using NotedEvents =
+    trace::EventFamily<trace::Committed, trace::SessionExpired, trace::RequestAbandoned, trace::ValueProposed,
+                       trace::ValueChosen, trace::ValueLearned, trace::VersionStored>;
+using ClientArrowEvents = trace::EventFamily<trace::ClientCall, trace::ClientReturn, trace::WatchFired>;
+
+template <class Family>
+bool isInEventFamily(const trace::Record& record) {
+    return std::visit([]<class E>(const E&) { return trace::InFamily<E, Family>; }, record.event);
+}
+
+/// Whether the record is a durable write, a truncation, a step of a leader's recovery, or a skipped slot.
+bool isNotableSlotEvent(const trace::Record& record) {
+    if (const auto* appended = trace::as<trace::EntriesAppended>(record)) return appended->removed > 0;
+    if (const auto* executed = trace::as<trace::SlotExecuted>(record)) return !executed->hasEffect;
+    if (const auto* proposed = trace::as<trace::SlotProposed>(record))
+        return proposed->from || proposed->kind == trace::EntryKind::Gap;
+    return isInEventFamily<trace::EventFamily<trace::SlotAccepted, trace::VoteSaved, trace::SnapshotInstalled>>(record);
+}
+
+/// Returns the vote in a notification or a pre-vote, or nullopt for any other message.
+std::optional<trace::SentVote> voteIn(const trace::MessageSent& message) {
+    if (typeOf(message.kind).isRepeatedVote && message.slot())
+        return trace::SentVote{message.zxid(), {}, message.slot()->ballot.round(), trace::Role::Looking, {}};
+    return message.vote() ? std::optional(*message.vote()) : std::nullopt;
+}
+
+}  // namespace
+
+SequenceIndex::SequenceIndex(const model::RecordStore& records, const trace::EnsembleSettings& settings,
+                             bool foldsPings)
+    : m_records(records),
+      m_hasLeader(traitsOf(settings.protocol).hasLeader),
+      m_phases(model::presenterOf(settings.protocol).sequencePhases()),
+      m_foldsPings(foldsPings) {
+    // The retained records provide the initial roles, but get no rows.
+    for (const trace::Record& r : records.checkpoint().retained)
+        if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeKilled>(r) || trace::as<trace::RoleChanged>(r))
+            apply(r);
+    m_rows.clear();
+    m_read = records.firstSeq() - 1;
+}
+
+bool SequenceIndex::readNewRecords() {
+    const model::TimeSlice slice;
+    while (m_read < m_records.lastSeq() && !slice.hasExpired())
+        apply(m_records.at(++m_read));
+    return m_read == m_records.lastSeq();
+}
+
+std::size_t SequenceIndex::rowCountAt(std::uint64_t seq) const {
+    return static_cast<std::size_t>(std::ranges::upper_bound(m_rows, seq, {}, &SequenceRow::seq) - m_rows.begin());
+}
+
+trace::Role SequenceIndex::roleOf(const SequenceRow& row, NodeId node) const {
+    const auto& roles = m_roles[row.rolesIndex];
+    const auto found = roles.find(node);
+    return found == roles.end() ? trace::Role::Down : found->second;
+}
+
+void SequenceIndex::apply(const trace::Record& r) {
+    using enum SequenceRow::Kind;
+    if (const auto* sent = trace::as<trace::MessageSent>(r)) {
+        addMessage(r, *sent);
+    } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
+        // If the vote that was drawn got lost, draw the repetition that arrives instead.
+        const bool replacesLostVote =
+            typeOf(received->kind).isRepeatedVote && m_linksWithLostVote.erase({received->from, r.node}) > 0;
+        if (replacesLostVote && m_records.contains(received->sent) && !m_rowsInFlight.contains(received->sent))
+            addRow(r.seq, Message, SequencePhase::Election);
+        endMessage(received->sent, r.seq);
+    } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
+        if (m_rowsInFlight.contains(dropped->sent)) {
+            const trace::Record& origin = m_records.at(dropped->sent);
+            const auto& message = std::get<trace::MessageSent>(origin.event);
+            if (message.vote()) m_linksWithLostVote.emplace(origin.node, message.to);
+        }
+        endMessage(dropped->sent, r.seq);
+    } else if (trace::as<trace::MessageHeld>(r) || trace::as<trace::MessageReleased>(r)) {
+        ++m_revision;
+    } else if (trace::as<trace::NodeStarted>(r)) {
+        setRole(r.node, m_hasLeader ? trace::Role::Looking : trace::Role::Following);
+        addRow(r.seq, Note, SequencePhase::None);
+    } else if (trace::as<trace::NodeKilled>(r)) {
+        setRole(r.node, trace::Role::Down);
+        addRow(r.seq, Note, SequencePhase::None);
+    } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
+        // A follower without a leader already has the role Looking when it becomes a candidate.
+        const bool becomesCandidate =
+            traitsOf(role->phase).hasPassiveFollowers && typeOf(role->phase).purpose == PhasePurpose::Election;
+        if (setRole(r.node, role->role) || becomesCandidate)
+            addRow(r.seq, Note, m_phases.roleChange.value_or(lastPhase()));
+    } else if (const auto* persisted = trace::as<trace::Persisted>(r)) {
+        const bool isEpoch = persisted->what == trace::PersistedKind::AcceptedEpoch ||
+                             persisted->what == trace::PersistedKind::CurrentEpoch;
+        if (!isEpoch) addRow(r.seq, Note, lastPhase());
+    } else if (trace::asFault(r, FaultKind::Cut)) {
+        // One command changes many links.
+        const bool isSameCommand =
+            !m_rows.empty() && m_rows.back().kind == Network && m_records.at(m_rows.back().seq).cause == r.cause;
+        if (!isSameCommand) addRow(r.seq, Network, SequencePhase::None);
+    } else if (isInEventFamily<ClientArrowEvents>(r)) {
+        addRow(r.seq, Client, m_phases.clientMessage.value_or(lastPhase()));
+    } else if (isInEventFamily<NotedEvents>(r) || trace::asFault(r, FaultKind::Frozen) || isNotableSlotEvent(r)) {
+        addRow(r.seq, Note, lastPhase());
+    }
+}
+
+void SequenceIndex::addMessage(const trace::Record& r, const trace::MessageSent& message) {
+    const bool isPing = m_foldsPings && trace::isHeartbeat(message.kind);
+    const std::optional<trace::SentVote> vote = voteIn(message);
+    if (isPing || (vote && isRepeatedVote({r.node, message.to}, *vote))) {
+        // During a burst of other messages, add to the previous fold instead of interrupting the burst.
+        const bool isLast = m_lastFold && *m_lastFold + 1 == m_rows.size();
+        if (!isLast && (!m_lastFold || r.at - m_records.at(m_rows.back().seq).at > BurstGap)) {
+            m_lastFold = m_rows.size();
+            addRow(r.seq, SequenceRow::Kind::Fold, lastPhase());
+        }
+        if (!isLast) ++m_revision;
+        SequenceRow& fold = m_rows[*m_lastFold];
+        ++(isPing ? fold.foldedPings : fold.foldedVotes);
+        return;
+    }
+    m_rowsInFlight[r.seq] = m_rows.size();
+    addRow(r.seq, SequenceRow::Kind::Message, phaseOf(message));
+}
+
+void SequenceIndex::endMessage(std::uint64_t sent, std::uint64_t seq) {
+    const auto row = m_rowsInFlight.find(sent);
+    if (row == m_rowsInFlight.end()) return;
+    m_rows[row->second].endSeq = seq;
+    m_rowsInFlight.erase(row);
+    ++m_revision;
+}
+
+SequenceRow& SequenceIndex::addRow(std::uint64_t seq, SequenceRow::Kind kind, SequencePhase phase) {
+    ++m_revision;
+    m_rows.push_back({seq, 0, 0, 0, static_cast<std::uint32_t>(m_roles.size() - 1), kind, phase});
+    return m_rows.back();
+}
+
+bool SequenceIndex::setRole(NodeId node, trace::Role role) {
+    std::map<NodeId, trace::Role> roles = m_roles.back();
+    if (std::exchange(roles[node], role) == role) return false;
+    m_roles.push_back(std::move(roles));
+    // A node that starts over needs the votes again, so they do not count as repetitions.
+    if (role == trace::Role::Looking)
+        std::erase_if(m_lastVotes,
+                      [node](const auto& each) { return each.first.first == node || each.first.second == node; });
+    return true;
+}
+
+bool SequenceIndex::isRepeatedVote(Link link, const trace::SentVote& vote) {
+    const auto [last, isFirst] = m_lastVotes.try_emplace(link, vote);
+    const trace::SentVote before = std::exchange(last->second, vote);
+    return !isFirst && before.voteFor == vote.voteFor && before.zxid == vote.zxid && before.round == vote.round &&
+           before.senderRole == vote.senderRole;
+}
+
+SequencePhase SequenceIndex::phaseOf(const trace::MessageSent& message) {
+    const MessageType& type = typeOf(message.kind);
+    if (isPartOfSynchronization(message)) return SequencePhase::Synchronization;
+    if (type.phase != SequencePhase::None) return type.phase;
+
+    const bool forwardsRequest = type.purpose == MessagePurpose::Request && message.kind != MessageKind::End;
+    if (forwardsRequest || type.purpose == MessagePurpose::Commit) return m_phases.decision.value_or(lastPhase());
+    return lastPhase();
+}
+
+/// ZAB uses the messages of its broadcast phase to synchronize a learner too, from DIFF, TRUNC or SNAP until NEWLEADER.
+bool SequenceIndex::isPartOfSynchronization(const trace::MessageSent& message) {
+    switch (message.kind) {
+        case MessageKind::Diff:
+        case MessageKind::Trunc:
+        case MessageKind::Snap:
+            m_synchronizing.insert(message.to);
+            return true;
+        case MessageKind::NewLeader:
+            m_synchronizing.erase(message.to);
+            return true;
+        case MessageKind::Ack:  // The ACK of NEWLEADER has counter 0.
+            return message.zxid().counter() == 0;
+        case MessageKind::Proposal:
+        case MessageKind::Commit:
+        case MessageKind::Inform:
+            return m_synchronizing.contains(message.to);
+        default:
+            return false;
+    }
+}
+
+}  // namespace qs::views

@@ -1,0 +1,160 @@
+#include "app/gui/views/sequence/sequence_text.h"
+
+#include <climits>
+
+#include "app/common/plain_text.h"
+#include "app/model/store/text.h"
+#include "app/model/store/txn_text.h"
+#include "app/model/text/paxos_text.h"
+#include "app/model/text/record_text.h"
+#include "app/model/text/slot_text.h"
+#include "engine/trace/record/multi_operations.h"
+
+namespace qs::views {
+
+SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
+    constexpr qsizetype MaxNoteLength = 160;
+    const model::RecordStore& records = m_index.records();
+    const trace::Record& record = records.at(row.seq);
+    switch (row.kind) {
+        case SequenceRow::Kind::Message:
+            return messageContent(row);
+        case SequenceRow::Kind::Client:
+            return clientContent(record);
+        case SequenceRow::Kind::Fold:
+            return {{}, {}, {}, foldText(row)};
+        case SequenceRow::Kind::Network:
+            if (const auto* command =
+                    record.cause ? trace::as<trace::CommandIssued>(records.at(record.cause)) : nullptr)
+                return {{}, {}, {}, abbreviated(model::toQString(m_index.tables().text(command->text)), MaxNoteLength)};
+            break;
+        case SequenceRow::Kind::Note:
+            break;
+    }
+    const QString note = abbreviated(model::RecordText::describe(record, m_index.tables(), &m_clients), MaxNoteLength);
+    const bool isInferred = m_index.settings().coverage.evidenceFor(record.event) == trace::Evidence::Inferred;
+    return {record.node, {}, {}, isInferred ? tr("%1 (inferred)").arg(note) : note};
+}
+
+QString SequenceText::lifelineName(NodeId node) const {
+    if (!node) return tr("Clients");
+    const QString name = model::nodeDisplayName(node, m_index.tables());
+    return name.front().isDigit() ? tr("Node %1").arg(name) : name;
+}
+
+SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
+    using enum SequenceRowContent::Delivery;
+    const auto* received = trace::as<trace::MessageReceived>(m_index.records().at(row.seq));
+    const trace::Record& record = m_index.records().at(received ? received->sent : row.seq);
+    const auto& message = std::get<trace::MessageSent>(record.event);
+    SequenceRowContent out{record.node, message.to, messageName(message), messageDetail(message),
+                           typeOf(message.kind).purpose};
+    const model::ClusterState& state =
+        !m_ignoresCursor && row.seq <= m_index.shownState().seq() ? m_index.shownState() : m_index.liveState();
+    if (const auto flight = state.inFlightMessages().find(row.seq); flight != state.inFlightMessages().end()) {
+        out.delivery = flight->second.isBlocked ? Blocked : InFlight;
+    } else if (const auto* dropped =
+                   row.endSeq ? trace::as<trace::MessageDropped>(m_index.records().at(row.endSeq)) : nullptr) {
+        out.delivery = Lost;
+        if (dropped->reason == trace::DropReason::Superseded) out.delivery = Superseded;
+        if (dropped->reason == trace::DropReason::Unrecorded) out.delivery = Unrecorded;
+    }
+    if (out.delivery == Delivered || out.delivery == InFlight) return out;
+    // A stub does not reach its receiver, so the label names the receiver.
+    QString pattern = tr("%1 (to %2, lost)");
+    if (out.delivery == Blocked) pattern = tr("%1 (to %2, blocked)");
+    if (out.delivery == Superseded) pattern = tr("%1 (to %2, superseded)");
+    if (out.delivery == Unrecorded) pattern = tr("%1 (to %2, arrival not recorded)");
+    out.detail = pattern.arg(out.detail, model::nodeDisplayName(message.to, m_index.tables())).trimmed();
+    return out;
+}
+
+QString SequenceText::messageDetail(const trace::MessageSent& message) const {
+    const trace::Tables& tables = m_index.tables();
+    if (message.slot()) return model::slotMessageDetail(message.kind, *message.slot(), tables);
+    QString brief = messageLabel(message).mid(messageName(message.kind).size()).trimmed();
+    if (const trace::SentVote* vote = message.vote(); vote && vote->voteFor)
+        return candidateOf(message) ? tr("for node %1, epoch %2, zxid %3")
+                                          .arg(model::toQString(vote->voteFor), model::toQString(vote->epoch),
+                                               model::toQString(vote->zxid))
+                                    : tr("node %1 already leads").arg(vote->voteFor.value);
+    if (const trace::SentBallot* ballot = message.ballot(); ballot && ballot->value.index != 0)
+        return QStringLiteral("%1 \"%2\"").arg(brief, abbreviated(model::toQString(tables.text(ballot->value))));
+    if (message.txn()) return brief + u' ' + model::TxnText::summarize(tables.txn(message.txn())->body);
+    const trace::SentPacket* packet = message.packet();
+    if (!packet) return brief;
+
+    const MessageSubject subject = typeOf(message.kind).subject;
+    if (subject == MessageSubject::AcceptedEpoch) return tr("accepted epoch %1").arg(packet->zxid.epoch().value);
+    if (subject == MessageSubject::NewEpoch) return tr("new epoch %1").arg(packet->zxid.epoch().value);
+    if (subject == MessageSubject::LastZxid) return tr("last zxid %1").arg(model::toQString(packet->zxid));
+    return message.kind == MessageKind::End ? tr("(connection closed)") : brief;
+}
+
+SequenceRowContent SequenceText::clientContent(const trace::Record& record) const {
+    const auto pathOf = [this](trace::TextRef path) { return model::TxnText::elidedPath(m_index.tables().text(path)); };
+    const auto nameOf = [this](SessionId session) { return model::shortSessionName(session, m_clients.requests); };
+    if (const auto* call = trace::as<trace::ClientCall>(record))
+        return {{},
+                record.node,
+                model::toQString(trace::opcodeName(call->opcode)),
+                tr("%1 from %2")
+                    .arg(trace::hasOperations(call->opcode) ? QString() : pathOf(call->path), nameOf(call->session))
+                    .trimmed()};
+    if (const auto* fired = trace::as<trace::WatchFired>(record))
+        return {record.node,
+                {},
+                model::toQString(fired->type),
+                tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session))};
+    const auto& response = std::get<trace::ClientReturn>(record.event);
+    const QString result =
+        response.error == tree::ErrorCode::Ok ? QStringLiteral("OK") : model::toQString(response.error);
+    // An AP store sends no zxid. That of Multi-Paxos is a slot, which the adjacent rows show.
+    const QString zxid = response.zxid.epoch() == Epoch{0} ? QString() : model::toQString(response.zxid);
+    return {record.node, {}, result, tr("%1 to %2").arg(zxid, nameOf(response.session)).trimmed()};
+}
+
+QString SequenceText::foldText(const SequenceRow& row) {
+    const auto countOf = [](std::uint32_t count) { return static_cast<int>(std::min<std::uint32_t>(count, INT_MAX)); };
+    QString pings = tr("%n heartbeat(s)", nullptr, countOf(row.foldedPings));
+    QString votes = tr("%n repeated vote(s)", nullptr, countOf(row.foldedVotes));
+    if (row.foldedVotes == 0) return pings;
+    if (row.foldedPings == 0) return votes;
+    return tr("%1 and %2").arg(pings, votes);
+}
+
+QString SequenceText::toolTip(const SequenceRow& row) const {
+    if (row.kind == SequenceRow::Kind::Fold) return foldText(row);
+    QStringList lines;
+    for (const std::uint64_t seq : {row.seq, row.endSeq})
+        if (seq != 0) lines << model::RecordText::describeLine(m_index.records().at(seq), m_index.tables(), &m_clients);
+    return lines.join(u'\n');
+}
+
+PhaseText SequenceText::phaseText(SequencePhase phase) {
+    switch (phase) {
+        case SequencePhase::None:
+            break;
+        case SequencePhase::Election:
+            return {tr("Election"), tr("Nodes elect a leader with an up-to-date log")};
+        case SequencePhase::Discovery:
+            return {tr("Discovery"), tr("Followers accept the leader's epoch")};
+        case SequencePhase::Synchronization:
+            return {tr("Synchronization"), tr("Followers catch up with the leader")};
+        case SequencePhase::Broadcast:
+            return {tr("Broadcast"), tr("The leader orders all writes")};
+        case SequencePhase::PreVote:
+            return {tr("Pre-vote"), tr("Nodes check whether a quorum has lost its leader")};
+        case SequencePhase::Prepare:
+            return {tr("Phase 1: prepare"), tr("The proposer collects promises")};
+        case SequencePhase::Accept:
+            return {tr("Phase 2: accept"), tr("Acceptors vote on a value")};
+        case SequencePhase::Learn:
+            return {tr("Learning"), tr("Nodes learn the chosen value")};
+        case SequencePhase::Replication:
+            return {tr("Log replication"), tr("Followers copy the leader's log")};
+    }
+    return {};
+}
+
+}  // namespace qs::views

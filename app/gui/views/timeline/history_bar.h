@@ -1,0 +1,44 @@
+// An overview of all the history that a run still has. It appears above the time band once the history no longer fits
+// in memory. It shows the commit rate, elections and faults on a linear scale, and frames the part that the other views
+// show. Clicking or dragging moves the cursor.
+#pragma once
+
+#include <QTimer>
+
+#include "app/gui/ui/widgets/time_strip.h"
+#include "app/model/index/trace_index.h"
+#include "app/model/store/view_state.h"
+
+namespace qs::views {
+
+class HistoryBar : public ui::TimeStrip {
+    Q_OBJECT
+public:
+    HistoryBar(const model::TraceIndex& index, model::ViewState& state, QWidget* parent = nullptr);
+
+    /// Returns the text at the left end, which says where the history begins.
+    QString startLabel() const;
+    /// Returns the x coordinate of `time`.
+    double pixelOf(VirtualTime time) const;
+    QSize sizeHint() const override;
+
+protected:
+    void seek(double x) override;
+    QString toolTipAt(QPointF point) const override;
+    void paintEvent(QPaintEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    void refresh();
+    QRectF barRect() const;
+    VirtualTime timeAt(double x) const;
+    void seekToTime(VirtualTime time);
+    void paintActivity(QPainter& p) const;
+
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
+    QTimer m_repaintTimer;  ///< Limits the repaints while the history grows.
+};
+
+}  // namespace qs::views

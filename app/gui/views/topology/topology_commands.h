@@ -1,0 +1,73 @@
+// The commands that the topology canvas offers for nodes, links, messages and clients, as context menus and shortcuts.
+#pragma once
+
+#include <QCoreApplication>
+#include <functional>
+
+#include "app/gui/views/topology/geometry.h"
+#include "app/model/clients/placed_clients.h"
+#include "app/model/index/trace_index.h"
+#include "app/model/store/command_sink.h"
+#include "app/model/store/view_state.h"
+
+class QAction;
+class QMenu;
+class QWidget;
+
+namespace qs::views {
+
+/// Return the command that cuts or heals a link in both directions. If the second node ID is null, the command applies
+/// to all links of the first node.
+command::Command cutCommand(DirectedLink item);
+command::Command healCommand(DirectedLink item);
+
+/// Return the command that cuts or heals all links between a site and the other nodes.
+command::Command cutOffCommand(const Site& site);
+command::Command reconnectCommand(const Site& site);
+command::NodeSelection selectionOf(const Site& site);
+
+/// Builds the context menus and shortcuts for canvas items. An item is passed as a DirectedLink. If the second node ID
+/// is null, the item is the first node.
+class TopologyCommands {
+    Q_DECLARE_TR_FUNCTIONS(TopologyCommands)
+public:
+    TopologyCommands(const model::TraceIndex& index, model::ViewState& state, model::CommandSink& sink, QWidget& canvas)
+        : m_index(index), m_state(state), m_sink(sink), m_canvas(canvas) {}
+
+    /// Adds keyboard shortcuts to `widget` for crashing, restarting, cutting or healing the item returned by `focused`.
+    void addShortcuts(QWidget& widget, const std::function<DirectedLink()>& focused) const;
+    void fillItemMenu(QMenu& menu, DirectedLink item) const;
+    void fillBackgroundMenu(QMenu& menu) const;
+    void fillSiteMenu(QMenu& menu, const Site& site) const;
+    /// Adds an item for each site to which the node can move.
+    void fillMoveMenu(QMenu& menu, NodeId node) const;
+    /// Returns true if there are several sites, and the backend accepts a change of them.
+    bool canMoveNodes() const;
+    void moveNode(NodeId node, std::size_t site) const;
+    /// Fills a message's context menu. Used only for Paxos, which tolerates the loss or duplication of any message.
+    void fillMessageMenu(QMenu& menu, const model::InFlightMessage& message) const;
+    /// Fills a client's context menu. `clientMenuCallback` must be set.
+    void fillClientMenu(QMenu& menu, const model::SelectedClient& client) const;
+    /// Cuts the links in both directions, as one action.
+    void cutLinks(const std::vector<DirectedLink>& links) const;
+    /// Delivers the message now, if the backend allows that.
+    void deliverMessage(const model::InFlightMessage& message) const;
+
+    std::function<void(QMenu&, NodeId)> nodeMenuCallback;  ///< Adds client requests to a node's menu. Optional.
+    std::function<void(QMenu&, const model::SelectedClient&)> clientMenuCallback;  ///< Fills a client's menu. Optional.
+
+private:
+    void addSiteItems(QMenu& menu, NodeId node) const;
+    void fillMoreFaults(QMenu& menu, const model::NodeState& node) const;
+    void fillLinkMenu(QMenu& menu, DirectedLink link) const;
+    void addCutsAndDelays(QMenu& menu, DirectedLink link) const;
+    void fillDiskMenu(QMenu& menu, const model::NodeState& node) const;
+    QAction* addCommand(QMenu& menu, const QString& text, const command::Command& command, bool enabled) const;
+
+    const model::TraceIndex& m_index;
+    model::ViewState& m_state;
+    model::CommandSink& m_sink;
+    QWidget& m_canvas;  ///< The parent of dialogs.
+};
+
+}  // namespace qs::views

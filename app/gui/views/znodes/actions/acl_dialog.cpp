@@ -1,0 +1,379 @@
+#include "app/gui/views/znodes/actions/acl_dialog.h"
+
+#include <QCheckBox>
+#include <QDialogButtonBox>
+#include <QFontDatabase>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <algorithm>
+
+#include "app/common/plain_text.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/label.h"
+#include "app/gui/views/znodes/editor/discard_prompt.h"
+#include "app/model/clients/gui_client.h"
+#include "app/model/store/text.h"
+#include "app/model/znodes/client_text.h"
+#include "engine/zookeeper/tree/acl.h"
+#include "engine/zookeeper/tree/acl_text.h"
+
+namespace qs::views {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns what is wrong with the entry as a clause, or an empty string. Servers can have plug-ins for other schemes.
+QString entryProblem(const tree::Acl& entry) {
+    if (entry.scheme == "world" && entry.id != "anyone")
+        return AclDialog::tr("the only ID of the world scheme is anyone");
+    if (entry.scheme != "auth" && entry.id.empty()) return AclDialog::tr("the ID is missing");
+
+    if (model::hasPlainPassword(entry))
+        return AclDialog::tr("a digest ID is USER:HASH, with the hash of the password and not the password itself");
+    return {};
+}
+
+/// Returns false if the scheme is not built into ZooKeeper, or if an address is not valid in IPv4.
+bool isStandard(const tree::Acl& entry) {
+    if (entry.scheme == "auth" || entry.scheme == "sasl" || entry.scheme == "x509") return true;
+
+    std::size_t expansionBudget = 0;
+    return tree::resolveAcl({entry}, {}, expansionBudget).has_value();
+}
+
+QString entryText(const tree::Acl& entry) {
+    return QString::fromStdString(tree::formatAcl({entry}));
+}
+
+bool grants(const tree::Acl& entry, tree::AclPermission perm) {
+    return (entry.perms & static_cast<std::int32_t>(perm)) != 0;
+}
+
+}  // namespace
+
+QStringList userNamesOf(const QStringList& identities) {
+    QStringList out =
+        model::toStringList(identities, [](const QString& identity) { return identity.section(u':', 0, 0); });
+    out.removeDuplicates();
+    return out;
+}
+
+TypedAcl parseTypedAcl(const QString& text) {
+    TypedAcl out;
+    for (const QString& part : QString(text).replace(u'\n', u',').split(u',')) {
+        const QString entry = part.trimmed();
+        if (entry.isEmpty()) continue;
+
+        const auto parsed = tree::parseAcl(entry.toStdString());
+        const QString problem =
+            parsed ? entryProblem(parsed->front())
+                   : AclDialog::tr("expected SCHEME:ID:PERMISSIONS, with permissions from the letters cdrwa");
+        if (!problem.isEmpty())
+            return {.entries = {},
+                    .error = AclDialog::tr("\u26a0 Invalid ACL entry \"%1\": %2.").arg(abbreviated(entry), problem)};
+        out.entries.push_back(parsed->front());
+    }
+    return out;
+}
+
+AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringList identities, QWidget* parent)
+    : RequestDialog(parent),
+      m_path(path),
+      m_originalAcl(tree::formatAcl(*znode.acl)),
+      m_aversion(znode.aversion),
+      m_czxid(znode.czxid),
+      m_text(ui::named(new QPlainTextEdit(this), u"aclText"_s)),
+      m_user(ui::named(new QLineEdit(this), u"aclUser"_s)),
+      m_password(ui::named(new QLineEdit(this), u"aclPassword"_s)),
+      m_identities(std::move(identities)),
+      m_signInStatus(ui::named(new ui::Label(this), u"aclWho"_s)),
+      m_signOut(ui::named(new QPushButton(tr("Sign ou&t"), this), u"aclSignOut"_s)),
+      m_hint(ui::named(ui::wrappingLabel(this), u"aclHint"_s)),
+      m_errorLabel(ui::named(ui::wrappingLabel(this), u"aclRefusal"_s)),
+      m_recursive(ui::named(new QCheckBox(this), u"aclBelow"_s)) {
+    setWindowTitle(tr("ACL of %1").arg(abbreviated(QString::fromStdString(path))));
+    m_errorLabel->hide();
+    m_recursive->hide();
+
+    m_text->setAccessibleName(tr("ACL entries"));
+    m_text->setTabChangesFocus(true);
+    m_text->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    m_text->setPlainText(QString::fromStdString(m_originalAcl).replace(u',', u'\n'));
+    m_text->moveCursor(QTextCursor::End);
+    m_text->setFocus();
+
+    auto* syntax = ui::wrappingLabel(
+        tr("Separate entries with commas or line breaks. Examples: world:anyone:r, ip:10.0.0.0/8:rw, and auth::cdrwa "
+           "for "
+           "the users you are signed in as. The letters stand for create, delete, read, write and admin."),
+        this);
+    auto* scope = ui::wrappingLabel(tr("An ACL applies only to this znode and is not inherited. Deleting this znode "
+                                       "requires the Delete permission on its parent."),
+                                    this);
+    auto* buttons = ui::makeDialogButtons(this);
+    m_save = ui::named(buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole), u"aclSave"_s);
+    ui::vbox(this, {m_errorLabel,
+                    {m_text, 1},
+                    m_hint,
+                    ui::muted(syntax),
+                    ui::muted(scope),
+                    m_recursive,
+                    makeCredentials(),
+                    makeSignInStatus(),
+                    buttons});
+
+    addAction(QString(), QKeySequence::Save, m_save, &QPushButton::click);
+    connect(m_text, &QPlainTextEdit::textChanged, this, &AclDialog::refresh);
+    connect(m_recursive, &QCheckBox::toggled, this, &AclDialog::refresh);
+    refresh();
+    resize(620, 400);
+}
+
+QWidget* AclDialog::makeCredentials() {
+    auto* bar = new QWidget(this);
+    auto* userLabel = new ui::Label(tr("&User"), bar);
+    userLabel->setBuddy(m_user);
+    auto* passwordLabel = new ui::Label(tr("&Password"), bar);
+    passwordLabel->setBuddy(m_password);
+    m_password->setEchoMode(QLineEdit::Password);
+
+    auto* add = ui::named(new QPushButton(tr("Add to A&CL"), bar), u"aclAddUser"_s);
+    add->setToolTip(tr("The ACL stores a hash of the password"));
+    auto* signIn = ui::named(new QPushButton(tr("S&ign in"), bar), u"aclSignIn"_s);
+    signIn->setToolTip(tr("Send your requests as this user: %1")
+                           .arg(model::GuiClient::requestPreviewText(model::authRequest("USER:PASSWORD"))));
+    ui::hbox(bar, ui::NoMargins, {userLabel, m_user, passwordLabel, m_password, add, signIn});
+
+    for (QPushButton* button : {add, signIn}) {
+        button->setAutoDefault(false);
+        button->setEnabled(false);
+        for (const QLineEdit* field : {m_user, m_password})
+            connect(field, &QLineEdit::textChanged, button, [this, button] { button->setEnabled(hasCredentials()); });
+    }
+
+    m_user->installEventFilter(this);
+    m_password->installEventFilter(this);
+    connect(m_password, &QLineEdit::textChanged, this, &AclDialog::refresh);
+    connect(signIn, &QPushButton::clicked, this, &AclDialog::signIn);
+    connect(add, &QPushButton::clicked, this, &AclDialog::addUser);
+    return bar;
+}
+
+QWidget* AclDialog::makeSignInStatus() {
+    auto* bar = new QWidget(this);
+    m_signOut->setAutoDefault(false);
+    m_signOut->setToolTip(tr("Close your session and delete its ephemeral znodes"));
+    ui::hbox(bar, ui::NoMargins, {{m_signInStatus, 1}, m_signOut});
+
+    connect(m_signOut, &QPushButton::clicked, this, [this] {
+        m_identities.clear();
+        emit signOutRequested();
+        refresh();
+    });
+    return bar;
+}
+
+TypedAcl AclDialog::typedAcl() const {
+    return parseTypedAcl(m_text->toPlainText());
+}
+
+/// Makes Enter in the user and password fields sign in instead of saving.
+bool AclDialog::eventFilter(QObject* watched, QEvent* event) {
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
+    if (key != Qt::Key_Return && key != Qt::Key_Enter) return QDialog::eventFilter(watched, event);
+    if (hasCredentials()) signIn();
+    return true;
+}
+
+/// Returns true if a user name and a password have been entered. Signing in or adding the user clears the password, so
+/// a double-click acts only once.
+bool AclDialog::hasCredentials() const {
+    return !m_user->text().isEmpty() && !m_user->text().contains(u':') && !m_password->text().isEmpty();
+}
+
+std::string AclDialog::typedCredentials() const {
+    return (m_user->text() + u':' + m_password->text()).toStdString();
+}
+
+/// Signs in and reports whether the password matches the ACL. The dialog checks this itself, because a server accepts
+/// any password at sign-in and compares its hash with ACLs only on later requests.
+void AclDialog::signIn() {
+    const std::string credentials = typedCredentials();
+    emit signInRequested(credentials);
+    model::addIdentity(m_identities, credentials);
+    m_password->clear();
+
+    const QString user = m_user->text();
+    const QString text = m_text->toPlainText();
+    if (text.contains(u"digest:%1:"_s.arg(m_identities.last()))) {
+        m_hint->setText(tr("The password for %1 matches the ACL.").arg(user));
+    } else if (text.contains(u"digest:%1:"_s.arg(user))) {
+        m_hint->setText(
+            tr("\u26a0 The password for %1 does not match the ACL. Signing in succeeds even with a wrong password.")
+                .arg(user));
+    }
+}
+
+/// Adds an entry for the entered user, because nobody can type the hash of a password. A user who is listed already
+/// gets the new password, and keeps the permissions.
+void AclDialog::addUser() {
+    const std::string identity = tree::digestIdentity(typedCredentials());
+    const QString prefix = u"digest:%1:"_s.arg(m_user->text());
+    const QRegularExpression listed(QRegularExpression::escape(prefix) + uR"([^:,\s]*(?=:))"_s);
+
+    QTextCursor entry = m_text->document()->find(listed, 0, QTextDocument::FindCaseSensitively);
+    if (entry.isNull()) {
+        m_text->appendPlainText(entryText({tree::AllPermissions, "digest", identity}));
+    } else {
+        entry.insertText(QString::fromStdString("digest:" + identity));
+    }
+
+    m_password->clear();
+    m_text->setFocus();
+}
+
+/// Returns true if an entry is known to grant the permission to the GUI's client. IP entries are ignored, because the
+/// client's address as seen by the servers is unknown.
+bool AclDialog::grantsMe(tree::AclPermission permission) const {
+    return std::ranges::any_of(typedAcl().entries, [&](const tree::Acl& entry) {
+        const bool namesUser = entry.scheme == "digest" || entry.scheme == "sasl";
+        const bool namesMe = namesUser && m_identities.contains(QString::fromStdString(entry.id));
+        return (entry.scheme == "world" || entry.scheme == "auth" || namesMe) && grants(entry, permission);
+    });
+}
+
+bool AclDialog::locksOut() const {
+    return !grantsMe(tree::AclPermission::Read) && !grantsMe(tree::AclPermission::Admin);
+}
+
+/// Returns a warning about the access that the entries grant, or an empty string.
+QString AclDialog::warningAbout(const std::vector<tree::Acl>& entries) const {
+    if (const auto odd = std::ranges::find_if_not(entries, isStandard); odd != entries.end())
+        return tr("\u26a0 The servers may reject \"%1\". Check its scheme and its ID.")
+            .arg(abbreviated(entryText(*odd)));
+
+    const bool hasAuth = std::ranges::find(entries, "auth", &tree::Acl::scheme) != entries.end();
+    if (hasAuth && m_identities.isEmpty())
+        return tr("\u26a0 Sign in first. The auth scheme refers to the users you are signed in as.");
+    if (hasAuth && userNamesOf(m_identities).size() < m_identities.size())
+        return tr(
+            "\u26a0 You entered several passwords for one user, and the auth scheme accepts all of them. Use "
+            "\"Add to ACL\" instead.");
+
+    const auto grantsAdmin = [](const tree::Acl& entry) { return grants(entry, tree::AclPermission::Admin); };
+    if (std::ranges::none_of(entries, grantsAdmin))
+        return tr("\u26a0 No entry has Admin permission, so nobody will be able to change this ACL.");
+
+    const auto world = std::ranges::find(entries, "world", &tree::Acl::scheme);
+    const auto addsNothing = [&world](const tree::Acl& entry) {
+        return entry.scheme != "world" && (entry.perms & ~world->perms) == 0;
+    };
+    if (world != entries.end() && std::ranges::any_of(entries, addsNothing))
+        return tr(
+            "\u26a0 Anyone can still access this znode without a password. Remove the world entry or reduce its "
+            "permissions.");
+
+    if (locksOut()) return tr("\u26a0 You may lose access, because you are not signed in as a user listed in the ACL.");
+    if (!grantsMe(tree::AclPermission::Admin))
+        return tr(
+            "\u26a0 You may be unable to change this ACL again, because you are not signed in as a user with Admin "
+            "permission.");
+    return {};
+}
+
+void AclDialog::accept() {
+    QStringList warnings;
+    if (locksOut())
+        warnings << tr(
+            "Only the users listed in the ACL will have access to this znode, and you are not signed in as one of "
+            "them. A mistyped password cannot be corrected later.");
+    if (isRecursive())
+        warnings
+            << (!m_descendantCount
+                    ? tr("This replaces the ACL of all descendants, even if the existing ACL is stricter. Znodes are "
+                         "updated one at a time, and the operation stops at the first error. This cannot be undone.")
+                    : tr("This replaces the ACL of %n descendant(s), even if the existing ACL is stricter. Znodes are "
+                         "updated one "
+                         "at a time, and the operation stops at the first error. This cannot be undone.",
+                         nullptr, *m_descendantCount));
+    if (warnings.isEmpty()) return QDialog::accept();
+    auto* box =
+        new QMessageBox(QMessageBox::Question, locksOut() ? tr("Lock yourself out?") : tr("Replace ACLs recursively?"),
+                        warnings.join(u"\n\n"_s), QMessageBox::Save | QMessageBox::Cancel, this);
+    connect(box, &QDialog::finished, this, [this](int button) {
+        if (button == QMessageBox::Save) QDialog::accept();
+    });
+    ui::openConfirmation(box);
+}
+
+void AclDialog::reject() {
+    const bool isUnchanged = m_text->toPlainText().replace(u'\n', u',').toStdString() == m_originalAcl;
+    if (isUnchanged && m_password->text().isEmpty()) return QDialog::reject();
+
+    askToDiscard(*this, tr("Discard your changes to the ACL?"), tr("The ACL will not be changed."),
+                 [this] { QDialog::reject(); });
+}
+
+std::string AclDialog::acl() const {
+    return tree::formatAcl(typedAcl().entries);
+}
+
+command::ClientRequest AclDialog::request() const {
+    return model::setAclRequest(m_path, acl(), m_aversion);
+}
+
+void AclDialog::showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode* current) {
+    QString message =
+        (isOutcomeKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 May not have been saved: %1.")).arg(reason);
+    if (current && (current->aversion != m_aversion || current->czxid != m_czxid)) {
+        m_czxid = current->czxid;
+        m_aversion = current->aversion;
+        m_originalAcl = tree::formatAcl(*current->acl);
+        message = tr("%1 Saving again will replace the current ACL: %2")
+                      .arg(message, QString::fromStdString(m_originalAcl).replace(u',', u", "_s));
+    }
+    m_errorLabel->setText(message);
+    m_errorLabel->show();
+    refresh();
+}
+
+QString AclDialog::znodeMismatchError(const tree::Znode* current) const {
+    return current && current->czxid != m_czxid ? tr("the znode has since been deleted and recreated") : QString();
+}
+
+void AclDialog::enableRecursiveOption(std::optional<int> count) {
+    m_descendantCount = count;
+    m_recursive->setText(!count ? tr("Apply to the whole su&btree")
+                                : tr("Apply to the whole su&btree (%n descendant(s))", nullptr, *count));
+    m_recursive->show();
+}
+
+bool AclDialog::isRecursive() const {
+    return m_recursive->isChecked();
+}
+
+void AclDialog::refresh() {
+    m_signInStatus->setText(m_identities.isEmpty()
+                                ? tr("Not signed in.")
+                                : tr("You are signed in as %1.").arg(userNamesOf(m_identities).join(u", "_s)));
+    m_signOut->setEnabled(!m_identities.isEmpty());
+
+    const TypedAcl typed = typedAcl();
+    QString error = typed.error;
+    if (error.isEmpty() && typed.entries.empty()) error = tr("An ACL needs at least one entry.");
+    if (!m_password->text().isEmpty()) error = tr("Add this user to the ACL or sign in before saving.");
+    m_hint->setText(error.isEmpty() ? warningAbout(typed.entries) : error);
+
+    const bool hasEffect = tree::formatAcl(typed.entries) != m_originalAcl || isRecursive();
+    m_save->setEnabled(error.isEmpty() && hasEffect);
+    m_save->setToolTip(error.isEmpty() ? model::GuiClient::requestPreviewText(request()) : QString());
+}
+
+}  // namespace qs::views
+
+#include "moc_acl_dialog.cpp"

@@ -1,0 +1,92 @@
+// A dialog for editing a znode's ACL as text, such as "world:anyone:cdrwa". The ACL is saved only if its version has
+// not changed since it was read. The dialog can also authenticate the GUI's client.
+#pragma once
+
+#include <QStringList>
+#include <string>
+#include <vector>
+
+#include "app/gui/views/znodes/actions/pending_dialog_tracker.h"
+#include "engine/zookeeper/tree/acl.h"
+
+class QCheckBox;
+class QLabel;
+class QLineEdit;
+class QPlainTextEdit;
+class QPushButton;
+
+namespace qs::views {
+
+/// Returns the distinct user names of identities in the form "user:HASH" or, for SASL, "user".
+QStringList userNamesOf(const QStringList& identities);
+
+struct TypedAcl {
+    std::vector<tree::Acl> entries;  ///< Empty if there is an error.
+    QString error = {};              ///< A message that names the first invalid entry, or an empty string.
+};
+/// Parses entries in the syntax of tree::parseAcl(), separated by commas or line breaks. Blank text has no entries.
+TypedAcl parseTypedAcl(const QString& text);
+
+class AclDialog : public RequestDialog {
+    Q_OBJECT
+public:
+    /// `identities` are the identities of the GUI client's session, as maintained by addIdentity().
+    AclDialog(const std::string& path, const tree::Znode& znode, QStringList identities, QWidget* parent = nullptr);
+
+    /// Returns the edited ACL in canonical text form (see tree/acl_text.h).
+    std::string acl() const;
+    command::ClientRequest request() const override;
+    /// Shows the failure and the znode's current ACL. The next request uses the current ACL version.
+    void showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode* current) override;
+    /// Returns an error if `current` is not the znode whose ACL was read, or an empty string otherwise. The servers
+    /// compare only the ACL version, which a recreated znode may share.
+    QString znodeMismatchError(const tree::Znode* current) const;
+    /// Shows an option to apply the same ACL to the znode's descendants. `count` is their number, if it is known.
+    void enableRecursiveOption(std::optional<int> count);
+    bool isRecursive() const;
+
+signals:
+    /// Requests that the GUI's client authenticate with these credentials, in the form "user:password".
+    void signInRequested(const std::string& userAndPassword);
+    /// Requests that the GUI's client drop all of its identities.
+    void signOutRequested();
+
+public slots:
+    /// Asks for confirmation if the ACL would lock the user out or applies recursively.
+    void accept() override;
+    void reject() override;
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    QWidget* makeCredentials();
+    QWidget* makeSignInStatus();
+    TypedAcl typedAcl() const;
+    std::string typedCredentials() const;
+    bool hasCredentials() const;
+    void signIn();
+    void addUser();
+    bool grantsMe(tree::AclPermission permission) const;
+    bool locksOut() const;
+    QString warningAbout(const std::vector<tree::Acl>& entries) const;
+    void refresh();
+
+    std::string m_path;
+    std::string m_originalAcl;
+    std::int32_t m_aversion;
+    Zxid m_czxid;
+    QPlainTextEdit* m_text;
+    QLineEdit* m_user;
+    QLineEdit* m_password;
+    QStringList m_identities;
+    QLabel* m_signInStatus;
+    QPushButton* m_signOut;
+    QLabel* m_hint;
+    QLabel* m_errorLabel;
+    QCheckBox* m_recursive;
+    std::optional<int> m_descendantCount;
+    QPushButton* m_save = nullptr;
+};
+
+}  // namespace qs::views

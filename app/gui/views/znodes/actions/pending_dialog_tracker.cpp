@@ -1,0 +1,99 @@
+#include "app/gui/views/znodes/actions/pending_dialog_tracker.h"
+
+#include <QApplication>
+#include <QKeyEvent>
+#include <QPointer>
+#include <QTimer>
+#include <algorithm>
+
+#include "app/gui/ui/widgets/second_click.h"
+
+namespace qs::views {
+
+void RequestDialog::reopenUnfocused() {
+    open();
+    setFocus();
+}
+
+void RequestDialog::keyPressEvent(QKeyEvent* event) {
+    if (focusWidget() != this || event->matches(QKeySequence::Cancel)) QDialog::keyPressEvent(event);
+}
+
+PendingDialogTracker::PendingDialogTracker(QWidget& panel) : m_panel(panel), m_input(panel) {}
+
+void PendingDialogTracker::track(RequestDialog* dialog) {
+    connect(dialog, &QDialog::rejected, this, [this, dialog] {
+        dialog->deleteLater();
+        forget(dialog);
+        // Reactivate the panel's window, because the window manager may activate a different one when the confirmation
+        // box closes.
+        m_panel.activateWindow();
+    });
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        ui::ignoreSecondClick();
+        forget(dialog);
+        m_entries.push_back({dialog, dialog->request()});
+        m_input.startMonitoring();
+        emit pathsChanged();
+        emit submitted(*dialog);
+    });
+}
+
+void PendingDialogTracker::takeFrom(PendingDialogTracker& other) {
+    for (Entry& entry : std::exchange(other.m_entries, {})) {
+        entry.dialog->disconnect(&other);
+        entry.dialog->setParent(&m_panel, entry.dialog->windowFlags());
+        track(entry.dialog);
+        m_entries.push_back(std::move(entry));
+    }
+    emit pathsChanged();
+}
+
+void PendingDialogTracker::handleResponse(const command::ClientRequest& request, const QString& reason,
+                                          bool isOutcomeKnown, const tree::Znode* current) {
+    const auto entry = std::ranges::find_if(m_entries, [&request](const Entry& each) {
+        return !each.hasResponse && each.sent.verb == request.verb && each.sent.path == request.path;
+    });
+    if (entry == m_entries.end()) return;
+    RequestDialog* dialog = entry->dialog;
+    entry->hasResponse = true;
+    if (reason.isEmpty()) {
+        if (dialog->request() != entry->sent) return;  // The dialog was reopened and now has newer input.
+        dialog->hide();
+        dialog->deleteLater();
+        forget(dialog);
+        return emit succeeded(*dialog);
+    }
+    dialog->showFailure(reason, isOutcomeKnown, current);
+    if (dialog != m_entries.back().dialog) return;
+    // Defer to the event loop, because the response may arrive before the dialog has closed.
+    QTimer::singleShot(0, this, [this, dialog = QPointer(dialog)] {
+        if (dialog && !dialog->isVisible() && m_input.isUserIdle() && !QApplication::activeModalWidget())
+            dialog->reopenUnfocused();
+    });
+}
+
+std::vector<std::string> PendingDialogTracker::paths() const {
+    std::vector<std::string> out;
+    out.reserve(m_entries.size());
+    for (const Entry& entry : m_entries)
+        out.push_back(entry.sent.path);
+    return out;
+}
+
+bool PendingDialogTracker::reopen(const std::string& path) {
+    const auto entry = std::ranges::find_if(m_entries, [&path](const Entry& each) { return each.sent.path == path; });
+    if (entry == m_entries.end()) return false;
+    if (!entry->hasResponse) entry->dialog->showFailure(tr("no response yet"), false, nullptr);
+    entry->dialog->reopenUnfocused();
+    return true;
+}
+
+void PendingDialogTracker::forget(const RequestDialog* dialog) {
+    if (std::erase_if(m_entries, [dialog](const Entry& entry) { return entry.dialog == dialog; }) > 0)
+        emit pathsChanged();
+}
+
+}  // namespace qs::views
+
+#include "moc_pending_dialog_tracker.cpp"

@@ -1,0 +1,74 @@
+// Keeps each dialog and its input alive until the dialog's request succeeds. If the request fails, the dialog reopens
+// immediately if the user is still waiting, and otherwise on demand.
+#pragma once
+
+#include <QDialog>
+#include <string>
+#include <vector>
+
+#include "app/gui/views/znodes/actions/input_monitor.h"
+#include "engine/trace/command/command.h"
+#include "engine/zookeeper/tree/tree.h"
+
+namespace qs::views {
+
+class RequestDialog : public QDialog {
+    Q_OBJECT
+public:
+    using QDialog::QDialog;
+
+    /// Call only after the dialog has been accepted.
+    virtual command::ClientRequest request() const = 0;
+    /// Shows why the request failed or, if `isOutcomeKnown` is false, why its outcome is unknown. `current` is the
+    /// target znode with its current ACL, or null if the znode is unavailable.
+    virtual void showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode* current) = 0;
+    /// Opens the dialog without focusing any field, so that stray key presses, such as a second Enter, have no effect.
+    void reopenUnfocused();
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+};
+
+class PendingDialogTracker : public QObject {
+    Q_OBJECT
+public:
+    /// The dialogs are shown on top of `panel`.
+    explicit PendingDialogTracker(QWidget& panel);
+
+    /// Tracks a new dialog, and deletes it when it is rejected or its request succeeds.
+    void track(RequestDialog* dialog);
+    /// Takes over the dialogs of a panel that is about to be deleted.
+    void takeFrom(PendingDialogTracker& other);
+    /// Handles the response to a request. The arguments match showFailure(), and an empty `reason` means success. Does
+    /// nothing unless a dialog is waiting for this request.
+    void handleResponse(const command::ClientRequest& request, const QString& reason, bool isOutcomeKnown = true,
+                        const tree::Znode* current = nullptr);
+
+    /// Returns the znode paths of the dialogs that are waiting for a response or for the user.
+    std::vector<std::string> paths() const;
+    /// Reopens the dialog for `path` even if its response is pending, because the response may never arrive. Returns
+    /// false if there is no such dialog.
+    bool reopen(const std::string& path);
+
+signals:
+    /// Emitted when a dialog is accepted and its request should be sent.
+    void submitted(const qs::views::RequestDialog& dialog);
+    void succeeded(const qs::views::RequestDialog& dialog);
+    /// Emitted when paths() changes.
+    void pathsChanged();
+
+private:
+    struct Entry {
+        RequestDialog* dialog = nullptr;
+        command::ClientRequest sent;
+        bool hasResponse = false;
+    };
+
+    void forget(const RequestDialog* dialog);
+
+    QWidget& m_panel;
+    std::vector<Entry> m_entries;  ///< In order of acceptance.
+    InputMonitor m_input;          ///< Monitors input since the last dialog was accepted.
+};
+
+}  // namespace qs::views

@@ -1,0 +1,213 @@
+#include "app/gui/views/znodes/actions/znode_actions.h"
+
+#include <algorithm>
+
+#include "app/common/plain_text.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/views/znodes/actions/acl_dialog.h"
+#include "app/gui/views/znodes/actions/create_znode_dialog.h"
+#include "app/gui/views/znodes/actions/delete_dialog.h"
+#include "app/gui/views/znodes/editor/run_with_progress.h"
+#include "app/model/store/znode_text.h"
+#include "app/model/znodes/client_text.h"
+
+namespace qs::views {
+
+using namespace Qt::StringLiterals;
+
+ZnodeActions::ZnodeActions(model::GuiClient& client, const analysis::RequestTracker& requests, WriteBatch& batch,
+                           std::function<const tree::Tree&()> tree, QWidget* window)
+    : SubtreeActions(
+          batch, model::localTreeReader(tree), {.isTraced = true}, [this] { return m_tree().find(m_path); }, window),
+      m_client(client),
+      m_requests(requests),
+      m_tree(std::move(tree)),
+      m_dialogs(*window) {
+    makeActions();
+    connect(&m_dialogs, &PendingDialogTracker::submitted, this, &ZnodeActions::send);
+    connect(&m_dialogs, &PendingDialogTracker::succeeded, this, &ZnodeActions::finishAcl);
+    ZnodeActions::refresh();
+}
+
+void ZnodeActions::makeActions() {
+    const QList<QAction*> subtreeActions = std::exchange(m_all, {});
+    m_create = add(tr("&New child..."), u"znodeCreate"_s, Qt::CTRL | Qt::Key_I, [this] { createChild(); });
+    m_create->setIconText(tr("New"));  // The tool button label.
+    add(tr("Edit data"), u"znodeEditAction"_s, {}, [this] { emit editorRequested(); });
+    m_save = add(tr("&Save data"), u"znodeSaveAction"_s, QKeySequence::Save, [this] { emit saveRequested(); });
+    m_all += subtreeActions;
+    addSeparator();
+    makeWatchMenu();
+    m_acl = add(tr("&ACL..."), u"znodeAcl"_s, {}, [this] { editAcl(); });
+    m_history = add(tr("&History"), u"znodeHistoryAction"_s, {}, [this] { emit historyRequested(); });
+    makeRecipeMenu();
+    addSeparator();
+    m_delete = add(tr("&Delete..."), u"znodeDelete"_s, QKeySequence::Delete, [this] { deleteSelected(); });
+    m_delete->setIconText(tr("Delete"));
+    m_delete->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+    addSeparator();
+    add(tr("&Go to path"), u"znodeGoTo"_s, Qt::CTRL | Qt::Key_L, [this] { emit goToPathRequested(); });
+    add(tr("Sea&rch all znodes"), u"znodeSearchAll"_s, Qt::CTRL | Qt::SHIFT | Qt::Key_F,
+        [this] { emit searchRequested(); });
+    add(tr("Compare with an&other node"), u"znodeCompare"_s, {}, [this] { emit comparisonRequested(); });
+}
+
+void ZnodeActions::makeWatchMenu() {
+    using enum tree::WatchKind;
+    m_watchMenu.setTitle(tr("&Watch"));
+    m_watchMenu.setToolTipsVisible(true);
+    m_watchMenu.menuAction()->setObjectName(u"znodeWatch"_s);
+    m_watchTitle = m_watchMenu.addAction(QString());
+    m_watchTitle->setEnabled(false);
+    int number = 0;
+    for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
+        QAction* one = m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(model::watchTypeText(kind)), this,
+                                             [this, kind] { m_client.send(model::watchRequest(m_path, kind)); });
+        one->setToolTip(model::GuiClient::requestPreviewText(model::watchRequest("PATH", kind)));
+    }
+    m_watchMenu.addSeparator();
+    QAction* stop =
+        m_watchMenu.addAction(tr("&Stop watching"), this, [this] { m_client.send(model::unwatchRequest(m_path)); });
+    stop->setToolTip(model::GuiClient::requestPreviewText(model::unwatchRequest("PATH")));
+    m_all.append(m_watchMenu.menuAction());
+}
+
+void ZnodeActions::makeRecipeMenu() {
+    using enum command::Recipe;
+    m_recipeMenu.setTitle(tr("Show as recipe"));
+    m_recipeMenu.menuAction()->setObjectName(u"znodeShowAs"_s);
+    for (const auto& [recipe, text] :
+         {std::pair{Lock, tr("&Lock")}, std::pair{Election, tr("Leader &election")},
+          std::pair{Registry, tr("Service &registry")}, std::pair{Config, tr("&Configuration")}})
+        m_recipeMenu.addAction(text, this, [this, recipe = recipe] { emit recipeRequested(recipe, m_path); });
+    m_all.append(m_recipeMenu.menuAction());
+}
+
+bool ZnodeActions::canDelete() const {
+    return !m_paths.empty() && std::ranges::all_of(m_paths, [this](const std::string& path) {
+        return path != "/" && !model::isReservedPath(path) && m_tree().find(path);
+    });
+}
+
+void ZnodeActions::setSaveEnabled(bool savable) {
+    m_savable = savable;
+    refresh();
+}
+
+void ZnodeActions::disableWatches(const QString& reason) {
+    m_noWatchesReason = reason;
+    refresh();
+}
+
+void ZnodeActions::refresh() {
+    SubtreeActions::refresh();
+    const tree::Znode* node = znode();
+    const bool exists = node != nullptr;
+    const bool isUserZnode = exists && !model::isReservedPath(m_path);
+    const std::string path = m_path.empty() ? "PATH" : m_path;
+    const std::string child = model::childPath(path, "NAME");
+    const std::int32_t version = node ? node->version : -1;
+    updateWriteAction(m_create, isUserZnode && node->kind != tree::ZnodeKind::Ephemeral,
+                      tr("New child (Ctrl+I): %1")
+                          .arg(model::GuiClient::requestPreviewText(
+                              model::createRequest(child, "DATA", model::CreateMode::Persistent))));
+    updateWriteAction(
+        m_save, m_savable,
+        tr("Save (Ctrl+S): %1").arg(model::GuiClient::requestPreviewText(model::setRequest(path, "DATA", version))));
+    updateWriteAction(
+        m_acl, exists,
+        model::GuiClient::requestPreviewText(model::setAclRequest(path, "ACL", node ? node->aversion : -1)));
+    const bool hasWatches = m_noWatchesReason.isEmpty();
+    updateWriteAction(m_watchMenu.menuAction(), exists && hasWatches,
+                      hasWatches ? tr("Set a watch to be notified of changes") : m_noWatchesReason);
+    updateWriteAction(
+        m_delete, canDelete(),
+        tr("Delete (Del): %1").arg(model::GuiClient::requestPreviewText(model::deleteRequest(path, version))));
+    m_watchTitle->setText(tr("Watch %1").arg(toButtonText(QString::fromStdString(m_path))));
+    m_history->setEnabled(!m_path.empty());
+    m_recipeMenu.menuAction()->setEnabled(exists);
+}
+
+void ZnodeActions::createChild() {
+    auto* dialog = new CreateZnodeDialog(m_path, m_window);
+    m_dialogs.track(dialog);
+    dialog->open();
+}
+
+void ZnodeActions::send(const RequestDialog& dialog) {
+    const command::ClientRequest request = dialog.request();
+    if (const auto* access = qobject_cast<const AclDialog*>(&dialog)) {
+        const tree::Znode* current = m_tree().find(request.path);
+        const QString reason = access->znodeMismatchError(current);
+        if (!reason.isEmpty()) return m_dialogs.handleResponse(request, reason, true, current);
+    }
+    if (request.verb == command::ClientVerb::Create && !request.sequential) emit aboutToCreate(request.path);
+    m_client.send(request);
+}
+
+void ZnodeActions::deleteSelected() {
+    if (!canDelete()) return;
+    const QStringList paths = selectedPaths();
+    const auto isLarge = [this](const std::string& path) { return model::isLargeSubtree(m_tree(), path); };
+    const auto confirm = [this, paths](model::WritePlan result) {
+        const auto plan = std::make_shared<model::WritePlan>(std::move(result));
+        auto* dialog = new DeleteDialog(paths, *plan, m_window);
+        connect(dialog, &QDialog::rejected, this, [plan] { destroyAsync(std::move(*plan)); });
+        ui::openDialog(dialog, [this, paths, plan] {
+            m_batch.start(tr("Deleting %1").arg(paths.join(u", "_s)), std::move(plan->requests));
+        });
+    };
+    runWithProgress(
+        m_window, m_paths.size() > model::LargeSubtreeZnodeCount || std::ranges::any_of(m_paths, isLarge),
+        [tree = m_tree(), all = m_paths] { return model::planDeletion(tree, all); }, confirm);
+}
+
+QStringList ZnodeActions::identities() const {
+    return m_signedIn == model::guiClientName(m_requests) ? m_identities : QStringList();
+}
+
+void ZnodeActions::takeStateFrom(ZnodeActions& other) {
+    m_identities = other.m_identities;
+    m_signedIn = other.m_signedIn;
+    m_dialogs.takeFrom(other.m_dialogs);
+    for (const AclDialog* dialog : m_window->findChildren<AclDialog*>())
+        connectAuthSignals(*dialog);
+}
+
+void ZnodeActions::editAcl() {
+    const tree::Znode* node = znode();
+    if (!node) return;
+    auto* dialog = new AclDialog(m_path, *node, identities(), m_window);
+    const int ofServer = m_path == "/" ? 1 + m_tree().descendantCount("/zookeeper") : 0;
+    const int below = model::isReservedPath(m_path) ? 0 : m_tree().descendantCount(m_path) - ofServer;
+    if (below > 0) dialog->enableRecursiveOption(below);
+    connectAuthSignals(*dialog);
+    m_dialogs.track(dialog);
+    dialog->open();
+}
+
+void ZnodeActions::connectAuthSignals(const AclDialog& dialog) {
+    connect(&dialog, &AclDialog::signInRequested, this, [this](const std::string& who) {
+        m_identities = identities();
+        m_signedIn = model::guiClientName(m_requests);
+        model::addIdentity(m_identities, who);
+        m_client.send(model::authRequest(who));
+    });
+    connect(&dialog, &AclDialog::signOutRequested, this, [this] {
+        m_identities.clear();
+        m_client.send(model::closeRequest({}));
+    });
+}
+
+/// Called after an ACL has been saved. Applies it to the descendants if the user requested that.
+void ZnodeActions::finishAcl(const RequestDialog& dialog) {
+    const auto* access = qobject_cast<const AclDialog*>(&dialog);
+    if (!access) return;
+    const std::string path = access->request().path;
+    if (!access->isRecursive()) return emit statusMessage(tr("Saved the ACL of %1.").arg(QString::fromStdString(path)));
+    applyAclBelow(path, access->acl());
+}
+
+}  // namespace qs::views
+
+#include "moc_znode_actions.cpp"

@@ -1,0 +1,96 @@
+#include "app/gui/views/znodes/browser/unsaved_paths_label.h"
+
+#include <QMenu>
+#include <QResizeEvent>
+#include <algorithm>
+
+#include "app/common/plain_text.h"
+
+namespace qs::views {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The target of the link to the remaining paths. It cannot be mistaken for a znode path, because paths start with a
+/// slash.
+const QString MoreLink = u"more"_s;
+
+}  // namespace
+
+std::vector<std::string> unionOfPaths(std::vector<std::string> first, const std::vector<std::string>& more) {
+    for (const std::string& path : more)
+        if (std::ranges::find(first, path) == first.end()) first.push_back(path);
+    return first;
+}
+
+QString formatPathList(const std::vector<std::string>& paths) {
+    constexpr std::size_t MaxListed = 5;
+    QStringList out;
+    for (const std::string& path : paths) {
+        if (static_cast<std::size_t>(out.size()) == MaxListed) break;
+        out << abbreviated(QString::fromStdString(path));
+    }
+    if (paths.size() > MaxListed)
+        out << UnsavedPathsLabel::tr("%n more", nullptr, static_cast<int>(paths.size() - MaxListed));
+    return out.join(u", "_s);
+}
+
+UnsavedPathsLabel::UnsavedPathsLabel(QWidget* parent) : QLabel(parent) {
+    setObjectName(u"znodeUnsaved"_s);
+    setTextFormat(Qt::RichText);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    connect(this, &QLabel::linkActivated, this, [this](const QString& link) {
+        if (link == MoreLink) return showAllPathsMenu();
+        emit pathClicked(link.toStdString());
+    });
+    hide();
+}
+
+void UnsavedPathsLabel::setPaths(const std::vector<std::string>& paths) {
+    if (paths == m_paths) return;
+    m_paths = paths;
+    setToolTip(formatPathList(paths));
+    showPaths();
+    setVisible(!paths.empty());
+}
+
+void UnsavedPathsLabel::showAllPathsMenu() {
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (const std::string& path : m_paths)
+        menu->addAction(toButtonText(QString::fromStdString(path)), this, [this, path] { emit pathClicked(path); });
+    menu->popup(mapToGlobal(rect().topLeft()));
+}
+
+void UnsavedPathsLabel::resizeEvent(QResizeEvent* event) {
+    QLabel::resizeEvent(event);
+    if (event->size().width() != event->oldSize().width()) showPaths();
+}
+
+/// Elides long paths in the middle so that they share the width equally.
+void UnsavedPathsLabel::showPaths() {
+    constexpr std::size_t MaxListed = 3;
+    const std::size_t count = std::min(m_paths.size(), MaxListed);
+    if (count == 0) return clear();
+    const QString line = tr("Not saved: %1");
+    const int more = static_cast<int>(m_paths.size() - count);
+    const QString rest = more > 0 ? tr("%n more", nullptr, more) : QString();
+    const int available = width() - fontMetrics().horizontalAdvance(line + u", "_s + rest);
+    const int share = available / static_cast<int>(count) - fontMetrics().horizontalAdvance(u", "_s);
+    const auto link = [](const QString& target, const QString& label) {
+        return u"<a href=\"%1\">%2</a>"_s.arg(target.toHtmlEscaped(), label.toHtmlEscaped());
+    };
+    QStringList links;
+    for (std::size_t i = 0; i < count; ++i) {
+        const QString path = QString::fromStdString(m_paths[i]);
+        const QString label = fontMetrics().elidedText(path, Qt::ElideMiddle, std::max(share, 0));
+        links << link(path, label);
+    }
+    if (more > 0) links << link(MoreLink, rest);
+    setText(line.arg(links.join(u", "_s)));
+}
+
+}  // namespace qs::views
+
+#include "moc_unsaved_paths_label.cpp"

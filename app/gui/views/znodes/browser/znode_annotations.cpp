@@ -1,0 +1,93 @@
+#include "app/gui/views/znodes/browser/znode_annotations.h"
+
+#include <algorithm>
+
+#include "app/common/plain_text.h"
+#include "app/gui/views/znodes/browser/tree_diff.h"
+#include "app/model/store/text.h"
+#include "app/model/store/txn_text.h"
+#include "app/model/text/protocol_presenter.h"
+
+namespace qs::views {
+
+using namespace Qt::StringLiterals;
+
+std::optional<Zxid> ZnodeAnnotations::recentWrite() const {
+    if (!m_index.nodes().contains(m_shown)) return std::nullopt;
+
+    const model::NodeState& node = m_index.node(m_shown);
+    const bool isRecent = node.lastAppliedTxn && m_index.now() - node.lastAppliedAt < model::NewValueDuration;
+    return isRecent ? std::optional(node.lastAppliedZxid) : std::nullopt;
+}
+
+bool ZnodeAnnotations::refresh(NodeId shown, const tree::Tree& tree) {
+    m_shown = shown;
+    std::map<NodeId, tree::Tree> others;
+    for (const auto& [id, node] : m_index.nodes()) {
+        // A restarted node has its data on disk, but applies its log only after it has joined a leader.
+        const bool isLoaded = node.isServing || node.lastAppliedZxid >= m_index.tables().zxid(node.lastCommittedTxn);
+        if (!node.isAlive || !isLoaded) continue;
+
+        const tree::Tree other = model::effectiveTreeOf(m_index, node);
+        if (!haveSameFingerprint(other, tree)) others.emplace(id, other);
+    }
+
+    const auto isSame = [](const auto& a, const auto& b) {
+        return a.first == b.first && haveSameFingerprint(a.second, b.second);
+    };
+    const bool haveWatchesChanged = m_watches.refresh();
+    const bool hasChanged =
+        haveWatchesChanged || isHighlightStale() || !std::ranges::equal(others, m_otherTrees, isSame);
+    m_otherTrees = std::move(others);
+    m_recentWrite = recentWrite();
+    return hasChanged;
+}
+
+/// A parent is highlighted too, because the child may be deleted or collapsed.
+bool ZnodeAnnotations::isChanged(const std::string& path, const tree::Znode& znode) const {
+    return znode.mzxid == m_recentWrite || (path != "/" && znode.pzxid == m_recentWrite);
+}
+
+QString ZnodeAnnotations::ownerOf(const tree::Znode& znode) const {
+    return abbreviated(model::clientListName(znode.owner, m_clients.requests));
+}
+
+QList<ZnodeBadge> ZnodeAnnotations::replicaBadges(const std::string& path, const tree::Znode& znode) const {
+    QStringList nodes;
+    std::vector<std::optional<tree::Data>> values;  // A missing znode has no value.
+    for (const auto& [id, tree] : m_otherTrees) {
+        const tree::Znode* other = tree.find(path);
+        if (other && other->data == znode.data) continue;
+
+        nodes << model::toQString(id);
+        values.push_back(other ? std::optional(other->data) : std::nullopt);
+    }
+    if (nodes.isEmpty()) return {};
+
+    const bool isOne = nodes.size() == 1;
+    QString text = tr("nodes %1 differ").arg(nodes.join(u", "_s));
+    if (std::ranges::count(values, values.front()) == nodes.size()) {
+        const QString missing = isOne ? tr("not on node %1") : tr("not on nodes %1");
+        const QString other = isOne ? tr("node %1 has %2") : tr("nodes %1 have %2");
+        const QString list = nodes.join(u", "_s);
+        text = values.front() ? other.arg(list, model::TxnText::describeData(*values.front())) : missing.arg(list);
+    }
+    const QString shortText = isOne ? tr("\u2260 node %1").arg(nodes.first()) : tr("\u2260 %1 nodes").arg(nodes.size());
+    return {{.kind = ZnodeBadge::Kind::Difference, .text = text, .shortText = shortText}};
+}
+
+QList<ZnodeBadge> ZnodeAnnotations::watchBadges(const std::string& path) const {
+    constexpr std::size_t MaxNames = 3;
+    const std::set<SessionId> sessions = m_watches.watchersOf(path);
+    if (sessions.empty()) return {};
+
+    const auto nameOf = [this](SessionId session) {
+        return abbreviated(model::clientListName(session, m_clients.requests));
+    };
+    const QString count = QString::number(sessions.size());
+    const QString text =
+        sessions.size() > MaxNames ? tr("%1 clients").arg(count) : model::toStringList(sessions, nameOf).join(u", "_s);
+    return {{.kind = ZnodeBadge::Kind::Watch, .text = text, .shortText = count}};
+}
+
+}  // namespace qs::views

@@ -1,0 +1,19 @@
+#include "app/gui/views/znodes/browser/znode_source.h"
+
+#include "app/common/plain_text.h"
+
+namespace qs::views {
+
+std::string_view znodeName(std::string_view path) {
+    return path == "/" ? path : tree::baseName(path);
+}
+
+QString pathToolTip(const std::string& path) {
+    const QString name = QString::fromUtf8(znodeName(path));
+    const QString decoded = percentDecoded(name);
+    return QString::fromStdString(path) + (decoded == name ? QString() : u'\n' + decoded);
+}
+
+}  // namespace qs::views
+
+#include "moc_znode_source.cpp"

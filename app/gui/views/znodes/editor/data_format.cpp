@@ -1,0 +1,134 @@
+#include "app/gui/views/znodes/editor/data_format.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+#include <cctype>
+
+#include "app/gui/views/znodes/editor/json_text.h"
+#include "app/model/store/znode_text.h"
+
+namespace qs::views {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct FormatText {
+    Q_DECLARE_TR_FUNCTIONS(DataFormat)
+};
+
+std::string withLfLineEndings(const std::string& bytes) {
+    return QByteArray::fromStdString(bytes).replace("\r\n", "\n").toStdString();
+}
+
+/// Returns the first `length` bytes, or up to three fewer to avoid splitting a UTF-8 character.
+std::string_view utf8Prefix(std::string_view bytes, std::size_t length) {
+    const auto isContinuationByte = [bytes](std::size_t at) {
+        return at > 0 && at < bytes.size() && (static_cast<unsigned char>(bytes[at]) & 0xc0U) == 0x80;
+    };
+    for (int back = 0; back < 3 && isContinuationByte(length); ++back)
+        --length;
+    return bytes.substr(0, length);
+}
+
+bool isBinary(const std::string& bytes) {
+    const auto isControl = [](unsigned char c) { return c < ' ' && c != '\t' && c != '\n' && c != '\r'; };
+    return std::ranges::any_of(bytes, isControl) || !QByteArrayView(bytes).isValidUtf8();
+}
+
+/// Replaces the characters that are invisible, or that a QTextDocument would interpret.
+QString withPrintableCharacters(QString text) {
+    for (QChar& c : text) {
+        const bool isShown = c.isPrint() || c.isSurrogate() || c == u'\n' || c == u'\t';
+        if (!isShown || c == QChar::ParagraphSeparator) c = QChar::ReplacementCharacter;
+    }
+    return text;
+}
+
+SyntaxError errorAt(const QString& text, qsizetype offset, const QString& message) {
+    const QString before = text.left(offset);
+    const auto line = before.count(u'\n');
+    const auto column = offset - (before.lastIndexOf(u'\n') + 1);
+    return {.line = static_cast<int>(line) + 1,
+            .column = static_cast<int>(column) + 1,
+            .position = static_cast<int>(offset),
+            .message = message};
+}
+
+std::optional<SyntaxError> jsonSyntaxError(const QString& text) {
+    const QByteArray bytes = text.toUtf8();
+    const auto error = findJsonError({bytes.data(), static_cast<std::size_t>(bytes.size())});
+    if (!error) return std::nullopt;
+    return errorAt(text, QString::fromUtf8(bytes.first(error->offset)).size(), error->errorString());
+}
+
+}  // namespace
+
+bool isEditableText(const std::string& bytes) {
+    const auto returns = std::ranges::count(bytes, '\r');
+    const bool hasMixedLineEndings = returns > 0 && returns != std::ranges::count(bytes, '\n');
+    return !hasMixedLineEndings && model::isPlainText(withLfLineEndings(bytes));
+}
+
+QString dataPreviewText(const tree::Data& data) {
+    constexpr std::size_t SampleBytes = 4096;
+    std::string head(utf8Prefix(*data, SampleBytes));
+    if (head.size() < data.size() && head.ends_with('\r')) head.pop_back();
+
+    head = withLfLineEndings(head);
+    return model::contentPreview(model::isPlainText(head) ? tree::Data(head) : data);
+}
+
+bool isSingleLine(const std::string& bytes) {
+    return !QByteArrayView(bytes).trimmed().contains('\n');
+}
+
+bool isSingleLineJson(const std::string& bytes) {
+    return isSingleLine(bytes) && detectFormat(bytes) == DataFormat::Json;
+}
+
+DataFormat detectFormat(const std::string& bytes) {
+    if (isBinary(bytes)) return DataFormat::Hex;
+    return findJsonError(bytes) ? DataFormat::Text : DataFormat::Json;
+}
+
+QString toDisplayText(const std::string& bytes, const DataDisplayOptions& view) {
+    if (view.format == DataFormat::Hex) return model::toHexText(bytes);
+    if (view.isPrettyPrinted) return QString::fromStdString(formattedJson(bytes));
+
+    const QString text = QString::fromStdString(withLfLineEndings(bytes));
+    return view.isLossy ? withPrintableCharacters(text) : text;
+}
+
+std::optional<std::string> fromDisplayText(const QString& text, const DataDisplayOptions& view,
+                                           const std::string& before) {
+    if (view.isLossy) return before;
+    if (view.format == DataFormat::Hex) return model::fromHexText(text);
+    if (text.isEmpty()) return std::string();
+    if (view.isPrettyPrinted) return restoreJsonWhitespace(text.toStdString(), before);
+
+    QByteArray bytes = text.toUtf8();
+    if (before.find("\r\n") != std::string::npos) bytes.replace("\n", "\r\n");
+    return bytes.toStdString();
+}
+
+std::optional<SyntaxError> findSyntaxError(const QString& text, DataFormat format) {
+    switch (format) {
+        case DataFormat::Text:
+            return std::nullopt;
+        case DataFormat::Json:
+            return jsonSyntaxError(text);
+        case DataFormat::Hex: {
+            if (model::fromHexText(text)) return std::nullopt;
+            const auto bad = std::find_if(text.begin(), text.end(), [](QChar c) {
+                return !c.isSpace() && !(c.unicode() < 128 && std::isxdigit(static_cast<unsigned char>(c.toLatin1())));
+            });
+            const QString message = bad == text.end() ? FormatText::tr("odd number of hex digits")
+                                                      : FormatText::tr("not a hex digit (0-9, a-f)");
+            return errorAt(text, bad - text.begin(), message);
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace qs::views

@@ -1,0 +1,126 @@
+// The entry point of the browser version, and the functions that page.js calls.
+#include <emscripten/bind.h>
+
+#include <QApplication>
+#include <QMenu>
+#include <QMenuBar>
+#include <QThreadPool>
+
+#include "app/backend/simulator/scenario_file.h"
+#include "app/common/web_site.h"
+#include "app/gui/ui/widgets/file_dialog.h"
+#include "app/gui/web/browser_window.h"
+#include "app/gui/window/presenter_mode.h"
+#include "app/gui/window/recent_files.h"
+
+namespace {
+
+using namespace qs;
+using namespace qs::backend;
+using namespace qs::shell;
+using namespace qs::ui;
+using namespace qs::web;
+using namespace Qt::StringLiterals;
+using emscripten::val;
+
+/// Temporary files are in memory too, so the two limits add up.
+constexpr HistoryLimits BrowserHistoryLimits{150, 48};
+
+BrowserWindow* browserWindow = nullptr;
+FileCallback pendingUpload;
+
+QString textOf(const val& value) {
+    return QString::fromEcmaString(value);
+}
+
+/// Runs `work` as an event. Outside of one, QObject::deleteLater() would have no effect.
+void post(const std::function<void()>& work) {
+    QMetaObject::invokeMethod(qApp, work, Qt::QueuedConnection);
+}
+
+/// page.js downloads every file that is saved in the current directory.
+void transferFile(QWidget* parent, const FileRequest& request, const FileCallback& onChosen) {
+    if (request.kind == FileRequest::Save) return onChosen(request.suggestedName);
+    pendingUpload = [parent = QPointer(parent), onChosen](const QString& path) {
+        if (parent) onChosen(path);
+    };
+    val::global("page").call<void>("upload");
+}
+
+void finishUpload(const val& path) {
+    post(std::bind_front(pendingUpload, textOf(path)));
+}
+
+void navigate(const val& address, const val& resume) {
+    post(std::bind_front(&BrowserWindow::navigate, browserWindow, textOf(address), textOf(resume)));
+}
+
+void keepRun() {
+    browserWindow->keepRun();
+}
+
+void leavePresenterMode() {
+    post([] { browserWindow->window().presenterMode().setPresenting(false); });
+}
+
+/// For tests/web: see traceHashesOf().
+std::string traceHashes(const val& file) {
+    return backend::traceHashesOf(textOf(file));
+}
+
+/// For tests/web: returns the name, text and position of each enabled widget and menu item that is visible. A browser
+/// sees only a canvas.
+val visibleControls() {
+    val out = val::array();
+    for (const QWidget* widget : QApplication::allWidgets()) {
+        if (!widget->isVisible() || !widget->isEnabled() || widget->window()->testAttribute(Qt::WA_DontShowOnScreen))
+            continue;
+        const auto add = [&](const QObject& object, const QRect& box) {
+            val item = QRectF(widget->mapToGlobal(box.topLeft()), box.size()).toDOMRect().call<val>("toJSON");
+            item.set("type", std::string(object.metaObject()->className()));
+            item.set("name", object.objectName().toStdString());
+            item.set("text", object.property("text").toString().remove(u'&').toStdString());
+            if (!box.isEmpty()) out.call<void>("push", item);
+        };
+        add(*widget, widget->rect());
+        for (QAction* action : widget->actions()) {
+            if (const auto* menu = qobject_cast<const QMenu*>(widget)) add(*action, menu->actionGeometry(action));
+            if (const auto* bar = qobject_cast<const QMenuBar*>(widget)) add(*action, bar->actionGeometry(action));
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+EMSCRIPTEN_BINDINGS(quorumscope) {
+    emscripten::function("finishUpload", &finishUpload);
+    emscripten::function("keepRun", &keepRun);
+    emscripten::function("navigate", &navigate);
+    emscripten::function("leavePresenterMode", &leavePresenterMode);
+    emscripten::function("traceHashes", &traceHashes);
+    emscripten::function("visibleControls", &visibleControls);
+}
+
+/// The browser runs the event loop after main() has returned, so nothing can be on the stack.
+int main(int argc, char** argv) {
+    static int argumentCount = argc;
+    new QApplication(argumentCount, argv);
+    QApplication::setApplicationName(u"quorumscope"_s);
+    QApplication::setOrganizationName(u"Quorumscope"_s);
+    QApplication::setFont(
+        QFont(QApplication::font().family(), 10));        // The default of 12 points would enlarge the interface.
+    QThreadPool::globalInstance()->setMaxThreadCount(1);  // See QT_WASM_PTHREAD_POOL_SIZE.
+
+    const val page = val::global("page");
+    qputenv(WebUrlEnvVar, textOf(page["siteUrl"]).toUtf8());
+    page.call<void>("connectFiles", val::module_property("FS"), keptRunsFolder().toStdString());
+    setFileChooser(transferFile);
+    if (Preferences().historyLimits().diskMiB == HistoryLimits().diskMiB)
+        Preferences().setHistoryLimits(BrowserHistoryLimits);
+    post([page] {
+        browserWindow =
+            new BrowserWindow(textOf(page["address"]), textOf(page["resumeLink"]), textOf(page["language"]));
+        page.call<void>("showApplication");
+    });
+}

@@ -1,0 +1,343 @@
+#include "app/gui/window/branch_controller.h"
+
+#include <QMessageBox>
+#include <QPushButton>
+
+#include "app/backend/simulator/simulator_backend.h"
+#include "app/common/plain_text.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/model/run/branch_comparison.h"
+#include "app/model/store/text.h"
+
+namespace qs::shell {
+
+using namespace Qt::StringLiterals;
+
+std::vector<BranchHeader> namedHeadersOf(const backend::BranchTree& tree) {
+    std::vector<BranchHeader> out = tree.headers();
+    for (BranchHeader& each : out)
+        if (each.name.text.empty()) each.name = {BranchController::tr("original").toStdString()};
+    return out;
+}
+
+namespace {
+
+/// Returns the moment that the views show. If they show a command without its effects, it is just before that command.
+Cursor displayedMoment(const model::TraceIndex& index) {
+    const std::uint64_t seq = index.shownState().seq();
+    const model::RecordStore& records = index.records();
+    const bool isCommand = records.contains(seq) && trace::as<trace::CommandIssued>(records.at(seq));
+    const bool hidesEffects = isCommand && records.endOfStep(seq) != seq;
+    return {index.now(), hidesEffects ? seq - 1 : seq};
+}
+
+}  // namespace
+
+/// The simulator of the run that is shown beside the current branch.
+class BranchController::ComparedRun {
+public:
+    /// Plays another branch a little ahead of the current one. After its last command, the branch continues on its own.
+    ComparedRun(BranchController& owner, std::size_t branch)
+        : m_owner(owner),
+          m_handle(pausedSimulator({.config = {}, .scenario = owner.m_tree.runOf(branch), .speed = {}})),
+          m_comparison(owner.m_run, owner.m_live, branch) {
+        start(&ComparedRun::keepAhead);
+    }
+
+    /// Runs another protocol just behind the current branch, with equivalent commands at the same virtual times.
+    ComparedRun(BranchController& owner, RivalProtocol rival, const backend::SimulatorBackendOptions& options)
+        : m_owner(owner),
+          m_handle(pausedSimulator(options)),
+          m_comparison(owner.m_run, owner.m_live, rival, settingsOf(options)) {
+        connect(&m_handle.backend().timeSignals, &backend::TimeSignals::goalReached, &m_comparison, [this] {
+            m_isRunning = false;
+            mirrorCommands();
+        });
+        connect(&m_handle.backend(), &backend::Backend::commandFinished, &m_comparison,
+                [this](const QString& command, bool ok) {
+                    if (!ok) m_comparison.noteRefusal(m_commandTime, command);
+                });
+        start(&ComparedRun::mirrorCommands);
+    }
+
+    model::BranchComparison& comparison() { return m_comparison; }
+
+private:
+    static std::unique_ptr<backend::Backend> pausedSimulator(backend::SimulatorBackendOptions options) {
+        options.clientPort = 0;
+        options.speed.paused = true;
+        options.speed.autoSlowMotion = false;
+        return std::make_unique<backend::SimulatorBackend>(options);
+    }
+
+    void start(void (ComparedRun::*follow)()) {
+        model::Run& run = m_comparison.context().run;
+        backend::HistoryPagerOptions options = m_owner.m_pagerOptions;
+        options.header.settings = run.index.settings();
+        m_pager = std::make_unique<backend::HistoryPager>(m_handle.backend(), options);
+        connect(m_pager.get(), &backend::HistoryPager::updateReady, &m_comparison,
+                [this, &run](const HistoryUpdatePtr& update) {
+                    m_handle.backend().post([pager = m_pager.get()] { pager->acknowledge(); });
+                    run.apply(*update);
+                });
+        connect(&run.viewState, &model::ViewState::cursorChanged, &m_comparison, [this, &run] {
+            m_handle.backend().post(
+                [pager = m_pager.get(), cursor = run.viewState.cursor()] { pager->setCursor(cursor); });
+        });
+        connect(&m_owner.m_run.index, &model::TraceIndex::updated, &m_comparison,
+                [this, follow] { (this->*follow)(); });
+        m_handle.start();
+        (this->*follow)();
+    }
+
+    void keepAhead() {
+        constexpr VirtualTime Lead = VirtualTime::ofMs(1000);
+        const VirtualTime end = m_owner.m_run.index.extent().endTime;
+        if (m_goal.time >= end + Lead) return;
+        m_goal.time = end + Lead + Lead;
+        m_handle.call(&backend::TimeControl::runUntil, m_goal);
+    }
+
+    /// Executes the commands that are due, and then runs to the next one.
+    void mirrorCommands() {
+        const model::TraceIndex& index = m_owner.m_run.index;
+        if (m_isRunning || m_owner.m_change) return;
+        m_isRunning = m_nextSeq < index.records().firstSeq();
+        if (m_isRunning) {
+            return QTimer::singleShot(0, &m_owner, [&owner = m_owner] {
+                owner.show(nullptr);
+                emit owner.m_live.noticePosted(
+                    BranchController::tr("This run is too long to repeat with another protocol."));
+            });
+        }
+        VirtualTime until = index.liveState().now();
+        const VirtualTime reached = m_goal.time;
+        bool hasExecuted = false;
+        for (; m_nextSeq <= index.records().lastSeq(); ++m_nextSeq) {
+            const trace::Record& record = index.records().at(m_nextSeq);
+            m_pattern.apply(record, index.tables());
+            const auto* issued = trace::as<trace::CommandIssued>(record);
+            if (!issued) continue;
+            if (record.at > reached) {
+                until = record.at;
+                break;
+            }
+            const std::string& text = index.tables().text(issued->text);
+            const auto command = command::parse(text);
+            if (command) {
+                m_handle.call(&backend::SimulatorBackend::repeat, *command, issued->source, m_pattern);
+            } else {
+                m_comparison.noteRefusal(reached, model::toQString(text));
+            }
+            m_commandTime = reached;
+            hasExecuted = true;
+        }
+        m_isRunning = hasExecuted || until > reached;
+        m_goal.time = std::max(until, reached);
+        if (m_isRunning) m_handle.call(&backend::TimeControl::runUntil, m_goal);
+    }
+
+    BranchController& m_owner;
+    std::unique_ptr<backend::HistoryPager>
+        m_pager;  ///< Declared before m_handle, whose destructor stops the pager's thread.
+    backend::BackendHandle m_handle;
+    model::BranchComparison m_comparison;
+    StopCondition m_goal;
+    backend::FaultPattern m_pattern;  ///< The state of the current branch at m_nextSeq.
+    VirtualTime m_commandTime;        ///< The time of the commands that mirrorCommands() has executed last.
+    std::uint64_t m_nextSeq = 1;      ///< The first record of the current branch that mirrorCommands() has not handled.
+    bool m_isRunning = false;         ///< Whether mirrorCommands() waits for the simulator to reach m_goal.
+};
+
+BranchController::BranchController(backend::BackendHandle& handle, model::Run& run, model::LiveStatus& live,
+                                   QWidget& window, backend::BranchTree tree, backend::HistoryPagerOptions pagerOptions)
+    : m_handle(handle),
+      m_run(run),
+      m_live(live),
+      m_state(live.branches()),
+      m_window(window),
+      m_tree(std::move(tree)),
+      m_pagerOptions(std::move(pagerOptions)) {
+    m_tree.rename(0, namedHeadersOf(m_tree).front().name);
+    connect(&m_state, &model::BranchState::forkRequested, this, &BranchController::fork);
+    connect(&m_state, &model::BranchState::switchRequested, this, [this](std::size_t index) {
+        request({index, {m_run.index.isLive() ? VirtualTime::never() : m_run.index.now()}});
+    });
+    connect(&m_state, &model::BranchState::removeRequested, this, &BranchController::remove);
+    connect(&m_state, &model::BranchState::comparisonRequested, this, &BranchController::compareWith);
+    connect(&m_state, &model::BranchState::rivalRequested, this, &BranchController::compareWithRival);
+    connect(&m_state, &model::BranchState::renameRequested, this, [this](std::size_t index, const QString& name) {
+        m_isAwaitingName = m_isAwaitingName && index != m_tree.current();
+        m_tree.rename(index, {name.toStdString()});
+        m_run.markModified();
+        publish();
+    });
+    connect(&handle.backend().runSignals, &backend::RunSignals::runReplaced, this, &BranchController::storePrevious);
+    connect(&handle.backend().runSignals, &backend::RunSignals::runNotReplaced, this, [this](const Text& reason) {
+        m_change.reset();
+        m_state.setMode(model::BranchState::Mode::Ready);
+        emit m_state.replayFinished(false);
+        emit m_live.noticePosted(tr("This branch cannot be left: %1").arg(model::translated(reason)));
+    });
+    connect(&live, &model::LiveStatus::commandFinished, this, [this](const QString& command, bool ok) {
+        if (ok && m_isAwaitingName) nameAfterCommand(command);
+    });
+    // Painting the states that a short replay passes through would flicker, and would triple the replay's duration.
+    constexpr int MaxUnpaintedMs = 400;
+    m_paintDelay.setSingleShot(true);
+    m_paintDelay.setInterval(MaxUnpaintedMs);
+    connect(&m_paintDelay, &QTimer::timeout, this, [this] { setPainting(true); });
+    connect(&m_state, &model::BranchState::changed, this, [this] {
+        if (m_state.mode() != model::BranchState::Mode::Replaying) setPainting(true);
+    });
+    connect(&live, &model::LiveStatus::ensembleFailed, this,
+            [this] { m_state.setMode(model::BranchState::Mode::Unavailable); });
+    publish();
+}
+
+BranchController::~BranchController() {
+    m_state.setComparison(nullptr);
+    setPainting(true);
+}
+
+void BranchController::setPainting(bool on) {
+    if (m_window.updatesEnabled() == on) return;
+    m_window.setUpdatesEnabled(on);
+    if (!on) return m_paintDelay.start();
+    m_paintDelay.stop();
+    // If Qt has dropped an update request in the meantime, it posts no other one until the window is repainted.
+    QTimer::singleShot(0, &m_window, qOverload<>(&QWidget::repaint));
+}
+
+void BranchController::publish() {
+    m_state.setBranches(namedHeadersOf(m_tree), m_tree.current(), m_tree.isFull());
+}
+
+void BranchController::fork(bool isActionPending) {
+    request({std::nullopt, {m_run.index.now(), m_run.index.shownState().seq()}, isActionPending});
+}
+
+void BranchController::addCaption(const QString& caption) {
+    if (caption.isEmpty()) return;
+    m_run.markModified();
+
+    if (m_run.index.isLive() || m_state.mode() != model::BranchState::Mode::Ready)
+        return m_handle.call(&backend::RunRecorder::showCaption, caption);
+    request({.target = m_tree.current(), .position = displayedMoment(m_run.index), .caption = caption});
+}
+
+void BranchController::request(const Change& change) {
+    const bool changesNothing = change.target == m_tree.current() && change.caption.isEmpty();
+    if (m_state.mode() != model::BranchState::Mode::Ready || changesNothing) return;
+
+    const auto clientCount = static_cast<int>(m_live.externalClients().size());
+    if (clientCount == 0) return start(change);
+    auto* box = new QMessageBox(QMessageBox::Question, tr("Disconnect external clients?"),
+                                tr("Changing the branch closes %n external connection(s). Clients will try to "
+                                   "reconnect, but their sessions and "
+                                   "writes may not exist in the other branch. A client that has seen a later write is "
+                                   "refused until you restart "
+                                   "it.\n\nThe current branch is kept, with everything that the clients have done.",
+                                   nullptr, clientCount),
+                                QMessageBox::Cancel, &m_window);
+    box->setObjectName(u"disconnectClients"_s);
+    connect(box->addButton(tr("&Disconnect and continue"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
+            [this, change] { start(change); });
+    ui::openConfirmation(box);
+}
+
+void BranchController::start(const Change& change) {
+    m_change = change;
+    m_isAwaitingName = false;
+    m_state.setMode(model::BranchState::Mode::Replaying);
+    setPainting(false);
+    emit m_state.replayStarted();
+    if (!change.caption.isEmpty())
+        return m_handle.call(&backend::BranchControl::insertCaption, change.position, change.caption);
+    if (change.target) return m_handle.call(&backend::BranchControl::switchTo, m_tree.runOf(*change.target));
+    m_handle.call(&backend::BranchControl::rewindTo, change.position);
+}
+
+void BranchController::storePrevious(const scenario::Scenario& previous) {
+    m_change->previous = m_tree.current();
+    const bool isSwitch = m_change->target && m_change->caption.isEmpty();
+    m_run.markAsReplay(backend::lastExternalConnection(isSwitch ? m_tree.runOf(*m_change->target) : previous));
+    m_run.clients.setReplaying(true);
+    if (isSwitch) {
+        m_tree.switchTo(*m_change->target, previous);
+    } else if (!m_change->target) {
+        const VirtualTime time = m_change->position.time;
+        m_tree.fork(previous, time, {tr("from %1").arg(model::toQString(time)).toStdString()});
+        m_run.markModified();
+    }
+    publish();
+}
+
+bool BranchController::finishReplay() {
+    if (!m_change || !m_change->previous) return false;
+    const Change change = *std::exchange(m_change, std::nullopt);
+    m_run.clients.setReplaying(false);
+    m_isAwaitingName = !change.target;
+    m_state.setMode(model::BranchState::Mode::Ready);
+    if (const model::BranchComparison* comparison = m_state.comparison(); comparison && comparison->rival()) {
+        compareWithRival(*comparison->rival());
+    } else if (comparison) {
+        compareWith(!change.target || change.target == comparison->branch() ? change.previous : comparison->branch());
+    }
+    const bool isInHistory = change.position.time < m_run.index.extent().endTime || !change.caption.isEmpty();
+    if (change.target && isInHistory) m_run.viewState.setCursor(change.position);
+    if (change.removesPrevious) remove(*change.previous);
+    if (change.isActionPending) m_run.viewState.setCursor({});  // The user may have moved it during the replay.
+    emit m_state.replayFinished(change.isActionPending);
+    return true;
+}
+
+void BranchController::nameAfterCommand(const QString& command) {
+    constexpr qsizetype MaxCommandChars = 32;
+    // The GUI starts a client on its own before that client's first request.
+    const auto parsed = command::parse(command.toStdString());
+    if (parsed && std::holds_alternative<command::StartClient>(*parsed)) return;
+    m_isAwaitingName = false;
+    const QString name =
+        tr("%1 at %2").arg(abbreviated(command, MaxCommandChars), model::toQString(m_run.index.liveState().now()));
+    m_tree.rename(m_tree.current(), {name.toStdString()});
+    publish();
+}
+
+void BranchController::remove(std::size_t index) {
+    if (m_state.mode() != model::BranchState::Mode::Ready) return;
+    if (index == m_tree.current()) return request({m_state.closestRelative(), {VirtualTime::never()}, false, true});
+    std::optional<std::size_t> compared;
+    if (m_state.comparison() && m_state.comparison()->branch() != index) compared = m_state.comparison()->branch();
+    if (m_state.comparison() && m_state.comparison()->branch()) compareWith(std::nullopt);
+    m_tree.remove(index);
+    m_run.markModified();
+    publish();
+    if (compared) compareWith(*compared - (*compared > index ? 1 : 0));
+}
+
+void BranchController::offerRivalsOf(const simulator::SimulatorConfig& config) {
+    m_config = config;
+    std::vector<RivalProtocol> protocols = scenario::rivalsOf(config);
+    protocols.insert(protocols.begin(), {config.protocol, config.variant});
+    m_state.setProtocols(protocols);
+}
+
+void BranchController::compareWith(std::optional<std::size_t> index) {
+    show(index ? std::make_unique<ComparedRun>(*this, *index) : nullptr);
+}
+
+void BranchController::compareWithRival(RivalProtocol rival) {
+    show(std::make_unique<ComparedRun>(
+        *this, rival,
+        backend::SimulatorBackendOptions{.config = scenario::withProtocol(m_config, rival), .speed = {}}));
+}
+
+void BranchController::show(std::unique_ptr<ComparedRun> next) {
+    m_state.setComparison(next ? &next->comparison() : nullptr);
+    m_compared = std::move(next);
+}
+
+}  // namespace qs::shell
+
+#include "moc_branch_controller.cpp"

@@ -1,0 +1,46 @@
+#include "app/gui/window/branch_dialog.h"
+
+#include <QCoreApplication>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QVBoxLayout>
+
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/page_button.h"
+#include "app/gui/ui/widgets/wrapped_label.h"
+#include "app/model/store/text.h"
+
+namespace qs::shell {
+
+namespace {
+
+struct BranchDialogText {
+    Q_DECLARE_TR_FUNCTIONS(FutureChoice)
+};
+
+}  // namespace
+
+void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
+                     const std::function<void(std::size_t branch)>& play) {
+    auto* dialog = ui::named(new QDialog(&window), QStringLiteral("chooseFuture"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(model::translated(scenario.name));
+    auto* column = new QVBoxLayout(dialog);
+    auto* prompt = new ui::WrappedLabel(dialog);
+    prompt->setText(
+        BranchDialogText::tr("This scenario has %n branches with the same beginning. Which one do you want to play?",
+                             nullptr, static_cast<int>(scenario.branches.size())));
+    column->addWidget(prompt);
+    for (std::size_t i = 0; i < scenario.branches.size(); ++i) {
+        auto* button = new ui::PageButton(model::translated(scenario.branches[i].name), dialog);
+        QObject::connect(button, &QPushButton::clicked, dialog, [dialog, play, i] {
+            dialog->close();
+            play(i);
+        });
+        column->addWidget(button);
+    }
+    column->addWidget(ui::makeDialogButtons(dialog));
+    dialog->open();
+}
+
+}  // namespace qs::shell

@@ -1,0 +1,141 @@
+#include "app/gui/window/cluster_switcher_linux.h"
+
+#include <QRegularExpression>
+#include <QTimer>
+
+#include "app/cluster/daemon/daemon_connection.h"
+#include "app/gui/tabs/clusters/cluster_process.h"
+#include "app/gui/window/ensemble_controls.h"
+#include "app/model/store/text.h"
+#include "engine/server/control/apache_installation.h"
+
+namespace qs::shell {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Result<backend::ServerSet> serversOfCluster(const QString& name) {
+    const auto cluster = cluster::Cluster::open(name);
+    return cluster ? cluster->servers() : cluster.error();
+}
+
+bool clusterMatches(const QString& name, const EnsembleChoice& choice) {
+    const auto servers = serversOfCluster(name);
+    if (!servers) return false;
+
+    const Membership& members = servers->membership;
+    const bool hasSize = members.voters.size() == choice.voterCount && members.observers.size() == choice.observerCount;
+    return hasSize && servers->protocol == choice.protocol.protocol && servers->isApache() == choice.usesApache();
+}
+
+QString defaultClusterNameFor(const EnsembleChoice& choice) {
+    if (choice == EnsembleChoice{.nodes = EnsembleChoice::Nodes::Processes}) return DefaultClusterName;
+
+    const QString kind = choice.usesApache() ? u"apache"_s : model::toQString(choice.protocol.protocol);
+    return u"%1-%2-%3"_s.arg(DefaultClusterName, kind).arg(choice.voterCount + choice.observerCount);
+}
+
+bool isGeneratedClusterName(const QString& name) {
+    static const QRegularExpression pattern(uR"(^%1(?:-([a-z-]+)-\d+)?(?:-\d+)?$)"_s.arg(DefaultClusterName));
+    const QRegularExpressionMatch match = pattern.match(name);
+    const QString kind = match.captured(1);
+    return match.hasMatch() && (kind.isEmpty() || kind == u"apache" || parseProtocol(kind.toStdString()));
+}
+
+}  // namespace
+
+ClusterSwitcher::ClusterSwitcher(MainWindow& window, ClusterLauncher& launcher)
+    : QObject(&window), m_window(window), m_launcher(launcher), m_state(window.info().desktop) {
+    if (const QString& shown = window.info().clusterName; !shown.isEmpty()) {
+        m_state->shownClusters.removeAll(shown);
+        m_state->shownClusters.prepend(shown);
+    }
+
+    window.ensembleControls().offerApache([this] {
+        const auto installation = control::findApacheInstallation(apacheHome().toStdString());
+        return installation ? QString() : model::translated(installation.error());
+    });
+    connect(&window.ensembleControls(), &EnsembleControls::processesRequested, this, &ClusterSwitcher::switchTo);
+    connect(&window.runFiles(), &RunFiles::openRequested, this, &ClusterSwitcher::stopReplacedClusters);
+}
+
+void ClusterSwitcher::switchTo(const EnsembleChoice& choice) {
+    const EnsembleControls& controls = m_window.ensembleControls();
+    const bool isStillWanted = controls.isSwitching() && controls.choice() == choice;
+    if (!isStillWanted) return;
+
+    constexpr int RetryMs = 50;
+    const QString name = clusterNameFor(choice);
+    if (m_isCreating || m_state->stoppingClusters.contains(name))
+        return QTimer::singleShot(RetryMs, this, [this, choice] { switchTo(choice); });
+    if (cluster::Cluster::names().contains(name)) return m_launcher.openCluster(name, {}, true);
+
+    m_isCreating = true;
+    m_launcher.createCluster(name, choice, apacheHome(), [this, choice, name](bool ok) {
+        m_isCreating = false;
+        if (!ok || !clusterMatches(name, choice)) return emit m_window.runFiles().openCanceled();
+        switchTo(choice);
+    });
+}
+
+QString ClusterSwitcher::clusterNameFor(const EnsembleChoice& choice) const {
+    for (const QString& shown : std::as_const(m_state->shownClusters))
+        if (clusterMatches(shown, choice)) return shown;
+
+    // The user may have added a server to a default cluster, or used its name for another one.
+    const QStringList taken = cluster::Cluster::names();
+    QString name = defaultClusterNameFor(choice);
+    for (int number = 2; taken.contains(name) && !clusterMatches(name, choice); ++number)
+        name = u"%1-%2"_s.arg(defaultClusterNameFor(choice)).arg(number);
+    return name;
+}
+
+/// Prefers the installation that the window has used last.
+QString ClusterSwitcher::apacheHome() const {
+    for (const QString& shown : std::as_const(m_state->shownClusters))
+        if (const auto servers = serversOfCluster(shown); servers && servers->isApache()) return servers->apacheHome;
+    return model::toQString(control::defaultApacheHome());
+}
+
+void ClusterSwitcher::stopReplacedClusters(const OpenRequest& next) {
+    if (const QString& shown = m_window.info().clusterName; !shown.isEmpty())
+        m_state->builtInConnections[shown] = m_launcher.builtInConnectionCount();
+
+    const auto* request = std::get_if<ClusterRequest>(&next);
+    if (!request || !m_window.ensembleControls().isSwitching()) return;
+
+    const QString opened = std::get<cluster::DaemonBackendOptions>(request->backend).cluster.name();
+    for (const QString& name : std::as_const(m_state->shownClusters))
+        if (name != opened && isGeneratedClusterName(name)) stopIfUnused(name);
+}
+
+bool ClusterSwitcher::mayHaveExternalClients(const cluster::Cluster& cluster) const {
+    if (cluster.name() == m_window.info().clusterName) return !m_launcher.connectedClients().isEmpty();
+
+    constexpr int TimeoutMs = 500;
+    const cluster::ClusterStatus status = cluster::readClusterStatus(cluster, TimeoutMs);
+    int connections = 0;
+    for (const ServerStatus& server : status.report.servers)
+        connections += server.connectionCount;
+    return status.error || connections > m_state->builtInConnections[cluster.name()];
+}
+
+void ClusterSwitcher::stopIfUnused(const QString& name) {
+    if (m_state->stoppingClusters.contains(name)) return;
+
+    const auto cluster = cluster::Cluster::open(name);
+    if (!cluster || cluster->owner() != QCoreApplication::applicationPid()) return;
+    if (cluster->state() != cluster::Cluster::State::Running || mayHaveExternalClients(*cluster)) return;
+
+    if (name == m_window.info().clusterName)
+        m_window.ensembleControls().setHandoverNotice(
+            EnsembleControls::tr("The cluster \"%1\" was stopped. Its data remain on the Clusters tab.").arg(name));
+    m_state->stoppingClusters << name;
+    workspaces::runClusterProcess({u"stop"_s, name}, qApp,
+                                  [state = std::weak_ptr(m_state), name](bool, const QString&) {
+                                      if (const auto alive = state.lock()) alive->stoppingClusters.removeOne(name);
+                                  });
+}
+
+}  // namespace qs::shell

@@ -1,0 +1,36 @@
+// Provides the real processes that the header's controls select. It returns to a matching cluster that the window has
+// shown before, or else uses a default cluster such as "default-raft-5", which it creates on first use. It never
+// changes or deletes a cluster.
+#pragma once
+
+#include "app/gui/window/cluster_launcher_linux.h"
+#include "app/gui/window/main_window.h"
+
+namespace qs::cluster {
+class Cluster;
+}
+
+namespace qs::shell {
+
+class ClusterSwitcher : public QObject {
+public:
+    /// `window` owns this object.
+    ClusterSwitcher(MainWindow& window, ClusterLauncher& launcher);
+
+private:
+    void switchTo(const EnsembleChoice& choice);
+    /// Returns the name of a cluster that matches `choice`, or an unused name for one.
+    QString clusterNameFor(const EnsembleChoice& choice) const;
+    QString apacheHome() const;
+    /// Stops the default clusters that `next` replaces, so that processes do not accumulate. Their data is kept.
+    void stopReplacedClusters(const OpenRequest& next);
+    void stopIfUnused(const QString& name);
+    bool mayHaveExternalClients(const cluster::Cluster& cluster) const;
+
+    MainWindow& m_window;
+    ClusterLauncher& m_launcher;
+    const std::shared_ptr<DesktopState> m_state;
+    bool m_isCreating = false;
+};
+
+}  // namespace qs::shell

@@ -1,0 +1,155 @@
+#include "app/gui/window/desktop_features.h"
+
+#include <QFileInfo>
+
+#include "app/backend/recording_files/recording_files.h"
+#include "app/cluster/directory/cluster.h"
+#include "app/cluster/directory/cluster_history.h"
+#include "app/gui/tabs/clusters/clusters_tab.h"
+#include "app/gui/tabs/clusters/remote/remote_ensembles.h"
+#include "app/gui/tabs/debug/debug.h"
+#include "app/gui/tabs/debug/fault_test/fault_test_session.h"
+#include "app/gui/ui/frame/panel_column.h"
+#include "app/gui/ui/frame/window_frame.h"
+#include "app/gui/views/playback/caption_controller.h"
+#include "app/gui/views/playback/playback_controller.h"
+#include "app/gui/views/znodes/browser/znode_panel.h"
+#include "app/gui/window/cluster_switcher_linux.h"
+#include "app/gui/window/main_window.h"
+#include "app/gui/window/window_panels.h"
+
+namespace qs::shell {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+workspaces::ClusterHooks clusterHooksOf(MainWindow& window, ClusterLauncher& launcher) {
+    const std::shared_ptr<DesktopState> state = window.info().desktop;
+    const auto runningCluster = [state] {
+        for (const QString& name : state->shownClusters + cluster::Cluster::names()) {
+            const auto cluster = cluster::Cluster::open(name);
+            if (cluster && cluster->state() == cluster::Cluster::State::Running) return name;
+        }
+        return QString();
+    };
+    const auto remoteAddress = [state] {
+        for (const QString& address : std::as_const(state->shownRemotes))
+            if (state->remotes->find(address)) return address;
+        return QString();
+    };
+
+    return {.runningCluster = runningCluster,
+            .openCluster = [&launcher](const QString& name) { launcher.openCluster(name, u"debug"_s, false); },
+            .startCluster = [&window] { emit window.runFiles().defaultClusterRequested(); },
+            .remoteAddress = remoteAddress};
+}
+
+/// Returns `name` if the cluster's history has several runs, or else an empty string.
+QString nameIfRestarted(const QString& name) {
+    const auto cluster = cluster::Cluster::open(name);
+    const QStringList files = cluster ? cluster::historyFiles(cluster->historyDirectory()) : QStringList();
+    if (files.size() < 2) return {};
+
+    const auto first = recording::readTraceHeader(files.first());
+    const auto last = recording::readTraceHeader(files.last());
+    return first && last && first->startUnixMs == last->startUnixMs ? QString() : name;
+}
+
+workspaces::DebugTab& openDebugTab(ui::WindowFrame& frame) {
+    frame.open(u"debug"_s);
+    return *qobject_cast<workspaces::DebugTab*>(frame.currentView());
+}
+
+void addDebugTab(MainWindow& window, WindowPanels& panels, ClusterLauncher& launcher) {
+    ui::WindowFrame& frame = window.frame();
+    RunFiles& files = window.runFiles();
+    model::Run& run = window.context().run;
+    const workspaces::DebugHooks programs{
+        [&frame] { return frame.panelColumn().releasePanel(u"znodes"_s); },
+        [&panels](const std::string& path) { panels.znodePanel().revealZnode(path); },
+        [&run](const std::string& path) { emit run.viewState.recipeRequested(command::Recipe::Lock, path); }};
+    const auto replayFrom = [&window](VirtualTime time) {
+        window.openPage(u"explore"_s);
+        window.playbackController().replayFrom(time);
+    };
+    frame.addWorkspace(workspaces::DebugTab::workspace(
+        window.context(), {.programs = programs,
+                           .clusters = clusterHooksOf(window, launcher),
+                           .host = window.info().clientHost,
+                           .clusterWithEarlierRuns = std::bind_front(nameIfRestarted, window.info().clusterName),
+                           .history = window.info().history,
+                           .faultTest = window.info().desktop->faultTest,
+                           .openFile = [&files](const QString& file) { files.openScenarioFile(file, false); },
+                           .replayFrom = replayFrom,
+                           .startZab = [&files] { files.startSimulator({}); },
+                           .setEnsembleShown = std::bind_front(&ui::WindowFrame::setEnsembleShown, &frame),
+                           .state = window.info().desktop->debugTab}));
+
+    using Page = workspaces::DebugTab::Page;
+    QObject::connect(&files, &RunFiles::faultTestRequested, &frame, [&frame] {
+        workspaces::DebugTab& tab = openDebugTab(frame);
+        tab.showPage(Page::FaultTest);
+        tab.setFocus();
+    });
+    QObject::connect(&panels, &WindowPanels::sessionListRequested, &frame,
+                     [&frame] { openDebugTab(frame).showPage(Page::Programs); });
+
+    // A lesson keeps its student on the Learn tab.
+    if (traitsOf(run.index.settings().protocol).hasLeader && !window.lesson())
+        window.captionController().setExplainer(
+            [&frame](const model::CaptionSubject& subject) { openDebugTab(frame).explain(subject); });
+}
+
+QWidget* makeClustersTab(MainWindow* window, ClusterLauncher* launcher) {
+    const WindowInfo& info = window->info();
+    RunFiles& files = window->runFiles();
+    // A recording in the directory of a cluster belongs to that cluster.
+    const QFileInfo owner(QFileInfo(QFileInfo(info.recordingFile).path()).path());
+    const QString current = owner.path() == cluster::Cluster::rootDirectory() ? owner.fileName() : info.clusterName;
+    return new workspaces::ClustersTab(
+        {current, [launcher] { launcher->promptForLocalCluster(u"clusters"_s); },
+         [launcher](const QString& name) { launcher->openCluster(name, u"clusters"_s, true); },
+         std::bind_front(&MainWindow::exploreCluster, window),
+         [&files](const QString& file) { files.openScenarioFile(file, false); },
+         [&files] { return files.simulatorPorts(); }},
+        info.desktop->remotes);
+}
+
+}  // namespace
+
+void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
+    DesktopState& state = *window.info().desktop;
+    if (!state.remotes) {
+        state = {.remotes = std::make_shared<workspaces::RemoteEnsembles>(),
+                 .faultTest = std::make_shared<workspaces::FaultTestSession>(),
+                 .debugTab = std::make_shared<workspaces::DebugTabState>()};
+    }
+    workspaces::RemoteEnsembles* remotes = state.remotes.get();
+    auto* launcher = new ClusterLauncher(window.runFiles(), window.context().run, window);
+    new ClusterSwitcher(window, *launcher);
+    addDebugTab(window, panels, *launcher);
+
+    constexpr int ClustersTabNumber = 6;
+    const auto createTab = std::bind_front(makeClustersTab, &window, launcher);
+    window.frame().addWorkspace(
+        {u"clusters"_s, MainWindow::tr("Clusters"), ClustersTabNumber, createTab, {}, false, false});
+    QObject::connect(&window.runFiles(), &RunFiles::connectDialogRequested, &window,
+                     [&window, remotes] { remotes->showConnectDialog(&window); });
+    QObject::connect(remotes, &workspaces::RemoteEnsembles::showRequested, &window, [&window](const QString& address) {
+        QStringList& shown = window.info().desktop->shownRemotes;
+        if (!shown.contains(address)) shown << address;
+        window.frame().open(u"clusters"_s);
+        qobject_cast<workspaces::ClustersTab*>(window.frame().currentView())->showConnection(address);
+    });
+    const auto confirmClose = [&window, launcher, remotes](const std::function<void()>& onConfirmed) {
+        launcher->confirmQuit(window.info().clusterName, [remotes, onConfirmed] { remotes->closeAll(onConfirmed); });
+    };
+    QObject::connect(&window, &MainWindow::closeRequested, launcher, confirmClose);
+}
+
+bool hasLocalCluster(const QString& name) {
+    return cluster::Cluster::names().contains(name);
+}
+
+}  // namespace qs::shell

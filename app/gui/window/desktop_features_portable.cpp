@@ -1,0 +1,38 @@
+#include "app/gui/window/desktop_features.h"
+
+#include <QDesktopServices>
+
+#include "app/common/web_site.h"
+#include "app/gui/ui/frame/window_frame.h"
+#include "app/gui/ui/widgets/unavailable_page.h"
+#include "app/gui/window/main_window.h"
+#include "app/gui/window/run_files.h"
+
+namespace qs::shell {
+
+using namespace Qt::StringLiterals;
+
+void addDesktopFeatures(MainWindow& window, WindowPanels&) {
+    const auto addTab = [&frame = window.frame()](const QString& name, const QString& title, const QString& sentence) {
+        const auto createPage = [sentence] {
+            return ui::makeUnavailablePage({MainWindow::tr("In the desktop application"), sentence,
+                                            MainWindow::tr("Get the desktop application"), u"getDesktop"_s},
+                                           [] { QDesktopServices::openUrl(aboutPageUrl()); });
+        };
+        frame.addWorkspace(
+            {name, title, static_cast<int>(frame.workspaces().size()) + 1, createPage, {}, false, false});
+    };
+    addTab(u"debug"_s, MainWindow::tr("Debug"),
+           MainWindow::tr("The desktop application for Linux shows how your own program uses ZooKeeper, and tests how "
+                          "it handles faults."));
+    addTab(u"clusters"_s, MainWindow::tr("Clusters"),
+           MainWindow::tr("The desktop application for Linux runs real servers on your computer, and connects to "
+                          "existing ZooKeeper ensembles."));
+    QObject::connect(&window, &MainWindow::closeRequested, &window.runFiles(), &RunFiles::confirmEndRun);
+}
+
+bool hasLocalCluster(const QString&) {
+    return false;
+}
+
+}  // namespace qs::shell

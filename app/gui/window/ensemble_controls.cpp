@@ -1,0 +1,300 @@
+#include "app/gui/window/ensemble_controls.h"
+
+#include <QMenu>
+#include <QTimer>
+
+#include "app/gui/tabs/start/protocol_choices.h"
+#include "app/gui/ui/style/event_watcher.h"
+#include "app/gui/ui/style/flat_style.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/window/run_files.h"
+#include "app/model/store/text.h"
+#include "app/model/text/protocol_presenter.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
+
+namespace qs::shell {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// How long the stepper waits for another click, so that the ensembles in between never start.
+constexpr int StepperDelayMs = 600;
+
+enum NodeSegment { SimulatedSegment, ProcessesSegment, RecordingSegment };
+
+/// A part of the stepper. It is only as wide as its text needs, whereas the style gives other buttons a minimum width.
+class StepperButton : public QPushButton {
+public:
+    StepperButton(const QString& name, const QString& label, Qt::Edges joined) : QPushButton(label) {
+        setObjectName(name);
+        setFocusPolicy(Qt::TabFocus);
+        setProperty(ui::JoinedEdgesProperty, QVariant::fromValue(joined));
+    }
+
+    QSize sizeHint() const override {
+        constexpr int Padding = 13;
+        return {fontMetrics().horizontalAdvance(text()) + 2 * ui::scaled(Padding), QPushButton::sizeHint().height()};
+    }
+};
+
+/// Disables a button or an action if there is a reason, which then replaces its tooltip.
+template <class Control>
+void setAvailability(Control& control, const QString& disabledReason, const QString& tip = {}) {
+    control.setEnabled(disabledReason.isEmpty());
+    control.setToolTip(disabledReason.isEmpty() ? tip : disabledReason);
+}
+
+/// Posts a notice that is not replaced by one from the starting backend, for example about its ports. Both are shown.
+void postStartupNotice(model::LiveStatus& live, const QString& notice) {
+    constexpr int StartupMs = 2000;
+    emit live.noticePosted(notice);
+
+    const auto combine = [&live, notice](const QString& next) {
+        emit live.noticePosted(notice + u' ' + model::asSentence(next));
+    };
+    const auto connection =
+        QObject::connect(&live, &model::LiveStatus::noticePosted, &live, combine, Qt::SingleShotConnection);
+    QTimer::singleShot(StartupMs, &live, [connection] { QObject::disconnect(connection); });
+}
+
+}  // namespace
+
+EnsembleControls::EnsembleControls(const WindowInfo& info, const model::ViewContext& context, RunFiles& files)
+    : m_info(info),
+      m_context(context),
+      m_files(files),
+      m_protocol(ui::makeToolButton(u"protocolChooser"_s, {}, {}, this)) {
+    ui::openMenuOnPress(*m_protocol);
+    m_protocol->setMenu(new QMenu(m_protocol));
+    m_protocol->menu()->setToolTipsVisible(true);
+    m_protocol->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+    connect(m_protocol->menu(), &QMenu::aboutToShow, this, &EnsembleControls::fillProtocolMenu);
+    ui::onEvent(m_protocol, QEvent::ToolTip, [this] { m_protocol->setToolTip(summaryText()); });
+    ui::hbox(this, ui::NoMargins, {m_protocol, createStepper(), createNodeSwitch()})->setSpacing(8);
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);  // In a narrow window, the tabs shrink instead.
+
+    connect(&files, &RunFiles::openCanceled, this, &EnsembleControls::showRunningChoice);
+    connect(&context.run.index, &model::TraceIndex::membershipChanged, this, [this] {
+        if (!m_isSwitching && !m_applyTimer.isActive()) showRunningChoice();
+    });
+    showRunningChoice();
+}
+
+QLayout* EnsembleControls::createStepper() {
+    m_fewer = new StepperButton(u"fewerNodes"_s, u"−"_s, Qt::RightEdge);
+    m_count = new StepperButton(u"nodeCount"_s, {}, Qt::LeftEdge | Qt::RightEdge);
+    m_more = new StepperButton(u"moreNodes"_s, u"+"_s, Qt::LeftEdge);
+    m_fewer->setAccessibleName(tr("Switch to an ensemble with one node fewer"));
+    m_more->setAccessibleName(tr("Switch to an ensemble with one more node"));
+
+    // A press counts at once, because the window may be replaced before the release.
+    connect(m_fewer, &QPushButton::pressed, this, [this] { choose(m_choice.withMoreVoters(-1), StepperDelayMs); });
+    connect(m_more, &QPushButton::pressed, this, [this] { choose(m_choice.withMoreVoters(1), StepperDelayMs); });
+
+    auto* menu = new QMenu(m_count);
+    menu->setToolTipsVisible(true);
+    connect(m_count, &QPushButton::clicked, this, [this, menu] {
+        menu->clear();
+        for (int count = 1; count <= simulator::bounds::VoterCountRange.max; ++count) {
+            const EnsembleChoice other = m_choice.withMoreVoters(count - m_choice.voterCount);
+            QAction* action = ui::addCheckableAction(*menu, QString::number(count), other == m_choice,
+                                                     [this, other] { choose(other); });
+            setAvailability(*action, other.unavailableReason());
+        }
+        menu->popup(m_count->mapToGlobal(m_count->rect().bottomLeft()));
+    });
+
+    QLayout* row = ui::hbox({m_fewer, m_count, m_more});
+    row->setSpacing(0);
+    return row;
+}
+
+QWidget* EnsembleControls::createNodeSwitch() {
+    m_nodeSwitch = new ui::SegmentedControl;
+    m_nodeSwitch->addSegment(u"simulated"_s, tr("Simulated"),
+                             tr("The nodes are simulated in this process using virtual time. The same seed and "
+                                "commands always produce the same run."));
+    m_processes = m_nodeSwitch->addSegment(u"realProcesses"_s, tr("Real processes"));
+    if (m_info.capabilities.isReadOnly)
+        m_nodeSwitch->addSegment(u"recorded"_s, tr("Recording"), tr("The window shows a file. No node is running."));
+
+    connect(m_nodeSwitch, &ui::SegmentedControl::activated, this, [this](int segment) {
+        using enum EnsembleChoice::Nodes;
+        if (segment == RecordingSegment) return showRunningChoice();
+        if (segment == SimulatedSegment) return choose(m_choice.withNodes(Simulated));
+        choose(m_choice.isSimulated() ? m_choice.withNodes(Processes) : m_choice);
+    });
+    return m_nodeSwitch;
+}
+
+void EnsembleControls::fillProtocolMenu() {
+    QMenu& menu = *m_protocol->menu();
+    const auto add = [&](RivalProtocol protocol, const QString& summary) {
+        const EnsembleChoice other = m_choice.withProtocol(protocol);
+        const QString reason = other.unavailableReason();
+        QString text = model::BranchState::nameOf(protocol);
+        if (!reason.isEmpty()) text = tr("%1 (simulated only)").arg(text);
+
+        QAction* action = ui::addCheckableAction(menu, text, other == m_choice, [this, other] { choose(other); });
+        action->setObjectName(u"protocol-"_s +
+                              (protocol.variant.isBasic() ? u"basic"_s : model::toQString(protocol.protocol)));
+        setAvailability(*action, reason, summary);
+    };
+
+    menu.clear();
+    for (const workspaces::ProtocolChoice& each : workspaces::protocolChoices())
+        add({each.protocol}, each.summary);
+
+    menu.addSeparator();
+    add({Protocol::Raft, ProtocolVariant::basic()},
+        tr("Raft as in its paper: one entry for each request, and no sessions, watches or extensions"));
+    if (m_apacheReason) addApacheTo(menu);
+
+    menu.addSeparator();
+    m_files.addNewActionsTo(menu);
+}
+
+void EnsembleControls::addApacheTo(QMenu& menu) {
+    const EnsembleChoice apache = m_choice.withProtocol({}).withNodes(EnsembleChoice::Nodes::ApacheProcesses);
+    QString text = tr("Apache ZooKeeper");
+    QString reason;
+    if (m_choice.isSimulated()) {
+        text = tr("%1 (real processes only)").arg(text);
+        reason = tr("Apache's servers cannot be simulated. Select Real processes first.");
+    } else if (!m_choice.usesApache()) {
+        reason = m_apacheReason();
+        if (!reason.isEmpty()) text = tr("%1 (not installed)").arg(text);
+    }
+
+    QAction* action = ui::addCheckableAction(menu, text, m_choice.usesApache(), [this, apache] { choose(apache); });
+    setAvailability(*ui::named(action, u"protocol-apache"_s), reason);
+}
+
+EnsembleChoice EnsembleControls::runningChoice() const {
+    const trace::EnsembleSettings& settings = m_context.run.index.settings();
+    const Membership& members = m_context.run.index.membership();
+    EnsembleChoice out{.protocol = {settings.protocol, settings.variant}, .voterCount = members.voters.size()};
+    if (traitsOf(settings.protocol).hasLeader) out.observerCount = members.observers.size();
+    if (!m_info.capabilities.isInMemory) out.nodes = EnsembleChoice::Nodes::Processes;
+    if (!settings.coverage.isComplete()) out.nodes = EnsembleChoice::Nodes::ApacheProcesses;
+    return out;
+}
+
+void EnsembleControls::showRunningChoice() {
+    m_applyTimer.stop();
+    m_isSwitching = false;
+    m_choice = runningChoice();
+    refresh();
+}
+
+void EnsembleControls::choose(const EnsembleChoice& choice, int delayMs) {
+    m_choice = choice;
+    m_applyTimer.start(delayMs);
+    refresh();
+}
+
+void EnsembleControls::apply() {
+    const bool isRunning = !m_info.capabilities.isReadOnly && m_context.live.failureReason().isEmpty();
+    if (isRunning && m_choice == runningChoice()) return showRunningChoice();
+
+    // A recording or an adopted cluster can have a size that the controls do not offer.
+    if (const QString reason = m_choice.unavailableReason(); !reason.isEmpty()) {
+        emit m_context.live.noticePosted(reason);
+        return showRunningChoice();
+    }
+
+    m_isSwitching = true;
+    if (m_files.hasUnsaved()) m_notice = tr("Your previous run was saved under File > Open recent.");
+    if (isRunning && !m_info.clusterName.isEmpty())
+        m_notice =
+            tr("The cluster \"%1\" is still running. You can stop it on the Clusters tab.").arg(m_info.clusterName);
+    if (!m_choice.isSimulated()) return emit processesRequested(m_choice);
+
+    // The settings of a lesson suit only its script.
+    simulator::SimulatorConfig previous;
+    if (m_files.initialOptions() && !m_info.lesson) previous = m_files.initialOptions()->simulatorConfig;
+    m_files.startSimulator(m_choice.simulatorConfig(previous));
+}
+
+EnsembleControls::Handover EnsembleControls::handover() const {
+    Handover out;
+    if (!m_isSwitching) return out;
+
+    out.notice = m_notice;
+    out.replaysActions = m_context.live.speedSetting().replaysActions;
+    if (m_applyTimer.isActive()) out.pendingChoice = m_choice;
+    if (const QWidget* focused = window()->focusWidget(); isAncestorOf(focused))
+        out.focusedControl = focused->objectName();
+    return out;
+}
+
+void EnsembleControls::continueFrom(const Handover& previous) {
+    SpeedSettings speed = m_context.live.speedSetting();
+    speed.replaysActions = previous.replaysActions;
+    m_context.live.setSpeedSetting(speed);
+
+    if (previous.pendingChoice) choose(*previous.pendingChoice, StepperDelayMs);
+    if (!previous.notice.isEmpty()) postStartupNotice(m_context.live, previous.notice);
+    if (previous.focusedControl.isEmpty()) return;
+
+    if (auto* control = findChild<QWidget*>(previous.focusedControl)) control->setFocus(Qt::TabFocusReason);
+}
+
+void EnsembleControls::refresh() {
+    const bool isRecording = m_info.capabilities.isReadOnly;
+    const QString recordingReason =
+        isRecording ? tr("A recording cannot be changed. Select Simulated or Real processes first.") : QString();
+    m_protocol->setText(protocolText());
+    m_protocol->setEnabled(!isRecording);
+    m_count->setText(nodeCountText());
+    setAvailability(*m_count, recordingReason, tr("Select the number of voters"));
+
+    for (const auto& [button, step] : {std::pair(m_fewer, -1), std::pair(m_more, 1)}) {
+        const QString reason = isRecording ? recordingReason : m_choice.withMoreVoters(step).unavailableReason();
+        setAvailability(*button, reason, button->accessibleName());
+    }
+
+    const NodeSegment segment = m_choice.isSimulated() ? SimulatedSegment : ProcessesSegment;
+    m_nodeSwitch->setCurrentIndex(isRecording && !m_applyTimer.isActive() ? RecordingSegment : segment);
+    setAvailability(*m_processes, m_choice.withNodes(EnsembleChoice::Nodes::Processes).unavailableReason(),
+                    tr("The nodes are server processes on this computer and run in real time."));
+}
+
+QString EnsembleControls::protocolText() const {
+    const trace::EnsembleSettings& settings = m_context.run.index.settings();
+    const auto [protocol, variant] = m_choice.protocol;
+    if (m_choice.usesApache()) return tr("Apache (state inferred)");
+    // The full name can be too long for the corner of the window. The banner has the details.
+    if (variant.isUnsafe()) {
+        const std::vector<Rule> rules = variant.disabledRules();
+        const QString name = model::BranchState::nameOf({protocol});
+        if (rules.size() > 1) return tr("%1 without %2 rules").arg(name).arg(rules.size());
+        return tr("%1 without rule %2").arg(name).arg(numberOf(rules.front(), variant));
+    }
+    if (traitsOf(protocol).isLeaderless() && !settings.storeRules.isAlwaysAvailable()) return tr("Leaderless store");
+    return model::BranchState::nameOf(m_choice.protocol);
+}
+
+QString EnsembleControls::nodeCountText() const {
+    const PaxosRules& roles = m_context.run.index.settings().paxosRules;
+    if (roles.proposers != roles.acceptors) return tr("%n acceptor(s)", nullptr, m_choice.voterCount);
+    if (m_choice.observerCount > 0) return tr("%1 + %2 nodes").arg(m_choice.voterCount).arg(m_choice.observerCount);
+    return tr("%n node(s)", nullptr, m_choice.voterCount);
+}
+
+QString EnsembleControls::summaryText() const {
+    const model::TraceIndex& index = m_context.run.index;
+    QStringList paragraphs{model::presenterOf(index).statusText(index), m_info.backendSummary()};
+    if (!index.settings().coverage.isComplete())
+        paragraphs << tr(
+            "Roles, logs and data are inferred from the servers' network traffic. Inferred "
+            "events are italic in the Events panel and have a dashed border in the sequence "
+            "diagram. Disk syncs and timers are not observable.");
+    return paragraphs.join(u"\n\n"_s);
+}
+
+}  // namespace qs::shell
+
+#include "moc_ensemble_controls.cpp"

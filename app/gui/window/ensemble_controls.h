@@ -1,0 +1,79 @@
+// The controls at the top right that select what is running: the protocol, the number of nodes, and whether the nodes
+// are simulated or real processes. A change replaces the run, and with it the main window and these controls.
+#pragma once
+
+#include <QToolButton>
+
+#include "app/gui/ui/widgets/segmented_control.h"
+#include "app/gui/ui/widgets/single_shot_timer.h"
+#include "app/gui/window/ensemble_choice.h"
+#include "app/gui/window/window_info.h"
+#include "app/model/run/view_context.h"
+
+namespace qs::shell {
+
+class RunFiles;
+
+class EnsembleControls : public QWidget {
+    Q_OBJECT
+public:
+    /// What the controls of the next window continue with.
+    struct Handover {
+        std::optional<EnsembleChoice> pendingChoice;  ///< Chosen after that window was requested.
+        QString focusedControl;                       ///< An object name, or empty.
+        QString notice;                               ///< Says where the previous run is. May be empty.
+        bool replaysActions = true;
+    };
+
+    /// All references must outlive the controls.
+    EnsembleControls(const WindowInfo& info, const model::ViewContext& context, RunFiles& files);
+
+    /// Returns the user's latest choice, which may not be running yet.
+    const EnsembleChoice& choice() const { return m_choice; }
+    /// Returns whether the controls have requested another ensemble.
+    bool isSwitching() const { return m_isSwitching; }
+    /// Offers Apache's servers beside the protocols. `unavailableReason` is empty if they are installed.
+    void offerApache(std::function<QString()> unavailableReason) { m_apacheReason = std::move(unavailableReason); }
+
+    /// Replaces the notice about the previous run.
+    void setHandoverNotice(const QString& notice) { m_notice = notice; }
+    Handover handover() const;
+    void continueFrom(const Handover& previous);
+
+signals:
+    void processesRequested(const qs::shell::EnsembleChoice& choice);
+
+private:
+    QLayout* createStepper();
+    QWidget* createNodeSwitch();
+    void fillProtocolMenu();
+    void addApacheTo(QMenu& menu);
+
+    EnsembleChoice runningChoice() const;
+    void showRunningChoice();
+    void choose(const EnsembleChoice& choice, int delayMs = 0);
+    void apply();
+
+    void refresh();
+    QString protocolText() const;
+    QString nodeCountText() const;
+    QString summaryText() const;
+
+    const WindowInfo& m_info;
+    const model::ViewContext& m_context;
+    RunFiles& m_files;
+    EnsembleChoice m_choice;
+    bool m_isSwitching = false;
+    QString m_notice;  ///< See Handover::notice.
+    std::function<QString()> m_apacheReason;
+    ui::SingleShotTimer m_applyTimer{this, &EnsembleControls::apply};
+
+    QToolButton* m_protocol;
+    QPushButton* m_fewer = nullptr;
+    QPushButton* m_count = nullptr;
+    QPushButton* m_more = nullptr;
+    ui::SegmentedControl* m_nodeSwitch = nullptr;
+    QPushButton* m_processes = nullptr;
+};
+
+}  // namespace qs::shell

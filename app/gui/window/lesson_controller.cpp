@@ -1,0 +1,116 @@
+#include "app/gui/window/lesson_controller.h"
+
+#include "app/common/plain_text.h"
+#include "app/gui/tabs/learn/lesson_progress.h"
+#include "app/gui/tabs/learn/move_text.h"
+#include "app/gui/window/main_window.h"
+#include "app/model/store/text.h"
+
+namespace qs::shell {
+
+using Attempt = LessonPosition::Attempt;
+using Stage = LessonPosition::Stage;
+
+namespace {
+
+bool hasManualTask(const LessonPage& page) {
+    return page.goalOptions && page.goalOptions->isManual;
+}
+
+}  // namespace
+
+LessonController::LessonController(backend::BackendHandle& handle, model::LiveStatus& live, LessonState& lesson,
+                                   const backend::SimulatorBackendOptions& options)
+    : m_handle(handle), m_live(live), m_lesson(lesson), m_scenario(options.wholeLesson.value_or(*options.scenario)) {
+    connect(&handle.backend().scenarioSignals, &backend::ScenarioSignals::lessonAdvanced, this,
+            &LessonController::follow);
+    connect(&lesson, &LessonState::continueRequested, this, &LessonController::continueLesson);
+    connect(&lesson, &LessonState::taskRequested, this, [this] {
+        emit pauseRequested(false);
+        m_handle.call(&backend::LessonControl::performTask);
+    });
+    connect(&lesson, &LessonState::restartRequested, this, &LessonController::restart);
+    connect(&live, &model::LiveStatus::playbackChanged, this, &LessonController::finishIfResumed);
+}
+
+void LessonController::follow(const LessonPosition& position) {
+    const LessonPosition before = m_lesson.position();
+    const bool isFirst = before.pageNumber == 0;
+    m_lesson.setPosition(position);
+    emit advanced();
+
+    const bool reachesRecap = position.stage == Stage::Finished && m_lesson.lesson().hasQuestion();
+    const bool turnsPage = !isFirst && (position.pageNumber != before.pageNumber || reachesRecap);
+    if (turnsPage || !m_lesson.page()) emit pageTurned();
+    if (m_lesson.hasAttempt()) followAttempt(before);
+
+    // A lesson with branches shows the first two side by side with its last explanation.
+    const bool startsAtRecap = isFirst && position.stage == Stage::Finished;
+    const bool isAtEnd = m_lesson.isOnLastPage() && (position.stage == Stage::Explanation || startsAtRecap);
+    if (m_scenario.branches.size() > 1 && isAtEnd) emit m_live.branches().comparisonRequested(1);
+}
+
+void LessonController::followAttempt(const LessonPosition& before) {
+    const LessonPosition& position = m_lesson.position();
+    const bool regainsControl = before.attempt == Attempt::Playing && position.attempt != Attempt::Playing;
+    if (regainsControl && position.stage == Stage::Task && hasManualTask(*m_lesson.page()))
+        emit m_live.manualDeliveryRequested(true);
+
+    // The lesson panel saves the progress of the pages with a question.
+    if (!m_lesson.isAtExercise()) return;
+    const QString& file = m_lesson.lesson().file;
+    if (before.pageNumber == 0) workspaces::saveLastOpenedLesson(file);
+    if (position.stage != Stage::Explanation) return;
+
+    if (!m_lesson.attempt().usesSolution)
+        workspaces::saveCompletedPageCount(file, static_cast<int>(position.pageNumber));
+    emit pauseRequested(true);
+    m_isPausedAtGoal = m_lesson.isOnLastPage();
+}
+
+void LessonController::finishIfResumed() {
+    if (!m_isPausedAtGoal || m_live.speedSetting().paused) return;
+    m_isPausedAtGoal = false;
+    m_lesson.advance();
+}
+
+void LessonController::continueLesson() {
+    const std::vector<LessonPage>& pages = m_lesson.lesson().pages;
+    const std::size_t next = m_lesson.position().pageNumber;
+    const bool isNextManualExercise = next < pages.size() && pages[next].isExercise() && hasManualTask(pages[next]);
+    const bool leavesQuestion = m_lesson.position().stage == Stage::Question;
+    const bool opensManualTask = leavesQuestion ? hasManualTask(*m_lesson.page()) : isNextManualExercise;
+
+    m_isPausedAtGoal = false;
+    if (opensManualTask) {
+        emit m_live.manualDeliveryRequested(true);
+    } else {
+        emit pauseRequested(false);
+    }
+    m_handle.call(&backend::LessonControl::continueLesson);
+}
+
+void LessonController::restart(std::size_t page, const AttemptStart& attempt) {
+    // A student who has paused in order to time a move can undo the move without losing the moment.
+    SpeedSettings speed = m_live.speedSetting();
+    if (attempt.kind != AttemptStart::Kind::Undo) speed.paused = speed.manualDelivery = false;
+
+    emit restartRequested({.scenario = m_scenario, .startPage = page, .attempt = attempt, .speed = speed});
+}
+
+QString LessonController::offTaskHint() const {
+    const LessonPosition& position = m_lesson.position();
+    if (position.attempt == Attempt::Playing) return MainWindow::tr("Wait until all moves have been played.");
+    if (position.stage == Stage::Question) return MainWindow::tr("Answer the lesson's question first");
+    if (position.stage != Stage::Task) return MainWindow::tr("Wait until the lesson has shown the answer");
+
+    const LessonPage& page = *m_lesson.page();
+    if (!page.goalOptions)
+        return MainWindow::tr("That is not part of this step. Your task is to %1").arg(model::translated(page.task));
+    return joinSentences(
+        {MainWindow::tr("That move is not allowed here."), workspaces::describeAllowedMoves(*page.goalOptions)});
+}
+
+}  // namespace qs::shell
+
+#include "moc_lesson_controller.cpp"

@@ -1,0 +1,385 @@
+#include "app/gui/window/live_session.h"
+
+#include <QApplication>
+#include <QDir>
+#include <QStandardPaths>
+#include <utility>
+
+#include "app/common/temporary_directory.h"
+#include "app/model/run/branch_comparison.h"
+#include "engine/base/phrases.h"
+
+#include "app/gui/ui/frame/panel_column.h"
+#include "app/gui/ui/frame/window_frame.h"
+#include "app/gui/views/playback/playback_controller.h"
+#include "app/gui/window/host_window.h"
+#include "app/gui/window/main_window.h"
+#include "app/gui/window/presenter_mode.h"
+#include "app/gui/window/run_files.h"
+#include "app/model/store/text.h"
+
+namespace qs::shell {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+backend::HistoryPagerOptions pagerOptionsOf(const backend_factory::AnyBackendOptions& backendOptions) {
+    const Capabilities capabilities = backend_factory::capabilitiesOf(backendOptions);
+    const QString cache = QStandardPaths::writableLocation(QStandardPaths::CacheLocation);
+    QDir().mkpath(cache);
+    return {{backend_factory::settingsOf(backendOptions), 0, capabilities.tracesAllReads},
+            capabilities.hasTimeControl,
+            findScratchDirectory(cache),
+            Preferences().historyLimits()};
+}
+
+std::optional<workspaces::EnsembleOptions> initialOptionsOf(const backend_factory::AnyBackendOptions& backendOptions) {
+    const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
+    if (!simulator) return std::nullopt;
+    return workspaces::EnsembleOptions{backend::configOf(*simulator), simulator->clientPort, false};
+}
+
+backend::BranchTree branchesOf(const backend_factory::AnyBackendOptions& backendOptions) {
+    const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
+    return simulator ? simulator->branches : backend::BranchTree();
+}
+
+}  // namespace
+
+QString EnsembleSink::disabledReason(const command::Command& command) const {
+    const Text reason = m_handle.backend().unsupportedReason(command);
+    if (reason.empty()) return {};
+    QString sentence = model::translated(reason);
+    sentence[0] = sentence[0].toUpper();  // the reason is shown as a sentence
+    return sentence;
+}
+
+LiveSession::LiveSession(const backend_factory::AnyBackendOptions& backendOptions, HostWindow& hostWindow,
+                         ThemeManager& theme, LanguageManager& language, ReopenCallback reopen, StartMode startMode,
+                         std::optional<quint16> port)
+    : m_handle(backend_factory::makeBackend(backendOptions)),
+      m_sink(m_handle),
+      m_run(backend_factory::settingsOf(backendOptions)),
+      m_info(windowInfoFor(backendOptions)),
+      m_initialOptions(initialOptionsOf(backendOptions)),
+      m_port(port),
+      m_hostWindow(hostWindow),
+      m_feed(m_handle, m_run, m_live, pagerOptionsOf(backendOptions)),
+      m_branches(m_handle, m_run, m_live, hostWindow, branchesOf(backendOptions), pagerOptionsOf(backendOptions)),
+      m_saver(m_handle, m_feed, m_branches, m_run, m_live, m_info.title),
+      m_reopen(std::move(reopen)),
+      m_theme(theme),
+      m_language(language) {
+    m_info.comparison = hostWindow.sharedComparison();
+    m_info.desktop = hostWindow.desktopState();
+    m_info.workshop = hostWindow.workshopPosition();
+    m_info.history = [this](VirtualTime from, const auto& receive) {
+        m_feed.callPager([from, receive](backend::HistoryPager& pager) { receive(pager.copyHistory(from)); });
+    };
+    connect(&m_feed, &HistoryFeed::updateReady, this, [this](const HistoryUpdate& update) {
+        const bool opensFailedRun = update.extent.verdict && !m_run.index.extent().verdict;
+        m_window->applyUpdate(update);
+        if (!opensFailedRun) return;
+        m_window->frame().open(u"debug"_s);
+        if (update.extent.verdict->time < update.extent.endTime)
+            m_run.viewState.setCursor(Cursor{update.extent.verdict->time});
+    });
+    const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
+    if (m_info.lesson) startLesson(*simulator);
+    connectBackendSignals();
+    if (startMode == StartMode::Immediately)
+        // Start the ensemble while the window is being built. This is safe because the ensemble's signals are queued.
+        start();
+    openWindow();
+    m_window->restoreLayout();
+    if (startMode == StartMode::OnDemand) m_window->frame().open(u"start"_s);
+    if (m_info.lesson) showFirstLessonPage(*simulator);
+    // The Recipes view and the Debug tab stay open when a new ensemble with a leader replaces the run.
+    const QString& previous = hostWindow.previousPage();
+    const bool keepsPage =
+        traitsOf(m_run.index.settings().protocol).hasLeader && m_info.title.text.empty() && !m_info.lesson;
+    if (keepsPage && (previous == u"recipes" || previous == u"debug")) m_window->openPage(previous);
+    restorePresenterMode();
+    // Queued, because rebuild() deletes the old window, including the menu or dialog in which the user selected the
+    // language.
+    connect(&language, &LanguageManager::languageChanged, this, &LiveSession::rebuild, Qt::QueuedConnection);
+    if (simulator) startSimulator(*simulator);
+    if (!m_info.recordingFile.isEmpty()) m_window->runFiles().addRecentFile(m_info.recordingFile, false);
+    if (!m_info.exposureWarning.isEmpty()) emit m_live.noticePosted(m_info.exposureWarning);
+}
+
+/// Restores presenter mode if the previous main window was using it. The new window must be shown first, because
+/// unpolished widgets would not pick up the larger font.
+void LiveSession::restorePresenterMode() {
+    if (!m_hostWindow.restoresPresenterMode()) return;
+    QTimer::singleShot(0, m_window.get(), [this] { m_window->presenterMode().setPresenting(true); });
+}
+
+void LiveSession::startPresentation() {
+    if (!m_run.viewState.isPresenting() || !std::exchange(m_awaitsPresentation, false) || m_run.hasUnsavedChanges())
+        return;
+    m_run.viewState.setCursor(m_run.index.captions().presentationStart());
+    emit m_live.noticePosted(MainWindow::tr("Page Down steps. Space or the period key plays to your next caption."));
+}
+
+void LiveSession::start() {
+    if (std::exchange(m_started, true)) return;
+    m_handle.start();
+}
+
+void LiveSession::saveLayout() {
+    m_hostWindow.setRestoresPresenterMode(m_window->presenterMode().isPresenting());
+    m_hostWindow.setPreviousPage(m_window->currentPage());
+    m_window->saveLayout();
+    m_hostWindow.saveGeometryToSettings();
+}
+
+void LiveSession::stopEnsemble() {
+    m_handle.stop();
+    m_feed.stopClock();
+    m_window->setEnabled(false);
+}
+
+void LiveSession::startSimulator(const backend::SimulatorBackendOptions& simulator) {
+    m_live.setSpeedSetting(simulator.speed);
+    if (simulator.scenario) {
+        if (!simulator.scenario->file.empty())
+            m_window->runFiles().addRecentFile(QString::fromStdString(simulator.scenario->file), simulator.isReplay);
+        m_run.markAsReplay(backend::lastExternalConnection(*simulator.scenario));
+    }
+    m_isReplaying = simulator.isReplay;
+    if (m_isReplaying) emit m_live.noticePosted(MainWindow::tr("Replaying the run..."));
+    // In Raft's paper, heartbeats are a part of the protocol.
+    if (backend::configOf(simulator).variant.isBasic() && !m_info.lesson) m_run.viewState.setPingsShown(true);
+    m_savedView = simulator.view;
+    m_branches.offerRivalsOf(backend::configOf(simulator));
+    if (m_savedView && m_savedView->rival && !m_isReplaying) emit m_live.branches().rivalRequested(*m_savedView->rival);
+    updateBranchMode();
+}
+
+void LiveSession::startLesson(const backend::SimulatorBackendOptions& simulator) {
+    m_lesson.emplace(m_handle, m_live, *m_info.lesson, simulator);
+    connect(&*m_lesson, &LessonController::advanced, this, &LiveSession::updateBranchMode);
+    connect(&*m_lesson, &LessonController::advanced, this, [this] {
+        const LessonPage* page = m_info.lesson->page();
+        const auto rival = page ? page->rival : std::nullopt;
+        const model::BranchComparison* shown = m_live.branches().comparison();
+        if (rival && (!shown || shown->rival() != rival)) emit m_live.branches().rivalRequested(*rival);
+    });
+    connect(&*m_lesson, &LessonController::pauseRequested, this, [this](bool isPaused) {
+        if (m_live.speedSetting().paused != isPaused) m_window->playbackController().setPaused(isPaused);
+    });
+    connect(&*m_lesson, &LessonController::pageTurned, this, [this] {
+        if (m_info.lesson->lesson().hasGoal()) m_window->openLessonTab();
+    });
+    connect(&*m_lesson, &LessonController::restartRequested, this,
+            [this](const ScenarioFile& file) { m_window->runFiles().openScenario(file); });
+}
+
+void LiveSession::showFirstLessonPage(const backend::SimulatorBackendOptions& simulator) {
+    const Lesson& lesson = m_info.lesson->lesson();
+    const QString& previous = m_hostWindow.previousPage();
+    if (simulator.attempt.isRetry() && (previous == u"explore" || previous == u"recipes"))
+        return m_window->openPage(previous);
+    if (simulator.attempt.kind == AttemptStart::Kind::NextPage)
+        emit m_live.noticePosted(MainWindow::tr("The lesson continues from its own solution of the previous step."));
+
+    const bool isRecap = simulator.lessonPage > lesson.pages.size();
+    const LessonPage& page = isRecap ? lesson.pages.back() : lesson.pages[simulator.lessonPage - 1];
+    if (!page.isExercise() || (isRecap && lesson.hasQuestion())) return m_window->frame().open(u"learn"_s);
+
+    openExercisePanels(*page.goalOptions);
+    connect(&m_run.index, &model::TraceIndex::updated, this, &LiveSession::showLockOfExercise);
+}
+
+void LiveSession::openExercisePanels(const TaskOptions& task) {
+    const QString rulesPanel = u"rules"_s;
+    ui::PanelColumn& column = m_window->frame().panelColumn();
+
+    // The pending messages get the whole column, unless the student has come from the Rules panel.
+    const bool hasRoomForRules = !task.isManual || column.openPanels().contains(rulesPanel);
+    QStringList panels;
+    if (hasRoomForRules && !m_run.index.settings().variant.disabledRules().empty()) panels << rulesPanel;
+    if (task.isManual) panels << u"events"_s;
+    panels.removeIf([&column](const QString& name) { return !column.isAvailable(name); });
+    if (!panels.isEmpty()) column.setOpenPanels(panels);
+}
+
+void LiveSession::showLockOfExercise() {
+    if (!m_run.index.liveState().recipes().recipeConfig(command::Recipe::Lock)) return;
+
+    disconnect(&m_run.index, &model::TraceIndex::updated, this, &LiveSession::showLockOfExercise);
+    m_run.viewState.setRecipesShown(true);
+}
+
+void LiveSession::updateBranchMode() {
+    const bool isAllowed = !m_isReplaying && (!m_lesson || m_lesson->isFinished());
+    m_live.branches().setMode(isAllowed ? model::BranchState::Mode::Ready : model::BranchState::Mode::Unavailable);
+}
+
+LiveSession::~LiveSession() {
+    m_handle.stop();
+}
+
+void LiveSession::openWindow() {
+    auto window = std::make_unique<MainWindow>(m_info, model::ViewContext{m_run, m_sink, m_live}, m_theme, m_language);
+    if (m_window) window->takeUnsavedTextFrom(*m_window);
+    m_window = std::move(window);
+    connectWindowSignals();
+    m_saver.setWindow(*m_window);
+    if (m_initialOptions) m_window->runFiles().setInitialOptions(*m_initialOptions);
+    m_window->runFiles().setClientPortOverride(m_port);
+    connect(&m_window->frame(), &ui::WindowFrame::workspaceOpened, this, [this](const ui::Workspace& workspace) {
+        if (!workspace.showsEnsemble || m_started) return;
+        start();
+        // The user may have changed the speed on the Start tab.
+        m_handle.call(&backend::TimeControl::setSpeed, m_live.speedSetting());
+    });
+    connect(m_window.get(), &MainWindow::closed, this, [this] {
+        saveLayout();
+        QApplication::quit();
+    });
+    m_hostWindow.setContent(*m_window);
+}
+
+void LiveSession::rebuild() {
+    saveLayout();
+    const bool settings = m_window->isSettingsDialogOpen();
+    const QString znode = m_run.viewState.selectedZnode();
+    const int workspace = m_window->frame().currentIndex();
+    openWindow();
+    m_run.viewState.selectZnode(znode);  // Restore the selected znode, because a new window selects the root.
+    m_window->restoreLayout();
+    m_window->frame().open(workspace);
+    restorePresenterMode();
+    if (settings) m_window->showSettings();
+}
+
+/// A simulator that has failed cannot save its run, so the other branches are kept in the recent files at once.
+void LiveSession::showFailure(const Text& why) {
+    if (const backend::BranchTree& tree = m_branches.tree(); tree.headers().size() > 1 && m_run.hasUnsavedChanges())
+        m_window->runFiles().keepRun(model::toQString(scenario::format(tree.toScenario(tree.runOf(tree.current())))));
+    m_live.setFailureReason(model::translated(why));
+}
+
+void LiveSession::connectBackendSignals() {
+    backend::Backend& backend = m_handle.backend();
+    connect(&backend.timeSignals, &backend::TimeSignals::externalClientDelayed, this, [this](bool waits) {
+        m_live.setExternalClientWaiting(waits);
+        if (waits)
+            emit m_live.noticePosted(
+                MainWindow::tr("An external client is waiting because the simulation is slowed down. Click the speed "
+                               "button to run in real time."));
+    });
+    connect(
+        &backend, &backend::Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
+            const QString message = model::translated(text);
+            m_live.reportCommandResult(command, ok, message);
+            if (ok) return m_run.markModified();
+            const bool isOffTask = m_lesson && text.phrase == Phrase::CommandIsOffTask;
+            emit m_live.noticePosted(isOffTask ? m_lesson->offTaskHint() : MainWindow::tr("Failed: %1").arg(message));
+        });
+    connect(&backend, &backend::Backend::messageLogged, this, [this](const Text& line) {
+        const QString message = model::translated(line);
+        if (line.phrase == Phrase::ClientResponse && m_live.branches().mode() == model::BranchState::Mode::Replaying)
+            return;
+        m_live.appendConsoleLine(message);
+        if (line.phrase != Phrase::ClientResponse)  // client responses already appear in the trace
+            emit m_live.noticePosted(message);
+    });
+    connect(&backend.scenarioSignals, &backend::ScenarioSignals::scenarioInterrupted, this,
+            [this] { emit m_live.noticePosted(MainWindow::tr("The scenario has ended. You are in control now.")); });
+    connect(&backend, &backend::Backend::rateMeasured, this, [this](double records) {
+        model::SpeedStatus now = m_live.speed();
+        now.recordsPerSecond = records;
+        m_live.setSpeed(now);
+    });
+    connect(&backend.serverSignals, &backend::ServerSignals::clusterRestarted, this, [this] {
+        emit m_window->runFiles().clusterRequested(m_info.clusterName, m_window->frame().currentWorkspace().name);
+    });
+    connect(&backend.serverSignals, &backend::ServerSignals::usageMeasured, &m_live,
+            &model::LiveStatus::setReplicaUsage);
+    connect(&backend.serverSignals, &backend::ServerSignals::readTracingChanged, &m_live,
+            &model::LiveStatus::setTracingReads);
+    connect(&m_live, &model::LiveStatus::readTracingRequested, this,
+            [this](bool on) { m_handle.call(&backend::ReadTracingControl::setReadTracing, on); });
+    connect(&backend.timeSignals, &backend::TimeSignals::goalReached, this, &LiveSession::stopAt);
+    connect(&backend, &backend::Backend::failed, this, &LiveSession::showFailure);
+    connect(&backend, &backend::Backend::startFailed, this, &LiveSession::showFailure);
+    connect(&backend, &backend::Backend::endpointsChanged, &m_live, &model::LiveStatus::setEndpoints);
+    connect(&backend, &backend::Backend::clientsChanged, this, [this](const QList<ExternalClient>& clients) {
+        m_live.setExternalClients(clients);
+        if (!clients.isEmpty() && !std::exchange(m_hasAdaptedSpeed, true)) switchToRealTime();
+    });
+}
+
+/// An external client measures its timeouts in real time. A paused run stays paused.
+void LiveSession::switchToRealTime() {
+    SpeedSettings speed = m_live.speedSetting();
+    if (!m_info.capabilities.hasTimeControl || (!speed.autoSlowMotion && speed.factor == 1)) return;
+    speed.autoSlowMotion = false;
+    speed.factor = 1;
+    m_window->playbackController().requestSpeed(speed);
+    emit m_live.noticePosted(MainWindow::tr(
+        "An external client has connected, so the speed is now real time. At other speeds, clients may time out."));
+}
+
+void LiveSession::connectWindowSignals() {
+    const views::PlaybackController& time = m_window->playbackController();
+    connect(&time, &views::PlaybackController::speedRequested, this, [this](const SpeedSettings& pace) {
+        m_hasAdaptedSpeed = !m_live.externalClients().isEmpty();
+        m_handle.call(&backend::TimeControl::setSpeed, pace);
+    });
+    connect(&time, &views::PlaybackController::stepEventRequested, this,
+            [this] { m_handle.call(&backend::TimeControl::stepEvent); });
+    connect(&time, &views::PlaybackController::stepMessageRequested, this,
+            [this] { m_handle.call(&backend::TimeControl::stepMessage); });
+    connect(&time, &views::PlaybackController::runUntilRequested, this,
+            [this](const StopCondition& goal) { m_handle.call(&backend::TimeControl::runUntil, goal); });
+    connect(&m_live, &model::LiveStatus::narrationRequested, m_window.get(),
+            [this](const QString& what) { m_branches.addCaption(what); });
+    connect(&m_window->presenterMode(), &PresenterMode::toggled, this, &LiveSession::startPresentation);
+    const RunFiles& files = m_window->runFiles();
+    connect(&files, &RunFiles::newWindowRequested, this, [this] { m_hostWindow.openNewWindow(); });
+    connect(&m_window->preferences(), &Preferences::changed, this, [this] {
+        m_feed.callPager([limits = m_window->preferences().historyLimits()](backend::HistoryPager& pager) {
+            pager.setLimits(limits);
+        });
+    });
+    // Use a queued connection, because the slot may delete the window, which owns the sender `files`.
+    connect(
+        &files, &RunFiles::openRequested, this, [this](const OpenRequest& what) { m_reopen(what); },
+        Qt::QueuedConnection);
+}
+
+void LiveSession::stopAt(quint64 record) {
+    m_feed.applyPendingUpdates();
+    m_window->playbackController().handleGoalReached();
+    if (m_live.speedSetting().paused && m_run.index.records().contains(record)) m_run.viewState.selectRecord(record);
+    if (m_branches.finishReplay()) return m_feed.resetClock();
+    if (!std::exchange(m_isReplaying, false)) return;
+    m_run.markSaved();
+    updateBranchMode();
+    if (m_savedView) m_saver.restoreView(*m_savedView);
+    const bool needsNoClientHint =
+        m_run.clients.requests.clients().empty() || !m_run.index.liveState().recipes().clients().empty();
+    const bool opensInHistory = m_savedView && m_savedView->time;
+    if (opensInHistory) {
+        emit m_live.noticePosted(MainWindow::tr("The run is paused. Press Space to play it from here."));
+    } else if (needsNoClientHint) {
+        emit m_live.noticePosted(MainWindow::tr("The run is paused where it was saved. Press Space to continue."));
+    } else {
+        emit m_live.noticePosted(
+            MainWindow::tr("The run is paused where it was saved. Press Space to continue. From "
+                           "now on, clients send only the requests that you issue."));
+    }
+
+    // Without captions, the moment at which the run opens is what it is meant to show.
+    m_awaitsPresentation = !opensInHistory || m_run.index.captions().nextNarrationCursor(0);
+    startPresentation();
+}
+
+}  // namespace qs::shell
+
+#include "moc_live_session.cpp"

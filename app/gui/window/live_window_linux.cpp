@@ -1,0 +1,91 @@
+#include "app/gui/window/live_window_linux.h"
+
+#include <QApplication>
+#include <QSettings>
+#include <memory>
+
+#include "app/backend/recording_files/recording_files.h"
+#include "app/backend/simulator/scenario_file.h"
+#include "app/cluster/daemon/daemon_connection.h"
+#include "app/common/language_manager.h"
+#include "app/common/net/port_block.h"
+#include "app/common/process/diagnostic.h"
+#include "app/gui/tabs/clusters/data_directory/data_directory_window.h"
+#include "app/gui/tabs/clusters/remote/remote_ensembles.h"
+#include "app/gui/ui/frame/window_frame.h"
+#include "app/gui/window/main_window.h"
+#include "app/gui/window/open_request.h"
+#include "app/gui/window/preferences.h"
+#include "app/gui/window/session_switcher.h"
+#include "app/gui/window/theme_manager.h"
+#include "engine/base/phrases.h"
+
+namespace qs::shell {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Saves whether the next launch should start a simulator immediately. If the user last ran a local cluster, the next
+/// launch shows the Start tab instead. An empty simulator on the same ports would make it look as if the cluster had
+/// lost its data.
+void saveStartupMode(const backend_factory::AnyBackendOptions& backendOptions) {
+    if (backend_factory::capabilitiesOf(backendOptions).isReadOnly) return;
+    QSettings().setValue(u"window/started"_s, backend_factory::capabilitiesOf(backendOptions).isInMemory);
+}
+
+}  // namespace
+
+int runGuiApplication(const cli::Invocation& invocation) {
+    const auto* given = std::get_if<cli::WindowOptions>(&invocation.options);
+    const auto* named = std::get_if<cli::ClusterOptions>(&invocation.options);
+    const auto* remote = std::get_if<cli::ConnectOptions>(&invocation.options);
+    const cli::WindowOptions options = given ? *given : cli::WindowOptions();
+
+    UiSettings ui(invocation.display.language, invocation.display.theme);
+    if (cluster::isDataDirectoryPath(options.path)) {
+        (new workspaces::DataDirectoryWindow(options.path, Preferences().historyLimits()))->show();
+        return QApplication::exec();
+    }
+    backend::SimulatorBackendOptions simulator = cli::simulatorOptionsOf(options.ensemble, Preferences().clientPort());
+    simulator.speed.paused = options.startsPaused;
+    simulator.speed.autoSlowMotion = !options.ensemble.speed;
+    simulator.hasExampleTree = true;
+    std::optional<backend::FileBackendOptions> recording;
+    if (recording::isRecordedTrace(options.path)) {
+        const auto read = backend::readFileBackendOptions(options.path);
+        if (!read) return process::failWith(read.error().message());
+        recording = *read;
+    } else if (!options.path.isEmpty()) {
+        const auto file = backend::readScenario(options.path, io::PipePolicy::Allow);
+        if (!file) return process::failWith(file.error().message());
+        simulator = withScenario(
+            simulator, {*file, file->view && !backend::isLesson(*file), 1, file->view ? file->view->branch : 0});
+        const Text problem =
+            net::portRangeError(simulator.clientPort, simulator.scenario->config.membership().allMembers().size());
+        if (options.ensemble.clientPort && !problem.empty()) return process::failWith(problem.english);
+    }
+    backend_factory::AnyBackendOptions backendOptions =
+        recording ? backend_factory::AnyBackendOptions(*recording) : simulator;
+    if (named) {
+        const auto cluster = cluster::Cluster::open(named->name);
+        const auto servers = cluster ? cluster->servers() : cluster.error();
+        if (!servers) return process::failWith(servers.error().message());
+        if (const auto error = cluster::DaemonConnection::checkRunning(*cluster).failure())
+            return process::failWith(error->message(), process::ExitRefused);
+        backendOptions = cluster::DaemonBackendOptions{*cluster, *servers};
+    }
+    SessionSwitcher sessions(ui, simulator, options.ensemble.clientPort);
+    QObject::connect(&sessions, &SessionSwitcher::sessionReplaced, saveStartupMode);
+    const bool startsImmediately = !remote && QSettings().value(u"window/started"_s).toBool();
+    if (!remote) saveStartupMode(backendOptions);
+    const bool chosen =
+        options.hasChosenEnsemble || simulator.scenario || !backend_factory::capabilitiesOf(backendOptions).isInMemory;
+    sessions.start(backendOptions, startsImmediately || chosen ? LiveSession::StartMode::Immediately
+                                                               : LiveSession::StartMode::OnDemand);
+    HostWindow& window = sessions.hostWindow();
+    if (remote) window.desktopState()->remotes->connectTo(remote->connectString, &window);
+    return QApplication::exec();
+}
+
+}  // namespace qs::shell

@@ -1,0 +1,402 @@
+#include "app/gui/window/main_window.h"
+
+#include <QCloseEvent>
+#include <QScopedValueRollback>
+#include <QSettings>
+
+#include "app/common/built_in_scenarios.h"
+#include "app/common/plain_text.h"
+#include "app/gui/tabs/compare/compare.h"
+#include "app/gui/tabs/explore/explore.h"
+#include "app/gui/tabs/explore/recipes/recipe_page.h"
+#include "app/gui/tabs/explore/recipes/recipes.h"
+#include "app/gui/tabs/learn/lesson_panel.h"
+#include "app/gui/tabs/learn/lesson_view.h"
+#include "app/gui/tabs/start/start_page.h"
+#include "app/gui/ui/frame/panel_column.h"
+#include "app/gui/ui/frame/window_frame.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/enter_key_filter.h"
+#include "app/gui/ui/widgets/window_placement.h"
+#include "app/gui/views/branches/branch_actions.h"
+#include "app/gui/views/common/connect_string_field.h"
+#include "app/gui/views/export/export_dialog.h"
+#include "app/gui/views/playback/caption_controller.h"
+#include "app/gui/views/playback/fault_trigger.h"
+#include "app/gui/views/playback/playback_controller.h"
+#include "app/gui/views/playback/proposal_controller.h"
+#include "app/gui/views/playback/quick_write_controller.h"
+#include "app/gui/views/playback/time_controls.h"
+#include "app/gui/views/run_pane/rule_banner.h"
+#include "app/gui/views/timeline/history_bar.h"
+#include "app/gui/views/timeline/time_band.h"
+#include "app/gui/views/znodes/browser/znode_panel.h"
+#include "app/gui/window/ensemble_actions.h"
+#include "app/gui/window/ensemble_controls.h"
+#include "app/gui/window/presenter_mode.h"
+#include "app/gui/window/rule_switch.h"
+#include "app/gui/window/run_files.h"
+#include "app/gui/window/settings_dialog.h"
+#include "app/gui/window/start_controller.h"
+#include "app/gui/window/window_menus.h"
+#include "app/gui/window/window_panels.h"
+#include "app/gui/window/workshop_controller.h"
+#include "app/model/store/text.h"
+#include "engine/base/platform/platform.h"
+
+namespace qs::shell {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A protocol without a tree has its own setting, so that a visit to it does not close the tree for the others.
+QString openPanelsKey(ui::WindowFrame& frame) {
+    return frame.panelColumn().isAvailable(u"znodes"_s) ? u"window/panels"_s : u"window/panelsWithoutTree"_s;
+}
+
+/// The banner must not answer the first question of a lesson. An exercise names the disabled rule itself.
+views::RuleBanner::Detail bannerDetailOf(const LessonState& lesson) {
+    using enum views::RuleBanner::Detail;
+    const LessonPosition& position = lesson.position();
+    if (position.stage == LessonPosition::Stage::Finished) return Full;
+
+    const LessonPage& page = lesson.page() ? *lesson.page() : lesson.lesson().pages.front();
+    if (page.isExercise()) return Hidden;
+
+    const bool isAtFirstQuestion = position.pageNumber == 1 && position.stage == LessonPosition::Stage::Question;
+    return position.pageNumber == 0 || isAtFirstQuestion ? NumberOnly : Full;
+}
+
+constexpr QSize DefaultSize{1440, 900};
+constexpr QSize MinSize{1024, 640};
+
+/// Returns a stop condition that is met when a recipe client first acquires the lock, becomes the leader or reads a
+/// result.
+StopCondition firstResultOf(command::Recipe recipe) {
+    const bool isQueue = recipe == command::Recipe::Lock || recipe == command::Recipe::Election;
+    return isQueue ? stopAtNextEvent<trace::ClientLockChanged>() : stopAtNextEvent<trace::ClientLearned>();
+}
+
+}  // namespace
+
+MainWindow::MainWindow(const WindowInfo& info, const model::ViewContext& context, ThemeManager& theme,
+                       LanguageManager& language, QWidget* parent)
+    : QMainWindow(parent),
+      m_info(info),
+      m_theme(theme),
+      m_language(language),
+      m_run(context.run),
+      m_live(context.live),
+      m_sink(context.sink, m_run.index, m_run.viewState, m_live),
+      m_context{context.run, m_sink, context.live},
+      m_playback(new views::PlaybackController(m_run.index, m_run.viewState, m_live, *this)),
+      m_actions(new EnsembleActions(
+          m_info, m_context, *m_playback, [this] { writeNext(); }, *this)),
+      m_writer(new views::QuickWriteController(m_context, *this)),
+      m_proposing(new views::ProposalController(m_context, this)),
+      m_narrator(new views::CaptionController(m_context, this)),
+      m_files(new RunFiles(m_run, m_preferences, *this)),
+      m_branchActions(new views::BranchActions(m_context, *this)),
+      m_frame(makeFrame()),
+      m_presenter(new PresenterMode(*this, *m_frame)) {
+    setObjectName(u"mainWindow"_s);
+    const QString title = info.clusterName.isEmpty() ? model::translated(info.title) : info.clusterName;
+    setWindowTitle(title.isEmpty() ? tr("Quorumscope") : tr("%1 - Quorumscope").arg(abbreviated(title)));
+    setMinimumSize(MinSize.boundedTo(ui::maxSizeOnScreen(*this)));
+    resize(DefaultSize.boundedTo(ui::maxSizeOnScreen(*this)));
+    m_live.setCapabilities(info.capabilities);
+    m_files->setSavingDisabled(!info.capabilities.canSaveRuns);
+    if (const LessonState* lesson = info.lesson.get()) {
+        m_files->setLessonInProgress(true);
+        connect(lesson, &LessonState::changed, this, [this, lesson] {
+            m_files->setLessonInProgress(lesson->position().stage != LessonPosition::Stage::Finished);
+        });
+        connect(lesson, &LessonState::changed, this, &MainWindow::updateRuleBanners);
+    }
+    new ui::EnterKeyFilter(this);
+    connect(m_presenter, &PresenterMode::toggled, &m_run.viewState, &model::ViewState::setPresenting);
+    connect(&m_sink, &model::LiveCommandSink::commandRejected, &m_live, &model::LiveStatus::noticePosted);
+    connect(m_files, &RunFiles::noticePosted, &m_live, &model::LiveStatus::noticePosted);
+    connect(m_playback, &views::PlaybackController::manualStepRequested, this,
+            [this](const command::Command& it) { m_sink.submit(it); });
+    connect(&m_live, &model::LiveStatus::ensembleFailed, this, [this] { m_files->setSavingDisabled(true); });
+    connect(&m_live, &model::LiveStatus::connectionsChanged, this,
+            [this] { m_files->setEndpoints(m_live.endpoints()); });
+    connect(&m_live, &model::LiveStatus::divergingWriteRequested, this, [this] {
+        m_actions->faultTrigger().isolateLeaderDuringWrite(
+            views::QuickWriteController::DefaultPath,
+            [this](NodeId leader) { m_writer->writeNextValueToNode(leader); });
+    });
+    connect(&m_live, &model::LiveStatus::exerciseRequested, this,
+            [this](const QString& name) { m_files->openScenarioFile(builtInScenarioFile(name), false); });
+    connect(&m_live, &model::LiveStatus::ruleSwitchRequested, this,
+            [this](Rule rule, bool isOn) { switchRule(*this, rule, isOn); });
+    connect(&m_run.viewState, &model::ViewState::cursorChanged, this, [this] { m_run.seekToCursor(); });
+    connect(&m_run.index, &model::TraceIndex::updated, this, &MainWindow::refreshBadges);
+    connect(&m_run.index, &model::TraceIndex::cursorChanged, this, &MainWindow::refreshBadges);
+    connect(&m_live, &model::LiveStatus::armedTriggerChanged, this, &MainWindow::refreshBadges);
+    connect(&m_live, &model::LiveStatus::ensembleFailed, this, &MainWindow::refreshBadges);
+    connect(&m_theme, &ThemeManager::themeChanged, this, &MainWindow::updateAppearance);
+    connect(&m_preferences, &Preferences::changed, this, &MainWindow::updateAppearance);
+    updateAppearance();
+    m_files->setEndpoints(m_live.endpoints());
+    if (m_run.viewState.isReplayingAction()) m_run.viewState.setCursor({});  // The previous window was playing it.
+    m_run.seekToCursor();
+    connect(&m_run.viewState, &model::ViewState::replayRequested, this, [this](quint64 callSeq) {
+        openPage(u"explore"_s);
+        m_playback->replayRequest(callSeq);
+    });
+
+    setCentralWidget(m_frame);
+    m_panels = new WindowPanels(m_context, *m_frame);
+    addWorkspaces();
+    const WindowMenus::Targets targets{*m_frame,         *m_panels,    *m_actions,
+                                       *m_branchActions, *m_files,     *m_narrator,
+                                       m_run.viewState,  *m_presenter, m_live};
+    const auto* menus = new WindowMenus(*this, targets, m_info, traitsOf(m_run.index.settings().protocol));
+    connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
+    connect(menus, &WindowMenus::exportRequested, this, &MainWindow::showExportDialog);
+    m_files->setUnsavedEditsProvider([this] { return m_panels->znodePanel().unsavedChangesText(); });
+    m_frame->currentView()->setFocus();
+}
+
+MainWindow::~MainWindow() {
+    // An open item editor submits its text when it loses focus, and a page changes the selection when it is hidden.
+    // Both must happen while m_sink still exists.
+    if (QWidget* focused = focusWidget()) focused->clearFocus();
+    centralWidget()->hide();
+    delete findChild<views::ExportDialog*>();  // It restores the selection of the run.
+}
+
+ui::WindowFrame* MainWindow::makeFrame() {
+    auto* bar =
+        new ui::CaptionBar({m_narrator->backAction(), m_narrator->forwardAction(), m_narrator->goToCauseAction(),
+                            m_narrator->goToLiveAction(), m_playback->pauseAtCaptionsAction()});
+    const auto updateCaption = [this, bar] {
+        const views::CaptionController::CaptionParts& text = m_narrator->captionText();
+        bar->setCaption({text.title, text.description, text.explanation});
+        // Do not show the scenario's question during a lesson, which asks its own questions.
+        const bool showsTopic =
+            !m_info.lesson && !m_run.index.captions().isLastCommandFromUser(m_run.index.shownState().seq());
+        QString topic = showsTopic ? model::translated(m_info.question) : QString();
+
+        // Presenter mode hides the bars that show an armed trigger and a notice.
+        if (m_run.viewState.isPresenting()) {
+            if (!m_live.armedTriggerText().isEmpty()) topic = m_live.armedTriggerText();
+            if (!m_narrator->notice().isEmpty()) topic = m_narrator->notice();
+        }
+        bar->setRunQuestion(topic);
+    };
+    connect(m_narrator, &views::CaptionController::changed, bar, updateCaption);
+    connect(&m_live, &model::LiveStatus::armedTriggerChanged, bar, updateCaption);
+    connect(m_narrator, &views::CaptionController::noticeChanged, bar, updateCaption);
+    connect(&m_run.viewState, &model::ViewState::mainViewChanged, bar,
+            [this, bar] { bar->setButtonsVisible(!m_run.viewState.isPresenting()); });
+    updateCaption();
+    auto* band = new views::TimeBand(m_run.index, m_run.viewState);
+    band->setClients(m_run.clients);
+    band->setBranches(m_live.branches());
+    auto* controls = new views::TimeControls(m_run.index, m_run.viewState, m_live, *m_playback);
+    if (m_info.capabilities.canSaveRuns) controls->layout()->addWidget(m_branchActions->createButton());
+    auto* timeBar = new QWidget;
+    timeBar->setBackgroundRole(QPalette::Base);
+    timeBar->setAutoFillBackground(true);
+    timeBar->setFocusProxy(band);
+    ui::vbox(timeBar, {16, 0, 0, 0}, {{band, 1}});
+    auto* frame = new ui::WindowFrame(bar, controls, timeBar, this);
+    auto* wholeHistory = new QWidget;
+    ui::hbox(wholeHistory, {16, 0, 0, 0}, {new views::HistoryBar(m_run.index, m_run.viewState, wholeHistory)});
+    frame->addBarAboveControls(wholeHistory);
+    connect(m_narrator, &views::CaptionController::noticeChanged, frame,
+            [this, frame] { frame->setNotice(m_narrator->notice()); });
+    connect(frame, &ui::WindowFrame::noticeCloseRequested, m_narrator, &views::CaptionController::dismissNotice);
+    return frame;
+}
+
+/// Adds the workspaces in tab order.
+void MainWindow::addWorkspaces() {
+    m_ensembleControls = new EnsembleControls(m_info, m_context, *m_files);
+    m_frame->setCornerWidget(m_ensembleControls);
+    m_frame->addWorkspace({u"start"_s, tr("Start"), 1, [this] { return makeStartTab(); }, {}, false, false});
+
+    const workspaces::RecipeHooks recipeHooks{
+        .resume = [this] { m_playback->setPaused(false); },
+        .fastForward = [this](command::Recipe recipe) { m_playback->fastForwardTo(firstResultOf(recipe)); }};
+    const auto createLessonView = workspaces::exploreWorkspace(m_context, *m_writer, *m_proposing).createView;
+    workspaces::LearnHooks learnHooks =
+        makeLearnHooks(*m_files, createLessonView, workspaces::recipesView(m_context, recipeHooks));
+    learnHooks.toggleRules = [this] { m_panels->toggleRules(); };
+    learnHooks.showExercise = [this] { m_frame->open(u"explore"_s); };
+    learnHooks.showLearnTab = [this] { m_frame->open(u"learn"_s); };
+    addWorkshops(*this, learnHooks);
+    m_frame->addWorkspace(workspaces::learnWorkspace(m_context, m_info.lesson.get(), learnHooks));
+
+    workspaces::ExploreExtras extras{.recipes = workspaces::recipesView(m_context, recipeHooks)};
+    if (m_info.capabilities.canSaveRuns)
+        extras.createSideBySideControl = [this] { return m_branchActions->createSideBySideControl(); };
+    // The Debug tab shows the address of a simulation, but is not available without a leader.
+    const bool hasNoDebugTab = platform::HasLocalClusters && m_run.index.liveState().isLeaderless();
+    if (!m_info.clusterName.isEmpty() || hasNoDebugTab)
+        extras.createConnectString = [this] {
+            return new views::ConnectStringField(m_live, m_info.clientHost, u"exploreAddress"_s);
+        };
+    if (lesson() && lesson()->lesson().hasGoal())
+        extras.createHeader = [this, learnHooks] {
+            return workspaces::createExerciseHeader(m_context, *lesson(), learnHooks);
+        };
+    m_frame->addWorkspace(workspaces::exploreWorkspace(m_context, *m_writer, *m_proposing, extras));
+
+    m_frame->addWorkspace(workspaces::compareWorkspace(
+        m_live, m_info.comparison, [this](const scenario::Scenario& run) { m_files->continueRun(run); }));
+    addDesktopFeatures(*this, *m_panels);
+
+    connect(&m_run.viewState, &model::ViewState::recipeRequested, this, &MainWindow::showAsRecipe);
+    connect(&m_run.viewState, &model::ViewState::mainViewChanged, this, &MainWindow::followPage);
+    connect(&m_live.branches(), &model::BranchState::comparisonChanged, this, &MainWindow::followPage);
+    connect(m_frame, &ui::WindowFrame::workspaceOpened, this, &MainWindow::followPage);
+    connect(m_frame, &ui::WindowFrame::workspaceOpened, m_narrator, &views::CaptionController::dismissStaleNotice);
+    m_frame->open(u"explore"_s);
+}
+
+void MainWindow::openPage(const QString& name) {
+    if (name != u"explore" && name != u"recipes") return m_frame->open(name);
+
+    m_run.viewState.setRecipesShown(name == u"recipes" && traitsOf(m_run.index.settings().protocol).hasLeader);
+    m_frame->open(u"explore"_s);
+}
+
+QString MainWindow::currentPage() const {
+    const QString tab = m_frame->currentWorkspace().name;
+    return tab == u"explore" && m_run.viewState.areRecipesShown() ? u"recipes"_s : tab;
+}
+
+void MainWindow::openLessonTab() {
+    m_frame->open(lesson()->isAtExercise() ? u"explore"_s : u"learn"_s);
+}
+
+void MainWindow::followPage() {
+    const QString page = currentPage();
+    findChild<views::TimeBand*>()->setShowLockHolders(page == u"recipes" || page == u"debug");
+    m_playback->setAnimationVisible(page == u"explore");
+    m_frame->setOverlaysAllowed(u"explore"_s, !m_run.viewState.areRecipesShown());
+
+    const bool showsDiagram = page != u"recipes" && m_frame->currentView()->findChild<views::BranchPanes*>();
+    m_frame->body().setDiagramCount(showsDiagram && m_live.branches().comparison() ? 2 : 1);
+    m_frame->body().setViewColumnWidth(page == u"learn" && m_info.lesson ? workspaces::LessonPanel::PanelWidth : 0);
+    updateRuleBanners();
+}
+
+void MainWindow::updateRuleBanners() {
+    if (!m_info.lesson) return;
+
+    for (views::RuleBanner* banner : findChildren<views::RuleBanner*>())
+        banner->setDetail(bannerDetailOf(*m_info.lesson));
+}
+
+void MainWindow::showAsRecipe(command::Recipe recipe, const std::string& path) {
+    openPage(u"recipes"_s);
+    if (auto* page = m_frame->currentView()->findChild<workspaces::RecipePage*>()) page->showPath(recipe, path);
+}
+
+QWidget* MainWindow::makeStartTab() {
+    workspaces::StartPage* page = makeStartPage(*m_files, std::bind_front(&MainWindow::exploreCluster, this));
+    connect(page, &workspaces::StartPage::lessonListRequested, this, [this] {
+        m_frame->open(u"learn"_s);
+        if (auto* lesson = qobject_cast<workspaces::LessonView*>(m_frame->currentView())) lesson->showList();
+    });
+    const auto updateMotion = [this, page] { page->setReducedMotion(m_live.appearance().reducedMotion); };
+    connect(&m_live, &model::LiveStatus::appearanceChanged, page, updateMotion);
+    updateMotion();
+    return page;
+}
+
+void MainWindow::exploreCluster(const QString& name) {
+    if (name != m_info.clusterName || !m_live.failureReason().isEmpty())
+        return emit m_files->clusterRequested(name, u"explore"_s);
+    m_frame->open(u"explore"_s);
+}
+
+void MainWindow::showExportDialog() {
+    QWidget* view = m_frame->currentView();
+    const auto* panes = view->findChild<views::BranchPanes*>();
+    const bool showsRun = panes && panes->isVisibleTo(view);
+    const QString title = model::translated(m_info.title);
+    auto* dialog = new views::ExportDialog(m_context, showsRun ? nullptr : view, title, this);
+    dialog->open();
+}
+
+void MainWindow::writeNext() {
+    if (!traitsOf(m_run.index.settings().protocol).hasZnodes) return m_proposing->proposeNextValue();
+    m_writer->writeNextValue();
+}
+
+void MainWindow::updateAppearance() {
+    m_live.setAppearance({m_theme.theme(), m_preferences.reducedMotion()});
+}
+
+void MainWindow::refreshBadges() {
+    m_frame->rail().refreshBadges();
+}
+
+void MainWindow::takeUnsavedTextFrom(MainWindow& previous) {
+    m_panels->takeUnsavedTextFrom(*previous.m_panels);
+}
+
+void MainWindow::showSettings() {
+    if (!m_settings) {
+        m_settings = new SettingsDialog(m_preferences, m_theme, m_language, this);
+        m_settings->setAttribute(Qt::WA_DeleteOnClose);
+    }
+    m_settings->show();
+    m_settings->activateWindow();
+}
+
+void MainWindow::appendBatch(const trace::Batch& batch) {
+    applyUpdate({{std::nullopt, batch}, m_run.index.extent()});
+}
+
+void MainWindow::applyUpdate(const HistoryUpdate& update) {
+    if (update.isNewRun) {
+        m_run.viewState.setCursor({});
+        emit m_live.branches().runReplaced();
+    }
+    const std::uint64_t newestSeq = m_run.newestSeq();
+    m_sink.forwardFollowUps([&] { m_run.apply(update); });
+    for (const trace::Narration& narration : update.batch.narrations)
+        if (narration.precedingSeq >= newestSeq) m_live.appendConsoleLine(model::translated(narration.message));
+}
+
+void MainWindow::restoreLayout() {
+    const QSettings settings;
+    m_frame->body().setPanelWidth(settings.value(u"window/panelWidth"_s, ui::FrameBody::DefaultPanelWidth).toInt());
+    m_run.viewState.setLogCollapsed(settings.value(u"window/logCollapsed"_s).toBool());
+    QStringList open = settings.value(openPanelsKey(*m_frame), QStringList{u"znodes"_s}).toStringList();
+    open.removeIf([this](const QString& name) { return !m_frame->panelColumn().isAvailable(name); });
+    if (!open.isEmpty()) m_frame->panelColumn().setOpenPanels(open);
+}
+
+void MainWindow::saveLayout() {
+    m_presenter->setPresenting(false);
+    QSettings settings;
+    settings.setValue(u"window/panelWidth"_s, m_frame->body().panelWidth());
+    settings.setValue(u"window/logCollapsed"_s, m_run.viewState.isLogCollapsed());
+    settings.setValue(openPanelsKey(*m_frame), m_frame->body().saveOpenPanels());
+}
+
+void MainWindow::closeEvent(QCloseEvent* event) {
+    // Accept the event only if the window is already closing. Emitting closed() quits the application, which sends this
+    // window a second close event.
+    event->setAccepted(m_isClosing);
+    if (m_isClosing) return;
+    emit closeRequested([this] {
+        // Reset the flag afterward, because another window can still cancel the shutdown.
+        const QScopedValueRollback guard(m_isClosing, true);
+        emit closed();
+    });
+}
+
+}  // namespace qs::shell
+
+#include "moc_main_window.cpp"

@@ -1,0 +1,75 @@
+#include "app/gui/window/open_request.h"
+
+#include "app/gui/window/rule_switch.h"
+
+namespace qs::shell {
+
+namespace {
+
+/// A manual task starts paused, unless the student first answers a question or watches moves.
+bool startsInManualDelivery(const ScenarioFile& file) {
+    const std::vector<LessonPage> pages = scenario::lessonPages(file.scenario);
+    if (file.startPage > pages.size() || file.attempt.isWatched()) return false;
+
+    const LessonPage& page = pages[file.startPage - 1];
+    return page.goalOptions && page.goalOptions->isManual && (page.isExercise() || file.attempt.isRetry());
+}
+
+backend_factory::AnyBackendOptions resolveOptions(const OpenRequest& what, backend::SimulatorBackendOptions before) {
+    if (const auto* cluster = std::get_if<ClusterRequest>(&what)) return cluster->backend;
+    if (const auto* recording = std::get_if<backend::FileBackendOptions>(&what)) return *recording;
+
+    before.speed.paused = before.speed.manualDelivery = false;  // start playing immediately
+    if (const auto* file = std::get_if<ScenarioFile>(&what)) return withScenario(std::move(before), *file);
+
+    const auto& wanted = std::get<workspaces::EnsembleOptions>(what);
+    before.config = wanted.simulatorConfig;
+    before.scenario.reset();
+    before.branches = {};
+    before.view.reset();
+    before.isReplay = false;
+    before.lessonPage = 0;
+    before.attempt = {};
+    before.wholeLesson.reset();
+    before.hasExampleTree = true;
+    before.clientPort = wanted.clientPort;
+    before.speed.paused = wanted.startsPaused;
+    return before;
+}
+
+}  // namespace
+
+backend::SimulatorBackendOptions withScenario(backend::SimulatorBackendOptions options, const ScenarioFile& file) {
+    options.branches = backend::BranchTree(file.scenario, file.branch);
+    options.scenario = options.branches.runOf(file.branch);
+    options.view = file.scenario.view;
+    options.isReplay = file.shouldReplay;
+    options.lessonPage = backend::isLesson(file.scenario) ? file.startPage : 0;
+    options.attempt = file.attempt;
+    options.wholeLesson.reset();
+    if (options.lessonPage == 0) return options;
+
+    options.wholeLesson = file.scenario;
+    simulator::SimulatorConfig& config = options.scenario->config;
+    for (const Rule rule : file.attempt.restoredRules)
+        config = withRule(config, rule, true);
+
+    options.speed = file.speed.value_or(options.speed);
+    if (startsInManualDelivery(file)) options.speed.paused = options.speed.manualDelivery = true;
+    return options;
+}
+
+backend_factory::AnyBackendOptions backendOptionsFor(const OpenRequest& request,
+                                                     backend::SimulatorBackendOptions& lastOptions) {
+    backend_factory::AnyBackendOptions out = resolveOptions(request, lastOptions);
+    const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&out);
+    if (!simulator) return out;
+    const quint16 port = lastOptions.clientPort;
+    const SpeedSettings speed = lastOptions.speed;
+    lastOptions = *simulator;
+    if (simulator->attempt.kind != AttemptStart::Kind::First) lastOptions.speed = speed;
+    if (!traitsOf(lastOptions.config.protocol).hasZnodes) lastOptions.clientPort = port;
+    return out;
+}
+
+}  // namespace qs::shell

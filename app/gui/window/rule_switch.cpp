@@ -1,0 +1,76 @@
+#include "app/gui/window/rule_switch.h"
+
+#include <algorithm>
+
+#include "app/gui/window/main_window.h"
+#include "app/gui/window/run_files.h"
+#include "app/model/store/text.h"
+#include "engine/simulation/scenario/ensemble_line.h"
+
+namespace qs::shell {
+
+namespace {
+
+/// Returns an error if the settings do not suit the rules.
+Result<simulator::SimulatorConfig> validatedConfig(const simulator::SimulatorConfig& config) {
+    return scenario::parseEnsembleLine(scenario::formatEnsembleLine(config));
+}
+
+/// Also turns off each of `rules` without which the exercise still starts and its solution still works.
+scenario::Scenario withMoreRulesOff(scenario::Scenario exercise, const std::vector<Rule>& rules) {
+    for (const Rule rule : rules) {
+        if (typeOf(rule).isExtension && exercise.config.variant.isBasic()) continue;
+
+        scenario::Scenario candidate = exercise;
+        candidate.config = withRule(exercise.config, rule, false);
+        const bool isSolvable = validatedConfig(candidate.config) && backend::playLessonQuestions(candidate);
+        if (isSolvable) exercise = std::move(candidate);
+    }
+    return exercise;
+}
+
+/// Returns false if the rule has no exercise.
+bool openExerciseOf(MainWindow& window, Rule rule) {
+    const QString file = backend::exerciseFileOf(rule);
+    if (file.isEmpty()) return false;
+
+    const std::vector<Rule> alreadyOff = window.context().run.index.settings().variant.disabledRules();
+    window.runFiles().openScenario({withMoreRulesOff(backend::readScenario(file).value(), alreadyOff)});
+    return true;
+}
+
+void restartEnsemble(MainWindow& window, Rule rule, bool isOn) {
+    RunFiles& files = window.runFiles();
+    simulator::SimulatorConfig current;
+    current.protocol = typeOf(rule).protocol;
+    if (files.initialOptions()) current = files.initialOptions()->simulatorConfig;
+
+    const auto config = validatedConfig(withRule(current, rule, isOn));
+    if (config) return files.startSimulator(*config);
+    emit files.noticePosted(MainWindow::tr("Failed: %1").arg(model::translated(config.error().text)));
+}
+
+}  // namespace
+
+simulator::SimulatorConfig withRule(const simulator::SimulatorConfig& config, Rule rule, bool isOn) {
+    ProtocolVariant variant = config.variant;
+    variant.setOff(rule, !isOn);
+    return scenario::withProtocol(config, {config.protocol, variant});
+}
+
+void switchRule(MainWindow& window, Rule rule, bool isOn) {
+    LessonState* lesson = window.lesson();
+    const RuleKind kind = typeOf(rule).kind;
+
+    if (lesson && lesson->hasAttempt() && kind != RuleKind::Availability) {
+        if (isOn) return lesson->replayWith({rule}, window.context().run.index.liveState().now());
+
+        const bool isOwnRule = std::ranges::count(lesson->attempt().restoredRules, rule) > 0;
+        if (isOwnRule) return lesson->startOver();
+    }
+
+    if (!isOn && kind == RuleKind::Safety && openExerciseOf(window, rule)) return;
+    restartEnsemble(window, rule, isOn);
+}
+
+}  // namespace qs::shell

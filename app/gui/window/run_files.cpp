@@ -1,0 +1,305 @@
+#include "app/gui/window/run_files.h"
+
+#include <QAction>
+#include <QDateTime>
+#include <QDir>
+#include <QFileInfo>
+#include <QProgressDialog>
+#include <QSettings>
+#include <utility>
+
+#include "app/backend/recording_files/recording_files.h"
+#include "app/backend/simulator/scenario_file.h"
+#include "app/common/built_in_scenarios.h"
+#include "app/common/plain_text.h"
+#include "app/gui/tabs/start/new_ensemble_dialog.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/file_dialog.h"
+#include "app/gui/window/branch_dialog.h"
+#include "app/model/store/text.h"
+#include "engine/base/phrases.h"
+#include "engine/base/platform/platform.h"
+
+#if QS_LOCAL_CLUSTERS
+#include "app/gui/tabs/clusters/data_directory/data_directory_window.h"
+#endif
+
+namespace qs::shell {
+
+using namespace Qt::StringLiterals;
+
+RunFiles::RunFiles(model::Run& run, Preferences& preferences, QWidget& window)
+    : QObject(&window), m_run(run), m_preferences(preferences), m_window(window) {
+    createNewActions();
+    for (const Confirmation* each : {&m_confirmLoseRun, &m_confirmDiscard})
+        connect(each, &Confirmation::canceled, this, &RunFiles::openCanceled);
+}
+
+void RunFiles::createNewActions() {
+    auto* simulator = new QAction(tr("&New ensemble..."), this);
+    simulator->setShortcut(QKeySequence(u"Ctrl+Shift+E"_s));
+    simulator->setToolTip(tr("Choose the nodes, seed and timing of a simulated ensemble"));
+    connect(simulator, &QAction::triggered, this, &RunFiles::promptForNewEnsemble);
+    auto* servers = new QAction(tr("New &local cluster..."), this);
+    servers->setShortcut(QKeySequence(u"Ctrl+Alt+N"_s));
+    servers->setToolTip(tr("Create a named cluster of server processes on this machine"));
+    connect(servers, &QAction::triggered, this, &RunFiles::newClusterRequested);
+    auto* window = new QAction(tr("New &window"), this);
+    window->setToolTip(tr("Start another ensemble in a new window while this one keeps running"));
+    connect(window, &QAction::triggered, this, &RunFiles::newWindowRequested);
+    m_newActions = {simulator};
+    if (platform::HasLocalClusters) m_newActions << servers << window;
+}
+
+void RunFiles::addOpenActionsTo(QMenu& menu) {
+    addNewActionsTo(menu);
+    menu.addAction(tr("&Open..."), QKeySequence::Open, this, &RunFiles::promptForFile)
+        ->setToolTip(platform::HasLocalClusters
+                         ? tr("Open a scenario, a saved run, a recording, or a snapshot or log of a ZooKeeper server")
+                         : QString());
+    m_recent = menu.addMenu(tr("Open re&cent"));
+    m_recent->setObjectName(u"recentFiles"_s);
+    m_recent->setToolTipsVisible(true);
+    connect(&menu, &QMenu::aboutToShow, this, [this] {
+        m_files = RecentFiles();  // Another window may have changed the list.
+        fillRecent();
+    });
+    fillRecent();
+}
+
+QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
+    m_save =
+        menu.addAction(tr("&Save run..."), QKeySequence(u"Ctrl+Shift+S"_s), this, &RunFiles::scenarioTextRequested);
+    // Bind the standard Save shortcut only for Paxos. With ZAB and the AP store, that shortcut saves a znode's data.
+    if (hasRoles()) m_save->setShortcuts({m_save->shortcut(), QKeySequence::Save});
+    m_save->setEnabled(!m_savingDisabled);
+    m_save->setToolTip(tr("Save the seed and commands as a scenario file that replays the run up to this point"));
+    QAction* link = ui::named(menu.addAction(tr("Copy l&ink"), this, &RunFiles::linkRequested), u"copyLink"_s);
+    link->setToolTip(tr("Copy an address that opens this moment in a browser. Nothing is uploaded."));
+    link->setEnabled(m_save->isEnabled());
+    connect(m_save, &QAction::enabledChanged, link, &QAction::setEnabled);
+    QAction* record = menu.addAction(tr("Save recor&ding..."), this, [this] {
+        ui::chooseFile(
+            &m_window,
+            {ui::FileRequest::Save, tr("Save recording"), tr("Recordings (*.qsrec)"), defaultFileName() + u".qsrec"_s},
+            std::bind_front(&RunFiles::recordingSaveRequested, this));
+    });
+    record->setObjectName(u"saveRecording"_s);
+    record->setToolTip(tr("Save everything that has happened so far, to inspect it later"));
+    m_export =
+        menu.addAction(tr("Export &zoo.cfg files..."), this, [this] { emit configExportRequested(*m_initialOptions); });
+    m_export->setVisible(platform::HasLocalClusters);
+    m_export->setObjectName(u"exportConfigs"_s);
+    m_export->setEnabled(false);
+    m_export->setToolTip(tr("Write ZooKeeper-compatible configuration files to an empty folder"));
+    return {m_save, record, m_export};
+}
+
+void RunFiles::setSavingDisabled(bool savingDisabled) {
+    m_savingDisabled = savingDisabled;
+    if (m_save) m_save->setEnabled(!savingDisabled);
+    // A simulator that has failed never returns its scenario text.
+    if (savingDisabled && m_afterKeeping) std::exchange(m_afterKeeping, {})();
+}
+
+void RunFiles::fillRecent() {
+    m_recent->clear();
+    const QStringList names = uniqueDisplayNames(model::toStringList(m_files.files(), &RecentFile::path));
+    for (int i = 0; i < names.size(); ++i) {
+        const RecentFile& file = m_files.files().at(i);
+        const QString name = toButtonText(names.at(i));
+        const QString title =
+            file.isSavedRun ? tr("&%1  %2 (run)").arg(i + 1).arg(name) : tr("&%1  %2").arg(i + 1).arg(name);
+        // Queued, because openRecentFile() rebuilds this menu if the file is missing, which deletes the triggered
+        // action.
+        QAction* action = m_recent->addAction(title);
+        action->setToolTip(QDir::toNativeSeparators(file.path));
+        connect(
+            action, &QAction::triggered, this, [this, file] { openRecentFile(file); }, Qt::QueuedConnection);
+    }
+    m_recent->addSeparator();
+    QAction* clear = m_recent->addAction(tr("C&lear list"));
+    connect(
+        clear, &QAction::triggered, this,
+        [this] {
+            m_files.clear();
+            fillRecent();
+        },
+        Qt::QueuedConnection);
+    m_recent->setEnabled(!names.isEmpty());
+    emit recentFilesChanged();
+}
+
+void RunFiles::setInitialOptions(const workspaces::EnsembleOptions& ensemble) {
+    m_initialOptions = ensemble;
+    if (m_export) m_export->setEnabled(traitsOf(ensemble.simulatorConfig.protocol).hasLeader);
+}
+
+// --- Files ---------------------------------------------------------------------------------------------------------
+
+void RunFiles::addRecentFile(const QString& file, bool replay, qint64 seconds) {
+    if (QFileInfo(file).path() == builtInScenarioDirectory()) return;  // The Learn tab lists these already.
+    const bool isKept = QFileInfo(file).absolutePath() == keptRunsFolder();
+    if (!isKept && !ui::canReopenChosenFiles()) return;
+    m_files.add(file, replay, seconds);
+    if (!isKept) ui::rememberFolderOf(file);
+    fillRecent();
+}
+
+void RunFiles::openRecentFile(const RecentFile& file) {
+    if (QFileInfo::exists(file.path)) return openScenarioFile(file.path, file.isSavedRun);
+    m_files.remove(file.path);
+    fillRecent();
+    ui::showWarning(&m_window, tr("File not found"),
+                    tr("%1 no longer exists and has been removed from the recent files.").arg(file.path));
+}
+
+void RunFiles::promptForNewEnsemble() {
+    if (m_dialog) return m_dialog->activateWindow();
+    workspaces::EnsembleOptions defaults = workspaces::loadEnsembleOptions(QSettings());
+    // Do not reuse the last settings if they are for a different protocol than the current run.
+    const std::optional<workspaces::EnsembleOptions>& open = m_initialOptions;
+    if (open && open->simulatorConfig.protocol != defaults.simulatorConfig.protocol) {
+        defaults.simulatorConfig = {};
+        defaults.simulatorConfig.protocol = open->simulatorConfig.protocol;
+    }
+    if (defaults.clientPort != 0) defaults.clientPort = defaultPort();
+    m_dialog = new workspaces::NewEnsembleDialog(defaults, &m_window);
+    m_dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_dialog, &QDialog::accepted, this, [this] {
+        const workspaces::EnsembleOptions chosen = m_dialog->options();
+        QSettings settings;
+        workspaces::saveEnsembleOptions(settings, chosen);
+        if (chosen.clientPort != 0 && chosen.clientPort != defaultPort())
+            m_preferences.setClientPort(chosen.clientPort);
+        confirmEndRun([this, chosen] { emit openRequested(chosen); });
+    });
+    m_dialog->open();
+}
+
+std::set<quint16> RunFiles::simulatorPorts() const {
+    std::set<quint16> out;
+    for (const ReplicaEndpoint& each : m_initialOptions ? m_endpoints : QList<ReplicaEndpoint>())
+        out.insert(each.port);
+    return out;
+}
+
+void RunFiles::startSimulator(const simulator::SimulatorConfig& config) {
+    workspaces::EnsembleOptions wanted{config, defaultPort()};
+    if (!traitsOf(config.protocol).hasZnodes) wanted.clientPort = 0;
+    confirmEndRun([this, wanted] { emit openRequested(wanted); });
+}
+
+void RunFiles::openScenario(const ScenarioFile& file) {
+    confirmEndRun([this, file] { emit openRequested(file); });
+}
+
+void RunFiles::promptForFile() {
+    const QString filter =
+        tr("Scenarios, recordings and server data (*.scenario *.qsrec snapshot.* log.*);;All files (*)");
+    ui::chooseFile(&m_window, {ui::FileRequest::Open, tr("Open"), filter},
+                   [this](const QString& file) { openScenarioFile(file, false); });
+}
+
+void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t page) {
+    constexpr qint64 LargeFileBytes = 1 << 20;  // larger files would block the UI noticeably
+    const auto onLoaded = [this, replay, page](const Result<scenario::Scenario>& scenario) {
+        if (!scenario) {
+            ui::showWarning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
+            return;
+        }
+        // A file that the recent files list as a saved run may since have been edited into a lesson.
+        const bool isLesson = backend::isLesson(*scenario);
+        const bool isBuiltIn = model::toQString(scenario->file).startsWith(builtInScenarioDirectory());
+        const bool isSavedRun = !isLesson && (replay || (scenario->view && !isBuiltIn));
+
+        const auto open = [this, file = *scenario, isSavedRun, page](std::size_t branch) {
+            openScenario({file, isSavedRun, page, branch});
+        };
+        if (isLesson || scenario->branches.empty()) return open(0);
+        if (scenario->view) return open(scenario->view->branch);
+        promptForBranch(*scenario, m_window, open);
+    };
+    delete m_loader;
+#if QS_LOCAL_CLUSTERS
+    if (cluster::isDataDirectoryPath(file))
+        return (new workspaces::DataDirectoryWindow(file, Preferences().historyLimits()))->show();
+#endif
+    if (recording::isRecordedTrace(file)) return openRecording(file);
+    const QFileInfo info(file);
+    if (!info.isFile() || info.size() < LargeFileBytes) return onLoaded(backend::readScenario(file));
+    const auto read = [file, onLoaded](const ui::BackgroundTask::Progress& progress) {
+        return std::bind_front(onLoaded, backend::readScenario(file, io::PipePolicy::Refuse, progress));
+    };
+    m_loader = new ui::BackgroundTask(tr("Open"), tr("Reading %1").arg(abbreviated(info.fileName())), m_window, read);
+    m_loader->dialog().setObjectName(u"readingFile"_s);
+    m_loader->setParent(this);
+}
+
+void RunFiles::openRecording(const QString& file) {
+    const auto options = backend::readFileBackendOptions(file);
+    if (!options) return ui::showWarning(&m_window, tr("Cannot open recording"), model::translated(options.error()));
+    confirmEndRun([this, what = *options] { emit openRequested(what); });
+}
+
+void RunFiles::continueRun(const scenario::Scenario& run) {
+    openScenario({run, true});
+}
+
+void RunFiles::confirmEndRun(std::function<void()> onConfirmed) {
+    // Check for unsaved edits last, because the user can keep typing while the run is being saved.
+    auto leave = [this, onConfirmed = std::move(onConfirmed)] { confirmDiscardEdits(onConfirmed); };
+    if (!hasUnsaved()) return leave();
+    if (!std::exchange(m_afterKeeping, std::move(leave))) emit scenarioTextRequested();
+}
+
+void RunFiles::keepRun(const QString& text) {
+    const std::function<void()> onKept = m_afterKeeping ? std::exchange(m_afterKeeping, {}) : [] {};
+    const QString file = newKeptRunPath(defaultFileName());
+    if (const auto problem = backend::writeScenario(file, text).failure()) {
+        const QString reason = QString::fromStdString(problem->message());
+        return m_confirmLoseRun.ask(tr("Not saved"),
+                                    tr("The current run could not be added to the recent files: %1").arg(reason),
+                                    tr("&End without saving"), onKept);
+    }
+    m_run.markSaved();
+    addRecentFile(file, true, m_run.index.liveState().now().ms() / 1000);
+    m_files.pruneKeptRuns();
+    onKept();
+}
+
+void RunFiles::confirmDiscardEdits(std::function<void()> onConfirmed) {
+    const QString unsaved = m_unsavedTexts();
+    if (unsaved.isEmpty()) return onConfirmed();
+
+    const QString text = tr("If you leave this ensemble, your unsaved edits will be lost: %1").arg(unsaved);
+    m_confirmDiscard.ask(tr("Not saved"), text, tr("Discard"), std::move(onConfirmed));
+}
+
+QString RunFiles::defaultFileName() const {
+    QString ensemble = model::toQString(traitsOf(m_run.index.settings().protocol).keyword);
+    if (!hasRoles()) ensemble += u"-%1-nodes"_s.arg(m_run.index.nodes().size());
+    return u"%1-%2"_s.arg(ensemble, QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmm"_s));
+}
+
+void RunFiles::save(const QString& text) {
+    if (m_afterKeeping) return keepRun(text);
+
+    ui::FileRequest request{ui::FileRequest::Save, tr("Save run"), tr("Scenarios (*.scenario)"),
+                            defaultFileName() + u".scenario"_s};
+    if (ui::lastUsedFolder() == keptRunsFolder()) request.folder = QDir::homePath();  // Old files there are deleted.
+
+    const qint64 seconds = m_run.index.liveState().now().ms() / 1000;  // The run continues behind the dialog.
+    ui::chooseFile(&m_window, request, [this, text, seconds](const QString& file) {
+        if (const auto problem = backend::writeScenario(file, text).failure())
+            return ui::showWarning(&m_window, tr("Not saved"), QString::fromStdString(problem->message()));
+
+        m_run.markSaved();
+        addRecentFile(file, true, seconds);
+        emit noticePosted(tr("Saved: %1").arg(file));
+    });
+}
+
+}  // namespace qs::shell
+
+#include "moc_run_files.cpp"

@@ -1,0 +1,146 @@
+// Implements the File menu entries that start or save a run: new ensembles, clusters, scenarios, saved runs and recent
+// files. A simulated run with unsaved changes is kept in the recent files when it ends.
+#pragma once
+
+#include <QList>
+#include <QMenu>
+#include <QObject>
+#include <QPointer>
+#include <functional>
+#include <set>
+
+#include "app/backend/api/backend.h"
+#include "app/gui/ui/widgets/background_task.h"
+#include "app/gui/window/confirmation.h"
+#include "app/gui/window/open_request.h"
+#include "app/gui/window/preferences.h"
+#include "app/gui/window/recent_files.h"
+#include "app/model/run/run.h"
+
+class QAction;
+class QDialog;
+class QWidget;
+
+namespace qs::workspaces {
+class NewEnsembleDialog;
+}
+
+namespace qs::shell {
+
+class RunFiles : public QObject {
+    Q_OBJECT
+public:
+    /// `window` becomes the Qt parent of this object and of its dialogs.
+    RunFiles(model::Run& run, Preferences& preferences, QWidget& window);
+
+    void addOpenActionsTo(QMenu& menu);
+    /// Adds the entries that start a new ensemble, in this window or in a new one.
+    void addNewActionsTo(QMenu& menu) { menu.addActions(m_newActions); }
+    /// Adds the entries that save the run, and returns them.
+    QList<QAction*> addSaveActionsTo(QMenu& menu);
+    /// Sets the options of the running simulator. Exporting zoo.cfg files is disabled until this is called.
+    void setInitialOptions(const workspaces::EnsembleOptions& ensemble);
+    const std::optional<workspaces::EnsembleOptions>& initialOptions() const { return m_initialOptions; }
+    /// Sets the client port from the command line, which replaces the default port.
+    void setClientPortOverride(std::optional<quint16> port) { m_port = port; }
+    quint16 defaultPort() const { return m_port.value_or(m_preferences.clientPort()); }
+    /// Sets the client ports of the running ensemble, which the next ensemble can reuse.
+    void setEndpoints(const QList<ReplicaEndpoint>& endpoints) { m_endpoints = endpoints; }
+    /// Returns the ports that the current run releases when it ends. A named cluster keeps its ports.
+    std::set<quint16> simulatorPorts() const;
+
+    /// Opens a run from the Compare tab as the current run. It is shown at its `view`, or else at its last event.
+    void continueRun(const scenario::Scenario& run);
+
+    /// Sets the callback that lists the znodes with unsaved edits. The callback returns an empty string if there are
+    /// none.
+    void setUnsavedEditsProvider(std::function<QString()> unsavedTexts) { m_unsavedTexts = std::move(unsavedTexts); }
+
+    /// Returns whether the run would be kept if it ended now.
+    bool hasUnsaved() const { return m_run.hasUnsavedChanges() && !m_savingDisabled && !m_isLesson; }
+    bool hasUnsavedEdits() const { return !m_unsavedTexts().isEmpty(); }
+    /// Prepares to end the current run, and then calls `onConfirmed`. A simulated run with unsaved changes is added to
+    /// the recent files. The user is asked only before unsaved znode edits are discarded.
+    void confirmEndRun(std::function<void()> onConfirmed);
+    /// Saves the run's scenario text to a file that the user selects. If confirmEndRun() requested the text, saves it
+    /// to the folder of recent runs instead.
+    void save(const QString& text);
+    /// Saves scenario text to the folder of recent runs.
+    void keepRun(const QString& text);
+    /// Adds a file to the recent files. `replay` marks a saved run, and `seconds` is its virtual duration, or 0 if
+    /// unknown.
+    void addRecentFile(const QString& file, bool replay, qint64 seconds = 0);
+    const QList<RecentFile>& recentFiles() const { return m_files.files(); }
+
+    /// The following functions replace the current run. Those whose names start with "promptFor" show a dialog first.
+    void promptForNewEnsemble();
+    void promptForFile();
+    /// Opens a scenario file, or a recording. The file is read before the current run ends, so an invalid file leaves
+    /// the run intact. Large files are read in the background, and a later call cancels the read. `page` is the page on
+    /// which a lesson starts.
+    void openScenarioFile(const QString& file, bool replay, std::size_t page = 1);
+    void openRecentFile(const RecentFile& file);
+    void startSimulator(const simulator::SimulatorConfig& config);
+    void openScenario(const ScenarioFile& file);
+    /// Sets whether saving is disabled. If it is, the run is not kept when it ends. Saving is
+    /// disabled for a local cluster, which cannot be replayed. It is also disabled after an internal error, when the
+    /// commands have already been saved. Discarding unsaved znode edits still needs confirmation.
+    void setSavingDisabled(bool savingDisabled);
+    /// A lesson in progress is not kept, because it can always be replayed. Commands after the lesson are unsaved
+    /// changes.
+    void setLessonInProgress(bool on) {
+        if (std::exchange(m_isLesson, on) && !on) m_run.markSaved();
+    }
+
+signals:
+    void recentFilesChanged();
+    void openRequested(const qs::shell::OpenRequest& request);
+    /// Emitted if the current run continues after all, because the user has canceled or the next run is unavailable.
+    void openCanceled();
+    /// Emitted to request the current run as scenario text. The receiver responds by calling save().
+    void scenarioTextRequested();
+    void linkRequested();
+    void recordingSaveRequested(const QString& file);
+    void noticePosted(const QString& line);
+
+    // Requests for the features in desktop_features.h.
+    void newWindowRequested();
+    void connectDialogRequested();
+    void faultTestRequested();
+    void newClusterRequested();
+    void defaultClusterRequested();
+    /// Requests a new connection to a running cluster, which is then shown in `workspace`.
+    void clusterRequested(const QString& name, const QString& workspace);
+    void configExportRequested(const qs::workspaces::EnsembleOptions& ensemble);
+
+private:
+    void createNewActions();
+    void openRecording(const QString& file);
+    void fillRecent();
+    bool hasRoles() const { return traitsOf(m_run.index.settings().protocol).hasRoles; }
+    QString defaultFileName() const;
+    /// Calls `onConfirmed` after the user agrees to discard unsaved edits, or immediately if there are none.
+    void confirmDiscardEdits(std::function<void()> onConfirmed);
+
+    model::Run& m_run;
+    Preferences& m_preferences;
+    QWidget& m_window;
+    RecentFiles m_files;
+    QList<QAction*> m_newActions;  ///< The "New ensemble", "New local cluster" and "New window" menu actions.
+    QMenu* m_recent = nullptr;
+    QAction* m_export = nullptr;
+    std::optional<workspaces::EnsembleOptions> m_initialOptions;
+    std::optional<quint16> m_port;
+    QList<ReplicaEndpoint> m_endpoints;
+    QPointer<workspaces::NewEnsembleDialog> m_dialog;
+    std::function<void()> m_afterKeeping;  ///< Set while confirmEndRun() waits for the scenario text.
+    std::function<QString()> m_unsavedTexts = [] { return QString(); };
+    bool m_savingDisabled = false;
+    bool m_isLesson = false;
+    QPointer<ui::BackgroundTask> m_loader;  ///< Set while a large file is loading.
+    QAction* m_save = nullptr;
+    Confirmation m_confirmLoseRun{m_window, QStringLiteral("loseRun")};
+    Confirmation m_confirmDiscard{m_window, QStringLiteral("discardText")};
+};
+
+}  // namespace qs::shell

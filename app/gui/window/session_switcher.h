@@ -1,0 +1,48 @@
+// Owns the top-level window and its LiveSession, and replaces the session when the user opens something else.
+#pragma once
+
+#include "app/common/language_manager.h"
+#include "app/gui/window/host_window.h"
+#include "app/gui/window/live_session.h"
+#include "app/gui/window/theme_manager.h"
+
+namespace qs::shell {
+
+/// The theme and language. Changes made in the GUI are saved.
+struct UiSettings {
+    /// The names apply only to this launch. An empty name selects the saved setting.
+    explicit UiSettings(const QString& languageName = {}, const QString& themeName = {});
+
+    LanguageManager language;
+    ThemeManager theme;
+};
+
+class SessionSwitcher : public QObject {
+    Q_OBJECT
+public:
+    /// Later simulators inherit the speed and the listen address of `simulator`. `port` is the client port from the
+    /// command line. `ui` must outlive this object.
+    explicit SessionSwitcher(UiSettings& ui, backend::SimulatorBackendOptions simulator = {},
+                             std::optional<quint16> port = {});
+
+    /// Ends the current session, if any, and shows a new one. Must not be called from within the current session.
+    void start(const backend_factory::AnyBackendOptions& options, LiveSession::StartMode mode);
+    /// Requires: start() has been called.
+    LiveSession& session() { return *m_session; }
+    HostWindow& hostWindow() { return m_hostWindow; }
+
+signals:
+    /// Emitted after the user has opened another ensemble or file.
+    void sessionReplaced(const qs::backend_factory::AnyBackendOptions& options);
+
+private:
+    void reopen(const OpenRequest& request);
+
+    UiSettings& m_ui;
+    backend::SimulatorBackendOptions m_simulator;
+    std::optional<quint16> m_port;  ///< Applies until the user selects another port.
+    HostWindow m_hostWindow;
+    std::unique_ptr<LiveSession> m_session;
+};
+
+}  // namespace qs::shell

@@ -1,0 +1,149 @@
+#include "app/gui/window/start_controller.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+#include "app/backend/simulator/scenario_file.h"
+#include "app/common/built_in_scenarios.h"
+#include "app/gui/tabs/learn/lesson_progress.h"
+#include "app/gui/tabs/start/start_page.h"
+#include "app/gui/ui/style/event_watcher.h"
+#include "app/gui/window/guide_window.h"
+#include "app/gui/window/run_files.h"
+#include "app/gui/window/workshop_controller.h"
+#include "app/model/store/text.h"
+
+#if QS_LOCAL_CLUSTERS
+#include "app/gui/tabs/clusters/cluster_monitor.h"
+#endif
+
+namespace qs::shell {
+
+namespace {
+
+/// Keeps the next lesson and the Continue row of a page up to date. The page owns this object.
+class StartContent : public QObject {
+    Q_DECLARE_TR_FUNCTIONS(StartContent)
+public:
+    StartContent(workspaces::StartPage& page, RunFiles& files, std::function<void(const QString&)> showCluster)
+        : QObject(&page), m_page(page), m_files(files), m_showCluster(std::move(showCluster)) {
+        std::erase_if(m_lessons, [](const backend::BuiltInScenario& each) { return each.pageCount == 0; });
+        connect(&page, &workspaces::StartPage::lessonRequested, this,
+                [this] { openLesson(m_lessons.at(nextLesson())); });
+        connect(&files, &RunFiles::recentFilesChanged, this, [this] { refresh(); });
+#if QS_LOCAL_CLUSTERS
+        connect(new workspaces::ClusterMonitor(page), &workspaces::ClusterMonitor::clustersRead, this,
+                [this](const QList<cluster::ClusterStatus>& all) {
+                    QStringList running;
+                    for (const cluster::ClusterStatus& each : all)
+                        if (each.state == cluster::Cluster::State::Running) running << each.name;
+                    if (std::exchange(m_clusters, running) != running) refresh();
+                });
+#endif
+        ui::onEvent(&page, QEvent::Show, [this] { refresh(); });
+    }
+
+private:
+    static bool isCompleted(const backend::BuiltInScenario& lesson) {
+        return std::cmp_greater_equal(workspaces::completedPageCount(lesson.file), lesson.pageCount);
+    }
+
+    /// Returns the index of the first unfinished lesson, or 0 if all are complete.
+    std::size_t nextLesson() const {
+        const auto next = std::ranges::find_if_not(m_lessons, isCompleted);
+        return next == m_lessons.end() ? 0 : static_cast<std::size_t>(next - m_lessons.begin());
+    }
+
+    void openLesson(const backend::BuiltInScenario& lesson) {
+        const int page = workspaces::pageToResume(lesson.file, static_cast<int>(lesson.pageCount));
+        m_files.openScenarioFile(lesson.file, false, static_cast<std::size_t>(page));
+    }
+
+    void refresh() {
+        QList<workspaces::ContinueEntry> entries;
+        const auto lesson =
+            std::ranges::find(m_lessons, workspaces::lastOpenedLesson(), &backend::BuiltInScenario::file);
+        if (lesson != m_lessons.end() && !isCompleted(*lesson)) {
+            const QString step =
+                tr("step %1 of %2").arg(workspaces::completedPageCount(lesson->file) + 1).arg(lesson->pageCount);
+            entries.append(
+                {ui::Icon::Book, model::translated(lesson->name), step, [this, lesson] { openLesson(*lesson); }});
+        }
+        for (const QString& name : m_clusters)
+            entries.append({ui::Icon::Servers, name, tr("running"), std::bind_front(m_showCluster, name)});
+        QStringList names = uniqueDisplayNames(model::toStringList(m_files.recentFiles(), &RecentFile::path));
+        for (const RecentFile& file : m_files.recentFiles()) {
+            QString name = names.takeFirst();
+            if (name.endsWith(u".scenario")) name.chop(9);
+            entries.append(
+                {ui::Icon::Topology, name, descriptionOf(file), [this, file] { m_files.openRecentFile(file); }});
+        }
+        m_page.setContinueEntries(entries);
+        m_page.setNextLesson(static_cast<int>(nextLesson()) + 1);
+    }
+
+    static QString descriptionOf(const RecentFile& file) {
+        if (file.path.endsWith(u".qsrec")) return tr("recording");
+        if (!file.isSavedRun) return tr("scenario");
+        if (file.durationSeconds == 0) return tr("run");
+        return tr("run, %1").arg(model::durationText(VirtualTime::ofMs(1000 * file.durationSeconds)));
+    }
+
+    workspaces::StartPage& m_page;
+    RunFiles& m_files;
+    const std::function<void(const QString&)> m_showCluster;
+    std::vector<backend::BuiltInScenario> m_lessons = backend::listBuiltInScenarios();
+    QStringList m_clusters;  ///< The names of the running clusters.
+};
+
+}  // namespace
+
+workspaces::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView,
+                                      const ui::ViewFactory& lockView) {
+    const auto list = [] {
+        QList<workspaces::LessonEntry> out;
+        const QHash<QString, QString> keywords = searchKeywords();
+        for (const backend::BuiltInScenario& each : backend::listBuiltInScenarios()) {
+            QStringList terms;
+            for (const LessonTerm& term : each.terms)
+                terms << model::translated(term.name);
+            if (terms.isEmpty()) terms << model::translated(each.name);
+            out.append({model::translated(each.question), each.file, static_cast<int>(each.pageCount), each.chapter,
+                        terms, model::translated(each.name) + u' ' + keywords.value(each.file), each.isExercise});
+        }
+        const QList<workspaces::Workshop> workshops = builtInWorkshops();
+        for (qsizetype index = 0; index < workshops.size(); ++index)
+            out.append({.question = workshops[index].title,
+                        .chapter = QStringLiteral("workshops"),
+                        .workshopMinutes = workshops[index].minutes(),
+                        .workshop = index});
+        return out + GuideWindow::sections();
+    };
+    const auto open = [&files](const QString& file, int page) {
+        files.openScenarioFile(file, false, static_cast<std::size_t>(page));
+    };
+    const auto openGuide = [&files](const QString& link, const QString& search) {
+        auto* guide = new GuideWindow(qobject_cast<QWidget*>(files.parent()));
+        guide->setAttribute(Qt::WA_DeleteOnClose);
+        guide->show();
+        guide->showSection(link, search);
+    };
+    return {list, open, makeView, lockView, openGuide};
+}
+
+workspaces::StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString&)>& showCluster) {
+    auto* page = new workspaces::StartPage;
+    new StartContent(*page, files, showCluster);
+    QObject::connect(page, &workspaces::StartPage::ensembleRequested, &files, [&files](Protocol protocol) {
+        simulator::SimulatorConfig config;
+        config.protocol = protocol;
+        files.startSimulator(config);
+    });
+    QObject::connect(page, &workspaces::StartPage::localClusterRequested, &files, &RunFiles::defaultClusterRequested);
+    QObject::connect(page, &workspaces::StartPage::faultTestRequested, &files, &RunFiles::faultTestRequested);
+    QObject::connect(page, &workspaces::StartPage::connectRequested, &files, &RunFiles::connectDialogRequested);
+    QObject::connect(page, &workspaces::StartPage::openFileRequested, &files, &RunFiles::promptForFile);
+    return page;
+}
+
+}  // namespace qs::shell

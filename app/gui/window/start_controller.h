@@ -1,0 +1,21 @@
+// Creates the start page, populates it with what the user can continue, and handles its requests.
+#pragma once
+
+#include "app/gui/tabs/learn/learn.h"
+
+namespace qs::workspaces {
+class StartPage;
+}
+
+namespace qs::shell {
+
+class RunFiles;
+
+/// Requires: `files` outlives the page.
+workspaces::StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString&)>& showCluster);
+/// Returns the built-in lessons and the callbacks that the Learn tab needs. `makeView` creates the widget that displays
+/// the run. `lockView` is passed through to LearnHooks.
+workspaces::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView,
+                                      const ui::ViewFactory& lockView);
+
+}  // namespace qs::shell

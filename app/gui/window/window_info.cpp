@@ -1,0 +1,66 @@
+#include "app/gui/window/window_info.h"
+
+#include <QFileInfo>
+
+#include "app/gui/window/main_window.h"
+
+#if QS_LOCAL_CLUSTERS
+#include "app/common/net/listen_address.h"
+#endif
+
+namespace qs::shell {
+
+namespace {
+
+/// Returns the window title for a scenario. This is the file name for a saved run or an unnamed scenario, and the
+/// scenario's name otherwise.
+BilingualText titleOf(const scenario::Scenario& scenario, bool isRun) {
+    if ((!isRun || scenario.file.empty()) && !scenario.name.text.empty()) return scenario.name;
+    return {QFileInfo(QString::fromStdString(scenario.file)).completeBaseName().toStdString()};
+}
+
+}  // namespace
+
+QString WindowInfo::backendSummary() const {
+    if (capabilities.isReadOnly) return MainWindow::tr("Recording - %1").arg(recordingFile);
+    return capabilities.isInMemory ? MainWindow::tr("Simulator - seed %1").arg(seed)
+                                   : MainWindow::tr("Local cluster - %1").arg(clusterName);
+}
+
+WindowInfo windowInfoFor(const backend_factory::AnyBackendOptions& backendOptions) {
+    WindowInfo out;
+    out.capabilities = backend_factory::capabilitiesOf(backendOptions);
+#if QS_LOCAL_CLUSTERS
+    const QHostAddress address(backend_factory::listenAddressOf(backendOptions));
+    out.clientHost = net::advertisedHost(address);
+    out.exposureWarning = net::exposureWarning(address);
+    if (const auto* local = std::get_if<cluster::DaemonBackendOptions>(&backendOptions)) {
+        out.clusterName = local->cluster.name();
+        return out;
+    }
+#endif
+    if (const auto* file = std::get_if<backend::FileBackendOptions>(&backendOptions)) {
+        out.recordingFile = file->path;
+        out.title = {QFileInfo(file->path).fileName().toStdString()};
+        return out;
+    }
+    const auto& simulator = std::get<backend::SimulatorBackendOptions>(backendOptions);
+    out.seed = backend::configOf(simulator).seed;
+    if (!simulator.scenario) return out;
+    const scenario::Scenario& scenario = *simulator.scenario;
+    out.title = titleOf(scenario, simulator.isReplay);
+    out.question = scenario.question;
+    if (simulator.lessonPage == 0) return out;
+
+    // The name of an exercise says which rule is off.
+    if (!simulator.attempt.restoredRules.empty()) out.title = scenario.question;
+
+    Lesson lesson{QString::fromStdString(scenario.file), titleOf(scenario, false), scenario::lessonPages(scenario),
+                  scenario.recap};
+    AttemptStart attempt = simulator.attempt;
+    if (simulator.lessonPage > lesson.pages.size()) attempt.usesSolution = true;  // The run skips to the recap.
+    out.lesson = std::make_shared<LessonState>(std::move(lesson), std::move(attempt));
+    return out;
+}
+
+}  // namespace qs::shell

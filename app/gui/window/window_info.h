@@ -1,0 +1,38 @@
+// Information about an ensemble that the window shows but the trace does not contain.
+#pragma once
+
+#include <QString>
+#include <map>
+#include <memory>
+
+#include "app/backend/recording_files/history_source.h"
+#include "app/cluster/backend_factory/any_backend_options.h"
+#include "app/common/lesson_state.h"
+#include "app/gui/tabs/compare/shared_comparison.h"
+#include "app/gui/tabs/learn/workshop_position.h"
+#include "app/gui/window/desktop_features.h"
+
+namespace qs::shell {
+
+struct WindowInfo {
+    BilingualText title;  ///< The scenario name, or empty if no scenario is playing.
+    quint64 seed = 0;     ///< The simulation seed, or 0 for a local cluster.
+    QString clusterName;  ///< The name of the local cluster, or empty for other backends.
+    Capabilities capabilities = SimulatorCapabilities;
+    BilingualText question = {};                       ///< The question that the scenario answers. May be empty.
+    std::shared_ptr<LessonState> lesson = {};          ///< The lesson being played, or null.
+    QString clientHost = QStringLiteral("127.0.0.1");  ///< The host to which external clients connect.
+    QString exposureWarning = {};                      ///< Set if other computers can connect.
+    QString recordingFile = {};                        ///< The recording or trace file that is shown, if any.
+    recording::HistorySource history = {};
+    /// The state of the Compare tab, which outlives this ensemble.
+    std::shared_ptr<workspaces::SharedComparison> comparison = std::make_shared<workspaces::SharedComparison>();
+    std::shared_ptr<DesktopState> desktop = std::make_shared<DesktopState>();
+    std::shared_ptr<workspaces::WorkshopPosition> workshop = std::make_shared<workspaces::WorkshopPosition>();
+    /// Returns the backend type with its seed or name, such as "Simulator - seed 1", in the UI language.
+    QString backendSummary() const;
+};
+
+WindowInfo windowInfoFor(const backend_factory::AnyBackendOptions& backendOptions);
+
+}  // namespace qs::shell

@@ -1,0 +1,323 @@
+#include "app/gui/window/window_menus.h"
+
+#include <QApplication>
+#include <QFileInfo>
+#include <QMenu>
+#include <QMenuBar>
+#include <QPlainTextEdit>
+#include <QTextEdit>
+
+#include "app/backend/simulator/scenario_file.h"
+#include "app/gui/tabs/compare/compare_page.h"
+#include "app/gui/tabs/compare/compare_tab.h"
+#include "app/gui/tabs/learn/lesson_list.h"
+#include "app/gui/tabs/learn/worksheet.h"
+#include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/file_dialog.h"
+#include "app/gui/ui/widgets/searchable.h"
+#include "app/gui/views/branches/branch_actions.h"
+#include "app/gui/views/events/command_console.h"
+#include "app/gui/views/events/event_list.h"
+#include "app/gui/views/events/events_panel.h"
+#include "app/gui/views/playback/caption_controller.h"
+#include "app/gui/views/sequence/sequence_diagram.h"
+#include "app/gui/views/timeline/time_band.h"
+#include "app/gui/views/topology/topology_canvas.h"
+#include "app/gui/views/znodes/browser/znode_panel.h"
+#include "app/gui/window/ensemble_actions.h"
+#include "app/gui/window/guide_window.h"
+#include "app/gui/window/presenter_mode.h"
+#include "app/gui/window/run_files.h"
+#include "app/gui/window/shortcuts_dialog.h"
+#include "app/gui/window/window_panels.h"
+#include "app/model/store/text.h"
+#include "engine/base/platform/platform.h"
+
+namespace qs::shell {
+
+using namespace Qt::StringLiterals;
+
+WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info,
+                         const ProtocolTraits& traits)
+    : QObject(&window), m_window(window), m_targets(targets) {
+    m_runActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
+    m_panelActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
+    addPresenterKeys();
+    QMenuBar* bar = window.menuBar();
+    addFileMenu(info.lesson.get());
+    addEditMenu(info.lesson.get());
+    QMenu* ensemble = bar->addMenu(tr("E&nsemble"));
+    m_runActions.addAction(ensemble->menuAction());
+    targets.ensembleActions.addCommandsTo(*ensemble);
+    if (targets.live.capabilities().canSaveRuns) {
+        ensemble->addSeparator();
+        targets.branchActions.addTo(*ensemble);
+    }
+    // This shortcut also works while the Znodes panel is closed.
+    if (traits.hasZnodes) m_createZnode = targets.panels.znodePanel().createAction();
+    addViewMenu(traits.hasLeader);
+    addHelpMenu();
+    targets.frame.showNoticesIn(*bar);
+    connect(&targets.frame, &ui::WindowFrame::workspaceOpened, this, &WindowMenus::updateFor);
+    updateFor(targets.frame.currentWorkspace());
+    // The shortcuts must also work in presenter mode, which hides the menu bar, and in detached panels.
+    window.addActions(bar->actions());
+    connect(&targets.frame.panelColumn(), &ui::PanelColumn::windowOpened, this,
+            [this](QWidget* panel) { panel->addActions(m_window.actions()); });
+}
+
+void WindowMenus::updateFor(const ui::Workspace& workspace) {
+    m_runActions.setEnabled(workspace.hasTimeBar || workspace.showsEnsemble);
+    m_panelActions.setEnabled(workspace.hasRail);
+    if (m_createZnode && workspace.showsEnsemble) {
+        m_window.addAction(m_createZnode);
+    } else if (m_createZnode) {
+        m_window.removeAction(m_createZnode);
+    }
+    m_find->setEnabled(workspace.hasRail || workspace.name == u"learn" ||
+                       dynamic_cast<ui::Searchable*>(m_targets.frame.currentView()));
+}
+
+void WindowMenus::addFileMenu(const LessonState* lesson) {
+    QMenu& menu = *m_window.menuBar()->addMenu(tr("&File"));
+    menu.setToolTipsVisible(true);
+    m_targets.files.addOpenActionsTo(menu);
+    menu.addAction(tr("Connect to Zoo&Keeper..."), &m_targets.files, &RunFiles::connectDialogRequested)
+        ->setVisible(platform::HasLocalClusters);
+    menu.addSeparator();
+    for (QAction* save : m_targets.files.addSaveActionsTo(menu))
+        m_runActions.addAction(save);
+    QAction* exportView =
+        menu.addAction(tr("&Export..."), QKeySequence(u"Ctrl+E"_s), this, &WindowMenus::exportRequested);
+    exportView->setObjectName(u"exportView"_s);
+    exportView->setToolTip(tr("Save or copy a picture or a sequence diagram"));
+    m_runActions.addAction(exportView);
+    menu.addAction(tr("Export lesson works&heet..."), this, [this, lesson] { exportWorksheet(lesson->lesson()); })
+        ->setVisible(lesson != nullptr);
+    menu.addSeparator();
+    menu.addAction(tr("&Quit"), QKeySequence::Quit, &m_window, &QWidget::close)->setObjectName(u"quit"_s);
+}
+
+void WindowMenus::exportWorksheet(const Lesson& lesson) {
+    const QString defaultName = QFileInfo(lesson.file).completeBaseName() + u".pdf"_s;
+    const ui::FileRequest request{ui::FileRequest::Save, tr("Save worksheet"), tr("PDF (*.pdf)"), defaultName};
+    ui::chooseFile(&m_window, request, [this, &lesson](const QString& file) {
+        const auto scenario = backend::readScenario(lesson.file);
+        const Result<void> saved = scenario ? workspaces::saveWorksheet(*scenario, file) : scenario.error();
+        emit m_targets.live.noticePosted(saved.ok() ? tr("Saved: %1").arg(file)
+                                                    : tr("Could not save %1").arg(model::translated(saved.error())));
+    });
+}
+
+void WindowMenus::addEditMenu(LessonState* lesson) {
+    QMenu& menu = *m_window.menuBar()->addMenu(tr("&Edit"));
+    if (lesson && lesson->lesson().hasGoal()) {
+        QAction* undo = menu.addAction(tr("Und&o last move"), QKeySequence::Undo, lesson, &LessonState::undoMove);
+        undo->setObjectName(u"undoMove"_s);
+        m_runActions.addAction(undo);
+
+        const auto updateUndo = [undo, lesson] { undo->setEnabled(lesson->canUndoMove()); };
+        connect(lesson, &LessonState::changed, undo, updateUndo);
+        updateUndo();
+        menu.addSeparator();
+    }
+    m_find = menu.addAction(tr("&Find"), QKeySequence::Find, this, &WindowMenus::find);
+    menu.addSeparator();
+    QAction* settings =
+        menu.addAction(tr("&Settings..."), QKeySequence(u"Ctrl+,"_s), this, &WindowMenus::settingsRequested);
+    settings->setMenuRole(QAction::PreferencesRole);
+}
+
+void WindowMenus::addViewMenu(bool hasRecipes) {
+    QMenu& menu = *m_window.menuBar()->addMenu(tr("&View"));
+    for (int i = 0; i < m_targets.frame.workspaces().size(); ++i) {
+        const ui::Workspace& workspace = m_targets.frame.workspaces().at(i);
+        m_window.addAction(workspace.title, QKeySequence(u"Ctrl+%1"_s.arg(workspace.shortcutDigit)), this,
+                           [this, i] { m_targets.frame.open(i); });
+    }
+    QMenu* panels = menu.addMenu(tr("P&anels"));
+    addPanelsTo(*panels);
+    QAction* sequence =
+        menu.addAction(tr("Se&quence diagram"), QKeySequence(u"Ctrl+D"_s), this, &WindowMenus::toggleSequenceDiagram);
+    sequence->setCheckable(true);
+    const auto updateCheck = [this, sequence] { sequence->setChecked(m_targets.viewState.isSequenceDiagramShown()); };
+    updateCheck();
+    connect(&m_targets.viewState, &model::ViewState::mainViewChanged, sequence, updateCheck);
+    connect(sequence, &QAction::triggered, this, updateCheck);
+    connect(m_targets.frame.findChild<views::TimeBand*>(), &views::TimeBand::diagramRequested, this,
+            &WindowMenus::toggleSequenceDiagram);
+    if (hasRecipes) addRecipesTo(menu);
+
+    // Like the other panels, this one is in the sidebar and not in a menu. Lessons hide the sidebar.
+    auto* rules = new QAction(tr("Ru&les"), &menu);
+    rules->setShortcut(QKeySequence(u"Ctrl+Shift+U"_s));
+    connect(rules, &QAction::triggered, &m_targets.panels, &WindowPanels::toggleRules);
+    m_targets.frame.addAction(rules);
+
+    QAction* line = menu.addAction(tr("&Console"), QKeySequence(Qt::Key_F6), this,
+                                   [this] { m_targets.panels.openEventLog().console().focusInput(); });
+    menu.addSeparator();
+    const QList<QAction*> navigation{m_targets.narrator.backAction(), m_targets.narrator.forwardAction(),
+                                     m_targets.narrator.goToCauseAction(), m_targets.narrator.goToLiveAction()};
+    menu.addActions(navigation);
+    for (QAction* each : navigation + QList{sequence, rules})
+        m_runActions.addAction(each);
+    for (QAction* each : {panels->menuAction(), line})
+        m_panelActions.addAction(each);
+    menu.addSeparator();
+    QAction* present = menu.addAction(tr("&Presenter mode"), this, &WindowMenus::togglePresenterMode);
+    present->setShortcuts({QKeySequence(Qt::Key_F5), QKeySequence(u"Shift+F5"_s)});
+    menu.addAction(tr("&Zoom in"), this, [this] { zoom(1); })
+        ->setShortcuts({QKeySequence(u"Ctrl++"_s), QKeySequence(u"Ctrl+="_s)});
+    menu.addAction(tr("Zoom o&ut"), QKeySequence(u"Ctrl+-"_s), this, [this] { zoom(-1); });
+}
+
+void WindowMenus::addRecipesTo(QMenu& menu) {
+    m_runActions.addAction(menu.addAction(tr("&Recipes"), QKeySequence(u"Ctrl+Shift+D"_s), this, [this] {
+        const bool isOpen =
+            m_targets.viewState.areRecipesShown() && m_targets.frame.currentWorkspace().name == u"explore";
+        m_targets.viewState.setRecipesShown(!isOpen);
+        m_targets.frame.open(u"explore"_s);
+    }));
+}
+
+void WindowMenus::addPanelsTo(QMenu& menu) {
+    int number = 0;
+    for (const ui::Panel& panel : m_targets.frame.panelColumn().panels()) {
+        if (!panel.isAvailable) continue;
+        QAction* action = menu.addAction(tr("&%1  %2").arg(++number).arg(panel.title), this, [this, name = panel.name] {
+            m_targets.frame.panelColumn().toggle(name, false);
+        });
+        action->setCheckable(true);
+        const auto refresh = [this, action, name = panel.name] {
+            action->setChecked(m_targets.frame.panelColumn().openPanels().contains(name));
+        };
+        connect(&m_targets.frame.panelColumn(), &ui::PanelColumn::openPanelsChanged, action, refresh);
+        refresh();
+    }
+}
+
+void WindowMenus::addHelpMenu() {
+    QMenu& menu = *m_window.menuBar()->addMenu(tr("&Help"));
+    menu.addAction(tr("&Guide"), this, [this] {
+        auto* guide = new GuideWindow(&m_window);
+        guide->setAttribute(Qt::WA_DeleteOnClose);
+        guide->show();
+    });
+    menu.addAction(tr("&Keyboard shortcuts"), QKeySequence::HelpContents, this, &WindowMenus::showShortcuts);
+    menu.addAction(tr("&About Quorumscope"), this, &WindowMenus::showAbout);
+}
+
+void WindowMenus::addComparisonKeys() {
+    using workspaces::ComparisonPage;
+    const auto tab = [this] { return m_window.findChild<workspaces::CompareTab*>(); };
+    const auto switchPage = [tab] {
+        const bool showsPartition = tab()->currentPage() == ComparisonPage::Partition;
+        tab()->showPage(showsPartition ? ComparisonPage::Deployments : ComparisonPage::Partition);
+    };
+    m_targets.presenter.addShortcut(
+        {Qt::Key_D, tr("switch between data centers and partitions"), switchPage, false, u"compare"_s});
+
+    for (const workspaces::ComparePage::PresenterShortcut& key : workspaces::ComparePage::presenterShortcuts()) {
+        const auto handle = [tab, key] {
+            if (tab()->currentPage() == ComparisonPage::Partition) key.handler(tab()->partitionPage());
+        };
+        m_targets.presenter.addShortcut({key.key, key.description, handle, false, u"compare"_s});
+    }
+
+    const auto updateTab = [this, tab] {
+        if (tab()) tab()->setPresenterMode(m_targets.presenter.isPresenting());
+    };
+    connect(&m_targets.presenter, &PresenterMode::toggled, this, updateTab);
+    connect(&m_targets.frame, &ui::WindowFrame::workspaceOpened, this, updateTab);
+}
+
+void WindowMenus::addPresenterKeys() {
+    addComparisonKeys();
+    m_targets.ensembleActions.addShortcutsTo(m_targets.presenter);
+    const std::initializer_list<PresenterMode::Shortcut> keys{
+        {Qt::Key_E, tr("Switch between the topology and the sequence diagram"), [this] { toggleSequenceDiagram(); }},
+        {Qt::Key_U, tr("Show or hide the rules"), [this] { m_targets.panels.toggleRules(); }},
+        {Qt::Key_S, tr("Toggle the spotlight on the selection"),
+         [this] {
+             if (canvas()) canvas()->setSpotlightEnabled(!canvas()->isSpotlightEnabled());
+         }},
+        {Qt::Key_Question, tr("Show keyboard shortcuts"), [this] { showShortcuts(); }, false},
+        {Qt::Key_Escape, tr("Exit presenter mode"), [this] { m_targets.presenter.setPresenting(false); }, false}};
+    for (const PresenterMode::Shortcut& key : keys)
+        m_targets.presenter.addShortcut(key);
+    connect(&m_targets.presenter, &PresenterMode::toggled, this, [this](bool on) {
+        // A window that replaces a presenting one can have a notice of its own, which matters more than this hint.
+        if (on && m_targets.narrator.notice().isEmpty())
+            emit m_targets.live.noticePosted(tr("Press ? for shortcuts or Esc to exit."));
+        if (on) return;
+
+        m_targets.narrator.dismissNotice();
+        for (views::TopologyCanvas* each : m_window.findChildren<views::TopologyCanvas*>())
+            each->setSpotlightEnabled(false);
+    });
+}
+
+/// Starts a search in the focused view, or in the Events panel if the focused view does not support searching.
+void WindowMenus::find() {
+    for (QWidget* at = QApplication::focusWidget(); at; at = at->parentWidget())
+        if (auto* here = dynamic_cast<ui::Searchable*>(at)) return here->focusSearchField();
+    if (auto* here = dynamic_cast<ui::Searchable*>(m_targets.frame.currentView())) return here->focusSearchField();
+    if (!m_panelActions.isEnabled()) return;
+    m_targets.panels.openEventLog().list().focusSearchField();
+}
+
+/// Zooms the focused text editor, or otherwise the topology view. Does nothing while a line edit has focus.
+void WindowMenus::zoom(int steps) {
+    QWidget* focused = QApplication::focusWidget();
+    if (auto* text = qobject_cast<QPlainTextEdit*>(focused)) return text->zoomIn(steps);
+    if (auto* text = qobject_cast<QTextEdit*>(focused)) return text->zoomIn(steps);
+    if (focused && focused->testAttribute(Qt::WA_InputMethodEnabled)) return;
+    if (canvas()) canvas()->zoomBy(steps, QPointF(canvas()->rect().center()));
+}
+
+/// Toggles presenter mode. Turning it on also opens the highlighted lesson or demo, if any.
+void WindowMenus::togglePresenterMode() {
+    if (m_targets.frame.currentWorkspace().name == u"start") m_targets.frame.open(u"explore"_s);
+    m_targets.presenter.setPresenting(!m_targets.presenter.isPresenting());
+    QWidget* view = m_targets.frame.currentView();
+    auto* lessons = qobject_cast<workspaces::LessonList*>(view);
+    if (!lessons) lessons = view->findChild<workspaces::LessonList*>();
+    if (m_targets.presenter.isPresenting() && lessons && lessons->isVisible()) lessons->openHighlightedLesson();
+}
+
+void WindowMenus::showShortcuts() {
+    auto* sheet = new ShortcutsDialog(&m_window);
+    sheet->addAllSections(m_window.actions(), m_targets.presenter);
+    ui::openDialog(sheet);
+}
+
+void WindowMenus::showAbout() {
+    ui::showInformation(&m_window, tr("About Quorumscope"),
+                        tr("Quorumscope %1\n\nAn application for learning, visualizing and testing "
+                           "consensus.\n\nThe source code is "
+                           "licensed under the Apache License 2.0. This program links Qt Charts, so the program as a "
+                           "whole is licensed under the "
+                           "GNU General Public License 3.0.")
+                            .arg(QStringLiteral(QS_VERSION)));
+}
+
+/// On a tab that has no sequence diagram, opens the diagram on the Explore tab.
+void WindowMenus::toggleSequenceDiagram() {
+    const auto* diagram = m_targets.frame.currentView()->findChild<views::SequenceDiagram*>();
+    const bool isAvailable = diagram && diagram->parentWidget()->isVisibleTo(&m_window);
+    m_targets.viewState.setSequenceDiagramShown(!isAvailable || diagram->isHidden());
+    m_targets.viewState.setRecipesShown(false);
+    if (!isAvailable) m_targets.frame.open(u"explore"_s);
+}
+
+views::TopologyCanvas* WindowMenus::canvas() const {
+    QWidget* shown = m_targets.frame.currentView();
+    while (shown->focusProxy())
+        shown = shown->focusProxy();
+    return qobject_cast<views::TopologyCanvas*>(shown);
+}
+
+}  // namespace qs::shell
+
+#include "moc_window_menus.cpp"

@@ -1,0 +1,85 @@
+// The main window's menu bar and the presenter mode shortcuts. Entries that do not apply to the current workspace are
+// disabled.
+#pragma once
+
+#include <QActionGroup>
+#include <QMainWindow>
+
+#include "app/gui/window/window_info.h"
+
+namespace qs::model {
+class LiveStatus;
+class ViewState;
+}  // namespace qs::model
+
+namespace qs::ui {
+class WindowFrame;
+struct Workspace;
+}  // namespace qs::ui
+
+namespace qs::views {
+class BranchActions;
+class CaptionController;
+class TopologyCanvas;
+}  // namespace qs::views
+
+namespace qs::shell {
+
+class EnsembleActions;
+class PresenterMode;
+class RunFiles;
+class WindowPanels;
+
+class WindowMenus : public QObject {
+    Q_OBJECT
+public:
+    /// The objects that the menus act on.
+    struct Targets {
+        ui::WindowFrame& frame;
+        WindowPanels& panels;
+        EnsembleActions& ensembleActions;
+        views::BranchActions& branchActions;
+        RunFiles& files;
+        views::CaptionController& narrator;
+        model::ViewState& viewState;
+        PresenterMode& presenter;
+        model::LiveStatus& live;
+    };
+
+    /// Populates the menu bar of `window`, which takes ownership of this object. Requires: a workspace is open.
+    WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info, const ProtocolTraits& traits);
+
+signals:
+    void settingsRequested();
+    void exportRequested();
+
+private:
+    void addFileMenu(const LessonState* lesson);
+    void addEditMenu(LessonState* lesson);
+    void addViewMenu(bool hasRecipes);
+    void addRecipesTo(QMenu& menu);
+    void addPanelsTo(QMenu& menu);
+    void addHelpMenu();
+    void addComparisonKeys();
+    void addPresenterKeys();
+    void updateFor(const ui::Workspace& workspace);
+
+    void exportWorksheet(const Lesson& lesson);
+    void find();
+    void zoom(int steps);
+    void togglePresenterMode();
+    void showShortcuts();
+    void showAbout();
+    void toggleSequenceDiagram();
+    /// Returns the topology view of the current workspace, or null if it has none.
+    views::TopologyCanvas* canvas() const;
+
+    QMainWindow& m_window;
+    const Targets m_targets;
+    QActionGroup m_runActions{this};    ///< Actions that are enabled only in workspaces that display the current run.
+    QActionGroup m_panelActions{this};  ///< Actions that are enabled only in workspaces that have panels.
+    QAction* m_find = nullptr;
+    QAction* m_createZnode = nullptr;  ///< Null if the protocol has no znodes.
+};
+
+}  // namespace qs::shell

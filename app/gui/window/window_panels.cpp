@@ -1,0 +1,144 @@
+#include "app/gui/window/window_panels.h"
+
+#include <algorithm>
+
+#include "app/gui/views/charts/charts_panel.h"
+#include "app/gui/views/events/command_console.h"
+#include "app/gui/views/events/event_list.h"
+#include "app/gui/views/events/events_panel.h"
+#include "app/gui/views/faults/active_fault_list.h"
+#include "app/gui/views/faults/faults_panel.h"
+#include "app/gui/views/messages/inbox_panel.h"
+#include "app/gui/views/rules/rules_panel.h"
+#include "app/gui/views/txn_log/ballot_grid.h"
+#include "app/gui/views/znodes/browser/znode_panel.h"
+
+namespace qs::shell {
+
+using namespace Qt::StringLiterals;
+
+WindowPanels::WindowPanels(const model::ViewContext& context, ui::WindowFrame& frame)
+    : QObject(&frame),
+      m_context(context),
+      m_index(context.run.index),
+      m_state(context.run.viewState),
+      m_live(context.live),
+      m_frame(frame),
+      m_column(frame.panelColumn()) {
+    m_frame.setPanels(describePanels());
+    // Return the timeline to the live view when the user leaves the panel in which a record was selected.
+    connect(&m_column, &ui::PanelColumn::focusReleased, this, [this] {
+        if (m_state.cursor()) return;
+        m_state.selectRecord(0);
+        m_state.setCursor({});
+    });
+}
+
+views::ZnodePanel& WindowPanels::znodePanel() {
+    return *static_cast<views::ZnodePanel*>(m_column.panel(u"znodes"_s));
+}
+
+views::EventsPanel& WindowPanels::eventsPanel() {
+    return *static_cast<views::EventsPanel*>(m_column.panel(u"events"_s));
+}
+
+views::EventsPanel& WindowPanels::openEventLog() {
+    m_column.open(u"events"_s);
+    eventsPanel().showLog();
+    return eventsPanel();
+}
+
+void WindowPanels::toggleRules() {
+    m_column.toggle(u"rules"_s, false);
+}
+
+void WindowPanels::takeUnsavedTextFrom(WindowPanels& previous) {
+    znodePanel().takeUnsavedEditsFrom(previous.znodePanel());
+    if (previous.m_column.isCreated(u"events"_s))
+        eventsPanel().console().copyInputFrom(previous.eventsPanel().console());
+}
+
+void WindowPanels::reveal(const QString& name) {
+    if (!hasRail()) m_frame.open(u"explore"_s);
+    m_column.open(name);
+}
+
+QWidget* WindowPanels::makeZnodes() {
+    auto* panel = new views::ZnodePanel(m_index, m_state, m_context.run.clients, m_context.sink);
+    connect(panel, &views::ZnodePanel::statusMessage, &m_live, &model::LiveStatus::noticePosted);
+    connect(&m_live, &model::LiveStatus::refreshRequested, panel, &views::ZnodePanel::refreshNow);
+    connect(&m_live, &model::LiveStatus::commandFinished, panel, &views::ZnodePanel::handleCommandResult);
+    const auto updatePaused = [this, panel] {
+        panel->setTimeControl(m_live.capabilities().hasTimeControl, m_live.speedSetting().paused);
+    };
+    connect(&m_live, &model::LiveStatus::playbackChanged, panel, updatePaused);
+    updatePaused();
+    connect(panel, &views::ZnodePanel::showRequested, this, [this] { reveal(u"znodes"_s); });
+    connect(panel, &views::ZnodePanel::showSessionRequested, this, [this](SessionId session) {
+        m_state.selectClient(m_context.run.clients.requests.clientNameOf(session));
+        emit sessionListRequested();
+    });
+    return panel;
+}
+
+QWidget* WindowPanels::makeMessages() {
+    return new views::InboxPanel(m_index, m_state, m_context.sink, m_live);
+}
+
+QWidget* WindowPanels::makeRules() {
+    auto* panel = new views::RulesPanel(m_context);
+    connect(panel, &views::RulesPanel::ruleSwitchRequested, &m_context.live, &model::LiveStatus::ruleSwitchRequested);
+    connect(panel, &views::RulesPanel::jumpToRecordRequested, this, [this](std::uint64_t record) {
+        openEventLog();
+        const model::TraceIndex& index = m_context.run.index;
+        if (record < index.records().firstSeq() || record > index.records().lastSeq()) {
+            m_context.run.viewState.selectRecord(record);
+            return m_context.run.viewState.setCursor(Cursor{index.extent().endTime, record});  // Loads the record.
+        }
+        eventsPanel().list().showRecord(record);
+    });
+    return panel;
+}
+
+QList<ui::Panel> WindowPanels::describePanels() {
+    const auto faults = [this] {
+        if (m_live.hasClusterStopped() && m_index.isLive()) return 0;
+        return static_cast<int>(views::activeFaults(m_index).size()) + (m_live.armedTriggerText().isEmpty() ? 0 : 1);
+    };
+    const auto violated = [this] {
+        const auto& checks = m_index.checkerStatuses();
+        return static_cast<int>(
+            std::ranges::count_if(checks, [](const auto& each) { return each.violationCount > 0; }));
+    };
+    QList<ui::Panel> panels{
+        {u"znodes"_s, tr("Znodes"), ui::Icon::Znodes, tr("Browse and edit the ensemble's data"),
+         [this] { return makeZnodes(); }},
+        {u"faults"_s, tr("Faults"), ui::Icon::Fault, tr("Inject faults and see which are active"),
+         [this] { return new views::FaultsPanel(m_context); }, faults},
+        {u"events"_s, tr("Events"), ui::Icon::Events, tr("The event log, the console and pending messages"),
+         [this] { return new views::EventsPanel(m_context, makeMessages()); }},
+        {u"charts"_s, tr("Charts"), ui::Icon::Charts, tr("Throughput, latency and other metrics"),
+         [this] { return new views::ChartsPanel(m_index, m_state, m_live); }},
+        {u"rules"_s, tr("Rules"), ui::Icon::Invariants, tr("The rules of the protocol, and what they guarantee"),
+         [this] { return makeRules(); }, violated}};
+    const auto findPanel = [&panels](const QString& name) { return std::ranges::find(panels, name, &ui::Panel::name); };
+    if (hasRoles()) {
+        findPanel(u"znodes"_s)->isAvailable = false;
+        const auto events = findPanel(u"events"_s);
+        panels.insert(events, {u"ballots"_s, tr("Ballots"), ui::Icon::TransactionLog,
+                               tr("What each acceptor has promised and accepted"),
+                               [this] { return new views::BallotGrid(m_index, m_state); }});
+    }
+    if (m_index.liveState().isLeaderless()) {
+        findPanel(u"znodes"_s)->isAvailable = false;
+    }
+    if (listedRules(m_index.settings().protocol).empty()) {
+        findPanel(u"rules"_s)->title = tr("Invariants");
+        findPanel(u"rules"_s)->toolTip = tr("Invariant checks and any violations");
+    }
+    return panels;
+}
+
+}  // namespace qs::shell
+
+#include "moc_window_panels.cpp"

@@ -1,0 +1,16 @@
+// Connects the workshops of the guide to the main window.
+#pragma once
+
+#include "app/gui/tabs/learn/learn.h"
+#include "app/gui/tabs/learn/workshop.h"
+
+namespace qs::shell {
+
+class MainWindow;
+
+/// Returns the workshops in the UI language.
+QList<workspaces::Workshop> builtInWorkshops();
+/// Adds the bar that steps through a workshop to `window`, and lets the Learn tab start a workshop through `hooks`.
+void addWorkshops(MainWindow& window, workspaces::LearnHooks& hooks);
+
+}  // namespace qs::shell

@@ -1,0 +1,61 @@
+// Tests the Connect to ZooKeeper dialog.
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTest>
+
+#include "app/gui/tabs/clusters/remote/connect_dialog.h"
+#include "tests/support/temporary_settings.h"
+
+namespace tst_connect_dialog {
+
+using namespace qs;
+using namespace qs::client;
+using namespace qs::workspaces;
+using namespace Qt::StringLiterals;
+
+class TstConnectDialog : public QObject {
+    Q_OBJECT
+private slots:
+    void rejectsInvalidAddress() {
+        ConnectDialog dialog;
+        auto* connect = dialog.findChild<QPushButton*>(u"attachConnect"_s);
+        QVERIFY(!connect->isEnabled() && problem(dialog).isEmpty());
+        dialog.setConnection({u"a:1; b:2"_s});
+        QVERIFY(!connect->isEnabled() && problem(dialog).contains(u"comma"_s));
+        dialog.setConnection({u"a:1,b:2"_s});
+        QVERIFY(connect->isEnabled() && problem(dialog).isEmpty());
+    }
+
+    /// The dialog stays open and keeps the input. Nothing is saved.
+    void rejectsMissingTlsFile() {
+        ConnectDialog dialog;
+        dialog.open();
+        dialog.setConnection({u"a:1"_s, u"Production"_s, SavedConnection::Color::Red, {true, u"none.pem"_s, {}, {}}});
+        dialog.accept();
+        QVERIFY(dialog.isVisible() && problem(dialog).startsWith(u"none.pem"_s));
+        QVERIFY(savedConnections().isEmpty());
+    }
+
+    void remembersLastConnection() {
+        ConnectDialog dialog;
+        dialog.setConnection({u"a:1"_s, u"Production"_s, SavedConnection::Color::Red});
+        dialog.accept();
+        QCOMPARE(dialog.result(), int(QDialog::Accepted));
+        ConnectDialog next;
+        QCOMPARE(next.connection().title(), u"Production"_s);
+        next.findChild<QPushButton*>(u"attachForget"_s)->click();
+        QVERIFY(savedConnections().isEmpty());
+    }
+
+private:
+    static QString problem(const QDialog& dialog) { return dialog.findChild<QLabel*>(u"attachProblem"_s)->text(); }
+
+    test::TemporarySettings m_settings;
+};
+
+QTEST_MAIN(TstConnectDialog)
+
+}  // namespace tst_connect_dialog
+
+#include "tst_connect_dialog.moc"

@@ -1,0 +1,813 @@
+// Tests the "During a partition" page of the Compare tab. Driving it with its buttons must produce the same metrics as
+// a headless run of the same comparison.
+#include <QAbstractButton>
+#include <QAction>
+#include <QApplication>
+#include <QHelpEvent>
+#include <QLabel>
+#include <QMenu>
+#include <QTest>
+#include <QToolButton>
+#include <QToolTip>
+
+#include "app/gui/tabs/compare/cap_text.h"
+#include "app/gui/tabs/compare/compare_page.h"
+#include "app/gui/tabs/compare/compare_text.h"
+#include "app/gui/tabs/compare/compare_timeline.h"
+#include "app/gui/tabs/compare/fault_preset.h"
+#include "app/gui/tabs/compare/indexed_run.h"
+#include "app/gui/ui/frame/caption_bar.h"
+#include "app/gui/ui/style/theme.h"
+#include "app/model/store/text.h"
+
+namespace tst_compare {
+
+using namespace qs;
+using namespace qs::model;
+using namespace qs::ui;
+using namespace qs::workspaces;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int TimeoutMs = 60'000;  ///< generous, because the machine may be under load
+
+struct Fixture {
+    LiveStatus live;
+    std::shared_ptr<SharedComparison> shared = std::make_shared<SharedComparison>();
+    std::optional<scenario::Scenario> explored;
+    std::unique_ptr<QWidget> widget{makePage()};
+    ComparePage& page = static_cast<ComparePage&>(*widget);
+
+    QWidget* makePage() {
+        auto* out = new ComparePage(shared->session(), live);
+        QObject::connect(out, &ComparePage::exploreRequested,
+                         [this](const scenario::Scenario& run) { explored = run; });
+        return out;
+    }
+    Fixture() {
+        page.comparisonThread().setSpeed(20);
+        page.resize(1280, 650);
+        page.show();
+    }
+    void press(const char* name) {
+        auto* button = page.findChild<QAbstractButton*>(QLatin1String(name));
+        QVERIFY2(button->isEnabled(), name);
+        button->click();
+    }
+    void openInExplore() {
+        QMenu* menu = page.findChild<QToolButton*>(u"comparedSystem"_s)->menu();
+        emit menu->aboutToShow();
+        menu->actions().last()->trigger();
+    }
+    bool waitUntil(VirtualTime time) {
+        return QTest::qWaitFor([&] { return page.displayedState() && page.displayedState()->now >= time; }, TimeoutMs);
+    }
+    /// Waits until virtual time reaches `ms`.
+    void runTo(int ms) { QVERIFY(waitUntil(VirtualTime::ofMs(ms))); }
+    /// Waits until the comparison thread has applied all earlier requests. The first new state may already have been in
+    /// progress, so this waits for a second one.
+    void catchUp() {
+        for (int i = 0; i < 2; ++i) {
+            const ComparisonStatePtr before = page.comparisonThread().latestState();
+            page.comparisonThread().requestState(std::nullopt);
+            QVERIFY(QTest::qWaitFor([&] { return page.comparisonThread().latestState() != before; }, TimeoutMs));
+        }
+    }
+    /// Pauses, and waits until the page shows the final state.
+    void pause() {
+        press("comparePause");
+        catchUp();
+        const VirtualTime end = page.comparisonThread().latestState()->now;
+        QVERIFY(QTest::qWaitFor([&] { return page.displayedState()->now == end; }, TimeoutMs));
+    }
+    bool waitForPartition(bool isActive) {
+        return QTest::qWaitFor(
+            [&] { return page.displayedState() && (page.displayedState()->activePartition() != nullptr) == isActive; },
+            TimeoutMs);
+    }
+};
+
+QString formatMetrics(const compare::Availability& available, compare::ConsistencyLevel consistency,
+                      const compare::StaleReadStats& stale, std::size_t atRisk, const compare::LostWriteCounts& lost) {
+    return u"%1 of %2, %3, %4 stale by %5, %6 at risk, %7 lost"_s.arg(available.overall.successCount)
+        .arg(available.overall.eligibleRequestCount)
+        .arg(QLatin1String(toString(consistency).data()))
+        .arg(stale.count)
+        .arg(stale.maxStaleness.us)
+        .arg(atRisk)
+        .arg(lost.totalCount());
+}
+
+}  // namespace
+
+class TstCompare : public QObject {
+    Q_OBJECT
+
+private slots:
+    void firstStateHasMetrics() {
+        SharedComparison shared;
+        const ComparisonThread& paused = shared.session().thread;
+        QTRY_VERIFY_WITH_TIMEOUT(paused.latestState(), TimeoutMs);
+
+        const ComparisonStatePtr state = paused.latestState();
+        for (const SystemState& system : state->systems) {
+            QCOMPARE(metricRowsOf(system, *state).front().value, u"100%"_s);
+            QVERIFY(system.metrics.writeLatency.count > 0);
+        }
+    }
+
+    void historyWithoutAnomalyIsNoGuarantee() {
+        Fixture b;
+        b.runTo(6000);
+        ComparisonState state = *b.page.displayedState();
+        for (SystemState& system : state.systems) {
+            system.metrics.consistency = compare::ConsistencyLevel::Linearizable;
+            QCOMPARE(metricRowsOf(system, state).at(1).value, u"no anomaly yet"_s);
+        }
+    }
+
+    void pageKeysVisitFaults() {
+        Fixture b;
+        b.page.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&b.page));
+        b.runTo(6000);
+        b.press("compareCut");
+        QTRY_VERIFY_WITH_TIMEOUT(!b.page.displayedState()->faultHistory.empty(), TimeoutMs);
+        const VirtualTime cut = b.page.displayedState()->faultHistory.front().startTime;
+        QVERIFY(b.waitUntil(cut + VirtualTime::ofMs(5000)));
+        const auto press = [&b](Qt::Key key, int times) {
+            for (int i = 0; i < times; ++i)
+                QTest::keyClick(&b.page, key);
+        };
+        press(Qt::Key_PageUp, 10);
+        press(Qt::Key_PageDown, 1);
+        QTRY_VERIFY_WITH_TIMEOUT(b.page.displayedState()->now == cut, TimeoutMs);
+        QVERIFY(b.page.displayedState()->activePartition());
+        press(Qt::Key_PageDown, 10);
+        QTRY_VERIFY_WITH_TIMEOUT(!b.page.displayedState()->isViewingHistory(), TimeoutMs);
+    }
+
+    void metricsMatchHeadlessRun() {
+        Fixture b;
+        QVERIFY(b.waitUntil(VirtualTime::ofMs(6000)));
+        b.press("compareCut");
+        QVERIFY(b.waitForPartition(true));
+        const QList<QLabel*> labels = b.page.findChildren<QLabel*>();
+        QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) {
+            return label->isVisible() && label->text() == u"Partitions are inevitable. You choose the trade-off."_s;
+        }));
+        const VirtualTime since = b.page.displayedState()->activePartition()->startTime;
+        QVERIFY(b.waitUntil(since + VirtualTime::ofMs(6000)));
+        const ComparisonStatePtr last = b.page.displayedState();
+        compare::ComparisonPlan plan = b.page.comparisonThread().plan();
+        plan.script.push_back({since, "cut 1,2<->3,4,5"});
+        compare::Comparison headless(plan);
+        headless.runUntil(last->now);
+        for (std::size_t i = 0; i < last->systems.size(); ++i) {
+            const compare::ComparedSystem& system = headless.systems()[i];
+            const compare::OperationHistory& history = system.history();
+            const SystemMetrics& shown = last->systems[i].metrics;
+            QVERIFY(system.rejections().empty());
+            QCOMPARE(formatMetrics(shown.overallAvailability, shown.consistency, shown.staleReads,
+                                   shown.atRiskWriteCount, shown.lostWriteCounts),
+                     formatMetrics(compare::availabilityOf(history, plan.workload.deadline, {}, last->now),
+                                   compare::classifyConsistency(history, system.lineage()),
+                                   compare::countStaleReads(history), system.atRiskWriteCount(),
+                                   compare::countLostWrites(history, system.lineage(), system.partitions())));
+        }
+        const SystemState& zab = last->systems.at(0);
+        const SystemState& store = last->systems.at(1);
+        QCOMPARE(metricRowsOf(zab, *last).front().value, u"60%"_s);
+        QCOMPARE(metricRowsOf(store, *last).front().value, u"100%"_s);
+        QCOMPARE(zab.metrics.atRiskWriteCount, std::size_t{0});
+        QVERIFY(store.metrics.atRiskWriteCount > 0);
+        QCOMPARE(availabilityText(zab.availabilityHistory.back(), 5), u"3 of 5 nodes available"_s);
+        QCOMPARE(availabilityText(store.availabilityHistory.back(), 5), u"all nodes respond"_s);
+        QVERIFY(!zab.lastReadValues.at(0)->isEmpty() && zab.lastReadValues.at(1)->isEmpty());
+        QVERIFY(!store.lastReadValues.at(0)->isEmpty() && !store.lastReadValues.at(1)->isEmpty());
+    }
+
+    /// Each menu item creates the partition that it describes in both systems, even if another partition is active.
+    void partitionPresetsMatchTheirLabels() {
+        Fixture b;
+        QVERIFY(b.waitUntil(VirtualTime::ofMs(4000)));
+        const QList<QAction*> entries = b.page.findChild<QMenu*>(u"compareFaults"_s)->actions();
+        for (QAction* entry : entries.first(4)) {
+            const std::size_t before = b.page.displayedState()->partitions.size();
+            entry->trigger();
+            QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.size() > before; }, TimeoutMs));
+            const QString sizes = partitionSizesText(*b.page.displayedState()->activePartition());
+            QVERIFY2(entry->text().startsWith(sizes + u','), qPrintable(entry->text() + u" makes "_s + sizes));
+            for (const SystemState& system : b.page.displayedState()->systems)
+                QCOMPARE(system.scene.sides.size(), b.page.displayedState()->activePartition()->sides.size());
+            QVERIFY(b.waitUntil(b.page.displayedState()->now + VirtualTime::ofMs(4000)));
+        }
+        b.press("compareHeal");
+        QVERIFY(b.waitForPartition(false));
+        QVERIFY(!b.page.findChild<QAbstractButton*>(u"compareHeal"_s)->isEnabled());
+        b.press("compareStart");
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.empty(); }, TimeoutMs));
+    }
+
+    /// A counterexample has two to four operations. Clicking one jumps to its time and pauses there.
+    void counterexampleLinksToHistory() {
+        Fixture b;
+        b.runTo(5000);
+        b.press("compareCut");
+        QVERIFY(b.waitUntil(VirtualTime::ofMs(12'000)));
+        auto* why = b.page.findChild<QAction*>(u"compareWhy"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(why->isEnabled(), 60'000);
+        why->trigger();
+        auto* reasons = b.page.findChild<QMenu*>(u"compareReasons"_s);
+        QVERIFY(reasons && reasons->actions().size() >= 3);
+        const QString event = reasons->actions().at(1)->text();
+        reasons->actions().at(1)->trigger();
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
+        QCOMPARE(b.page.findChild<CaptionBar*>()->caption().description, asSentence(event));
+        b.openInExplore();
+        const auto& last = std::get<scenario::DelayStep>(b.explored->steps.back().action);
+        QVERIFY(last.isAbsolute && last.time == b.page.displayedState()->now);
+        const VirtualTime newest = b.page.displayedState()->liveTime;
+        QVERIFY(b.page.displayedState()->now < newest);
+        QVERIFY(!b.page.findChild<QAbstractButton*>(u"compareCut"_s)->isEnabled());
+        auto* goToLive = b.page.findChild<QAction*>(u"comparePresent"_s);
+        QVERIFY(goToLive->isEnabled());
+        goToLive->trigger();
+        QVERIFY(b.waitUntil(newest + VirtualTime::ofMs(1000)));  // the run resumes, because it was running before
+
+        b.pause();
+        const VirtualTime end = b.page.displayedState()->now;
+        why->trigger();
+        b.page.findChildren<QMenu*>(u"compareReasons"_s).last()->actions().at(1)->trigger();
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
+        goToLive->trigger();
+        QVERIFY(QTest::qWaitFor([&] { return !b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
+        b.catchUp();
+        QVERIFY(b.page.displayedState()->now == end);
+        QVERIFY(b.page.comparisonThread().latestState()->now == end);  // stays paused, because the user had paused it
+    }
+
+    /// The side of an isolated leader returns an unacknowledged write. The counterexample must end with such a read,
+    /// not with a read on the majority side.
+    void counterexampleEndsWithStaleRead() {
+        SharedComparison shared;
+        compare::ComparisonPlan plan = shared.session().thread.plan();
+        plan.systems[0].config.isReadOnlyModeEnabled = true;
+        IndexedRun run(plan);
+        run.runFor(VirtualTime::ofMs(4000));
+        run.execute({{{}, "cut 4,5<->1,2,3"}});
+        for (int i = 0; i < 40; ++i) {
+            run.runFor(VirtualTime::ofMs(250));
+            run.buildState();
+        }
+        const ComparisonStatePtr state = run.buildState();
+        const SystemState& zab = state->systems[0];
+        QVERIFY(zab.metrics.staleReads.count > 0);
+        const compare::Operation& last = zab.counterexample.back();
+        QVERIFY2(!last.isWrite && last.node.value >= 4, qPrintable(operationText(last)));
+        QVERIFY2(anomalyText(zab).endsWith(u"had already been overwritten"_s), qPrintable(anomalyText(zab)));
+    }
+
+    void cutLinkTextMentionsNoLeaderForStore() {
+        SharedComparison shared;
+        compare::ComparisonPlan plan = shared.session().thread.plan();
+        const auto textFor = [&plan](std::size_t system) {
+            IndexedRun run(plan);
+            run.execute({{{}, "cut 1<->5"}});
+            run.runFor(VirtualTime::ofMs(1000));
+            return run.buildState()->systems[system].scene.connectivity->quorumSummary;
+        };
+        QCOMPARE(textFor(0), u"Node 1 is cut off from the leader."_s);
+        QCOMPARE(textFor(1), u"Each node serves requests on its own."_s);
+        plan.systems[1].config.eventualSettings.rules = {2, 2};
+        QCOMPARE(textFor(1), u"Every node can still reach enough peers to respond."_s);
+    }
+
+    /// The client history does not determine whether a single order explains the reads, so the GUI must not rule that
+    /// out.
+    void undecidedConsistencyIsPossiblySequential() {
+        ComparisonState state;
+        SystemState system;
+        system.metrics.consistency = compare::ConsistencyLevel::Undecided;
+        system.metrics.overallAvailability.overall.eligibleRequestCount = 1;
+        QVERIFY(metricRowsOf(system, state).at(1).details.endsWith(u"no stronger model is confirmed"_s));
+    }
+
+    /// A language change recreates the page while the run continues.
+    void recreatedPageShowsSameRun() {
+        Fixture b;
+        b.runTo(5000);
+        b.press("compareCut");
+        QVERIFY(b.waitForPartition(true));
+        const VirtualTime since = b.page.displayedState()->activePartition()->startTime;
+        const std::unique_ptr<QWidget> next(b.makePage());
+        b.widget->hide();
+        next->show();
+        const auto& page = static_cast<ComparePage&>(*next);
+        QVERIFY(
+            QTest::qWaitFor([&] { return page.displayedState() && page.displayedState()->now > since; }, TimeoutMs));
+        QVERIFY(page.displayedState()->activePartition()->startTime == since);
+    }
+
+    /// After any fault, even a single cut link, the caption ignores requests from before the fault. A node that still
+    /// serves reads is not described as unavailable.
+    void captionCoversOnlyItsTimeRange() {
+        for (const char* fault : {"cut 1,2<->3,4,5", "cut 1<->5", "cut 1,2<->3,4,5; cut 3,4<->5"}) {
+            SharedComparison shared;
+            IndexedRun run(shared.session().thread.plan());
+            run.runFor(VirtualTime::ofMs(4000));
+            QCOMPARE(comparisonCaption(*run.buildState()).description,
+                     u"In the last two seconds, both systems were fully available."_s);
+            for (const QString& command : QString::fromLatin1(fault).split(u"; "_s))
+                run.execute({{{}, command.toStdString()}});
+            for (int ms = 0; ms < 1000; ms += 100) {
+                QCOMPARE(comparisonCaption(*run.buildState()).description, u"Waiting for responses."_s);
+                run.runFor(VirtualTime::ofMs(100));
+            }
+            run.runFor(VirtualTime::ofMs(600));
+            const QString soon = comparisonCaption(*run.buildState()).description;
+            QVERIFY2(soon.startsWith(u"Since then, ZAB accepted no writes"_s), qPrintable(soon));
+            QVERIFY2(soon.endsWith(u"the AP store was fully available."_s), qPrintable(soon));
+            run.runFor(VirtualTime::ofMs(6000));
+            const QString later = comparisonCaption(*run.buildState()).description;
+            QVERIFY2(later.startsWith(u"In the last two seconds, "_s), qPrintable(later));
+        }
+    }
+
+    /// The caption gives the total and one example of a lost write, even after a three-way partition.
+    void reportsWritesLostToPartition() {
+        SharedComparison shared;
+        IndexedRun run(shared.session().thread.plan());
+        run.runFor(VirtualTime::ofMs(2000));
+        run.execute({{{}, "cut 1,2<->3,4,5"}, {{}, "cut 3,4<->5"}});
+        run.runFor(VirtualTime::ofMs(8000));
+        run.execute({{{}, "heal all"}});
+        run.runFor(VirtualTime::ofMs(3000));
+        const ComparisonStatePtr state = run.buildState();
+        const QString details = metricRowsOf(state->systems[1], *state)[3].details;
+        const QString value = details.section(u" on node "_s, 0, 0);
+        QVERIFY2(details.startsWith(u"key 0 = "_s) && details.contains(u"overwritten by"_s), qPrintable(details));
+        QVERIFY2(std::ranges::any_of(state->systems[1].lostWrites,
+                                     [&](const compare::LostWrite& lost) {
+                                         return lost.lostAcrossPartition && lost.write.key == DefaultRegister &&
+                                                value.endsWith(u' ' + QString::fromStdString(lost.write.value));
+                                     }),
+                 qPrintable(value));
+        const CaptionContent caption = comparisonCaption(*state);
+        QVERIFY2(caption.explanation.startsWith(u"For example, "_s + value), qPrintable(caption.explanation));
+        QVERIFY2(caption.description.contains(u"the AP store lost %1 acknowledged write"_s.arg(
+                     state->systems[1].metrics.lostWriteCounts.countExcludingConcurrent())),
+                 qPrintable(caption.description));
+    }
+
+    /// An isolated node stores writes that it cannot acknowledge, so they can win when the partition heals.
+    void unacknowledgedWriteCanWin() {
+        SharedComparison shared;
+        compare::ComparisonPlan plan = shared.session().thread.plan();
+        plan.systems[1].config.eventualSettings.rules = {2, 2};
+        // No request is pending when the partition heals.
+        plan.workload.stopTime = plan.workload.startTime + VirtualTime::ofMs(7000);
+        IndexedRun run(plan);
+        run.runFor(VirtualTime::ofMs(2000));
+        run.execute({{{}, "cut 5<->1,2,3,4"}});
+        run.runFor(VirtualTime::ofMs(8000));
+        run.execute({{{}, "heal all"}});
+        run.runFor(VirtualTime::ofMs(3000));
+        const std::vector<compare::LostWrite> lost = run.buildState()->systems[1].lostWrites;
+        const auto lostToIsolatedNode = std::ranges::find_if(lost, &compare::LostWrite::lostAcrossPartition);
+        QVERIFY(lostToIsolatedNode != lost.end());
+        QVERIFY(lostToIsolatedNode->lostToUnacknowledgedWrite);
+        QVERIFY2(lostWriteText(*lostToIsolatedNode).contains(u"overwritten by the unacknowledged write"_s),
+                 qPrintable(lostWriteText(*lostToIsolatedNode)));
+    }
+
+    /// At the time that a Why? item jumps to, the metrics and the topology view already include the read.
+    void historicalStateIncludesSelectedRead() {
+        SharedComparison shared;
+        IndexedRun run(shared.session().thread.plan());
+        run.runFor(VirtualTime::ofMs(2000));
+        run.execute({{{}, "cut 1,2<->3,4,5"}});
+        for (int i = 0; i < 40; ++i) {
+            run.runFor(VirtualTime::ofMs(250));
+            run.buildState();
+        }
+        const ComparisonStatePtr latest = run.buildState();
+        for (std::size_t i = 0; i < latest->systems.size(); ++i) {
+            QVERIFY(!latest->systems[i].counterexample.empty());
+            const compare::Operation& read = latest->systems[i].counterexample.back();
+            const ComparisonStatePtr past = run.buildState(HistoryCursor{read.completedAt, read.key});
+            const SystemState& then = past->systems[i];
+            QVERIFY(past->isViewingHistory() && past->now == read.completedAt);
+            QVERIFY(then.metrics.consistency != compare::ConsistencyLevel::Linearizable);
+            QVERIFY(std::ranges::any_of(then.lastReadValues, [&read](const std::optional<QStringList>& values) {
+                return values && values->contains(QString::fromStdString(read.value));
+            }));
+        }
+    }
+
+    /// After two partitions, more writes are lost than Why? can list. The list must include the caption's example.
+    void whyMenuListsCaptionExample() {
+        Fixture b;
+        b.runTo(4000);
+        const QList<QAction*> faults = b.page.findChild<QMenu*>(u"compareFaults"_s)->actions();
+        for (const int cut : {0, 3}) {
+            faults.at(cut)->trigger();
+            QVERIFY(b.waitForPartition(true));
+            QVERIFY(b.waitUntil(b.page.displayedState()->now + VirtualTime::ofMs(9000)));
+            b.press("compareHeal");
+            QVERIFY(b.waitForPartition(false));
+            QVERIFY(b.waitUntil(b.page.displayedState()->now + VirtualTime::ofMs(3000)));
+        }
+        b.press("comparePause");
+        const compare::LostWrite* example =
+            exampleLostWrite(b.page.displayedState()->systems[1], *b.page.displayedState());
+        QVERIFY(example && b.page.displayedState()->systems[1].lostWrites.size() > 5);
+        b.page.findChild<QAction*>(u"compareWhy"_s)->trigger();
+        QStringList lines;
+        for (const QAction* action : b.page.findChild<QMenu*>(u"compareReasons"_s)->actions())
+            lines << action->text();
+        QVERIFY2(lines.contains(lostWriteText(*example)), qPrintable(lines.join(u'\n')));
+    }
+
+    /// No fault is active between two outages, but Heal still cancels the next one.
+    void flappingLinkCanBeHealedBetweenOutages() {
+        Fixture b;
+        b.runTo(4000);
+        b.page.comparisonThread().setSpeed(4);  // slow enough for the GUI to show each outage
+        b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().at(5)->trigger();
+        QVERIFY(QTest::qWaitFor([&] { return !b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
+        QCOMPARE(comparisonCaption(*b.page.displayedState()).title, u"No faults for now."_s);
+        QVERIFY(!b.page.displayedState()->faultHistory.empty() &&
+                !b.page.displayedState()->faultHistory.back().endTime.isNever());
+        b.press("compareHeal");
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->nextCommandTime().isNever(); }, TimeoutMs));
+        QCOMPARE(comparisonCaption(*b.page.displayedState()).title, u"No faults."_s);
+    }
+
+    /// Without a partition, writes overwritten by concurrent writes are reported separately and are not shown in red.
+    void concurrentOverwritesAreNotLosses() {
+        SharedComparison shared;
+        IndexedRun run(shared.session().thread.plan());
+        run.execute({{{}, "delay 1,2<->3,4,5 100ms"}});
+        run.runFor(VirtualTime::ofMs(20'000));
+        const ComparisonStatePtr state = run.buildState();
+        const std::size_t concurrent = state->systems[1].metrics.lostWriteCounts.lostToConcurrentWrite;
+        QVERIFY(concurrent > 1);
+        const MetricRow line = metricRowsOf(state->systems[1], *state)[3];
+        QVERIFY(line.value == u"0"_s && !line.isError);
+        QCOMPARE(line.details, u"overwritten by concurrent writes: %1"_s.arg(concurrent));
+        const CaptionContent caption = comparisonCaption(*state);
+        QVERIFY2(!caption.explanation.contains(u"lost"_s), qPrintable(caption.explanation));
+        QVERIFY2(caption.description.contains(u"on nodes 1 and 2); a write to the AP store"_s),
+                 qPrintable(caption.description));
+    }
+
+    void writesOverwrittenByEarlierOnesAreLost() {
+        SharedComparison shared;
+        IndexedRun run(shared.session().thread.plan());
+        run.execute({{{}, "skew 1 5s"}, {{}, "delay all<->all 500ms"}});
+        run.runFor(VirtualTime::ofMs(10'000));
+        const ComparisonStatePtr state = run.buildState();
+        const SystemState& store = state->systems[1];
+        QVERIFY(!store.lostWrites.empty());
+        const MetricRow line = metricRowsOf(store, *state)[3];
+        QVERIFY(line.isError);
+        QCOMPARE(line.value, QString::number(store.lostWrites.size()));
+        const QString cost = comparisonCaption(*state).explanation;
+        QVERIFY2(cost.contains(u"lost %1 acknowledged write(s)"_s.arg(store.lostWrites.size())), qPrintable(cost));
+        QVERIFY(lostWriteText(store.lostWrites.front()).contains(u"overwritten by the earlier write"_s));
+    }
+
+    void stoppedNodesAreNotReportedAsAvailable() {
+        for (const std::string fault : {"kill", "freeze"}) {
+            SharedComparison shared;
+            IndexedRun run(shared.session().thread.plan());
+            run.execute({{{}, fault + " 1,2"}});
+            run.runFor(VirtualTime::ofMs(4000));
+            const ComparisonStatePtr some = run.buildState();
+            for (const SystemState& system : some->systems)
+                QCOMPARE(metricRowsOf(system, *some).front().details, u"all running nodes respond"_s);
+            QCOMPARE(comparisonCaption(*some).description.count(u"was available on all running nodes"_s), 2);
+            QVERIFY(!comparisonCaption(*some).description.contains(u"fully available"_s));
+            run.execute({{{}, fault + " 3,4,5"}});
+            run.runFor(VirtualTime::ofMs(4000));
+            const ComparisonStatePtr all = run.buildState();
+            QCOMPARE(metricRowsOf(all->systems[1], *all).front().details, u"no node is running"_s);
+            QVERIFY(comparisonCaption(*all).description.contains(u"had no running nodes"_s));
+        }
+    }
+
+    void distinguishesStoppedNodesFromPartition() {
+        for (const std::string fault : {"kill", "freeze"}) {
+            SharedComparison shared;
+            IndexedRun run(shared.session().thread.plan());
+            run.execute({{{}, fault + " 1,5"}});
+            run.runFor(VirtualTime::ofMs(3000));
+            run.execute({{{}, "cut 1,2<->3,4,5"}});
+            for (int ms = 0; ms < 8000; ms += 100) {
+                run.runFor(VirtualTime::ofMs(100));
+                const ComparisonStatePtr state = run.buildState();
+                for (const std::optional<QStringList>& side : state->systems[1].lastReadValues)
+                    QVERIFY(!side || !side->isEmpty());
+            }
+            const ComparisonStatePtr state = run.buildState();
+            QVERIFY2(latestCapConclusion(*state).startsWith(
+                         u"CAP, partition 3 | 2 with nodes 1 and 5 crashed or frozen: ZAB"_s),
+                     qPrintable(latestCapConclusion(*state)));
+            QCOMPARE(availabilityText(state->systems[0].availabilityHistory.back(), 5), u"no node responds"_s);
+            QCOMPARE(availabilityText(state->systems[1].availabilityHistory.back(), 5), u"all running nodes respond"_s);
+            CompareTimeline timeline;
+            timeline.resize(1000, 90);
+            timeline.showComparison(state);
+            const QImage image = timeline.grab().toImage();
+            const Theme theme = themeOf(timeline.palette());
+            const int x = image.width() * 2 / 5;  // late in the partition
+            QCOMPARE(image.pixelColor(x, image.height() * 36 / 90).rgb(), theme.errorTint.rgb());
+            QCOMPARE(image.pixelColor(x, image.height() * 66 / 90).rgb(), theme.okTint.rgb());
+        }
+    }
+
+    void labelsSideWithoutRunningNodes() {
+        SharedComparison shared;
+        IndexedRun run(shared.session().thread.plan());
+        run.execute({{{}, "kill 1,2"}, {{}, "cut 1,2<->3,4,5"}});
+        run.runFor(VirtualTime::ofMs(4000));
+        const ComparisonStatePtr state = run.buildState();
+        for (const SystemState& system : state->systems) {
+            const bool isZab = &system == &state->systems.front();
+            QCOMPARE(system.scene.sides.at(0).title, isZab ? u"3 of 5: has quorum"_s : u"3 of 5: writable"_s);
+            QCOMPARE(system.scene.sides.at(1).title, u"No node is running"_s);
+            QVERIFY(!system.lastReadValues.at(1));
+        }
+    }
+
+    void earlierLossesAreNotAttributedToLastPartition() {
+        SharedComparison shared;
+        compare::ComparisonPlan plan = shared.session().thread.plan();
+        plan.workload.stopTime =
+            plan.workload.startTime + VirtualTime::ofMs(15'000);  // no writes during the third partition
+        IndexedRun run(plan);
+        const auto cutAndHeal = [&run] {
+            run.execute({{{}, "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(5000), "heal all"}});
+            run.runFor(VirtualTime::ofMs(8000));
+            return comparisonCaption(*run.buildState()).description;
+        };
+        QVERIFY(cutAndHeal().endsWith(u"to the partition."_s));
+        const QString second = cutAndHeal();
+        const std::size_t lost = run.buildState()->systems[1].metrics.partitionImpacts.back().lostWriteCount;
+        QVERIFY2(second.endsWith(u"in total, %1 due to the last partition."_s.arg(lost)), qPrintable(second));
+        const QString third = cutAndHeal();
+        QVERIFY2(third.endsWith(u"in total, none due to the last partition."_s), qPrintable(third));
+    }
+
+    void stalenessIsNotRoundedToZero() {
+        const auto details = [](std::int64_t us) {
+            SystemState system;
+            system.metrics.overallAvailability.overall.eligibleRequestCount = 1;
+            system.metrics.staleReads = {1, VirtualTime{us}};
+            return metricRowsOf(system, ComparisonState()).at(2).details.section(u"max staleness "_s, 1);
+        };
+        QCOMPARE(details(300), u"0.3 ms"_s);
+        QCOMPARE(details(12'000), u"12 ms"_s);
+        QCOMPARE(details(1'400'000), u"1.4 s"_s);
+    }
+
+    void sparseWorkloadReportsOnlyWhatWasMeasured() {
+        SharedComparison shared;
+        compare::ComparisonPlan plan = shared.session().thread.plan();
+        plan.workload.requestsPerSecond = 1;
+        plan.workload.readPercent = 0;
+        IndexedRun run(plan);
+        run.execute({{{}, "kill 1"}});
+        run.runFor(VirtualTime::ofMs(6000));
+        const ComparisonStatePtr state = run.buildState();
+        const SystemState& store = state->systems[1];
+        QVERIFY(metricRowsOf(store, *state).back().details.endsWith(u"no successful reads"_s));
+        QCOMPARE(availabilityText(store.availabilityHistory.back(), 5), u"all running nodes respond"_s);
+        QCOMPARE(shortAvailabilityText(store.availabilityHistory.back(), 5), u"4 of 5"_s);
+        QCOMPARE(store.availabilityHistory.size(), std::size_t{1});
+    }
+
+    void conclusionMatchesRun_data() {
+        QTest::addColumn<int>("preset");
+        QTest::addColumn<bool>("isOtherPair");  // ZAB with sync, and the store with siblings
+        QTest::addColumn<QString>("expected");
+        const auto row = [](const char* name, FaultPreset preset, bool isOtherPair, const char* expected) {
+            QTest::newRow(name) << static_cast<int>(preset) << isOtherPair << QString::fromLatin1(expected);
+        };
+        row("3 | 2", FaultPreset::LeaderInMajority, false,
+            "CAP, partition 3 | 2: ZAB gave up availability on nodes 1 and 2 as well as fresh reads; the AP store gave "
+            "up consistency.");
+        row("2 | 2 | 1", FaultPreset::NoMajority, false,
+            "CAP, partition 2 | 2 | 1: ZAB gave up availability on all nodes; the AP store gave up consistency.");
+        row("sync and siblings", FaultPreset::LeaderInMajority, true,
+            "CAP, partition 3 | 2: ZAB with sync gave up availability on nodes 1 and 2; the store with siblings gave "
+            "up consistency.");
+    }
+    /// The conclusion appears once there are enough responses, and remains after healing. History shows the conclusion
+    /// as of the selected time.
+    void conclusionMatchesRun() {
+        QFETCH(int, preset);
+        QFETCH(bool, isOtherPair);
+        QFETCH(QString, expected);
+        SharedComparison shared;
+        compare::ComparisonPlan plan = shared.session().thread.plan();
+        plan.systems[0].syncsBeforeReads = plan.systems[1].config.eventualSettings.rules.keepsSiblings = isOtherPair;
+        IndexedRun run(plan);
+        run.runFor(VirtualTime::ofMs(4000));
+        const QString before = latestCapConclusion(*run.buildState());
+        QVERIFY(before.endsWith(u"No partition has occurred."_s));
+        run.execute(faultPresetCommands(static_cast<FaultPreset>(preset), *run.buildState()));
+        run.runFor(VirtualTime::ofMs(500));
+        QVERIFY(latestCapConclusion(*run.buildState()).contains(u"too few requests"_s));
+        run.runFor(VirtualTime::ofMs(8000));
+        QCOMPARE(latestCapConclusion(*run.buildState()), expected);
+        run.execute({{{}, "heal all"}});
+        for (int ms = 0; ms < 3000; ms += 100) {
+            QCOMPARE(latestCapConclusion(*run.buildState()), expected);
+            run.runFor(VirtualTime::ofMs(100));
+        }
+        QCOMPARE(latestCapConclusion(*run.buildState(HistoryCursor{VirtualTime::ofMs(5000)})), before);
+    }
+
+    void sideWithoutQuorumShowsNoValue() {
+        SharedComparison shared;
+        IndexedRun run(shared.session().thread.plan());
+        run.runFor(VirtualTime::ofMs(4000));
+        run.execute(faultPresetCommands(FaultPreset::NoMajority, *run.buildState()));
+        int withoutQuorum = 0;
+        for (int ms = 0; ms < 8000; ms += 100) {
+            run.runFor(VirtualTime::ofMs(100));
+            const ComparisonStatePtr state = run.buildState();
+            const SystemState& zab = state->systems[0];
+            for (std::size_t side = 0; side < zab.scene.sides.size(); ++side) {
+                if (zab.scene.sides[side].status != SideStatus::NoQuorum) continue;
+                ++withoutQuorum;
+                QVERIFY(zab.lastReadValues[side] && zab.lastReadValues[side]->isEmpty());
+            }
+        }
+        QVERIFY(withoutQuorum > 100);
+        const ComparisonStatePtr last = run.buildState();
+        QCOMPARE(metricRowsOf(last->systems[0], *last).front().details, u"no node responds"_s);
+    }
+
+    void longRunCanBeStopped() {
+        const auto plan = compare::parsePlan("system zab\nsystem eventual\nload until=4s\nat 86400000s\n", "f");
+        int slices = 0;
+        IndexedRun run(*plan, [&slices] { return ++slices == 5; });
+        run.fastForward(plan->endTime);
+        QVERIFY(run.isStopped());
+        QVERIFY(run.buildState()->liveTime == VirtualTime::ofMs(5000));
+    }
+
+    void showsSiblingsInFull() {
+        SharedComparison shared;
+        compare::ComparisonPlan plan = shared.session().thread.plan();
+        plan.systems[1].config.eventualSettings.rules.keepsSiblings = true;
+        IndexedRun run(plan);
+        run.execute({{{}, "cut 1,2<->3,4,5"}});
+        run.runFor(VirtualTime::ofMs(8000));
+        run.execute({{{}, "heal all"}});
+        run.runFor(VirtualTime::ofMs(3000));
+        const ComparisonStatePtr state = run.buildState();
+        const std::vector<std::string>& siblings = state->systems[1].metrics.lastMergedSiblings;
+        QVERIFY(siblings.size() > 1);
+        const QString details = metricRowsOf(state->systems[1], *state)[3].details;
+        QVERIFY2(details.endsWith(QString::fromStdString(siblings[0] + " | " + siblings[1])), qPrintable(details));
+    }
+
+    /// Values read before the partition are hidden, because they would make the sides appear to have diverged.
+    void sideShowsOnlyReadsSincePartition() {
+        SharedComparison shared;
+        compare::ComparisonPlan plan = shared.session().thread.plan();
+        plan.systems[0].syncsBeforeReads = true;
+        plan.systems[1].config.eventualSettings.rules = {2, 2};
+        IndexedRun run(plan);
+        run.runFor(VirtualTime::ofMs(3000));
+        QVERIFY(!run.buildState()->systems[0].lastReadValues[0]->isEmpty());
+        run.execute({{{}, "cut 1,2<->3,4,5"}, {{}, "cut 3,4<->5"}});
+        for (int ms = 0; ms < 4000; ms += 100) {
+            run.runFor(VirtualTime::ofMs(100));
+            const ComparisonStatePtr state = run.buildState();
+            for (const std::optional<QStringList>& side : state->systems[0].lastReadValues)
+                QVERIFY(!side || side->isEmpty());
+        }
+        const ComparisonStatePtr state = run.buildState();
+        QVERIFY(state->systems[0].lastReadValues[0] && !state->systems[1].lastReadValues[0]->isEmpty());
+        QCOMPARE(state->systems[1].scene.nodes.front().roleText, u"Serves with peers"_s);
+    }
+
+    /// A tooltip stays open while the mouse hovers, and its content keeps updating.
+    void openTooltipUpdates() {
+        Fixture b;
+        b.runTo(5000);
+        auto* caption = b.page.findChild<CaptionBar*>();
+        const QPoint at = caption->rect().center();
+        QCursor::setPos(caption->mapToGlobal(at));
+        QHelpEvent hover(QEvent::ToolTip, at, caption->mapToGlobal(at));
+        QApplication::sendEvent(caption, &hover);
+        QVERIFY(QToolTip::isVisible());
+        QVERIFY(!QToolTip::text().contains(u"Partition 3 | 2"_s));
+        b.press("compareCut");
+        QVERIFY(QTest::qWaitFor([] { return QToolTip::text().contains(u"Partition 3 | 2"_s); }, TimeoutMs));
+        QToolTip::hideText();
+    }
+
+    /// The menu under a system's name lists the other systems. The replacement replays the same run, so the other
+    /// pane's results are unchanged. Start over clears the faults.
+    void replacesOneSystem() {
+        Fixture b;
+        b.runTo(5000);
+        b.press("compareCut");
+        QVERIFY(b.waitForPartition(true));
+        QVERIFY(b.waitUntil(b.page.displayedState()->now + VirtualTime::ofMs(4000)));
+        b.pause();
+        const ComparisonStatePtr before = b.page.displayedState();
+        auto* name = b.page.findChild<QToolButton*>(u"comparedSystem"_s);
+        QMenu* menu = name->menu();
+        emit menu->aboutToShow();
+        const QList<QAction*> entries = menu->actions();
+        QVERIFY(entries.first()->isChecked() && !entries.at(7)->isEnabled());  // the other pane has the AP store
+        entries.at(1)->trigger();
+        QCOMPARE(name->text(), u"ZAB"_s);  // unchanged until the pane shows the new system
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->systems[0].plan.syncsBeforeReads; }, TimeoutMs));
+        QCOMPARE(name->text(), u"ZAB with sync"_s);
+        const ComparisonState& after = *b.page.displayedState();
+        QVERIFY(after.now == before->now && after.activePartition() &&
+                after.activePartition()->startTime == before->activePartition()->startTime);
+        QVERIFY(after.systems[0].metrics.readLatency.median > before->systems[0].metrics.readLatency.median);
+        QVERIFY(metricRowsOf(after.systems[1], after) == metricRowsOf(before->systems[1], *before));
+        b.press("compareStart");
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.empty(); }, TimeoutMs));
+    }
+
+    void opensSystemInExplore() {
+        Fixture b;
+        b.runTo(5000);
+        b.press("comparePause");
+        b.openInExplore();
+        QVERIFY(b.explored);
+        QVERIFY(b.explored->config.protocol == Protocol::Zab);
+        QVERIFY(b.explored->file.empty() && !b.explored->name.text.empty());
+    }
+
+    void pausesWhilePageIsHidden() {
+        Fixture b;
+        QVERIFY(b.waitUntil(VirtualTime::ofMs(4000)));
+        b.press("comparePause");
+        b.press("comparePause");
+        b.page.hide();
+        b.catchUp();
+        const ComparisonStatePtr hidden = b.page.comparisonThread().latestState();
+        b.catchUp();  // A running comparison would advance between the two states that this requests.
+        QVERIFY(b.page.comparisonThread().latestState()->now == hidden->now);
+        b.page.show();
+        QVERIFY(b.waitUntil(hidden->now + VirtualTime::ofMs(1000)));
+    }
+
+    void reportsElidedMetricText() {
+        MetricTable metrics(nullptr);
+        metrics.setMetrics({{u"Lost writes"_s, u"0, 4 at risk"_s, u"Heal to see which are lost"_s, {}}});
+        metrics.resize(600, MetricTable::RowHeight);
+        QCOMPARE(metrics.elidedTexts(), QStringList());
+        metrics.resize(300, MetricTable::RowHeight);
+        QCOMPARE(metrics.elidedTexts(), QStringList{u"Heal to see which are lost"_s});
+        metrics.setMetrics({{u"Lost writes"_s, u"a value that is too wide for any column"_s, {}, {}}});
+        QCOMPARE(metrics.elidedTexts(), QStringList{u"a value that is too wide for any column"_s});
+    }
+
+    void availabilitySpansDescribeFailingNodes() {
+        compare::OperationHistory history;
+        const auto addOperation = [&history](int ms, int node, bool isWrite, bool isDone) {
+            compare::Operation op;
+            op.node = NodeId{static_cast<std::uint16_t>(node)};
+            op.isWrite = isWrite;
+            op.invokedAt = VirtualTime::ofMs(ms);
+            if (isDone) {
+                op.outcome = compare::OperationOutcome::Ok;
+                op.completedAt = op.invokedAt + VirtualTime::ofMs(10);
+            }
+            history.push_back(op);
+        };
+        for (const int ms : {0, 500, 1000, 1500, 2000}) {
+            for (const int node : {1, 2}) {
+                addOperation(ms, node, false, node == 1 || ms < 1500);
+                addOperation(ms, node, true, node == 1 || ms < 1000);
+            }
+        }
+        const VirtualTime second = VirtualTime::ofMs(1000);
+        QStringList spans;
+        for (const AvailabilitySpan& span : availabilitySpans(history, {}, second, VirtualTime::ofMs(2600)))
+            spans << u"%1 to %2: %3"_s.arg(span.startTime.ms()).arg(span.endTime.ms()).arg(availabilityText(span, 2));
+        QCOMPARE(spans, (QStringList{u"0 to 1000: all nodes respond"_s, u"1000 to 1500: node 2 read-only"_s,
+                                     u"1500 to 2000: 1 of 2 nodes available"_s}));
+    }
+};
+
+QTEST_MAIN(TstCompare)
+
+}  // namespace tst_compare
+
+#include "tst_compare.moc"

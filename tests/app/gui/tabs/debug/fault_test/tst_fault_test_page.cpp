@@ -1,0 +1,287 @@
+// Tests the Fault test page with prepared results. tests/interop/test_fault_test.py runs it with real programs.
+#include <QHeaderView>
+#include <QJsonArray>
+#include <QLineEdit>
+#include <QSignalSpy>
+#include <QTabWidget>
+#include <QTest>
+#include <QTextBrowser>
+
+#include "app/common/built_in_scenarios.h"
+#include "app/common/language_manager.h"
+#include "app/common/save_file.h"
+#include "app/gui/tabs/debug/fault_test/fault_test_page.h"
+#include "app/gui/tabs/debug/fault_test/lane_view.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/theme.h"
+#include "tests/support/clipped_text.h"
+#include "tests/support/painted_text.h"
+#include "tests/support/sliced_work.h"
+#include "tests/support/temporary_settings.h"
+
+namespace tst_fault_test_page {
+
+using namespace qs;
+using namespace qs::workspaces;
+using namespace Qt::StringLiterals;
+using Kind = testing::LaneSpan::Kind;
+
+namespace {
+
+testing::LaneSpan span(Kind kind, int fromMs, int toMs) {
+    return {kind, VirtualTime::ofMs(fromMs), VirtualTime::ofMs(toMs)};
+}
+
+/// Instance 1 is isolated at 2 s, and still leads when instance 2 takes over at 6 s.
+testing::Lanes splitBrain(std::size_t instanceCount = 2) {
+    testing::Lanes out{.start = VirtualTime::ofMs(1000),
+                       .end = VirtualTime::ofMs(7000),
+                       .faultTime = VirtualTime::ofMs(2000),
+                       .violationTime = VirtualTime::ofMs(6500)};
+    out.lanes.push_back(
+        {1,
+         {span(Kind::Disconnected, 0, 100), span(Kind::Connected, 100, 3000), span(Kind::Disconnected, 3000, 5000),
+          span(Kind::Expired, 5000, 5000), span(Kind::Isolated, 2000, 7000), span(Kind::Leading, 200, 7000)}});
+    for (std::size_t instance = 2; instance <= instanceCount; ++instance)
+        out.lanes.push_back({instance, {span(Kind::Connected, 100, 7000)}});
+    if (instanceCount > 1) out.lanes[1].spans.push_back(span(Kind::Leading, 6000, 7000));
+    return out;
+}
+
+QJsonObject plannedRun(int point, const QString& request, RequestFault fault, const QString& excludedBy = {}) {
+    QJsonObject out{{u"point"_s, point},
+                    {u"request"_s, request},
+                    {u"fault"_s, QString::fromUtf8(toString(fault))},
+                    {u"outcome"_s, u"not-run"_s}};
+    if (!excludedBy.isEmpty()) out.insert(u"excludedBy", excludedBy);
+    return out;
+}
+
+struct Fixture {
+    std::shared_ptr<FaultTestSession> session = std::make_shared<FaultTestSession>();
+    FaultTestPage page{session};
+
+    Fixture() {
+        page.resize(1280, 580);  // What a window of 1280x720 leaves for the page.
+        page.show();
+    }
+
+    template <class T = QWidget>
+    T* find(const char* name) const {
+        return page.findChild<T*>(QLatin1String(name));
+    }
+
+    void plan(QList<QJsonObject> runs) const {
+        QJsonArray list;
+        for (QJsonObject& run : runs) {
+            run.insert(u"index", list.size());
+            list << run;
+        }
+        session->apply({{u"type"_s, u"plan"_s}, {u"runs"_s, list}});
+        test::finishLayout();
+    }
+
+    void failRun(int index, const QJsonValue& lanes) const {
+        QJsonObject run = session->runs().at(index);
+        run.insert(u"type", u"run"_s);
+        run.insert(u"outcome", u"unsafe"_s);
+        run.insert(u"lesson", u"lock_held_twice"_s);
+        run.insert(u"lanes", lanes);
+        session->apply(run);
+        test::finishLayout();
+    }
+};
+
+}  // namespace
+
+class TstFaultTestPage : public QObject {
+    Q_OBJECT
+
+    const test::TemporarySettings m_settings;
+
+private slots:
+    void initTestCase() { ui::applyTheme(lightTheme()); }
+    void init() {
+        QSettings().clear();
+        QLocale::setDefault(QLocale::c());  // A LanguageManager does not restore it.
+    }
+
+    void placesSpansOnTheTimeAxis() {
+        const LaneGeometry geometry = layOutLanes(splitBrain(), 400);
+        const auto xOf = [&geometry](int ms) {
+            return geometry.plot.left() + std::round(geometry.plot.width() * (ms - 1000) / 6000);
+        };
+        QCOMPARE(geometry.fault->x, xOf(2000));
+        QCOMPARE(geometry.violation->x, xOf(6500));
+        QCOMPARE(geometry.twoLeaders->left(), xOf(6000));
+        QCOMPARE(geometry.twoLeaders->right(), xOf(7000));
+
+        const auto isolated = std::ranges::find(geometry.bars, Kind::Isolated, &LaneGeometry::Bar::kind);
+        QCOMPARE(isolated->box.left(), xOf(2000));
+        QVERIFY(geometry.rows[0].box.contains(isolated->box));
+        QCOMPARE(geometry.descriptionAt(isolated->box.center()), u"isolated from 0.0 s to 5.0 s"_s);
+        QCOMPARE(geometry.descriptionAt({}), QString());
+    }
+
+    void highlightsTwoLeadersOnlyAtAViolation() {
+        testing::Lanes lanes = splitBrain();
+        lanes.violationTime.reset();
+        QVERIFY(!layOutLanes(lanes, 400).twoLeaders);
+
+        lanes.violationTime = VirtualTime::ofMs(4000);
+        QVERIFY(!layOutLanes(lanes, 400).twoLeaders);
+    }
+
+    void describesLanesForScreenReaders() {
+        const Fixture f;
+        f.plan({plannedRun(0, u"leader"_s, RequestFault::Isolate)});
+        f.failRun(0, splitBrain().toJson());
+        QVERIFY(f.find("faultTestLanes")->isVisible());
+
+        const QStringList expected{
+            u"Times are counted from the fault."_s,
+            u"instance 1: connected from −1.0 s to 1.0 s; leads from −1.0 s to 5.0 s; isolated from 0.0 s to 5.0 s; "
+            "disconnected from 1.0 s to 3.0 s; session expired at 3.0 s"_s,
+            u"instance 2: connected from −1.0 s to 5.0 s; leads from 4.0 s to 5.0 s"_s,
+            u"two leaders from 4.0 s to 5.0 s"_s, u"violation at 4.5 s"_s};
+        QCOMPARE(f.find("faultTestLanes")->accessibleDescription().split(u'\n'), expected);
+
+        f.failRun(0, QJsonValue());
+        QVERIFY(!f.find("faultTestLanes")->isVisible());
+    }
+
+    void keepsTextsOfLanesApart_data() {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<double>("scale");
+        for (const char* language : {"en", "zh_CN"})
+            for (const double scale : {1.0, 1.5})
+                QTest::addRow("%s %.1f", language, scale) << QString::fromUtf8(language) << scale;
+    }
+
+    void keepsTextsOfLanesApart() {
+        QFETCH(QString, language);
+        QFETCH(double, scale);
+        const LanguageManager translations(language);
+        const ui::ScopedFontScale largeFont(scale);
+        const Fixture f;
+        f.plan({plannedRun(0, u"leader"_s, RequestFault::Isolate)});
+
+        for (const std::size_t instanceCount : {1U, 2U, 9U}) {
+            for (const int violationMs : {1000, 2000, 2100, 7000}) {
+                testing::Lanes lanes = splitBrain(instanceCount);
+                lanes.violationTime = VirtualTime::ofMs(violationMs);
+                f.failRun(0, lanes.toJson());
+                QCOMPARE(test::paintedTextFaults(*f.find("faultTestLanes")->parentWidget(), {}), QStringList());
+            }
+        }
+    }
+
+    void hidesRowsAndColumnsThatWereNotAskedFor() {
+        using enum RequestFault;
+        const Fixture f;
+        f.plan({plannedRun(0, u"create /lock"_s, Crash, u"--only"_s), plannedRun(1, u"leader"_s, Outage, u"--faults"_s),
+                plannedRun(1, u"leader"_s, Isolate), plannedRun(1, u"leader"_s, Pause, u"--max-runs"_s)});
+
+        const auto* grid = f.find<QTableView>("faultTestGrid");
+        QStringList titles;
+        for (int column = 1; column < grid->model()->columnCount(); ++column)
+            if (!grid->isColumnHidden(column)) titles << grid->model()->headerData(column, Qt::Horizontal).toString();
+        QCOMPARE(titles, (QStringList{u"Instance\nisolated"_s, u"Instance\npaused"_s}));
+        QVERIFY(grid->isRowHidden(0));
+        QVERIFY(!grid->isRowHidden(1));
+    }
+
+    void fitsAllFaultsInASmallWindow() {
+        for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
+            const LanguageManager translations(language);
+            const Fixture f;
+            QList<QJsonObject> runs;
+            for (int point = 0; point < 30; ++point)
+                for (const RequestFault fault : AllRequestFaults)
+                    runs << plannedRun(point, u"create /lock (idle afterward)"_s, fault);
+            f.plan(runs);
+
+            const auto* grid = f.find<QTableView>("faultTestGrid");
+            QCOMPARE(grid->horizontalHeader()->length(), grid->viewport()->width());
+            QCOMPARE(test::clippedTexts(f.page), QStringList());
+        }
+    }
+
+    void namesAndOpensTheLesson() {
+        const Fixture f;
+        f.plan({plannedRun(0, u"leader"_s, RequestFault::Isolate)});
+        f.failRun(0, QJsonValue());
+        auto* details = f.find<QTextBrowser>("faultTestDetails");
+        QVERIFY(details->toPlainText().contains(u"Can two clients hold one lock?"));
+
+        const QSignalSpy opened(&f.page, &FaultTestPage::openRequested);
+        QTest::keyClick(details, Qt::Key_Tab);
+        QTest::keyClick(details, Qt::Key_Return);
+        QCOMPARE(opened.size(), 1);
+        QCOMPARE(opened[0][0].toString(), builtInScenarioFile(u"lock_held_twice"_s));
+    }
+
+    void passesTheOptionsForInstances() {
+        const Fixture f;
+        f.find<QLineEdit>("faultTest-command")->setText(u"./worker"_s);
+        f.find<QAbstractButton>("faultTestOptions")->click();
+        f.find<QLineEdit>("faultTest-instances")->setText(u"3"_s);
+        f.find<QLineEdit>("faultTest-is-leader")->setText(u"./leads"_s);
+        f.find<QLineEdit>("faultTest-invariant")->setText(u"test -e ok"_s);
+
+        auto* dialog = f.find<QDialog>("faultTestOptionsDialog");
+        auto* pages = dialog->findChild<QTabWidget*>();
+        for (int page = 0; page < pages->count(); ++page) {
+            pages->setCurrentIndex(page);
+            test::finishLayout();
+            QCOMPARE(test::clippedTexts(*dialog), QStringList());
+        }
+
+        dialog->reject();
+        QCOMPARE(f.find<QPlainTextEdit>("faultTestCommandLine")->toPlainText(),
+                 u"quorumscope fault-test --instances 3 --is-leader ./leads --invariant 'test -e ok' -- ./worker"_s);
+    }
+
+    void tellsCrashFromLeaderCrash() {
+        setFaultTestSetting(u"faults"_s, u"leader-crash"_s);
+        const Fixture f;
+        f.find<QAbstractButton>("faultTestOptions")->click();
+        QVERIFY(f.find<QAbstractButton>("leader-crash")->isChecked());
+        QVERIFY(!f.find<QAbstractButton>("crash")->isChecked());
+    }
+
+    void keepsSettingsAndEditsWhenRunningTheExample() {
+        const Fixture f;
+        f.find<QLineEdit>("faultTest-command")->setText(u"./mine"_s);
+        const QStringList arguments = faultTestArguments();
+        QVERIFY(f.find<QPlainTextEdit>("faultTestExampleSource")->toPlainText().contains(u"--corrected"));
+
+        f.find<QAbstractButton>("faultTestExample")->click();
+        QVERIFY(f.session->example() == ExampleVariant::WithBug);
+        QTRY_VERIFY(!f.session->isRunning());  // There is no quorumscope beside this test.
+        QFile file(f.session->absolutePath(u"lock_holder.py"_s));
+        QCOMPARE(file.size(), exampleSource().size());
+
+        QVERIFY(saveFile(file.fileName(), "edited").ok());
+        f.find<QAbstractButton>("faultTestCorrectedExample")->click();
+        QVERIFY(f.find<QPlainTextEdit>("faultTestExampleCommand")->toPlainText().endsWith(u"--corrected"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(file.readAll(), "edited");
+        QCOMPARE(faultTestArguments(), arguments);
+    }
+
+    void saysThatTheExampleNeedsPython() {
+        const QByteArray path = qgetenv("PATH");
+        qputenv("PATH", "/nonexistent");
+        const Fixture f;
+        qputenv("PATH", path);
+        QVERIFY(!f.find("faultTestExample")->isEnabled());
+        QVERIFY(f.find<QLabel>("faultTestExampleText")->text().contains(u"Python 3"));
+    }
+};
+
+QTEST_MAIN(TstFaultTestPage)
+
+}  // namespace tst_fault_test_page
+
+#include "tst_fault_test_page.moc"

@@ -1,0 +1,131 @@
+// Tests the parts of the Incidents page that need no window.
+#include <QTest>
+
+#include "app/backend/recording_files/history_source.h"
+#include "app/gui/tabs/debug/incidents/report_page.h"
+#include "app/gui/tabs/debug/incidents/request_search.h"
+#include "app/gui/tabs/debug/incidents/waterfall_view.h"
+#include "engine/simulation/simulator/simulator.h"
+#include "tests/support/recordings.h"
+
+namespace tst_history_search {
+
+using namespace qs;
+using namespace qs::workspaces;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int WriteCount = 60;
+constexpr int SlowWriteNumber = 7;
+
+/// A run with many segments. Its writes are one second apart, and an early one is slow.
+struct RecordedRun {
+    simulator::Simulator simulator{{}};
+    test::MemoryRecorder recorder{simulator.ensembleSettings(), 200};
+
+    RecordedRun() {
+        execute("client amy at 1", 3000);
+        for (int i = 0; i < WriteCount; ++i) {
+            if (i == SlowWriteNumber) execute("disk all slow 600ms", 0);
+            execute("client amy: create /n" + std::to_string(i), 1000);
+            if (i == SlowWriteNumber) execute("disk all ok", 2000);
+        }
+    }
+    void execute(const std::string& text, int thenWaitMs) {
+        QVERIFY(simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
+        simulator.runUntil(simulator.now() + VirtualTime::ofMs(thenWaitMs));
+        recorder.recorder.append(simulator.takeBatch());
+    }
+    trace::Recording copyFrom(VirtualTime time) const {
+        return recording::openCopy(*recording::copyHistory(recorder.recording, time), [] { return false; }).value();
+    }
+};
+
+}  // namespace
+
+class TstHistorySearch : public QObject {
+    Q_OBJECT
+
+private slots:
+    void findsRequestsAcrossSegments() {
+        RecordedRun run;
+        const auto all = findLastRequests(run.recorder.recording, run.simulator.now(), 1000).value();
+        QCOMPARE(all.size(), std::size_t{WriteCount});
+
+        const analysis::TracedRequest& slow = all.at(SlowWriteNumber);
+        const auto last = findLastRequests(run.recorder.recording, slow.receivedAt, 3).value();
+        QCOMPARE(last.size(), std::size_t{3});
+        QCOMPARE(last.back().path, "/n" + std::to_string(SlowWriteNumber));
+
+        trace::Recording rest = run.copyFrom(slow.receivedAt);
+        QVERIFY(rest.summary(rest.firstSegment()).firstSeq > 1);
+        QCOMPARE(findRequest(rest, slow.callSeq).value()->latency.us, slow.latency.us);
+    }
+
+    void canceledCopyFailsToRead() {
+        const RecordedRun run;
+        bool isCanceled = false;
+        const auto copy = recording::copyHistory(run.recorder.recording, {});
+        trace::Recording opened = recording::openCopy(*copy, [&isCanceled] { return isCanceled; }).value();
+        QVERIFY(opened.segment(1).ok());
+        isCanceled = true;
+        QVERIFY(!opened.segment(0).ok());
+    }
+
+    void findsRequestsByClockTime() {
+        HistorySummary history;
+        history.run.clock = analysis::WallClock(QDateTime({2027, 1, 2}, {14, 9}).toMSecsSinceEpoch());
+        history.run.now = VirtualTime::ofMs(600'000);
+        const analysis::TracedRequest request{.receivedAt = VirtualTime::ofMs(12'300)};
+
+        QVERIFY(HistoryQuery({u"14:09:12"_s, VirtualTime::ofMs(1000)}, history).matches(request));
+        QVERIFY(!HistoryQuery({u"14:09:20"_s}, history).matches(request));
+        QVERIFY(!HistoryQuery({{}, VirtualTime::ofMs(60'000)}, history).matches(request));
+        QVERIFY(HistoryQuery({u"14:09:20"_s}, history).timeProblem(history).isEmpty());
+        QVERIFY(!HistoryQuery({u"13:00:00"_s}, history).timeProblem(history).isEmpty());
+    }
+
+    void idleSecondsInterruptLatencyButNotCounts() {
+        HistorySummary history;
+        for (const int second : {1, 2, 8})
+            history.samples.push_back({.at = VirtualTime::ofMs(second * 1000), .requestCount = 1, .sessionCount = 4});
+        const Period period{{}, VirtualTime::ofMs(10'000)};
+
+        QCOMPARE(SampleCurves::chartOf(Metric::Latency, history, period).curves.first().dots.size(), 3);
+        const model::Stretches sessions = SampleCurves::chartOf(Metric::Sessions, history, period).curves.first().lines;
+        QCOMPARE(sessions.size(), 1);
+        QVERIFY(sessions.first().contains(QPointF(5.5, 4)));
+    }
+
+    void waterfallBarsAreProportionalAndVisible() {
+        const auto row = [](int startMs, int endMs) {
+            return diagnostics::WaterfallRow{{}, {}, {}, VirtualTime::ofMs(startMs), VirtualTime::ofMs(endMs)};
+        };
+        const QRectF plot(100, 20, 503, 90);
+        const WaterfallGeometry geometry = layoutWaterfall({row(0, 0), row(0, 500), row(1000, 1000)}, plot, 80);
+
+        QCOMPARE(geometry.bars[1].width(), 250.0);
+        for (const QRectF& bar : geometry.bars)
+            QVERIFY(bar.width() >= 2 && plot.contains(bar));
+        QCOMPARE(geometry.ticks.at(1).time.ms(), 200);
+    }
+
+    void pageOfFailedTestStartsWithFailure() {
+        RecordedRun run;
+        run.recorder.recording.setVerdict({run.simulator.now(), "the <counter> is 3"});
+        const ReportPage page = ReportPage::read(run.recorder.recording, {}).value();
+        QCOMPARE(page.reports.first().paragraphs.first(), u"the <counter> is 3"_s);
+
+        const QString html = page.toHtml();
+        QVERIFY(html.contains(u"<h1>The test failed") && html.contains(u"the &lt;counter&gt; is 3"));
+        QVERIFY(html.contains(u"/n%1"_s.arg(WriteCount - 1)));
+        QVERIFY(!ReportPage::read(run.recorder.recording, "i000000").ok());
+    }
+};
+
+QTEST_MAIN(TstHistorySearch)
+
+}  // namespace tst_history_search
+
+#include "tst_history_search.moc"

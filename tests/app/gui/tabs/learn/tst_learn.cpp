@@ -1,0 +1,339 @@
+// Tests the lesson panel: when each control is enabled, and the feedback for each answer.
+#include <QLabel>
+#include <QLineEdit>
+#include <QSettings>
+#include <QSignalSpy>
+#include <QStandardPaths>
+#include <QTest>
+
+#include "app/gui/tabs/learn/choice_button.h"
+#include "app/gui/tabs/learn/lesson_list.h"
+#include "app/gui/tabs/learn/lesson_panel.h"
+#include "app/gui/tabs/learn/lesson_progress.h"
+#include "app/gui/tabs/learn/move_text.h"
+#include "app/gui/tabs/learn/quorum_diagram.h"
+#include "app/gui/tabs/learn/task_hint_overlay.h"
+#include "app/gui/tabs/learn/worksheet.h"
+#include "tests/support/results.h"
+#include "tests/support/simulator_fixture.h"
+#include "tests/support/temporary_settings.h"
+
+namespace tst_learn {
+
+using namespace qs;
+using namespace qs::model;
+using namespace qs::workspaces;
+using namespace Qt::StringLiterals;
+using Stage = LessonPosition::Stage;
+using Verdict = ChoiceButton::Verdict;
+
+namespace {
+
+LessonPage page(const char* question, const char* task) {
+    return {{question}, {{{"no"}, {"because"}}, {{"yes"}}, {{"never"}, {"since"}}}, {task}, {"explanation"}};
+}
+
+struct Fixture {
+    LessonState state{Lesson{u"/somewhere/two.scenario"_s,
+                             {"Two"},
+                             {page("first", "crash it"), page("second", "")},
+                             {{"summary"}, {{{"Quorum"}, {"A majority."}}}, {"A paper"}}}};
+    TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
+    LessonPanel column{state, index};
+    QSignalSpy advanced{&state, &LessonState::continueRequested};
+
+    Fixture() {
+        column.resize(column.width(), 700);
+        column.show();
+        state.setPosition({1, Stage::Question});
+    }
+    QAbstractButton& button(const char* name) const { return *column.findChild<QAbstractButton*>(QLatin1String(name)); }
+    QString text(const char* name) const { return column.findChild<QLabel*>(QLatin1String(name))->text(); }
+    void click(const char* name) const { QTest::mouseClick(&button(name), Qt::LeftButton); }
+};
+
+}  // namespace
+
+class TestLearn : public QObject {
+    Q_OBJECT
+    const test::TemporarySettings m_settings;
+
+private slots:
+    void init() { QSettings().clear(); }
+
+    void nextRequiresAnswerAndTask() {
+        Fixture d;
+        QVERIFY(!d.button("lessonNext").isEnabled());
+        QVERIFY(!d.button("lessonDoIt").isVisible());
+        d.click("lessonChoice1");
+        d.click("lessonChoice2");  // the answer can be changed until the task is done
+        QCOMPARE(d.advanced.count(), 1);
+        QVERIFY(!d.button("lessonNext").isEnabled());
+        d.state.setPosition({1, Stage::Task, {"kill 3"}});
+        QVERIFY(d.button("lessonDoIt").isVisible());
+        QCOMPARE(d.button("lessonDoIt").toolTip(), u"kill 3"_s);
+        QVERIFY(!d.button("lessonNext").isEnabled());
+        QSignalSpy asked(&d.state, &LessonState::taskRequested);
+        d.click("lessonDoIt");
+        QCOMPARE(asked.count(), 1);
+        d.state.setPosition({1, Stage::Playing});
+        QVERIFY(!d.button("lessonNext").isEnabled());
+        QVERIFY(!d.button("lessonChoice1").isEnabled());
+        d.state.setPosition({1, Stage::Explanation});
+        QVERIFY(d.button("lessonNext").isEnabled());
+        d.click("lessonNext");
+        d.click("lessonNext");  // a double-click advances only once
+        QCOMPARE(d.advanced.count(), 2);
+    }
+
+    /// A presentation remote can only advance with Page Down.
+    void stepCanBeCompletedWithKeyboard() {
+        Fixture d;
+        d.column.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&d.column));
+        d.button("lessonChoice1").setFocus();
+        QTest::keyClick(&d.column, Qt::Key_2);
+        QCOMPARE(d.state.selectedChoiceIndex(), 1);
+        d.state.setPosition({1, Stage::Playing});
+        QVERIFY(!d.button("lessonBack").hasFocus());
+        d.state.setPosition({1, Stage::Task, {"kill 3"}});
+        QVERIFY(d.button("lessonDoIt").hasFocus());
+        QSignalSpy asked(&d.state, &LessonState::taskRequested);
+        QTest::keyClick(&d.column, Qt::Key_PageDown);
+        QCOMPARE(asked.count(), 1);
+        d.state.setPosition({1, Stage::Explanation});
+        QTest::keyClick(&d.column, Qt::Key_1);
+        QCOMPARE(d.state.selectedChoiceIndex(), 1);
+        QTest::keyClick(&d.column, Qt::Key_PageDown);
+        QCOMPARE(d.advanced.count(), 2);
+    }
+
+    void pageDownSkipsQuestionDespiteWindowShortcut() {
+        Fixture d;
+        d.column.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&d.column));
+        QSignalSpy nextCaption(d.column.addAction(QString(), QKeySequence(Qt::Key_PageDown)), &QAction::triggered);
+        QTest::keyClick(&d.column, Qt::Key_PageDown);
+        QCOMPARE(d.advanced.count(), 1);
+        QCOMPARE(nextCaption.count(), 0);
+        d.state.setPosition({1, Stage::Explanation});
+        QCOMPARE(d.text("lessonVerdict"), QString());
+        QCOMPARE(d.text("lessonWords"), u"explanation"_s);
+        d.column.setPlaybackState(LessonPanel::PlaybackState::ViewingHistory);
+        QTest::keyClick(&d.column, Qt::Key_PageDown);
+        QCOMPARE(d.advanced.count(), 1);
+        QCOMPARE(nextCaption.count(), 1);
+    }
+
+    void pageWithoutTaskWaitsForNext() {
+        Fixture d;
+        d.state.setPosition({2, Stage::Question});
+        QVERIFY(!d.button("lessonNext").isEnabled());
+        d.click("lessonChoice1");
+        QCOMPARE(d.advanced.count(), 0);
+        QVERIFY(d.button("lessonNext").isEnabled());
+        d.click("lessonNext");
+        QCOMPARE(d.advanced.count(), 1);
+    }
+
+    void eachAnswerHasFeedback_data() {
+        QTest::addColumn<int>("choice");
+        QTest::addColumn<QString>("title");
+        QTest::addColumn<QString>("feedback");
+        QTest::newRow("wrong") << 0 << u"Not quite."_s << u"because\n\nexplanation"_s;
+        QTest::newRow("right") << 1 << u"Correct."_s << u"explanation"_s;
+        QTest::newRow("also wrong") << 2 << u"Not quite."_s << u"since\n\nexplanation"_s;
+    }
+    void eachAnswerHasFeedback() {
+        QFETCH(int, choice);
+        QFETCH(QString, title);
+        QFETCH(QString, feedback);
+        Fixture d;
+        d.state.selectChoice(choice);
+        d.state.setPosition({1, Stage::Playing});
+        for (const ChoiceButton* each : d.column.choiceButtons())
+            QCOMPARE(each->verdict(), Verdict::Ungraded);
+        d.state.setPosition({1, Stage::Explanation});
+        QCOMPARE(d.text("lessonVerdict"), title);
+        QCOMPARE(d.text("lessonWords"), feedback);
+        for (int i = 0; i < 3; ++i)
+            QCOMPARE(d.column.choiceButtons().at(i)->verdict(), i == 1        ? Verdict::Correct
+                                                                : i == choice ? Verdict::Incorrect
+                                                                              : Verdict::Ungraded);
+        d.state.selectChoice(1 - choice);  // too late
+        QCOMPARE(d.state.selectedChoiceIndex(), choice);
+        QCOMPARE(correctAnswerCount(d.state.lesson().file), choice == 1 ? 1 : 0);
+    }
+
+    void explainsHowToContinueFromPauseAndHistory() {
+        Fixture d;
+        d.state.setPosition({1, Stage::Task, {"kill 3"}});
+        d.column.setPlaybackState(LessonPanel::PlaybackState::ViewingHistory);
+        QVERIFY(d.text("lessonVerdict").contains(u"Ctrl+End"_s));
+        d.column.setPlaybackState(LessonPanel::PlaybackState::Paused);
+        QCOMPARE(d.text("lessonVerdict"), QString());
+        d.state.setPosition({1, Stage::Playing});
+        QVERIFY(d.text("lessonVerdict").contains(u"Space"_s));
+    }
+
+    void backReturnsToStartOfStep() {
+        Fixture d;
+        QSignalSpy back(&d.column, &LessonPanel::backRequested);
+        QVERIFY(!d.button("lessonBack").isEnabled());
+        d.click("lessonChoice1");
+        d.click("lessonBack");
+        QCOMPARE(back.takeFirst().first().toInt(), 1);
+        const auto* task = d.column.findChild<QWidget*>(u"lessonTask"_s);
+        QVERIFY(task->isVisible());
+        d.state.setPosition({1, Stage::Failed});
+        QVERIFY(!task->isVisible());  // the task returns when the step is replayed
+        d.state.setPosition({2, Stage::Question});
+        d.click("lessonBack");
+        QCOMPARE(back.takeFirst().first().toInt(), 1);
+        d.state.setPosition({2, Stage::Failed});
+        d.click("lessonBack");
+        QCOMPARE(back.takeFirst().first().toInt(), 2);
+    }
+
+    /// The hint uses the labels of the node's context menu.
+    void hintNamesNodeAndMenuItem() {
+        const auto hintText = [](const std::vector<std::string>& task) {
+            return hintForTask(task, trace::Tables()).text;
+        };
+        QCOMPARE(hintText({"cut 3<->1,2,3"}), u"Click the node, then Isolate"_s);
+        QCOMPARE(hintText({"client amy at 1", "client amy: create /hello a"}),
+                 u"Click the node, then ··· > Write here"_s);
+        QVERIFY(hintForTask({"client amy at 1", "client amy: create /hello a"}, {}).node == NodeId{1});
+        QVERIFY(hintForTask({"kill 2"}, {}).node == NodeId{2});
+        QCOMPARE(hintForTask({"kill 2"}, {}).textWhenSelected, u"Click Crash"_s);
+        QCOMPARE(hintText({"heal all"}), QString());
+    }
+
+    void hintAndMoveNameSites() {
+        const std::string placement = "sites East=3,4,5 West=1,2 North=none";
+        const Sites sites = std::get<command::SetSites>(command::parse(placement).value()).sites;
+        QCOMPARE(hintForTask({"kill 1,2"}, {}, sites).text, u"Click West, then Fail site"_s);
+        QVERIFY(hintForTask({"kill 1,2"}, {}, sites).site == std::size_t{1});
+        QVERIFY(!hintForTask({"kill 2"}, {}, sites).site);
+        QCOMPARE(describeMove({.time = {}, .command = placement}, {}),
+                 u"place nodes 3, 4 and 5 in East; nodes 1 and 2 in West"_s);
+    }
+
+    /// The first page may have fewer hints and choices than the page whose replay has failed.
+    void startOverAfterEarlyFailureForgetsLaterPage() {
+        LessonState state(
+            Lesson{u"two.scenario"_s, {"Two"}, {page("first", "T"), page("second", "T")}},
+            {.kind = AttemptStart::Kind::Replay, .selectedChoice = 2, .hintCount = 3, .wasGoalReached = true});
+        std::optional<AttemptStart> next;
+        connect(&state, &LessonState::restartRequested, this,
+                [&](std::size_t, const AttemptStart& start) { next = start; });
+
+        state.setPosition({1, Stage::Failed});
+        state.startOver();
+        QCOMPARE(next.value().hintCount, std::size_t{0});
+        QCOMPARE(next->selectedChoice, -1);
+        QVERIFY(!next->wasGoalReached);
+    }
+
+    void progressIsKeyedByFileName() {
+        Fixture d;
+        d.click("lessonChoice1");
+        d.state.setPosition({1, Stage::Explanation});
+        QCOMPARE(completedPageCount(u"/elsewhere/two.scenario"_s), 1);
+        saveCompletedPageCount(u"two.scenario"_s, 0);
+        QCOMPARE(completedPageCount(u"two.scenario"_s), 1);
+        LessonList list({{u"Q"_s, u"two.scenario"_s, 2}, {u"R"_s, u"new.scenario"_s, 4}});
+        const QList<LessonCard*> cards = list.findChildren<LessonCard*>();
+        QVERIFY(cards.first()->accessibleDescription().endsWith(u"Step 2 of 2"_s));
+        QSignalSpy chosen(&list, &LessonList::lessonSelected);
+        for (LessonCard* card : cards)
+            card->click();
+        QCOMPARE(chosen.at(0), QVariantList({u"two.scenario"_s, 2}));
+        QCOMPARE(chosen.at(1), QVariantList({u"new.scenario"_s, 1}));
+    }
+
+    void searchFindsLessonsByTerm() {
+        LessonList list({{u"Q"_s, u"a.scenario"_s, 2, u"zab"_s, {u"Quorum"_s, u"Epoch"_s}},
+                         {u"R"_s, u"b.scenario"_s, 2, u"paxos"_s, {u"Ballot"_s}}});
+        list.show();
+        auto* search = list.findChild<QLineEdit*>();
+        QSignalSpy chosen(&list, &LessonList::lessonSelected);
+        search->setFocus();
+        QTest::keyClicks(search, u"ballot"_s);
+        QVERIFY(!list.findChild<LessonCard*>()->isVisible());
+        QTest::keyClick(search, Qt::Key_Return);
+        QCOMPARE(chosen.at(0), QVariantList({u"b.scenario"_s, 1}));
+        search->setText(u"paxos"_s);  // The title of its chapter.
+        QTest::keyClick(search, Qt::Key_Return);
+        QCOMPARE(chosen.value(1), chosen.at(0));
+    }
+
+    void recapListsTermsAndOffersNextLesson() {
+        Fixture d;
+        d.column.resize(d.column.width(), 200);
+        d.column.setNextLesson(u"Why?"_s);
+        d.state.setPosition({2, Stage::Explanation});
+        d.state.setPosition({2, Stage::Finished});
+        QStringList shown;
+        for (const QLabel* label : d.column.findChildren<QLabel*>())
+            if (label->isVisible()) shown << label->text();
+        for (const QString& text : {u"Recap"_s, u"summary"_s, u"Quorum"_s, u"A majority."_s, u"A paper"_s})
+            QVERIFY2(shown.contains(text), qPrintable(text));
+        QSignalSpy next(&d.column, &LessonPanel::nextLessonRequested);
+        d.click("lessonNext");
+        QCOMPARE(next.count(), 1);
+    }
+
+    /// Nodes 2 and 3 commit a write. Then node 3 crashes, and nodes 1 and 2 elect a leader.
+    void quorumDiagramShowsIntersection() {
+        SimulatorFixture bench(3);
+        for (const char* command : {"kill 1", "client ada at 3", "client ada: create /a", "kill 3", "restart 1"}) {
+            bench.executeCommand(command);
+            bench.pass(1000);
+        }
+        QuorumDiagram diagram;
+        diagram.showLatestQuorums(bench.index);
+        QCOMPARE(diagram.rows().first().label, u"First ACKs for 1:2"_s);
+        QCOMPARE(diagram.rows().last().label, u"Voted for node 2"_s);
+        QVERIFY(diagram.intersection() == NodeSet(0b100));
+    }
+
+    void worksheetHasDiagramsAndPutsAnswerKeyLast() {
+        const std::string page =
+            "ask \"question\"\n  right \"R\"\n  wrong \"W\" because \"feedback\"\n"
+            "expect leader\nexplain \"explanation\"\n";
+        QTextDocument document;
+        QString::fromStdString(test::messageOf(buildWorksheet(
+            scenario::parse("scenario \"Two\"\nexpect leader\n" + page + "kill 1\n" + page, "f").value(), document)));
+        const QString text = document.toPlainText();
+        const qsizetype answers = text.indexOf(u"Answer key: Two"_s);
+        QVERIFY(text.lastIndexOf(u"question"_s) < answers);
+        for (const QString& solution : {u"feedback"_s, u"explanation"_s})
+            QVERIFY(text.indexOf(solution) > answers);
+        const auto diagram = [&document](int number) {
+            return document.resource(QTextDocument::ImageResource, u"diagram:%1"_s.arg(number)).value<QImage>();
+        };
+        QVERIFY(!diagram(1).isNull() && !diagram(2).isNull() && diagram(1) != diagram(2));
+        QVERIFY(QString::fromStdString(test::messageOf(buildWorksheet(
+                                           scenario::parse(page + "restart 1\n" + page, "f").value(), document)))
+                    .startsWith(u"f:6"_s));
+    }
+
+    void shortPanelKeepsCorrectAndSelectedAnswers() {
+        Fixture d;
+        d.column.resize(d.column.width(), 320);
+        d.state.selectChoice(0);
+        d.state.setPosition({1, Stage::Explanation});
+        QVERIFY(d.column.choiceButtons().at(0)->isVisible());
+        QVERIFY(d.column.choiceButtons().at(1)->isVisible());
+        QVERIFY(!d.column.choiceButtons().at(2)->isVisible());
+        d.column.resize(d.column.width(), 900);
+        QVERIFY(d.column.choiceButtons().at(2)->isVisible());
+    }
+};
+
+QTEST_MAIN(TestLearn)
+
+}  // namespace tst_learn
+
+#include "tst_learn.moc"

@@ -1,0 +1,39 @@
+// Tests that splitting a text into chunks bounds Qt's work and loses nothing.
+#include <QTest>
+
+#include "app/gui/ui/widgets/long_text.h"
+
+namespace tst_long_text {
+
+using namespace qs::ui;
+using namespace Qt::StringLiterals;
+
+class TstLongText : public QObject {
+    Q_OBJECT
+
+private slots:
+    void keepsShortText() { QCOMPARE(splitIntoChunks(u"\na\n\nb\n"_s), u"\na\n\nb\n"_s); }
+
+    void makesFewShortBlocks_data() {
+        QTest::addColumn<QString>("text");
+        QTest::newRow("one line") << QString(100'000, u'x');
+        QTest::newRow("empty lines") << QString(100'000, u'\n');
+        QTest::newRow("surrogate pairs") << u"x"_s + u"😀"_s.repeated(50'000);
+    }
+    void makesFewShortBlocks() {
+        QFETCH(QString, text);
+        QString chunks = splitIntoChunks(text);
+
+        const QStringList blocks = chunks.split(u'\n');
+        QVERIFY(blocks.size() < 110);
+        for (const QString& block : blocks)
+            QVERIFY(block.size() <= 1001 && block.isValidUtf16());
+        QVERIFY(chunks.remove(ChunkBreak.toString()).replace(QChar::LineSeparator, u'\n') == text);
+    }
+};
+
+QTEST_MAIN(TstLongText)
+
+}  // namespace tst_long_text
+
+#include "tst_long_text.moc"

@@ -1,0 +1,74 @@
+// Tests the lock holder bars of the timeline.
+#include <QTest>
+
+#include "app/gui/views/timeline/holder_bars.h"
+#include "tests/support/run_fixture.h"
+
+namespace tst_holder_bars {
+
+using namespace qs;
+using namespace qs::views;
+using namespace Qt::StringLiterals;
+
+class TstHolderBars : public QObject {
+    Q_OBJECT
+
+private slots:
+    void unawareHolderOverlapsNextHolder() {
+        RunFixture b;
+        for (const std::string name : {"zoe", "yan"}) {
+            b.executeCommand("client " + name + " at 1");
+            b.executeCommand("client " + name + ": create -e -s /x-lock-");
+            b.pass(1000);
+        }
+        b.executeCommand("cut client zoe");
+        b.pass(30'000);
+        TimeBandIndex band(b.run.index.records(), b.run.index.intervals(), b.run.index.membership());
+        const auto bars = [&](const std::string& path) {
+            band.readNewRecords();
+            return lockHolderBarsOf(path, band, b.run.index, b.run.clients);
+        };
+        const std::vector<LockHolderBar> whileIsolated = bars("/");
+        QCOMPARE(whileIsolated.size(), std::size_t{3});
+        QCOMPARE(whileIsolated[1].label, u"zoe may be unaware of loss"_s);
+        QVERIFY(!whileIsolated[0].isStale && whileIsolated[1].isStale && !whileIsolated[2].isStale);
+        QVERIFY(whileIsolated[1].lane == whileIsolated[0].lane && whileIsolated[2].lane != whileIsolated[1].lane);
+        QCOMPARE(whileIsolated[1].right, whileIsolated[2].right);
+        b.executeCommand("heal all");
+        b.pass(30'000);
+        const std::vector<LockHolderBar> afterHeal = bars("/");
+        QCOMPARE(afterHeal.size(), std::size_t{3});
+        QVERIFY(afterHeal[1].isStale && afterHeal[1].right < afterHeal[2].right);
+        QVERIFY(bars("/other").empty());
+    }
+
+    /// A built-in client records its own view, so nothing has to be inferred from its connection.
+    void builtInHolderIsUnawareOnlyWhileItBelieves_data() {
+        QTest::addColumn<QString>("fault");
+        QTest::addColumn<bool>("isUnaware");
+        QTest::newRow("frozen") << u"freeze holder"_s << true;
+        QTest::newRow("crashed") << u"kill holder"_s << false;
+    }
+    void builtInHolderIsUnawareOnlyWhileItBelieves() {
+        QFETCH(QString, fault);
+        QFETCH(bool, isUnaware);
+        RunFixture b;
+        b.executeCommand("recipe lock /lock clients=2");
+        b.pass(500);
+        b.executeCommand(fault.toStdString());
+        b.pass(30'000);
+
+        TimeBandIndex band(b.run.index.records(), b.run.index.intervals(), b.run.index.membership());
+        band.readNewRecords();
+        const std::vector<LockHolderBar> bars = lockHolderBarsOf("/lock", band, b.run.index, b.run.clients);
+        QVERIFY(bars.size() >= 2 && bars.front().holderName != bars.back().holderName);
+        QCOMPARE(std::ranges::count(bars, true, &LockHolderBar::isStale), isUnaware ? 1 : 0);
+        QCOMPARE(bars[1].isStale && bars[1].right == band.totalWidth(), isUnaware);
+    }
+};
+
+QTEST_GUILESS_MAIN(TstHolderBars)
+
+}  // namespace tst_holder_bars
+
+#include "tst_holder_bars.moc"

@@ -1,0 +1,315 @@
+// Tests that an external client has the same name throughout the GUI, whether the name was assigned automatically or by
+// the user. The text that the client stores in its lock znode is shown only as data.
+#include <QAbstractButton>
+#include <QAbstractItemView>
+#include <QAction>
+#include <QLabel>
+#include <QLineEdit>
+#include <QRegularExpression>
+#include <QTemporaryDir>
+#include <QTest>
+#include <QToolTip>
+#include <map>
+#include <set>
+
+#include "app/backend/simulator/scenario_file.h"
+#include "app/backend/simulator/simulator_run.h"
+#include "app/common/net/program_names.h"
+#include "app/gui/tabs/explore/recipes/recipe_canvas.h"
+#include "app/gui/ui/frame/window_frame.h"
+#include "app/gui/views/timeline/time_band.h"
+#include "app/gui/views/topology/topology_text.h"
+#include "app/gui/views/znodes/browser/znode_panel.h"
+#include "app/gui/window/main_window.h"
+#include "app/gui/window/snapshot_window.h"
+#include "app/model/text/caption_text.h"
+#include "engine/zookeeper/codec/client_protocol.h"
+#include "tests/support/debug_pages.h"
+#include "tests/support/sliced_work.h"
+#include "tests/support/temporary_settings.h"
+
+namespace tst_client_name_display {
+
+using namespace qs;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::net;
+using namespace qs::shell;
+using namespace qs::ui;
+using namespace qs::views;
+using namespace qs::workspaces;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The texts shown in a window, keyed by UI location.
+using TextsByLocation = std::map<QString, QStringList>;
+
+void addRows(const QAbstractItemModel& model, const QModelIndex& parent, QStringList& out) {
+    for (int row = 0; row < model.rowCount(parent); ++row) {
+        for (int column = 0; column < model.columnCount(parent); ++column)
+            for (const int role : {Qt::DisplayRole, Qt::ToolTipRole})
+                out << model.index(row, column, parent).data(role).toString();
+    }
+}
+
+/// Returns the texts of the visible labels, buttons and lists in `widget`.
+QStringList textsIn(const QWidget& widget) {
+    QStringList out;
+    for (const QWidget* each : widget.findChildren<QWidget*>()) {
+        if (!each->isVisible()) continue;
+        out << each->toolTip() << each->accessibleDescription();
+        if (const auto* label = qobject_cast<const QLabel*>(each)) out << label->text();
+        if (const auto* button = qobject_cast<const QAbstractButton*>(each)) out << button->text();
+        const auto* view = qobject_cast<const QAbstractItemView*>(each);
+        if (view && view->model() && !view->inherits("QHeaderView")) addRows(*view->model(), {}, out);
+    }
+    return out;
+}
+
+void addDebug(MainWindow& window, TextsByLocation& out) {
+    for (const QString& name : {u"sessionTree"_s, u"requestTable"_s}) {
+        const QWidget* page = window.findChild<QWidget*>(u"debugPage"_s);
+        addRows(*page->findChild<QAbstractItemView*>(name)->model(), {}, out[name]);
+    }
+    for (const QString& name : {u"lockWords"_s, u"testedClient"_s})
+        out[name] << window.findChild<QLabel*>(name)->text();
+    out[u"fault button"_s] << window.findChild<QAbstractButton*>(u"faultCutAll"_s)->toolTip();
+    const auto* band = window.findChild<TimeBand*>();
+    for (const TimeBandEvent& stop : band->bandIndex().events())
+        out[u"marks"_s] << band->labelOf(stop);
+}
+
+TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& live) {
+    TextsByLocation out;
+    const auto settle = [&live] {
+        emit live.refreshRequested();
+        test::finishLayout();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    };
+    test::openDebugPage(window, "showPrograms");
+    settle();
+    addDebug(window, out);
+    window.findChild<QAbstractButton*>(u"showLock"_s)->click();
+    settle();
+    const RecipeScene& lock = window.findChild<RecipeCanvas*>()->scene();
+    for (const RecipeCard& card : lock.cards)
+        out[u"lock"_s] << lock.subtitle << card.title << card.stateText << card.znodeData << card.toolTip;
+    for (const LockHolderBar& bar : window.findChild<TimeBand*>()->holderBars())
+        out[u"bars"_s] << bar.label;
+    window.frame().open(u"explore"_s);
+    PanelColumn& panels = window.frame().panelColumn();
+    for (const QString& name : {u"faults"_s, u"events"_s}) {
+        panels.open(name);
+        settle();
+        out[name] = textsIn(*panels.panel(name));
+    }
+    out[u"topology"_s] << TopologyText::describeTopology(run.index, run.clients.requests);
+    for (const Caption& caption : run.index.captions().captions())
+        out[u"captions"_s] << captionText(caption, run.index, run.clients.requests).title;
+    return out;
+}
+
+/// Checks that every location mentions `name` and that none matches `others`, except in znode data and past commands.
+void checkNames(const TextsByLocation& locations, const QString& name, const QString& others) {
+    const QRegularExpression quoted(u"(data \"|= )worker-.*|command.*: .*"_s);
+    for (const auto& [location, texts] : locations) {
+        const QString all = texts.join(u'\n').remove(quoted);
+        QVERIFY2(all.contains(name), qPrintable(location + u" lacks the name: "_s + all));
+        const QStringList problems = all.split(u'\n').filter(QRegularExpression(others));
+        QVERIFY2(problems.isEmpty(), qPrintable(location + u": "_s + problems.join(u'\n')));
+    }
+}
+
+/// A main window on a simulator, with external clients that behave like kazoo.
+struct Fixture : CommandSink {
+    test::TemporarySettings settings;
+    ThemeManager theme;
+    LanguageManager language{u"en"_s};
+    SimulatorRun lab{simulator::SimulatorConfig{}};
+    Run run{lab.simulator().ensembleSettings()};
+    LiveStatus live;
+    QStringList submitted;
+    MainWindow window{{}, ViewContext{run, *this, live}, theme, language};
+    std::set<qint64> ended;  ///< processes that have exited
+    ProgramNames programs{[this](qint64 process) { return !ended.contains(process); }};
+
+    Fixture() {
+        window.resize(1440, 900);
+        window.show();
+        advance(3000);
+    }
+    void submit(const command::Command& command) override {
+        submitted << QString::fromStdString(command::format(command));
+    }
+    void advance(int millis) {
+        lab.runUntil(lab.simulator().now() + VirtualTime::ofMs(millis));
+        window.appendBatch(lab.takeBatch());
+    }
+    void execute(const std::string& text) {
+        QVERIFY2(lab.execute(command::parse(text).value(), trace::CommandSource::User, false), text.c_str());
+        advance(500);
+    }
+    void executeExternal(const command::Command& command) {
+        QVERIFY(lab.execute(command, trace::CommandSource::ExternalClient, false));
+    }
+    /// Opens a session for the client `name` and requests the lock, with `identifier` as the znode data.
+    void join(std::uint32_t number, const std::string& name, const std::string& identifier) {
+        const ConnectionId connection{number};
+        codec::ConnectRequest request;
+        request.timeoutMs = 30'000;
+        executeExternal(command::OpenClientConnection{connection, NodeId{1}});
+        executeExternal(command::NameClient{connection, name});
+        executeExternal(command::SendClientBytes{connection, codec::encodeConnectRequest(request)});
+        advance(200);
+        constexpr std::int32_t EphemeralSequential = 3;
+        const tree::CreateRequest create{
+            "/f00__lock__", tree::Data(identifier), {{tree::AllPermissions, "world", "anyone"}}, EphemeralSequential};
+        executeExternal(command::SendClientBytes{connection, codec::encodeRequest(1, create)});
+        advance(200);
+    }
+    /// Simulates starting `worker.py IDENTIFIER`. `number` is both its process ID and its connection ID.
+    void start(std::uint32_t number, const char* identifier) {
+        const auto useOf = [this](const std::string& name) { return lab.simulator().clientNameStatus(name); };
+        join(number, programs.chooseName({"worker", number, identifier}, useOf), identifier);
+    }
+    void kill(std::uint32_t number) {
+        executeExternal(command::CloseClientConnection{ConnectionId{number}});
+        ended.insert(number);
+    }
+    void rename(std::uint32_t number, const std::string& before, const std::string& name) {
+        execute("name conn " + std::to_string(number) + ' ' + name);
+        programs.rename(before, name);
+    }
+    QAbstractItemView& sessions() {
+        test::openDebugPage(window, "showPrograms");
+        emit live.refreshRequested();
+        return *window.findChild<QWidget*>(u"debugPage"_s)->findChild<QAbstractItemView*>(u"sessionTree"_s);
+    }
+    QString rows() {
+        QStringList out;
+        const QAbstractItemModel& model = *sessions().model();
+        for (int row = 0; row < model.rowCount(); ++row)
+            out << model.index(row, 0).data().toString();
+        return out.join(u", "_s);
+    }
+    TextsByLocation texts() { return collectTexts(window, run, live); }
+};
+
+}  // namespace
+
+class TestClientNameDisplay : public QObject {
+    Q_OBJECT
+private slots:
+    void nameIsConsistentAfterNewSessionRenameAndReplay() {
+        Fixture b;
+        b.join(1, "python3", "worker-a");
+        b.join(3, "java", "worker-b");
+        b.execute("delay client python3 10ms");
+        const TextsByLocation first = b.texts();
+        checkNames(first, u"python3"_s, u"worker-"_s);
+        for (const QString& location : {u"lock"_s, u"lockWords"_s})
+            QVERIFY(first.at(location).join(u'\n').contains(u"data \"worker-a\""_s));
+
+        b.execute("expire client python3");
+        b.join(5, "python3", "worker-a");
+        checkNames(b.texts(), u"python3"_s, u"worker-|python3 #"_s);
+
+        b.execute("name conn 5 billing");
+        checkNames(b.texts(), u"billing"_s, u"worker-|python3"_s);
+        auto* console = b.window.findChild<QLineEdit*>(u"console"_s);
+        console->setText(u"expire client b"_s);
+        QTest::keyClick(console, Qt::Key_Tab);
+        QCOMPARE(console->text().trimmed(), u"expire client billing"_s);
+
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"saved.scenario"_s);
+        QVERIFY(
+            writeScenario(file, QString::fromStdString(b.lab.commandLog().toScenarioText({}, b.lab.currentPosition())))
+                .ok());
+        const auto saved = SnapshotWindow::open({file, b.lab.simulator().now(), {}, u"en"_s});
+        QVERIFY(saved.ok());
+        SnapshotWindow& again = **saved;
+        again.run().viewState.selectClient("billing");
+        checkNames(collectTexts(again.window(), again.run(), again.liveStatus()), u"billing"_s, u"worker-|python3"_s);
+    }
+
+    void restartedClientsKeepNamesRowsAndHistory() {
+        Fixture b;
+        b.start(1, "worker-a");
+        b.start(3, "worker-b");
+        b.rename(1, "worker", "ann");
+        QCOMPARE(b.rows(), u"ann, worker-2"_s);
+        b.kill(1);
+        b.kill(3);
+        b.advance(5000);
+        b.start(5, "worker-b");
+        b.start(7, "worker-a");
+        QCOMPARE(b.rows(), u"ann #1, ann, worker-2 #1, worker-2"_s);
+        b.advance(5500);  // the old sessions expire, because the simulator caps timeouts at 10 s
+        b.rename(5, "worker-2", "bob");
+        QCOMPARE(b.rows(), u"ann, bob"_s);
+        const TextsByLocation locations = b.texts();
+        const QString line = locations.at(u"lockWords"_s).first();
+        QVERIFY2(line.startsWith(u"bob holds lock /. The lock's znode contains data \"worker-b\".\n"_s),
+                 qPrintable(line));
+        QVERIFY2(line.contains(u" lost the lock earlier. "_s), qPrintable(line));
+        QVERIFY(locations.at(u"bars"_s).first().startsWith(u"held by ann #1"_s));
+        QVERIFY(locations.at(u"events"_s).join(u'\n').contains(u"name conn 5 bob (worker-2 renamed to bob)"_s));
+    }
+
+    void shortExpiryMarkerShowsClientName() {
+        Fixture b;
+        b.start(1, "worker-a");
+        b.execute("expire client worker");
+        const auto* band = b.window.findChild<TimeBand*>();
+        const auto& stops = band->bandIndex().events();
+        const auto lost = std::ranges::find(stops, TimeBandEvent::Kind::SessionExpired, &TimeBandEvent::kind);
+        QVERIFY(lost != stops.end());
+        QCOMPARE(band->labelOf(*lost, true), u"worker"_s);
+    }
+
+    void renameEditorSurvivesListUpdates() {
+        Fixture b;
+        b.start(1, "worker-a");
+        QAbstractItemView& view = b.sessions();
+        auto* rename = view.parentWidget()->findChild<QAction*>(u"sessionRename"_s);
+        QVERIFY(view.actions().contains(rename));
+        for (const QString& name : {u"worker"_s, u"ann"_s}) {  // an unchanged name submits no command
+            view.setCurrentIndex(view.model()->index(0, 1));
+            rename->trigger();
+            auto* field = qobject_cast<QLineEdit*>(view.indexWidget(view.model()->index(0, 0)));
+            QVERIFY(field);
+            for (const QChar key : name) {
+                QTest::keyClicks(field, QString(key));
+                b.advance(300);
+                emit b.live.refreshRequested();
+            }
+            QCOMPARE(field->text(), name);
+            QTest::keyClick(field, Qt::Key_Return);
+            QCoreApplication::processEvents();
+        }
+        QCOMPARE(b.submitted, QStringList{u"name conn 1 ann"_s});
+    }
+
+    void f2RenamesClientAndRejectsInvalidCharacters() {
+        Fixture b;
+        b.start(1, "worker-a");
+        QAbstractItemView& view = b.sessions();
+        QVERIFY(QTest::qWaitForWindowActive(&b.window));
+        view.setCurrentIndex(view.model()->index(0, 0));
+        view.setFocus();
+        QTest::keyClick(&view, Qt::Key_F2);
+        auto* field = qobject_cast<QLineEdit*>(view.indexWidget(view.model()->index(0, 0)));
+        QVERIFY(field);
+        QTest::keyClicks(field, u"a b"_s);
+        QCOMPARE(field->text(), u"ab"_s);
+        QVERIFY(QToolTip::text().contains(u"a-z"_s));
+    }
+};
+
+QTEST_MAIN(TestClientNameDisplay)
+
+}  // namespace tst_client_name_display
+
+#include "tst_client_name_display.moc"

@@ -1,0 +1,321 @@
+// Tests that all text in the main window fits its widget and that no widget overflows or overlaps another. Covers both
+// languages, small and large screens, and every panel. Also tests that the Chinese UI contains no English.
+#include <QCoreApplication>
+#include <QFileInfo>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTabWidget>
+#include <QTableView>
+#include <QTableWidget>
+#include <QTest>
+#include <QTreeView>
+
+#include "app/gui/tabs/compare/compare_page.h"
+#include "app/gui/tabs/compare/compare_topology_view.h"
+#include "app/gui/tabs/compare/metric_table.h"
+#include "app/gui/ui/frame/caption_bar.h"
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/views/events/event_list.h"
+#include "app/gui/window/presenter_mode.h"
+#include "engine/base/phrases.h"
+#include "tests/support/batches.h"
+#include "tests/support/clipped_text.h"
+#include "tests/support/compare_pages.h"
+#include "tests/support/debug_pages.h"
+#include "tests/support/misplaced.h"
+#include "tests/support/sliced_work.h"
+#include "tests/support/widget_text.h"
+#include "tests/support/window_pages.h"
+
+namespace tst_clipped_labels {
+
+using namespace qs;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::shell;
+using namespace qs::ui;
+using namespace qs::views;
+using namespace qs::workspaces;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+std::unique_ptr<SnapshotWindow> openAtFourSeconds(const QString& language, const QString& scenario, QSize size = {}) {
+    const QString file = QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/%1.scenario").arg(scenario);
+    auto opened = SnapshotWindow::open({file, VirtualTime::ofMs(4000), {}, language, size});
+    if (!opened) qFatal("%s", opened.error().message().c_str());
+    return std::move(opened).value();
+}
+
+}  // namespace
+
+class TestClippedLabels : public QObject {
+    Q_OBJECT
+private slots:
+    void allTextFits_data() {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<QString>("scenario");
+        QTest::addColumn<QSize>("size");
+        for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
+            for (const QString& scenario : {u"wiped_disk_loses_a_write"_s, u"sessions_and_ephemerals"_s}) {
+                for (const QSize size : {QSize(), QSize(1280, 720), QSize(1440, 900), QSize(1920, 1080)}) {
+                    const QString sizeName =
+                        size.isValid() ? u"%1x%2"_s.arg(size.width()).arg(size.height()) : u"minimum"_s;
+                    QTest::newRow(qPrintable(u"%1 %2 %3"_s.arg(language, scenario, sizeName)))
+                        << language << scenario << size;
+                }
+            }
+        }
+    }
+    void allTextFits() {
+        QFETCH(QString, language);
+        QFETCH(QString, scenario);
+        QFETCH(QSize, size);
+        const auto scene = openAtFourSeconds(language, scenario, size);
+        if (!size.isValid()) test::makeSmall(*scene);
+        QStringList problems;
+        const auto inspect = [&] {
+            problems << test::clippedTexts(scene->window());
+            // In a narrow window, the panels overlay the topology view.
+            if (size.isValid()) problems << test::misplacedWidgets(scene->window());
+        };
+        test::eachPage(*scene, inspect);
+        // The test screen is smaller than the minimum window size, so the Start tab would be too small.
+        if (size.isValid()) {
+            for (const QString& workspace : {u"start"_s, u"recipes"_s, u"compare"_s, u"debug"_s}) {
+                scene->window().openPage(workspace);
+                scene->waitForStableLayout();
+                inspect();
+            }
+            test::openDebugPage(scene->window(), "showPrograms");
+            scene->waitForStableLayout();
+            inspect();
+        }
+        problems.removeDuplicates();
+        QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
+    }
+
+    /// Checks every lesson page in its longest state, which is the explanation after a wrong answer.
+    void lessonsFit_data() {
+        QTest::addColumn<QString>("file");
+        QTest::addColumn<int>("pages");
+        for (const BuiltInScenario& each : listBuiltInScenarios())
+            if (each.pageCount > 0)
+                QTest::newRow(qPrintable(QFileInfo(each.file).baseName()))
+                    << each.file << static_cast<int>(each.pageCount);
+    }
+    void lessonsFit() {
+        QFETCH(QString, file);
+        QFETCH(int, pages);
+        for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
+            for (int page = 1; page <= pages; ++page) {
+                const LessonPosition place{static_cast<std::size_t>(page), LessonPosition::Stage::Explanation};
+                auto opened = SnapshotWindow::open({file, {}, {}, language, {1280, 720}, {}, place});
+                QVERIFY(opened.ok());
+                const QStringList problems =
+                    test::clippedTexts((*opened)->window()) + test::misplacedWidgets((*opened)->window());
+                QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
+            }
+        }
+    }
+
+    /// Checks a comparison before it starts, while it runs, during a partition and after healing.
+    void comparisonsFit_data() {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<QSize>("size");
+        for (const QString& language : {u"en"_s, u"zh_CN"_s})
+            for (const QSize size : {QSize(1280, 720), QSize(1440, 900)})
+                QTest::newRow(qPrintable(u"%1 %2"_s.arg(language).arg(size.width()))) << language << size;
+    }
+    void comparisonsFit() {
+        QFETCH(QString, language);
+        QFETCH(QSize, size);
+        const auto scene = openAtFourSeconds(language, u"zab_overview"_s, size);
+        ComparePage* page = &test::openPartitionPage(scene->window());
+        page->comparisonThread().setSpeed(20);
+        QStringList problems;
+        const auto inspect = [&](const char* button, VirtualTime span) {
+            if (button) page->findChild<QAbstractButton*>(QLatin1String(button))->click();
+            const VirtualTime until = page->displayedState() ? page->displayedState()->now + span : VirtualTime();
+            QVERIFY(QTest::qWaitFor([&] { return page->displayedState() && page->displayedState()->now >= until; },
+                                    60'000));
+            scene->waitForStableLayout();
+            problems << test::clippedTexts(*page) << test::misplacedWidgets(*page);
+            for (const MetricTable* metrics : page->findChildren<MetricTable*>())
+                problems << metrics->elidedTexts();
+            if (language != u"en"_s) problems << test::englishIn(*page);
+        };
+        inspect(nullptr, {});
+        inspect(nullptr, VirtualTime::ofMs(4000));
+        inspect("compareCut", VirtualTime::ofMs(8000));
+        inspect("compareHeal", VirtualTime::ofMs(4000));
+        QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
+    }
+
+    /// Checks a comparison on a 1280x720 projector, controlled only by the presenter keys.
+    void comparisonsFitInPresenterMode_data() { eventTimesFit_data(); }
+    void comparisonsFitInPresenterMode() {
+        QFETCH(QString, language);
+        const auto scene = openAtFourSeconds(language, u"zab_overview"_s, {1280, 720});
+        MainWindow& window = scene->window();
+        window.presenterMode().setPresenting(true);
+        window.setWindowState(Qt::WindowNoState);
+        window.resize(1280, 720);
+        test::openDeploymentsPage(window);
+        QTest::keyClick(&window, Qt::Key_D);
+        auto* page = window.findChild<ComparePage*>();
+        QVERIFY(page->isVisible());
+        page->comparisonThread().setSpeed(20);
+        QVERIFY(QTest::qWaitFor([&] { return page->displayedState() != nullptr; }, 60'000));
+        for (const auto& [key, sides] : {std::pair(Qt::Key_C, 2), {Qt::Key_H, 0}, {Qt::Key_M, 3}}) {
+            QTest::keyClick(&window, key);
+            const auto hasSides = [&, wanted = sides] {
+                return std::ssize(page->displayedState()->systems[0].scene.sides) == wanted;
+            };
+            QVERIFY(QTest::qWaitFor(hasSides, 60'000));
+            const VirtualTime until = page->displayedState()->now + VirtualTime::ofMs(6000);
+            QVERIFY(QTest::qWaitFor([&] { return page->displayedState()->now >= until; }, 60'000));
+            scene->waitForStableLayout();
+            QStringList problems = test::clippedTexts(*page) + test::misplacedWidgets(*page);
+            for (const MetricTable* metrics : page->findChildren<MetricTable*>())
+                problems << metrics->elidedTexts();
+            for (const QLabel* label : page->findChildren<QLabel*>())
+                if (const auto* line = dynamic_cast<const ElidedLabel*>(label); line && line->isElided())
+                    problems << line->text();
+            constexpr int MaxTitleWidth = 108;  // next to the icon, with three sides
+            for (const SystemState& system : page->displayedState()->systems)
+                for (const PartitionSideItem& side : system.scene.sides)
+                    if (sides == 3 &&
+                        QFontMetrics(uiFont(FontSize::Small, true)).size(0, side.twoLineTitle).width() > MaxTitleWidth)
+                        problems << side.twoLineTitle;
+            QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
+            for (const CompareTopologyView* view : page->findChildren<CompareTopologyView*>())
+                QVERIFY2(view->nodeLayout().nodeRadius >= 28,
+                         qPrintable(QString::number(view->nodeLayout().nodeRadius)));
+        }
+        window.presenterMode().setPresenting(false);
+    }
+
+    void eventTimesFit_data() {
+        QTest::addColumn<QString>("language");
+        QTest::newRow("en") << u"en"_s;
+        QTest::newRow("zh_CN") << u"zh_CN"_s;
+    }
+    void eventTimesFit() {
+        QFETCH(QString, language);
+        const auto scene = openAtFourSeconds(language, u"five_nodes_split"_s);
+        scene->window().frame().panelColumn().open(u"events"_s);
+        test::finishSlicedWork();
+        scene->waitForStableLayout();
+        const auto* table = scene->window().findChild<QTableView*>(u"eventTable"_s);
+        QVERIFY(table->model()->rowCount() > 20);
+        for (int row = 0; row < table->model()->rowCount(); ++row) {
+            const QModelIndex cell = table->model()->index(row, EventLogModel::Time);
+            QVERIFY2(table->sizeHintForIndex(cell).width() <= table->columnWidth(EventLogModel::Time),
+                     qPrintable(cell.data().toString()));
+        }
+    }
+
+    void znodeTreeShowsAtLeastSixRows() {
+        const auto scene = openAtFourSeconds(u"en"_s, u"zab_overview"_s, {1280, 720});
+        scene->window().frame().panelColumn().open(u"znodes"_s);
+        scene->waitForStableLayout();
+        const auto* tree = scene->window().findChild<QTreeView*>(u"znodeTree"_s);
+        const int row = tree->visualRect(tree->model()->index(0, 0)).height();
+        QVERIFY2(tree->viewport()->height() >= 6 * row, qPrintable(QString::number(tree->viewport()->height())));
+    }
+
+    void chineseUiContainsNoEnglish_data() {
+        QTest::addColumn<QString>("scenario");
+        QTest::newRow("invariants hold") << u"sessions_and_ephemerals"_s;
+        QTest::newRow("an invariant is violated") << u"wiped_disk_loses_a_write"_s;
+    }
+    void chineseUiContainsNoEnglish() {
+        QFETCH(QString, scenario);
+        const auto scene = openAtFourSeconds(u"zh_CN"_s, scenario);
+        QCOMPARE(scene->run().index.violations().empty(), scenario == u"sessions_and_ephemerals"_s);
+        scene->run().eventLog.setShowAllRecords(true);
+        test::finishSlicedWork();
+        scene->liveStatus().setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 10});
+        QVERIFY(scene->run().eventLog.rowCount() > 200);
+        QStringList english;
+        test::eachPage(*scene, [&] { english << test::englishIn(scene->window()); });
+        for (const QLabel* label : scene->window().findChildren<QLabel*>(u"invariantMessage"_s))
+            if (label->text().contains(u"bytes"_s)) english << label->text();
+        english.removeDuplicates();
+        QVERIFY2(english.isEmpty(), qPrintable(english.join(u'\n')));
+    }
+
+    void scenarioTextFollowsUiLanguage() {
+        const auto scene = openAtFourSeconds(u"zh_CN"_s, u"sessions_and_ephemerals"_s);
+        QCOMPARE(scene->window().windowTitle(), u"会话与临时节点 - Quorumscope"_s);
+        const QString caption = scene->window().findChild<CaptionBar*>()->caption().description;
+        QVERIFY2(caption.contains(u"“节点 2 也崩溃。"_s), qPrintable(caption));
+    }
+
+    /// Tests that clippedTexts() detects every kind of clipped text.
+    void detectsClippedText() {
+        QWidget window;
+        auto* row = new QHBoxLayout(&window);
+        const auto add = [row](QWidget* widget) {
+            row->addWidget(widget);
+            return widget;
+        };
+        auto* box = new QComboBox;
+        box->addItem(u"a choice"_s);
+        auto* tabs = new QTabBar;
+        tabs->addTab(u"a tab"_s);
+        tabs->setUsesScrollButtons(false);
+        auto* table = new QTableWidget(1, 1);
+        table->setHorizontalHeaderLabels({u"a header"_s});
+        table->verticalHeader()->hide();
+        auto* wrapped = new QLabel(u"some words that wrap"_s);
+        wrapped->setWordWrap(true);
+        auto* line = new QLineEdit(u"a line"_s);
+        line->setReadOnly(true);
+        const QList<QWidget*> narrow{add(new QLabel(u"a label"_s)),
+                                     add(new QPushButton(u"a button"_s)),
+                                     add(box),
+                                     add(tabs),
+                                     add(wrapped),
+                                     add(line)};
+        add(table);
+        window.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&window));
+        QCOMPARE(test::clippedTexts(window), QStringList());
+        for (QWidget* widget : narrow)
+            widget->setFixedSize(20, 10);
+        table->setColumnWidth(0, 20);
+        QTRY_COMPARE(wrapped->width(), 20);
+        const QString found = test::clippedTexts(window).join(u'\n');
+        for (const QString& text :
+             {u"a label"_s, u"a button"_s, u"a choice"_s, u"a tab"_s, u"some words"_s, u"a line"_s, u"a header"_s})
+            QVERIFY2(found.contains(text), qPrintable(text + u" is not among\n"_s + found));
+    }
+
+    /// Tests misplacedWidgets() itself.
+    void detectsMisplacedWidgets() {
+        QWidget window;
+        window.resize(300, 200);
+        QWidget left(&window);
+        QWidget right(&window);
+        left.setGeometry(0, 0, 150, 200);
+        right.setGeometry(150, 0, 150, 200);
+        window.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&window));
+        QCOMPARE(test::misplacedWidgets(window), QStringList());
+        right.move(149, 0);
+        QCOMPARE(test::misplacedWidgets(window).size(), 1);
+        right.move(151, 0);
+        QCOMPARE(test::misplacedWidgets(window).size(), 1);
+    }
+};
+
+QTEST_MAIN(TestClippedLabels)
+
+}  // namespace tst_clipped_labels
+
+#include "tst_clipped_labels.moc"

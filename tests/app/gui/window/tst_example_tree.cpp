@@ -1,0 +1,112 @@
+// Tests the state in which a new simulation starts.
+#include <QTableView>
+#include <QTest>
+
+#include "app/backend/simulator/example_tree.h"
+#include "app/backend/simulator/scenario_file.h"
+#include "app/common/language_manager.h"
+#include "app/gui/window/host_window.h"
+#include "app/gui/window/live_session.h"
+#include "app/gui/window/main_window.h"
+#include "app/gui/window/theme_manager.h"
+#include "tests/support/temporary_settings.h"
+
+namespace tst_example_tree {
+
+using namespace qs;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::shell;
+using namespace qs::workspaces;
+using namespace Qt::StringLiterals;
+
+class TstExampleTree : public QObject {
+    Q_OBJECT
+
+private slots:
+    void opensWithWatchesAndNoUnsavedWork_data() {
+        QTest::addColumn<Protocol>("protocol");
+        QTest::addColumn<int>("voters");
+        QTest::newRow("zab") << Protocol::Zab << 3;
+        QTest::newRow("one node") << Protocol::Zab << 1;
+        QTest::newRow("multipaxos") << Protocol::MultiPaxos << 5;
+        QTest::newRow("raft") << Protocol::Raft << 9;
+    }
+    void opensWithWatchesAndNoUnsavedWork() {
+        QFETCH(Protocol, protocol);
+        QFETCH(int, voters);
+        EnsembleOptions wanted;
+        wanted.simulatorConfig.protocol = protocol;
+        wanted.simulatorConfig.voterCount = voters;
+        wanted.clientPort = 0;
+        SimulatorBackendOptions last;
+        LiveSession session(backendOptionsFor(wanted, last), m_host, m_theme, m_language, {});
+
+        const auto* active = session.window().findChild<QTableView*>(u"activeWatches"_s);
+        QTRY_COMPARE(active->model()->rowCount(), 3);
+        QVERIFY(active->isVisible());
+        QCOMPARE(session.window().findChild<QTableView*>(u"firedWatches"_s)->model()->rowCount(), 0);
+        QCOMPARE(session.run().index.clients().size(), 2U);
+        QVERIFY(!session.run().hasUnsavedChanges());
+    }
+
+    void fiveNodesLeaveFirstNodeToWriter() {
+        simulator::SimulatorConfig config;
+        config.voterCount = 5;
+        SimulatorRun run{config};
+        createExampleTree(run);
+        TraceIndex index(run.simulator().ensembleSettings());
+        index.append(run.takeBatch());
+
+        NodeSet used;
+        for (const auto& [id, client] : index.clients())
+            used.insert(client.node);
+        QCOMPARE(used.size(), 2);
+        QVERIFY(!used.contains(NodeId{1}));
+    }
+
+    void everyProtocolRepeatsTheSavedCommands() {
+        SimulatorRun original{simulator::SimulatorConfig()};
+        createExampleTree(original);
+        for (const Protocol protocol : {Protocol::Zab, Protocol::MultiPaxos, Protocol::Raft}) {
+            scenario::Scenario saved = original.toScenario().value();
+            saved.config.protocol = protocol;
+            SimulatorRun copy(saved);
+            copy.runUntil(VirtualTime::ofMs(20'000));
+            TraceIndex index(copy.simulator().ensembleSettings());
+            index.append(copy.takeBatch());
+            const tree::Tree& tree = index.node(index.leader()).tree;
+            QVERIFY(tree.find("/hello") && tree.find("/workers/w-0000000000"));
+        }
+    }
+
+    void apStoreRepeatsOnlyWhatItCanServe() {
+        SimulatorRun original{simulator::SimulatorConfig()};
+        createExampleTree(original);
+        simulator::SimulatorConfig store;
+        store.protocol = Protocol::Eventual;
+        const trace::Batch repeated = repeatCommands(original.takeBatch(), original.simulator().tables(), store,
+                                                     [](VirtualTime, const QString& text) { QFAIL(qPrintable(text)); });
+
+        int responseCount = 0;
+        for (const trace::Record& record : repeated.records) {
+            const auto* response = trace::as<trace::ClientReturn>(record);
+            if (!response) continue;
+            QVERIFY(response->error == tree::ErrorCode::Ok);
+            ++responseCount;
+        }
+        QCOMPARE(responseCount, 2);
+    }
+
+private:
+    test::TemporarySettings m_settings;
+    ThemeManager m_theme;
+    LanguageManager m_language{u"en"_s};
+    HostWindow m_host;
+};
+
+QTEST_MAIN(TstExampleTree)
+
+}  // namespace tst_example_tree
+
+#include "tst_example_tree.moc"

@@ -1,0 +1,366 @@
+// Renders every tab with every panel, and every captioned moment of a run with faults. Covers the normal window and
+// presenter mode, a projector and a large screen, both languages, and 3, 5 and 9 nodes. Also renders the lessons, and
+// two runs side by side.
+#include <QDirIterator>
+#include <QMenuBar>
+#include <QTemporaryFile>
+#include <QTest>
+
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/widgets/label.h"
+#include "app/gui/views/topology/topology_canvas.h"
+#include "app/gui/views/txn_log/log_grid.h"
+#include "app/gui/window/presenter_mode.h"
+#include "app/model/run/branch_comparison.h"
+#include "tests/support/clipped_text.h"
+#include "tests/support/compare_pages.h"
+#include "tests/support/debug_pages.h"
+#include "tests/support/painted_text.h"
+#include "tests/support/temporary_settings.h"
+#include "tests/support/window_pages.h"
+
+namespace tst_window_layout {
+
+using namespace qs;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::shell;
+using namespace qs::ui;
+using namespace qs::views;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns the words of all texts of the application.
+QSet<QString> readVocabulary() {
+    QSet<QString> out{u"amy"_s, u"bob"_s, u"cem"_s};
+    const QRegularExpression word(u"[A-Za-z]{2,}|\\ba\\b"_s);
+    QDirIterator files(QStringLiteral(QS_SOURCE_DIR "/resources"), {u"*.ts"_s, u"*.scenario"_s}, QDir::Files,
+                       QDirIterator::Subdirectories);
+    while (files.hasNext()) {
+        QFile file(files.next());
+        if (!file.open(QIODevice::ReadOnly)) qFatal("%s", qPrintable(file.fileName()));
+        const QString text = QString::fromUtf8(file.readAll()).remove(u"&amp;"_s).replace(u"(s)"_s, u"s"_s);
+        for (const QRegularExpressionMatch& match : word.globalMatch(text))
+            out << match.captured();
+    }
+    return out;
+}
+
+constexpr VirtualTime RunEnd = VirtualTime::ofMs(13'000);
+
+QString runWithFaults(int nodes) {
+    return uR"(ensemble zab replicas=%1
+at 1s client amy at 1
+client amy: create /hello "a"
+at 2s kill leader
+at 3s restart all
+at 4s client amy: set /hello "b"
+at 5s cut leader<->all
+at 9s heal all
+at 11s recipe lock /lock clients=3
+at 13s
+)"_s.arg(nodes);
+}
+
+std::unique_ptr<SnapshotWindow> openRun(int nodes, const QString& language = u"en"_s, QSize size = {1280, 720}) {
+    QTemporaryFile file;
+    if (!file.open()) qFatal("no temporary file");
+    file.write(runWithFaults(nodes).toUtf8());
+    file.flush();
+    return SnapshotWindow::open({file.fileName(), RunEnd, {}, language, size}).value();
+}
+
+void setPresenting(MainWindow& window, bool presents, QSize size = {1280, 720}) {
+    window.presenterMode().setPresenting(presents);
+    window.setWindowState(Qt::WindowNoState);
+    window.resize(size);
+}
+
+/// Shows another protocol beside the run of a window, for the lifetime of this object.
+class RivalRun {
+public:
+    RivalRun(SnapshotWindow& scene, const simulator::SimulatorConfig& own, RivalProtocol rival,
+             const trace::Batch& trace)
+        : m_branches(scene.liveStatus().branches()),
+          m_config(scenario::withProtocol(own, rival)),
+          m_comparison(scene.run(), scene.liveStatus(), rival, simulator::Simulator(m_config).ensembleSettings()) {
+        m_branches.setProtocols({{own.protocol, own.variant}, rival});
+        m_comparison.context().run.append(
+            repeatCommands(trace, scene.run().index.tables(), m_config,
+                           std::bind_front(&BranchComparison::noteRefusal, &m_comparison)));
+        m_branches.setComparison(&m_comparison);
+    }
+    ~RivalRun() { m_branches.setComparison(nullptr); }
+
+private:
+    BranchState& m_branches;
+    const simulator::SimulatorConfig m_config;
+    BranchComparison m_comparison;
+};
+
+/// Describes each log that does not show the entry that its caption discusses.
+QStringList hiddenSubjects(const QWidget& window) {
+    QStringList out;
+    for (const LogGrid* log : window.findChildren<LogGrid*>()) {
+        if (!log->isVisible() || !log->subjectColumn()) continue;
+        const GridGeometry grid = log->gridGeometry();
+        const GridCell cell{0, *log->subjectColumn()};
+        if (!grid.bodyRect().contains(grid.cellRect(cell))) out << log->content().details(cell).title + u" is hidden"_s;
+    }
+    return out;
+}
+
+int countItems(const QList<QAction*>& actions) {
+    int out = 0;
+    for (const QAction* action : actions)
+        if (action->isVisible() && !action->isSeparator())
+            out += 1 + (action->menu() ? countItems(action->menu()->actions()) : 0);
+    return out;
+}
+
+}  // namespace
+
+class TestWindowLayout : public QObject {
+    Q_OBJECT
+
+    const test::TemporarySettings m_settings;
+    const QSet<QString> m_vocabulary = readVocabulary();
+    QStringList m_problems;
+
+    /// Collects the problems of what the window shows, and saves a picture if there is a new one.
+    void inspect(SnapshotWindow& scene) {
+        scene.waitForStableLayout();
+        // A background job may have delivered its result in the last pass. This lays it out, and delivers no other.
+        constexpr int LayoutPasses = 10;
+        for (int pass = 0; pass < LayoutPasses; ++pass)
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+
+        MainWindow& window = scene.window();
+        QWidget& laidOut = scene.run().viewState.isPresenting() ? window.frame().body() : static_cast<QWidget&>(window);
+        const qsizetype known = m_problems.size();
+        m_problems << test::clippedTexts(window) << test::paintedTextFaults(window, m_vocabulary)
+                   << test::misplacedWidgets(laidOut) << hiddenSubjects(window);
+        m_problems.removeDuplicates();
+        if (m_problems.size() > known)
+            window.grab().save(u"clipped-%1-%2.png"_s.arg(QLatin1String(QTest::currentDataTag())).arg(known));
+    }
+
+private slots:
+    void cleanup() {
+        for (const QString& problem : std::exchange(m_problems, {}))
+            qWarning().noquote() << problem;
+    }
+
+    void nothingIsClipped_data() {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<int>("height");
+        QTest::addColumn<int>("nodes");
+        QTest::addColumn<bool>("presents");
+        for (const char* language : {"en", "zh_CN"})
+            for (const int height : {720, 1080})
+                for (const int nodes : {3, 5, 9})
+                    for (const bool presents : {false, true})
+                        QTest::addRow("%s-%d-%d%s", language, height, nodes, presents ? "-presenter" : "")
+                            << QString::fromLatin1(language) << height << nodes << presents;
+    }
+
+    void nothingIsClipped() {
+        QFETCH(QString, language);
+        QFETCH(int, height);
+        QFETCH(int, nodes);
+        QFETCH(bool, presents);
+        const QSize size(height * 16 / 9, height);
+        const auto scene = openRun(nodes, language, size);
+        MainWindow& window = scene->window();
+        setPresenting(window, presents, size);
+        // Presenter mode scales the font for the screen, which is small in a test.
+        const ScopedFontScale screenScale(presents && height == 1080 ? 1.17 : 1);
+
+        Run& run = scene->run();
+        auto* canvas = window.findChild<TopologyCanvas*>(u"picture"_s);
+        const auto* log = window.findChild<LogGrid*>();
+        for (auto stop = run.index.captions().nextCaptionCursor(0); stop;
+             stop = run.index.captions().nextCaptionCursor(stop->recordSeq)) {
+            run.viewState.setCursor(stop);
+            inspect(*scene);
+            QVERIFY2(canvas->height() >= (presents ? 480 : 350), qPrintable(QString::number(canvas->height())));
+            if (presents)
+                for (const test::PaintedText& each : QList(test::TextRecorder(*canvas).texts))
+                    QVERIFY2(each.pixelSize >= 17.99, qPrintable(each.text));
+            for (std::size_t row = 0; row < log->rows().size(); ++row)
+                if (log->content().replicas()[log->rows()[row].front()] == run.index.leader())
+                    QVERIFY(log->gridGeometry().cellRect({row, 0}).bottom() < log->viewport()->height());
+        }
+        run.viewState.setCursor({});
+        run.viewState.setSequenceDiagramShown(true);
+        inspect(*scene);
+        run.viewState.setSequenceDiagramShown(false);
+        for (const Workspace& workspace : window.frame().workspaces()) {
+            window.frame().open(workspace.name);
+            window.frame().revealBars();
+            inspect(*scene);
+            if (workspace.hasRail && !presents) test::eachPage(*scene, [&] { inspect(*scene); });
+            window.frame().panelColumn().closeAll();
+        }
+        test::openDeploymentsPage(window);
+        inspect(*scene);
+        test::openPartitionPage(window);
+        inspect(*scene);
+        test::eachDebugPage(window, [&] { inspect(*scene); });
+        window.openPage(u"recipes"_s);
+        inspect(*scene);
+        if (!presents) test::eachPage(*scene, [&] { inspect(*scene); });
+        QCOMPARE(window.size(), size);
+        QVERIFY(m_problems.isEmpty());
+    }
+
+    void sideBySideFitsProjector_data() {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<int>("nodes");
+        QTest::addColumn<Protocol>("rival");
+        QTest::addColumn<bool>("presents");
+        QTest::newRow("raft-presenter") << u"en"_s << 5 << Protocol::Raft << true;
+        QTest::newRow("raft") << u"en"_s << 9 << Protocol::Raft << false;
+        QTest::newRow("multipaxos-presenter") << u"zh_CN"_s << 3 << Protocol::MultiPaxos << true;
+        QTest::newRow("eventual") << u"en"_s << 3 << Protocol::Eventual << false;
+    }
+
+    void sideBySideFitsProjector() {
+        QFETCH(QString, language);
+        QFETCH(int, nodes);
+        QFETCH(Protocol, rival);
+        QFETCH(bool, presents);
+        const auto scene = openRun(nodes, language);
+        const scenario::Scenario file = scenario::parse(runWithFaults(nodes).toStdString(), {}).value();
+        const RivalRun other(*scene, file.config, {rival, ProtocolVariant()}, playScenario(file, RunEnd)->batch);
+        setPresenting(scene->window(), presents);
+
+        const CaptionLog& captions = scene->run().index.captions();
+        const auto* log = scene->window().findChild<LogGrid*>();
+        for (auto stop = captions.nextCaptionCursor(0); stop; stop = captions.nextCaptionCursor(stop->recordSeq)) {
+            scene->run().viewState.setCursor(stop);
+            inspect(*scene);
+            if (captions.captionAt(stop->recordSeq)->kind == CaptionKind::Committed)
+                QVERIFY(log->isVisible() && log->subjectColumn());
+        }
+        scene->run().viewState.setSequenceDiagramShown(true);
+        inspect(*scene);
+        QCOMPARE(scene->window().size(), QSize(1280, 720));
+        QVERIFY(m_problems.isEmpty());
+    }
+
+    /// The first page of each lesson is in Chinese, and the last one in English.
+    void lessonFitsProjector_data() {
+        QTest::addColumn<QString>("path");
+        QTest::addColumn<std::size_t>("page");
+        QTest::addColumn<QString>("language");
+        for (const BuiltInScenario& each : listBuiltInScenarios()) {
+            if (each.pageCount == 0) continue;
+            const QByteArray name = QFileInfo(each.file).baseName().toUtf8();
+            QTest::addRow("%s-zh_CN", name.data()) << each.file << std::size_t{1} << u"zh_CN"_s;
+            QTest::addRow("%s-en", name.data()) << each.file << each.pageCount << u"en"_s;
+        }
+    }
+
+    void lessonFitsProjector() {
+        QFETCH(QString, path);
+        QFETCH(std::size_t, page);
+        QFETCH(QString, language);
+        const LessonPosition position{page, LessonPosition::Stage::Explanation};
+        const auto scene = SnapshotWindow::open({path, {}, {}, language, {1280, 720}, {}, position}).value();
+        const scenario::Scenario file = readScenario(path).value();
+        std::optional<RivalRun> other;
+        if (file.view && file.view->rival)
+            other.emplace(*scene, file.config, *file.view->rival, playLesson(path, page, position.stage)->batch);
+
+        for (const bool presents : {false, true}) {
+            setPresenting(scene->window(), presents);
+            inspect(*scene);
+            QCOMPARE(scene->window().size(), QSize(1280, 720));
+        }
+        QVERIFY(m_problems.isEmpty());
+    }
+
+    void detectsFragments() {
+        for (const QString& text : {u"Nod…ged"_s, u"Nod...ged"_s, u"Node…Changed"_s, u"ada…)"_s, u"The…"_s}) {
+            QWidget window;
+            new QLabel(text, &window);
+            window.show();
+            QVERIFY2(!test::paintedTextFaults(window, m_vocabulary).isEmpty(), qPrintable(text));
+        }
+    }
+
+    void labelIsDroppedInsteadOfCut() {
+        const QFont font = uiFont(FontSize::Body);
+        QCOMPARE(elideWords(u"NodeDataChanged"_s, font, 70, Qt::ElideMiddle), QString());
+        QCOMPARE(elideWords(u"The transaction"_s, font, 70), QString());
+        QCOMPARE(elideWords(u"Open in Explore"_s, font, 80), u"Open in…"_s);
+        QVERIFY(elideWords(QString(64, u'f'), font, 70).startsWith(u"ffff"));
+    }
+
+    void cellIsCutInsteadOfDropped() {
+        const QFont font = uiFont(FontSize::Body);
+        QVERIFY(elideCell(u"quorumscope"_s, font, 70, Qt::ElideRight).startsWith(u"quoru"));
+        QVERIFY(elideCell(u"quorumscope-2"_s, font, 70, Qt::ElideRight).endsWith(u"e-2"));
+        QCOMPARE(elideCell(u"quorumscope-2"_s, font, 20, Qt::ElideRight), u"…"_s);
+        QCOMPARE(elideCell(u"Open in Explore"_s, font, 80, Qt::ElideRight), u"Open in…"_s);
+    }
+
+    void detectsFaultsInPaintedText() {
+        struct Faulty : QWidget {
+            using QWidget::QWidget;
+            void paintEvent(QPaintEvent*) override {
+                QPainter p(this);
+                p.drawText(10, 20, u"first"_s);
+                p.drawText(20, 22, u"second"_s);
+                p.drawText(190, 20, u"outside"_s);
+                p.drawText(10, 50, u"Open in Expl…"_s);
+                p.drawText(10, 80, u"Open in…"_s);
+            }
+        };
+        QWidget window;
+        (new Faulty(&window))->resize(200, 100);
+        window.show();
+        QCOMPARE(test::paintedTextFaults(window, m_vocabulary).size(), 3);
+    }
+
+    void changingPanelsMovesNothing() {
+        const auto scene = openRun(5);
+        QSet<int> widths;
+        test::eachPage(*scene, [&] { widths << scene->window().frame().currentView()->width(); });
+        QCOMPARE(widths.size(), 1);
+    }
+
+    void tabAlwaysReturnsToItsStart() {
+        const auto scene = openRun(3);
+        MainWindow& window = scene->window();
+        QVERIFY(QTest::qWaitForWindowActive(&window));
+        auto* start = window.findChild<QWidget*>(u"timePause"_s);
+        test::eachPage(*scene, [&] {
+            for (const Qt::Key key : {Qt::Key_Tab, Qt::Key_Backtab}) {
+                start->setFocus();
+                QSet<QWidget*> visited;
+                for (int i = 0; i < 100 && (i == 0 || window.focusWidget() != start); ++i) {
+                    visited << window.focusWidget();
+                    QTest::keyClick(window.focusWidget(), key);
+                }
+                QCOMPARE(window.focusWidget(), start);
+                QVERIFY(visited.contains(window.findChild<QWidget*>(u"picture"_s)));
+            }
+        });
+    }
+
+    void menusHaveAtMost55Items() {
+        const auto scene = openRun(3);
+        const QList<QAction*> menus = scene->window().menuBar()->actions();
+        const qsizetype count = countItems(menus) - menus.size();
+        QVERIFY2(count <= 55, qPrintable(QString::number(count)));
+    }
+};
+
+QTEST_MAIN(TestWindowLayout)
+
+}  // namespace tst_window_layout
+
+#include "tst_window_layout.moc"

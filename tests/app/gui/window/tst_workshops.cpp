@@ -1,0 +1,285 @@
+// Tests the agendas of the built-in workshops, and stepping through them in a live window.
+#include <QAbstractButton>
+#include <QLabel>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+#include <QTextBrowser>
+
+#include "app/backend/simulator/scenario_file.h"
+#include "app/common/built_in_scenarios.h"
+#include "app/gui/ui/frame/window_frame.h"
+#include "app/gui/window/main_window.h"
+#include "app/gui/window/presenter_mode.h"
+#include "app/gui/window/session_switcher.h"
+#include "app/gui/window/workshop_controller.h"
+#include "tests/support/clipped_text.h"
+#include "tests/support/dialogs.h"
+#include "tests/support/temporary_settings.h"
+
+namespace tst_workshops {
+
+using namespace qs;
+using namespace qs::shell;
+using namespace qs::workspaces;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int TimeoutMs = 60'000;
+
+/// The targets that are not lessons, with the object name of the page that each shows. The others need a cluster.
+const QMap<QString, QString> Pages{{u"data-centers"_s, u"deploymentsPage"_s},
+                                   {u"partition"_s, u"comparePage"_s},
+                                   {u"fault-test"_s, u"faultTestExample"_s}};
+const QStringList ClusterTargets{u"cluster"_s, u"incidents"_s};
+
+bool opensLesson(const WorkshopStep& step) {
+    return !step.target.isEmpty() && !Pages.contains(step.target) && !ClusterTargets.contains(step.target);
+}
+
+QList<Workshop> workshopsIn(const QString& name) {
+    const LanguageManager language(name);
+    return builtInWorkshops();
+}
+
+/// Returns everything about the steps that does not depend on the language.
+QStringList outlineOf(const QList<Workshop>& workshops) {
+    QStringList out;
+    for (const Workshop& workshop : workshops)
+        for (const WorkshopStep& step : workshop.steps)
+            out << u"%1+%2 %3, %4 questions, %5 paragraphs"_s.arg(step.startMinute)
+                       .arg(step.minutes)
+                       .arg(step.target)
+                       .arg(step.questions.size())
+                       .arg(step.notes.count(u"\n\n"_s));
+    return out;
+}
+
+/// A window in which a workshop has been selected on the Learn tab.
+class Trainer {
+public:
+    explicit Trainer(qsizetype index, const QString& language = u"en"_s)
+        : m_ui(language), m_sessions(m_ui, options()), m_workshop(builtInWorkshops().at(index)) {
+        m_sessions.start(options(), LiveSession::StartMode::Immediately);
+        m_sessions.hostWindow().resize(1280, 720);
+        window().openPage(u"learn"_s);
+        click(u"showWorkshops"_s);
+        for (LessonCard* card : window().findChildren<LessonCard*>())
+            if (card->isVisible() && card->lesson().isWorkshop() && card->text() == m_workshop.title) card->click();
+    }
+
+    const Workshop& workshop() const { return m_workshop; }
+    MainWindow& window() { return m_sessions.session().window(); }
+    template <class Widget = QWidget>
+    Widget* find(const QString& name) {
+        return m_sessions.hostWindow().findChild<Widget*>(name);
+    }
+    void click(const QString& name) { find<QAbstractButton>(name)->click(); }
+    QString title() { return find<QLabel>(u"workshopTitle"_s)->text(); }
+    QString notes() { return find<QTextBrowser>(u"workshopText"_s)->toPlainText(); }
+
+    /// Clicks Open, and returns whether a lesson has replaced the window.
+    bool opensLesson() {
+        const QPointer<MainWindow> before = &window();
+        click(u"workshopOpen"_s);
+        return QTest::qWaitFor([&] { return before.isNull(); }, TimeoutMs) && window().lesson();
+    }
+
+    static backend::SimulatorBackendOptions options() {
+        backend::SimulatorBackendOptions out;
+        out.clientPort = 0;
+        return out;
+    }
+
+private:
+    UiSettings m_ui;
+    SessionSwitcher m_sessions;
+    const Workshop m_workshop;
+};
+
+}  // namespace
+
+class TestWorkshops : public QObject {
+    Q_OBJECT
+private slots:
+    void init() { m_settings.emplace(); }
+
+    void minutesAddUp() {
+        QList<int> lengths;
+        for (const Workshop& workshop : workshopsIn(u"en"_s)) {
+            int minute = 0;
+            for (const WorkshopStep& step : workshop.steps) {
+                QCOMPARE(step.startMinute, minute);
+                QVERIFY2(!step.notes.isEmpty(), qPrintable(step.title));
+                QVERIFY2(step.target.isEmpty() || !step.questions.isEmpty(), qPrintable(step.title));
+                minute += step.minutes;
+            }
+            lengths << minute;
+        }
+        QCOMPARE(lengths, QList({90, 210}));
+    }
+
+    void languagesHaveSameSteps() { QCOMPARE(outlineOf(workshopsIn(u"zh_CN"_s)), outlineOf(workshopsIn(u"en"_s))); }
+
+    /// The guide allows two minutes for each page and each question.
+    void lessonsExistAndFillTheirTime() {
+        const std::vector<backend::BuiltInScenario> lessons = backend::listBuiltInScenarios();
+        for (const Workshop& workshop : workshopsIn(u"en"_s)) {
+            for (const WorkshopStep& step : workshop.steps) {
+                if (!opensLesson(step)) continue;
+
+                const QString file = builtInScenarioFile(step.target);
+                const auto lesson = std::ranges::find(lessons, file, &backend::BuiltInScenario::file);
+                QVERIFY2(lesson != lessons.end(), qPrintable(step.target));
+                QVERIFY2(step.notes.simplified().contains(QString::fromStdString(lesson->question.text)),
+                         qPrintable(step.target));
+                if (lesson->isExercise) continue;
+
+                QCOMPARE(step.minutes, 2 * (static_cast<qsizetype>(lesson->pageCount) + step.questions.size()));
+            }
+        }
+    }
+
+    void opensEveryStep() {
+        Trainer trainer(1);
+        QVERIFY(!trainer.find(u"workshopPrevious"_s)->isEnabled());
+        for (const WorkshopStep& step : trainer.workshop().steps) {
+            QCOMPARE(trainer.title(), step.title);
+            QCOMPARE(trainer.find(u"workshopOpen"_s)->isEnabled(), !step.target.isEmpty());
+            if (opensLesson(step)) {
+                QVERIFY(trainer.opensLesson());
+                QCOMPARE(trainer.window().lesson()->lesson().file, builtInScenarioFile(step.target));
+            }
+            if (Pages.contains(step.target)) {
+                trainer.click(u"workshopOpen"_s);
+                const QWidget* page = trainer.find(Pages.value(step.target));
+                QVERIFY2(page && page->isVisible(), qPrintable(step.target));
+            }
+            QVERIFY(trainer.find(u"workshopBar"_s)->isVisible());
+            trainer.click(u"workshopNext"_s);
+        }
+        QVERIFY(!trainer.find(u"workshopNext"_s)->isEnabled());
+
+        trainer.click(u"workshopPrevious"_s);
+        QCOMPARE(trainer.title(), trainer.workshop().steps.crbegin()[1].title);
+        trainer.click(u"workshopClose"_s);
+        QVERIFY(!trainer.find(u"workshopBar"_s)->isVisible());
+    }
+
+    /// A change of the language replaces the window only later. Until then, its list can be in the new language.
+    void startsWorkshopFromListInOtherLanguage() {
+        UiSettings ui(u"en"_s);
+        SessionSwitcher sessions(ui, Trainer::options());
+        sessions.start(Trainer::options(), LiveSession::StartMode::Immediately);
+        MainWindow& window = sessions.session().window();
+        const QString firstStep = builtInWorkshops().first().steps.first().title;
+
+        const LanguageManager chinese(u"zh_CN"_s);
+        window.openPage(u"learn"_s);
+        for (LessonCard* card : window.findChildren<LessonCard*>())
+            if (card->lesson().isWorkshop() && card->lesson().workshop == 0) card->click();
+        QCOMPARE(window.findChild<QLabel*>(u"workshopTitle"_s)->text(), firstStep);
+    }
+
+    void labWithoutClusterSuggestsCommandOfNotes() {
+        Trainer trainer(0);
+        const QList<WorkshopStep>& steps = trainer.workshop().steps;
+        const auto lab = std::ranges::find(steps, u"cluster"_s, &WorkshopStep::target);
+        trainer.window().info().workshop->goToStep(lab - steps.begin());
+
+        QSignalSpy notices(&trainer.window().context().live, &model::LiveStatus::noticePosted);
+        trainer.click(u"workshopOpen"_s);
+        const QString command = notices.value(0).value(0).toString().section(u": "_s, 1);
+        QVERIFY2(command.contains(u"--listen"_s) && lab->notes.contains(command), qPrintable(command));
+    }
+
+    void debugTabKeepsItsPageAfterLesson() {
+        Trainer trainer(0);
+        trainer.window().openPage(u"debug"_s);
+        trainer.click(u"showFaultTest"_s);
+        trainer.click(u"workshopNext"_s);
+        QVERIFY(trainer.opensLesson());
+
+        trainer.window().openPage(u"debug"_s);
+        QVERIFY(trainer.find<QAbstractButton>(u"showFaultTest"_s)->isChecked());
+    }
+
+    void showsAnswersOnlyOnRequest() {
+        Trainer trainer(0);
+        const QList<WorkshopStep>& steps = trainer.workshop().steps;
+        QVERIFY(!trainer.find(u"workshopText"_s));
+        trainer.click(u"workshopShowNotes"_s);
+        QVERIFY(trainer.notes().contains(steps[0].questions[0].question));
+        QVERIFY(!trainer.notes().contains(steps[0].questions[0].answer));
+        trainer.click(u"workshopAnswers"_s);
+        QVERIFY(trainer.notes().contains(steps[0].questions[0].answer));
+
+        trainer.click(u"workshopNext"_s);
+        QVERIFY(trainer.opensLesson());
+        QVERIFY(trainer.notes().contains(steps[1].questions[0].question));
+        QVERIFY(!trainer.notes().contains(steps[1].questions[0].answer));
+    }
+
+    void printsNotesAndAnswers() {
+        Trainer trainer(1);
+        QTextDocument document;
+        setWorkshopText(document, printedNotes(trainer.workshop()));
+        const QString text = document.toPlainText();
+        for (const WorkshopStep& step : trainer.workshop().steps) {
+            QVERIFY(text.contains(step.timeText()));
+            for (DiscussionQuestion each : step.questions)
+                QVERIFY2(text.contains(each.answer.remove(u'`')), qPrintable(each.answer));
+        }
+        QVERIFY(text.contains(u"quorumscope cluster exec class restart all"_s));
+        QVERIFY(!text.contains(u"two_of_three"_s));
+
+        const QTemporaryDir directory;
+        QFile pdf(directory.filePath(u"notes.pdf"_s));
+        trainer.click(u"workshopShowNotes"_s);
+        trainer.click(u"workshopSavePdf"_s);
+        test::answerFileDialog(pdf.fileName());
+        QTRY_VERIFY(pdf.exists());
+        QVERIFY(pdf.open(QIODevice::ReadOnly));
+        QVERIFY(pdf.readAll().count("/Type /Page\n") > trainer.workshop().steps.size());
+    }
+
+    /// Such a notice says that the lesson has replaced the moves of the class with its own.
+    void presenterModeKeepsNotice() {
+        Trainer trainer(0);
+        model::LiveStatus& live = trainer.window().context().live;
+        emit live.noticePosted(u"The lesson continues."_s);
+
+        const QSignalSpy notices(&live, &model::LiveStatus::noticePosted);
+        trainer.window().presenterMode().setPresenting(true);
+        QVERIFY(notices.isEmpty());
+    }
+
+    void barFitsBelowLesson() {
+        for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
+            Trainer trainer(0, language);
+            trainer.click(u"workshopNext"_s);
+            QVERIFY(trainer.opensLesson());
+            QWidget* bar = trainer.find(u"workshopBar"_s);
+            const int height = bar->height();
+
+            for (const bool isPresenting : {false, true}) {
+                trainer.window().presenterMode().setPresenting(isPresenting);
+                bar->window()->showNormal();  // The offscreen platform's screen is smaller than a projector's.
+                bar->window()->resize(1280, 720);
+                QTRY_COMPARE(bar->height() > height, isPresenting);
+                QTRY_COMPARE(bar->geometry().bottom(), trainer.window().frame().rect().bottom());
+                QTRY_COMPARE(test::clippedTexts(*bar).join(u'\n'), QString());
+            }
+        }
+    }
+
+private:
+    std::optional<test::TemporarySettings> m_settings;
+};
+
+QTEST_MAIN(TestWorkshops)
+
+}  // namespace tst_workshops
+
+#include "tst_workshops.moc"

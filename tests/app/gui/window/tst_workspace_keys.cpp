@@ -1,0 +1,158 @@
+// Tests keyboard handling in each workspace. Shortcuts act only on what is visible, and the tab order follows the
+// reading order.
+#include <QAbstractButton>
+#include <QMenu>
+#include <QMenuBar>
+#include <QTest>
+#include <algorithm>
+#include <functional>
+
+#include "app/gui/ui/frame/window_frame.h"
+#include "app/gui/window/snapshot_window.h"
+#include "tests/support/temporary_settings.h"
+
+namespace tst_workspace_keys {
+
+using namespace qs;
+using namespace qs::backend;
+using namespace qs::model;
+using namespace qs::shell;
+using namespace qs::ui;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns whether the action's shortcut is active, which requires a visible widget or a menu that can be opened.
+bool isReachable(const QAction& action) {
+    if (!action.isEnabled() || !action.isVisible()) return false;
+    return std::ranges::any_of(action.associatedObjects(), [](QObject* owner) {
+        if (const auto* menu = qobject_cast<QMenu*>(owner)) return isReachable(*menu->menuAction());
+        const auto* widget = qobject_cast<QWidget*>(owner);
+        return widget && widget->isVisible();
+    });
+}
+
+QStringList keysOf(const QWidget& window) {
+    QStringList out;
+    for (const QAction* action : window.findChildren<QAction*>()) {
+        if (action->shortcutContext() != Qt::WindowShortcut || !isReachable(*action)) continue;
+        for (const QKeySequence& keys : action->shortcuts())
+            out << keys.toString();
+    }
+    for (const QAbstractButton* button : window.findChildren<QAbstractButton*>())
+        if (button->isVisible() && button->isEnabled() && !button->shortcut().isEmpty())
+            out << button->shortcut().toString();
+    return out;
+}
+
+/// A main window on a static run.
+class Fixture : public CommandSink {
+public:
+    explicit Fixture(const ScenarioPlaybackResult& played) : m_run(played.settings) {
+        m_theme.setTheme(u"light"_s);
+        window.appendBatch(played.batch);
+        window.show();
+        emit m_live.refreshRequested();
+    }
+    void submit(const command::Command&) override { ++m_commands; }
+
+    /// Returns the state that menu shortcuts can change.
+    auto state() {
+        const SpeedSettings& speed = m_live.speedSetting();
+        return std::tuple(m_commands, speed.paused, speed.factor, speed.autoSlowMotion, m_run.index.isLive(),
+                          m_run.viewState.isSequenceDiagramShown(), window.frame().panelColumn().openPanels());
+    }
+
+private:
+    int m_commands = 0;
+    Run m_run;
+    LanguageManager m_language{u"en"_s};
+    ThemeManager m_theme;
+    LiveStatus m_live;
+
+public:
+    MainWindow window{{}, ViewContext{m_run, *this, m_live}, m_theme, m_language};
+};
+
+QString pathOf(const QString& scenario) {
+    return QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/%1.scenario").arg(scenario);
+}
+
+Result<std::unique_ptr<SnapshotWindow>> openAt(const QString& scenario, const LessonPosition& lesson = {}) {
+    return SnapshotWindow::open({pathOf(scenario), VirtualTime::ofMs(1500), u"light"_s, u"en"_s, {}, {}, lesson});
+}
+
+}  // namespace
+
+class TestWorkspaceKeys : public QObject {
+    Q_OBJECT
+private slots:
+    /// Qt silently ignores an ambiguous shortcut, so this test checks all menus and panels.
+    void noTwoActionsShareAShortcut() {
+        const auto scene = openAt(u"zab_overview"_s);
+        QVERIFY(scene.ok());
+        WindowFrame& frame = (*scene)->window().frame();
+        for (const Panel& panel : frame.panelColumn().panels())
+            frame.panelColumn().panel(panel.name);
+        for (int i = 0; i < frame.workspaces().size(); ++i) {
+            frame.open(i);
+            QStringList keys = keysOf((*scene)->window());
+            QVERIFY(keys.size() > 10);
+            keys.sort();
+            const auto duplicate = std::ranges::adjacent_find(keys);
+            QCOMPARE(duplicate == keys.end() ? QString() : frame.workspaces().at(i).name + u": "_s + *duplicate,
+                     QString());
+        }
+    }
+
+    /// On the Explore tab, each shortcut changes the run or its view. On tabs that do not show the run, it has no
+    /// effect.
+    void shortcutsAffectOnlyVisibleRun_data() {
+        QTest::addColumn<QString>("keys");
+        for (const char* keys : {"Space", "F6", "F10", "F9", "Ctrl+D", "Ctrl+Up", "Ctrl+Shift+Return", "Ctrl+Shift+L",
+                                 "Ctrl+Shift+A", "Ctrl+Shift+H", "Alt+Left"})
+            QTest::newRow(keys) << QString::fromLatin1(keys);
+    }
+    void shortcutsAffectOnlyVisibleRun() {
+        QFETCH(QString, keys);
+        const auto played = playScenario(pathOf(u"zab_overview"_s), VirtualTime::ofMs(1500));
+        QVERIFY(played.ok());
+        for (const QString& workspace : {u"explore"_s, u"start"_s, u"learn"_s, u"compare"_s}) {
+            Fixture fixture(*played);
+            fixture.window.frame().open(workspace);
+            QVERIFY(QTest::qWaitForWindowActive(&fixture.window));
+            const auto before = fixture.state();
+            QTest::keySequence(&fixture.window, QKeySequence(keys));
+            QVERIFY2((fixture.state() != before) == (workspace == u"explore"_s), qPrintable(workspace));
+        }
+    }
+
+    void tabOrderVisitsLessonBeforePlayback() {
+        const auto scene = openAt(u"minority_partition"_s, {2, LessonPosition::Stage::Question});
+        QVERIFY(scene.ok());
+        MainWindow& window = (*scene)->window();
+        QVERIFY(QTest::qWaitForWindowActive(&window));
+        QWidget* page = window.frame().currentView();
+        page->setFocus();
+        QWidget* const first = QApplication::focusWidget();
+        QList<bool> isInLesson;
+        do {
+            isInLesson << page->isAncestorOf(QApplication::focusWidget());
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        } while (QApplication::focusWidget() != first && isInLesson.size() < 100);
+        QVERIFY(isInLesson.count(true) > 3);
+        // The focus may start in the middle of the lesson, and then returns to its beginning.
+        while (isInLesson.last())
+            isInLesson.removeLast();
+        QVERIFY(std::ranges::is_partitioned(isInLesson, std::identity()));
+    }
+
+private:
+    test::TemporarySettings m_settings;
+};
+
+QTEST_MAIN(TestWorkspaceKeys)
+
+}  // namespace tst_workspace_keys
+
+#include "tst_workspace_keys.moc"
